@@ -28,28 +28,16 @@ pub fn boot(program: &Program, given: &GivenValues, observations: &Observations)
         variables[index] = value.clone();
     }
 
-    let mut interpreter = Interpreter::without_effects(program, variables.into());
+    let variables: Arc<[Value]> = variables.into();
+    let create = || Interpreter::without_effects(program, variables.clone());
+    let mut interpreter = create();
     interpreter.observations = Some(observations);
-    let mut first_disk_write = None;
-    let mut failure = None;
-    for initializer in &program.initializers {
-        if let Some(index) = initializer.declared
-            && let Some(value) = given.get(&index)
-        {
-            interpreter.set_variable(index, value.unshared());
-            continue;
-        }
-
-        let result = interpreter.call(&initializer.code, std::iter::empty());
-        if interpreter.has_written_disk() {
-            first_disk_write.get_or_insert(initializer.code.at.line);
-        }
-        if let Err(EvalStop::Error(error)) = result {
-            failure = Some(error.into());
-            break;
-        }
-    }
+    let (failure, first_disk_write) = run_top_level(program, given, &mut interpreter);
     interpreter.count_operations();
+    if failure.is_none() {
+        interpreter
+            .check_set_order(create, |other| run_top_level(program, given, other).0.is_none());
+    }
 
     // The top level has no effects, so its changes to a restored variable cannot reach the disk.
     // They may be meant for the first start only or for every start, so they get a warning.
@@ -64,4 +52,30 @@ pub fn boot(program: &Program, given: &GivenValues, observations: &Observations)
         }
     }
     BootState { variables: interpreter.variables, failure }
+}
+
+/// Returns the runtime error of the top level, and the first line that changes a `disk` variable.
+fn run_top_level(
+    program: &Program,
+    given: &GivenValues,
+    interpreter: &mut Interpreter<'_>,
+) -> (Option<Arc<Diagnostic>>, Option<u32>) {
+    let mut first_disk_write = None;
+    for initializer in &program.initializers {
+        if let Some(index) = initializer.declared
+            && let Some(value) = given.get(&index)
+        {
+            interpreter.set_variable(index, value.unshared());
+            continue;
+        }
+
+        let result = interpreter.call(&initializer.code, std::iter::empty());
+        if interpreter.has_written_disk() {
+            first_disk_write.get_or_insert(initializer.code.at.line);
+        }
+        if let Err(EvalStop::Error(error)) = result {
+            return (Some(error.into()), first_disk_write);
+        }
+    }
+    (None, first_disk_write)
 }

@@ -352,16 +352,26 @@ impl Process {
     fn run(&mut self, stimulus: &Stimulus, choices: Vec<u32>) -> Reaction {
         let program = &*self.origin.program;
         let Some(call) = handler(program, stimulus) else { return Reaction::default() };
-        let mut interpreter = Interpreter::with_effects(program, self.variables.clone(), &choices);
-        interpreter.clock = self.now();
-        interpreter.proposals = &self.origin.supplied.proposals;
-        interpreter.observations = Some(&self.origin.observations);
-        let arguments = call.numbers.iter().flatten().chain(call.fields).cloned();
-        let (done, last_line) = call.run(program, &mut interpreter, arguments);
-        if done.is_ok() {
-            interpreter.persist();
-        }
+        let create = || {
+            let mut interpreter =
+                Interpreter::with_effects(program, self.variables.clone(), &choices);
+            interpreter.clock = self.now();
+            interpreter.proposals = &self.origin.supplied.proposals;
+            interpreter.observations = Some(&self.origin.observations);
+            interpreter
+        };
+        let execute = |interpreter: &mut Interpreter<'_>| {
+            let arguments = call.numbers.iter().flatten().chain(call.fields).cloned();
+            let (done, last_line) = call.run(program, interpreter, arguments);
+            (done.map(|()| interpreter.persist()), last_line)
+        };
+
+        let mut interpreter = create();
+        let (done, last_line) = execute(&mut interpreter);
         interpreter.count_operations();
+        if done.is_ok() {
+            interpreter.check_set_order(create, |other| execute(other).0.is_ok());
+        }
         // A loop can lead from an `await` to an earlier line.
         let lines = Some((call.line.min(last_line), call.line.max(last_line)));
         let Interpreter { variables, effects, effect_lines, line, has_read_clock, .. } =
@@ -405,22 +415,31 @@ impl Process {
         let call = PropertyCall { function, variables: self.variables.clone(), processes };
         let (value, differences) =
             property_cache::get_or_evaluate(self.program(), call, |call, met| {
-                let mut interpreter =
-                    Interpreter::without_effects(self.program(), call.variables.clone());
-                interpreter.observations = Some(met);
-                // The cache ignores which objects are shared, so the result must not depend on that.
-                let arguments = std::iter::once(call.processes.unshared());
-                let value = interpreter.call(&self.program().functions[function], arguments);
-                interpreter.count_operations();
+                let create =
+                    || Interpreter::without_effects(self.program(), call.variables.clone());
+                let evaluate = |interpreter: &mut Interpreter<'_>| -> Result<_, EvalStop> {
+                    // The cache ignores which objects are shared, so the result must not depend on that.
+                    let arguments = std::iter::once(call.processes.unshared());
+                    let value = interpreter.call(&self.program().functions[function], arguments)?;
 
-                let value = value?;
-                if property.operator == TemporalOperator::LeadsTo {
-                    return Ok(read_pairs(&value, self.process_count(), property)?);
+                    if property.operator == TemporalOperator::LeadsTo {
+                        return Ok(read_pairs(&value, self.process_count(), property)?);
+                    }
+                    if has_unreduced_conditions(&value, property.operator) {
+                        met.note_difference(property.at.line, Difference::UnreducedConditions);
+                    }
+                    Ok(TruthValues { conditions: 0, goals: value.is_true().into() })
+                };
+
+                let mut interpreter = create();
+                interpreter.observations = Some(met);
+                let result = evaluate(&mut interpreter);
+                interpreter.count_operations();
+                if let Ok(first) = result {
+                    interpreter
+                        .check_set_order(create, |other| evaluate(other).ok() == Some(first));
                 }
-                if has_unreduced_conditions(&value, property.operator) {
-                    met.note_difference(property.at.line, Difference::UnreducedConditions);
-                }
-                Ok(TruthValues { conditions: 0, goals: value.is_true().into() })
+                result
             });
         for (line, difference) in differences {
             self.observations().note_difference(line, difference);

@@ -30,6 +30,12 @@ pub enum Difference {
     DiskWriteAtTopLevel,
     /// A property returned a collection of truth values.
     UnreducedConditions,
+    /// Another order of a set gave another result.
+    SetOrder,
+    /// A format that Python has, and this language lacks.
+    UnsupportedFormat,
+    /// The result of an operation is a float, or needs more than 64 bits.
+    UnsupportedNumber,
 }
 
 thread_local! {
@@ -38,7 +44,7 @@ thread_local! {
 
 impl Difference {
     /// All kinds, in the order of their declaration.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 15] = [
         Self::EagerItems,
         Self::SharedDefault,
         Self::LostOrder,
@@ -51,6 +57,9 @@ impl Difference {
         Self::SharedWithDisk,
         Self::DiskWriteAtTopLevel,
         Self::UnreducedConditions,
+        Self::SetOrder,
+        Self::UnsupportedFormat,
+        Self::UnsupportedNumber,
     ];
 
     /// Notes a difference in code that does not know the line, such as the order of values. The
@@ -131,6 +140,21 @@ impl Difference {
                 at,
                 "This property returns a collection, which counts as true even if a condition in it is false. Put `all(...)` or `any(...)` around it.",
                 "这条性质返回的是容器，即使其中有条件不成立，它也算作真。请在外面加上 `all(...)` 或 `any(...)`。"
+            ),
+            Self::SetOrder => diagnostic!(
+                at,
+                "Sets are sorted here, while their order in Python is arbitrary, so this may give another result. Iterate over `sorted(...)`, or take an item with `min(...)`.",
+                "这里的集合是有序的，而在 Python 中集合的顺序是任意的，所以结果可能不同。请遍历 `sorted(...)`，或者用 `min(...)` 取元素。"
+            ),
+            Self::UnsupportedFormat => diagnostic!(
+                at,
+                "This format is not supported, so the text differs from Python's. Write an f-string, such as `f\"{{term}}\"` or `f\"{{term:>3}}\"`.",
+                "不支持这个格式，所以得到的文本与 Python 不同。请用 f 字符串，例如 `f\"{{term}}\"` 或 `f\"{{term:>3}}\"`。"
+            ),
+            Self::UnsupportedNumber => diagnostic!(
+                at,
+                "Python would compute this, but there are only 64-bit integers here. Use smaller numbers.",
+                "Python 能算出这个结果，但这里只有 64 位整数。请改用较小的数。"
             ),
         }
     }

@@ -1,11 +1,14 @@
 //! Warnings about code whose result depends on the order of a set, which is sorted here.
+//!
+//! These are the uses that the source shows. The interpreter finds the others when they run.
 
+use super::runtime::Difference;
 use super::{VariableId, contains, variable_id};
 use crate::ast::{
     Awaited, Collection, Expression, ExpressionKind as Kind, Operator, Statement, StatementKind,
     all_statements,
 };
-use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::diagnostic::{Diagnostic, SourceLocation};
 use crate::library::{Builtin, Method};
 use crate::program::{Handler, Program};
 use crate::value::{Callable, Value};
@@ -94,14 +97,7 @@ struct Analysis<'a> {
 }
 
 pub fn find(program: &Program) -> Vec<Diagnostic> {
-    let warn = |at| {
-        diagnostic!(
-            at,
-            "Sets are sorted here, while their order in Python is arbitrary, so this may give another result. Iterate over `sorted(...)`, or take an item with `min(...)`.",
-            "这里的集合是有序的，而在 Python 中集合的顺序是任意的，所以结果可能不同。请遍历 `sorted(...)`，或者用 `min(...)` 取元素。"
-        )
-    };
-    find_uses(program).into_iter().map(warn).collect()
+    find_uses(program).into_iter().map(|at| Difference::SetOrder.warning_at(at)).collect()
 }
 
 fn find_uses(program: &Program) -> BTreeSet<SourceLocation> {

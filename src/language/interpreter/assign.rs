@@ -132,11 +132,19 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         let mut operand = self.evaluate_after(&mut old, by)?;
-        // Unlike `+`, `+=` extends a list by any collection.
-        if let (Value::List(_), Operator::Plus, Value::Tuple(_) | Value::Set(_) | Value::Dict(_)) =
-            (&old, operator, &operand)
-        {
-            operand = Value::List(self.items_of(&operand, at)?);
+        // The operators that change an object accept more kinds of operands than the plain ones.
+        match (&old, operator, &operand) {
+            (Value::List(_), Operator::Plus, Value::List(_)) => {}
+            (Value::List(_), Operator::Plus, more) if more.length().is_some() => {
+                operand = Value::List(self.items_of(&operand, at)?);
+            }
+            (_, _, Value::Dict(_)) if old.is_counter() => {
+                operand = operand.shallow_copy().with_missing(Missing::Counter);
+            }
+            (Value::Dict(_), Operator::Union, Value::List(_) | Value::Tuple(_) | Value::Set(_)) => {
+                operand = self.merge(&Value::dict(Vec::new()), &operand, at)?;
+            }
+            _ => {}
         }
 
         let new = self.operate(operator, &old, &operand, at)?;
@@ -157,6 +165,13 @@ impl Interpreter<'_> {
             ExpressionKind::Slice => self.replace_slice(target, None),
             ExpressionKind::Subscript => {
                 let (collection, key) = self.collection_and_key(target)?;
+                // Unlike other dicts, a `Counter` ignores a missing key.
+                if let Value::Dict(entries) = &collection
+                    && collection.is_counter()
+                    && find_dict_entry(entries, &key).is_err()
+                {
+                    return Ok(());
+                }
                 self.change(collection, at, |it| remove(it, &key, at)).map(drop)
             }
             _ => target.parts.iter().try_for_each(|part| self.delete(part)),
@@ -172,18 +187,30 @@ impl Interpreter<'_> {
 
         let Value::List(old) = &list else { return Err(immutable_error(&list, at)) };
         let (start, step, count) = slice_indexes(&bounds, old.len(), at)?;
-        if step != 1 {
-            return fail!(
-                at,
-                "A slice with a step cannot be changed. Build a new list with a comprehension.",
-                "不能修改带步长的切片。请用推导式构造新列表。"
-            );
-        }
-
         let new = new.map(|new| self.items_of(&new, at)).transpose()?;
-        let start = start as usize;
-        let all = [&old[..start], new.as_ref().map_or(&[], |new| &new[..]), &old[start + count..]];
-        let value = self.collect(Collection::List, all.concat(), at)?;
+        let position = |nth: usize| (start + nth as i64 * step) as usize;
+
+        let all = match new.as_deref().map(|new| &new[..]) {
+            new if step == 1 => {
+                [&old[..position(0)], new.unwrap_or_default(), &old[position(count)..]].concat()
+            }
+            Some(new) if new.len() != count => {
+                let given = new.len();
+                return fail!(
+                    at,
+                    "This slice has {count} items, and cannot be replaced by {given}.",
+                    "这个切片有 {count} 个元素，不能替换为 {given} 个。"
+                );
+            }
+            new => {
+                let mut all: Vec<_> = old.iter().cloned().map(Some).collect();
+                for nth in 0..count {
+                    all[position(nth)] = new.map(|new| new[nth].clone());
+                }
+                all.into_iter().flatten().collect()
+            }
+        };
+        let value = self.collect(Collection::List, all, at)?;
         self.overwrite(&list, value, at)
     }
 

@@ -71,6 +71,9 @@ impl Interpreter<'_> {
     }
 
     fn default_dict(&mut self, arguments: &Arguments, at: SourceLocation) -> EvalResult<Value> {
+        if let [Value::None, entries @ ..] = &arguments.positional[..] {
+            return self.update_dict(Value::dict(Vec::new()), &entries.to_vec().into(), at);
+        }
         let mark = self.mark();
         let before = Identity::new();
         let default = self.call_value(&arguments.positional[0], Arguments::default(), at)?;
@@ -194,6 +197,8 @@ impl Interpreter<'_> {
                 Value::Bool(is_instance(first, &all[1], at)?)
             }
             Builtin::Abs | Builtin::DivMod | Builtin::Pow | Builtin::Gcd | Builtin::Isqrt => {
+                // A modulus of `None` is none.
+                let all = if let [_, _, Value::None] = all { &all[..2] } else { all };
                 let numbers = all.iter().map(|it| self.integer(it, at));
                 let numbers = numbers.collect::<EvalResult<Vec<i64>>>()?;
                 self.arithmetic(builtin, &numbers, at)?
@@ -208,8 +213,7 @@ impl Interpreter<'_> {
         };
         self.spend_each(text.len(), at)?;
         let base = base.first().map_or(Ok(10), |it| self.integer(it, at))?;
-        let base = (2..=36).contains(&base).then_some(base as u32);
-        match base.and_then(|base| i64::from_str_radix(text.trim(), base).ok()) {
+        match parse_integer(text, base) {
             Some(number) => Ok(number),
             None => {
                 let text = value.to_short_string();
@@ -231,15 +235,11 @@ impl Interpreter<'_> {
                 calculate(Operator::Remainder, a, b, at)?,
             ])),
             (Builtin::Pow, &[base, exponent]) => calculate(Operator::Power, base, exponent, at),
-            (Builtin::Pow, &[base, exponent @ 0..=i64::MAX, modulus @ 1..=i64::MAX]) => {
+            (Builtin::Pow, &[base, exponent, modulus])
+                if let Some(power) = modular_power(base, exponent, modulus) =>
+            {
                 self.spend(64, at)?;
-                let times = |a: i64, b: i64| {
-                    (i128::from(a) * i128::from(b)).rem_euclid(modulus.into()) as i64
-                };
-                let step = |result, bit: u32| {
-                    times(times(result, result), if exponent >> bit & 1 == 1 { base } else { 1 })
-                };
-                Ok(Value::Int((0..63).rev().fold(1, step)))
+                calculate(Operator::Remainder, power, modulus, at)
             }
             (Builtin::Gcd, &[mut a, mut b]) => {
                 while b != 0 {
@@ -259,6 +259,52 @@ impl Interpreter<'_> {
             }
         }
     }
+}
+
+/// Reads an integer as `int` does. With base 0, its prefix selects the base.
+fn parse_integer(text: &str, base: i64) -> Option<i64> {
+    let text = text.trim().to_ascii_lowercase();
+    let (sign, rest) = text.split_at(usize::from(text.starts_with(['+', '-'])));
+
+    let prefixed = [("0x", 16), ("0o", 8), ("0b", 2)].into_iter().find_map(|(prefix, own)| {
+        let digits = rest.strip_prefix(prefix).filter(|_| base == 0 || base == own)?;
+        Some((digits.strip_prefix('_').unwrap_or(digits), own))
+    });
+    let (digits, base) = prefixed.unwrap_or((rest, if base == 0 { 10 } else { base }));
+
+    // An underscore must stand between two digits.
+    if !(2..=36).contains(&base)
+        || digits.split('_').any(str::is_empty)
+        || digits.contains(['+', '-'])
+    {
+        return None;
+    }
+    i64::from_str_radix(&(sign.to_owned() + &digits.replace('_', "")), base as u32).ok()
+}
+
+/// Returns a power modulo the absolute value of `modulus`, or `None` if there is none.
+fn modular_power(base: i64, exponent: i64, modulus: i64) -> Option<i64> {
+    let modulus = i128::from(modulus).abs();
+    let mut base = i128::from(base).checked_rem_euclid(modulus)?;
+
+    // A negative exponent needs the inverse, which the extended Euclidean algorithm finds.
+    if exponent < 0 {
+        let (mut a, mut b) = ((base, 1), (modulus, 0));
+        while b.0 != 0 {
+            let quotient = a.0 / b.0;
+            (a, b) = (b, (a.0 % b.0, a.1 - quotient * b.1));
+        }
+        base = (a.0 == 1).then_some(a.1.rem_euclid(modulus))?;
+    }
+
+    let mut power = 1;
+    for bit in (0..64).rev() {
+        power = power * power % modulus;
+        if exponent.unsigned_abs() >> bit & 1 == 1 {
+            power = power * base % modulus;
+        }
+    }
+    Some(power as i64)
 }
 
 /// Hashes a string with FNV-1a, to 61 bits. Unlike Python's hash, it is the same in every run.
@@ -285,6 +331,8 @@ fn is_instance(value: &Value, class: &Value, at: SourceLocation) -> EvalResult<b
         Value::Tuple(all) => {
             return all.iter().try_fold(false, |is, it| Ok(is || is_instance(value, it, at)?));
         }
+        // This is the result of `type(None)`.
+        Value::None => return Ok(*value == Value::None),
         Value::Function(callable) => Some(&**callable),
         _ => None,
     };

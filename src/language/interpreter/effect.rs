@@ -69,8 +69,9 @@ impl Interpreter<'_> {
         let first = all.first().unwrap_or(&Value::None);
         match builtin {
             Builtin::Choice => {
-                let items = self.items_of(first, at)?;
-                Ok(items[self.choose(items.len(), at)?].clone())
+                let items = self.unordered_items_of(first, at)?;
+                let index = self.choose(items.len(), at)?;
+                Ok(items[self.position_of_choice(&items, index)].clone())
             }
             Builtin::RandInt | Builtin::RandRange => {
                 let mut bounds = all.to_vec();
@@ -221,11 +222,13 @@ impl Interpreter<'_> {
         count: Option<&Value>,
         at: SourceLocation,
     ) -> EvalResult<Value> {
-        let mut left = self.items_of(items, at)?.to_vec();
+        let mut left = self.unordered_items_of(items, at)?.to_vec();
         let mut chosen = Vec::new();
         for _ in 0..self.integer(count.unwrap_or(&Value::None), at)? {
             self.spend_each(left.len(), at)?;
-            chosen.push(left.remove(self.choose(left.len(), at)?));
+            let index = self.choose(left.len(), at)?;
+            let index = self.position_of_choice(&left, index);
+            chosen.push(left.remove(index));
         }
         self.collect(Collection::List, chosen, at)
     }
@@ -296,7 +299,7 @@ impl Interpreter<'_> {
             Value::Int(_) => std::slice::from_ref(to),
             _ if message.call.is_some() => return Err(invalid_callee(to, at)),
             _ => {
-                items = self.items_of(to, at)?;
+                items = self.unordered_items_of(to, at)?;
                 &items[..]
             }
         };

@@ -49,7 +49,7 @@ impl Interpreter<'_> {
         let (value, iterator) = self.evaluate_iterable(items)?;
         let node = self.latest_node();
         let first_items = self.items_of(&value, items.at)?;
-        let iterator = iterator.unwrap_or_else(|| iterator_of(&value));
+        let iterator = iterator.unwrap_or_else(|| self.iterator_of(&value, items.at));
         Ok(Loop { first_items, iterator, start, node, position: 0, at: items.at })
     }
 
@@ -75,7 +75,24 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         self.items_of(value, at)?;
-        Ok(iterator_of(value))
+        Ok(self.iterator_of(value, at))
+    }
+
+    /// Returns the iterator of a collection or a string.
+    fn iterator_of(&mut self, value: &Value, at: SourceLocation) -> Value {
+        match value {
+            Value::List(_) => value.clone(),
+            Value::Dict(_) => view_of(value, Method::Keys),
+            Value::Set(items) if self.is_repetition() && items.len() > 1 => {
+                Value::list(self.in_set_order(items.clone(), at).to_vec())
+            }
+            Value::Set(items) if value.identity().is_some() => {
+                let size = Value::Int(items.len() as i64);
+                tagged(Callable::Builtin(Builtin::Set), vec![value.clone(), size])
+            }
+            Value::Text(text) => Value::list(text.chars().map(super::text::character).collect()),
+            _ => value.items().map_or(Value::None, Value::List),
+        }
     }
 
     /// Returns the item that an iterator now has at a position.
@@ -139,7 +156,7 @@ impl Interpreter<'_> {
                 continue;
             }
             let (value, iterator) = self.evaluate_iterable(part)?;
-            iterators.push(iterator.unwrap_or_else(|| iterator_of(&value)));
+            iterators.push(iterator.unwrap_or_else(|| self.iterator_of(&value, call.at)));
             arguments.positional.push(value);
         }
         let items = self.builtin(builtin, &arguments, call.at)?;
@@ -275,20 +292,6 @@ impl Interpreter<'_> {
 fn tagged(tag: Callable, mut operands: Vec<Value>) -> Value {
     operands.insert(0, Value::Function(Arc::new(tag)));
     Value::tuple(operands)
-}
-
-/// Returns the iterator of a collection or a string.
-fn iterator_of(value: &Value) -> Value {
-    match value {
-        Value::List(_) => value.clone(),
-        Value::Dict(_) => view_of(value, Method::Keys),
-        Value::Set(items) if value.identity().is_some() => {
-            let size = Value::Int(items.len() as i64);
-            tagged(Callable::Builtin(Builtin::Set), vec![value.clone(), size])
-        }
-        Value::Text(text) => Value::list(text.chars().map(super::text::character).collect()),
-        _ => value.items().map_or(Value::None, Value::List),
-    }
 }
 
 pub(super) fn zip_of(iterators: Vec<Value>) -> Value {

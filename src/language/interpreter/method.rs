@@ -41,6 +41,15 @@ impl Interpreter<'_> {
         arguments.check(method.signature(), at)?;
         self.spend(total_size(&arguments.positional), at)?;
 
+        if let (Value::Set(items), Method::Pop, []) = (&receiver, method, &arguments.positional[..])
+        {
+            let first = self.in_set_order(items.clone(), at).first().cloned();
+            let first = first.ok_or_else(|| empty_error(at))?;
+            let removed = std::slice::from_ref(&first);
+            self.change(receiver, at, |it| mutate_in_place(it, Method::Discard, removed, at))?;
+            return Ok(first);
+        }
+
         let rebuilds = matches!(
             method,
             Extend
@@ -133,6 +142,7 @@ impl Interpreter<'_> {
         self.spend(dict.size().values.saturating_add(other.size().values), at)?;
         let more: Vec<(Value, Value)> = match other {
             Value::Dict(more) => more.in_order().cloned().collect(),
+            Value::None if dict.is_counter() => Vec::new(),
             _ if dict.is_counter() => {
                 self.items_of(other, at)?.iter().map(|it| (it.clone(), Value::Int(1))).collect()
             }
@@ -217,7 +227,8 @@ impl Interpreter<'_> {
             (Value::Dict(entries), Method::MostCommon) if value.is_counter() => {
                 self.spend(value.size().values, at)?;
                 let counted = entries.in_order().map(|it| (it.1.clone(), pair(it))).collect();
-                let count = all.first().map_or(Ok(i64::MAX), |it| self.integer(it, at))?;
+                let count = all.first().filter(|it| **it != Value::None);
+                let count = count.map_or(Ok(i64::MAX), |it| self.integer(it, at))?;
                 let mut pairs = super::sequence::sort_by_key(counted, true);
                 pairs.truncate(count.clamp(0, pairs.len() as i64) as usize);
                 Value::list(pairs)
@@ -237,6 +248,11 @@ impl Interpreter<'_> {
                 let index = items[start..].iter().position(|one| one.is_same_key(&all[0]));
                 Value::Int((start + index.ok_or_else(|| not_found_error(&all[0], at))?) as i64)
             }
+            // The keys and the items of a dict are lists here.
+            (Value::List(_), Method::IsDisjoint) => {
+                let set = self.convert(Collection::Set, value, at)?;
+                self.call_method(&set, method, arguments, at)?
+            }
             (Value::Set(_), _) => {
                 let operator = match method {
                     Method::Union => Operator::Union,
@@ -250,7 +266,7 @@ impl Interpreter<'_> {
                 let result = self.fold_sets(value, operator, all, at)?;
                 if method == Method::IsDisjoint { Value::Bool(!result.is_true()) } else { result }
             }
-            (Value::Int(number), Method::BitLength) => {
+            (_, Method::BitLength) if let Some(number) = number(value) => {
                 Value::Int((64 - number.unsigned_abs().leading_zeros()).into())
             }
             _ => return Err(unsupported_method_error(value, method, at)),
@@ -306,11 +322,6 @@ fn mutate_in_place(
                 .position(|one| one.is_same_key(item))
                 .ok_or_else(|| missing_item_error(item, at))?;
             Arc::make_mut(items).modify_items(|all| all.remove(index));
-        }
-        (Value::Set(items), Method::Pop, []) => {
-            let Some(first) = items.first().cloned() else { return Err(empty_error(at)) };
-            Arc::make_mut(items).modify_items(|all| all.remove(0));
-            return Ok(first);
         }
         (Value::List(_), Method::Pop, []) => return remove(value, &Value::Int(-1), at),
         (Value::List(_), Method::PopLeft, _) => return remove(value, &Value::Int(0), at),

@@ -13,6 +13,7 @@ macro_rules! fail {
 mod assign;
 mod builtin;
 mod call;
+mod counter;
 mod effect;
 mod expression;
 mod fraction;
@@ -23,6 +24,7 @@ mod operation;
 mod record;
 mod recorder;
 mod sequence;
+mod set_order;
 mod task;
 mod text;
 
@@ -34,6 +36,7 @@ use crate::program::Program;
 use crate::value::{Items, Size, Value, total_size};
 use call::Frame;
 use object::Changes;
+use set_order::SetOrder;
 use std::cell::Cell;
 use std::sync::Arc;
 
@@ -125,6 +128,7 @@ pub struct Interpreter<'a> {
     /// True if `disk` variables have changed since they were last persisted.
     is_dirty: bool,
     changes: Changes,
+    set_order: SetOrder,
     /// The stack of local variables. Those of the current function start at `base`.
     locals: Vec<Option<Value>>,
     base: usize,
@@ -158,6 +162,7 @@ impl<'a> Interpreter<'a> {
             watched: None,
             is_dirty: false,
             changes: Changes::default(),
+            set_order: SetOrder::default(),
             locals: Vec::with_capacity(16),
             base: 0,
             frames: Vec::new(),
@@ -375,7 +380,18 @@ impl<'a> Interpreter<'a> {
         Err(self.program.assertion_error(condition.at, text).into())
     }
 
+    /// Returns the items of a collection or a string, for a use that may depend on their order.
     fn items_of(&mut self, value: &Value, at: SourceLocation) -> EvalResult<Arc<Items<Value>>> {
+        let items = self.unordered_items_of(value, at)?;
+        Ok(if let Value::Set(_) = value { self.in_set_order(items, at) } else { items })
+    }
+
+    /// Like [`Self::items_of`], for a use that cannot depend on the order of a set.
+    fn unordered_items_of(
+        &mut self,
+        value: &Value,
+        at: SourceLocation,
+    ) -> EvalResult<Arc<Items<Value>>> {
         if let Value::Text(text) = value {
             self.spend_each(text.len(), at)?;
             return Ok(Arc::new(Items::new(text.chars().map(text::character).collect())));

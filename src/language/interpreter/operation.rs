@@ -1,11 +1,12 @@
 //! Operators, slices and collection construction.
 
+use super::text::character;
 use super::{EvalResult, EvalStop, Interpreter, MAX_MEMORY};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::class::ClassKind;
 use crate::diagnostic::{SourceLocation, diagnostic};
-use crate::differences::runtime::check_order;
-use crate::value::{Items, Measure, Size, Value, find_dict_entry, text_size, total_size};
+use crate::differences::runtime::{Difference, check_order};
+use crate::value::{Items, Measure, Missing, Size, Value, find_dict_entry, text_size, total_size};
 use std::sync::Arc;
 
 impl Interpreter<'_> {
@@ -80,6 +81,14 @@ impl Interpreter<'_> {
         };
         self.spend(cost(left).saturating_add(cost(right)), at)?;
         let value = match (left, operator, right) {
+            _ if left.is_counter() && right.is_counter() => self
+                .combine_counters(operator, left, right, at)?
+                .ok_or_else(|| operand_type_error(left, right, at))?,
+            // The parser writes `+counts` as `0 + counts`.
+            (Value::Int(0), Plus | Minus, _) if right.is_counter() => {
+                let empty = Value::dict(Vec::new()).with_missing(Missing::Counter);
+                self.combine(operator, &empty, right, at)?
+            }
             (Value::List(a), Plus, Value::List(b)) => Value::list([&a[..], &b[..]].concat()),
             (Value::Tuple(a), Plus, Value::Tuple(b)) => Value::tuple([&a[..], &b[..]].concat()),
             (Value::Text(a), Plus, Value::Text(b)) => Value::text(&[&a[..], &b[..]].concat()),
@@ -90,9 +99,10 @@ impl Interpreter<'_> {
                 self.repeat(right, left, at)?
             }
             (Value::Text(template), Remainder, _) => self.interpolate(template, right, at)?,
-            (Value::Dict(_), Union, Value::Dict(_)) if !left.is_counter() => {
-                self.merge(left, right, at)?
+            (Value::Dict(a), Union, Value::Dict(b)) if left.is_counter() => {
+                Value::dict(a.in_order().chain(b.in_order()).cloned().collect())
             }
+            (Value::Dict(_), Union, Value::Dict(_)) => self.merge(left, right, at)?,
             (Value::Set(a), Union, Value::Set(b)) => Value::set([&a[..], &b[..]].concat()),
             (Value::Set(a), Intersection, Value::Set(b)) => Value::set(select(a, b, true)),
             (Value::Set(a), Minus, Value::Set(b)) => Value::set(select(a, b, false)),
@@ -258,6 +268,11 @@ pub(super) fn entry(pair: &Value, at: SourceLocation) -> EvalResult<(Value, Valu
     {
         return Ok((key.clone(), value.clone()));
     }
+    if let Value::Text(text) = pair
+        && let [key, value] = text.chars().take(3).collect::<Vec<_>>()[..]
+    {
+        return Ok((character(key), character(value)));
+    }
     let pair = pair.to_short_string();
     fail!(
         at,
@@ -362,6 +377,9 @@ pub(super) fn calculate(
         Operator::Intersection => Some(left & right),
         Operator::Xor => Some(left ^ right),
         Operator::Power | Operator::ShiftLeft | Operator::ShiftRight if right < 0 => {
+            if operator == Operator::Power && left != 0 {
+                Difference::UnsupportedNumber.note();
+            }
             return fail!(
                 at,
                 "Only integers are supported, so an exponent or a shift cannot be negative.",
@@ -379,7 +397,10 @@ pub(super) fn calculate(
     match number {
         Some(number) => Ok(Value::Int(number)),
         None if right == 0 => fail!(at, "Division by zero.", "除数为零。"),
-        None => fail!(at, "This number is too large.", "这个数太大了。"),
+        None => {
+            Difference::UnsupportedNumber.note();
+            fail!(at, "This number is too large.", "这个数太大了。")
+        }
     }
 }
 

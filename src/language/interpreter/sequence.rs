@@ -82,7 +82,8 @@ impl Interpreter<'_> {
                 items.iter().enumerate().map(pair).collect()
             }
             Builtin::Combinations | Builtin::Permutations => {
-                let count = second.map_or(Ok(items.len() as i64), |it| self.integer(it, at))?;
+                let count = second.filter(|it| **it != Value::None);
+                let count = count.map_or(Ok(items.len() as i64), |it| self.integer(it, at))?;
                 match usize::try_from(count).ok().filter(|count| *count <= items.len()) {
                     Some(count) => self.selections(builtin, &vec![items.clone(); count], at)?,
                     None => Vec::new(),
@@ -141,8 +142,11 @@ impl Interpreter<'_> {
         value: &Value,
         at: SourceLocation,
     ) -> EvalResult<Value> {
-        let items = self.items_of(value, at)?.to_vec();
-        self.collect(kind, items, at)
+        let items = match kind {
+            Collection::Set => self.unordered_items_of(value, at)?,
+            _ => self.items_of(value, at)?,
+        };
+        self.collect(kind, items.to_vec(), at)
     }
 
     pub(super) fn range(&mut self, all: &[Value], at: SourceLocation) -> EvalResult<Value> {
@@ -174,6 +178,10 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         let options = match &arguments.positional[..] {
+            // Only a key can make two items of a set tie.
+            [set @ Value::Set(_)] if arguments.keyword("key").is_none() => {
+                Value::list(self.unordered_items_of(set, at)?.to_vec())
+            }
             [one] => self.checked_iterator(one, at)?,
             all => Value::list(all.to_vec()),
         };
@@ -211,7 +219,10 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         let mark = self.mark();
-        let mut items = self.items_of(value, at)?.to_vec();
+        let mut items = match arguments.keyword("key") {
+            Some(_) => self.items_of(value, at)?.to_vec(),
+            None => self.unordered_items_of(value, at)?.to_vec(),
+        };
         let mut keys = Vec::with_capacity(items.len());
         for item in &mut items {
             self.refresh(item, mark, at)?;

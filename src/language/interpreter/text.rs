@@ -1,11 +1,12 @@
 //! String methods and formatting.
 
 use super::call::Arguments;
-use super::method::{not_found_error, unsupported_method_error};
+use super::method::{clamp_index, not_found_error, unsupported_method_error};
 use super::operation::number;
 use super::{EvalResult, EvalStop, Interpreter};
 use crate::ast::{Collection, Expression};
 use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::differences::runtime::Difference;
 use crate::library::Method;
 use crate::value::{Measure, Size, Value, text_size};
 use std::fmt::Write;
@@ -96,7 +97,11 @@ impl Interpreter<'_> {
             ("b", Some(number)) => format!("{number:b}"),
             ("x", Some(number)) => format!("{number:x}"),
             ("" | "s", None) => value.to_string(),
-            _ => return Err(format_error(at)),
+            ("d" | "b" | "x", None) | ("s", Some(_)) => return Err(format_error(at)),
+            _ => {
+                Difference::UnsupportedFormat.note();
+                return Ok(Value::text(&value.to_string()));
+            }
         };
         let padding = width.saturating_sub(sign.len() + body.chars().count());
         let has_zeros = digits.starts_with('0');
@@ -120,6 +125,8 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         self.spend_each(template.len(), at)?;
+        // Python takes these for a mapping, of which a template may use nothing.
+        let may_be_unused = matches!(values, Value::Dict(_) | Value::List(_));
         let values =
             if let Value::Tuple(all) = values { all } else { std::slice::from_ref(values) };
         let mut values = values.iter();
@@ -132,12 +139,16 @@ impl Interpreter<'_> {
                 Some('s') => next()?.clone(),
                 Some('r') => self.repr(next()?, at)?,
                 Some('d') => Value::Int(self.integer(next()?, at)?),
-                _ => return Err(format_error(at)),
+                None => return Err(format_error(at)),
+                Some(_) => {
+                    Difference::UnsupportedFormat.note();
+                    return Ok(Value::text(template));
+                }
             };
             self.append(&mut text, &value, at)?;
             rest = &after[1..];
         }
-        if values.next().is_some() {
+        if values.next().is_some() && !may_be_unused {
             Err(format_error(at))
         } else {
             Ok(Value::text(&(text + rest)))
@@ -160,6 +171,10 @@ impl Interpreter<'_> {
                 continue;
             }
             let (field, after) = after.split_once('}').ok_or_else(|| format_error(at))?;
+            if field.contains(['!', '.', '[', '{']) {
+                Difference::UnsupportedFormat.note();
+                return Ok(Value::text(template));
+            }
             let (name, format) = field.split_once(':').unwrap_or((field, ""));
             let index = if name.is_empty() { next.next() } else { name.parse().ok() };
             self.spend_each(arguments.keywords.len(), at)?;
@@ -201,11 +216,10 @@ impl Interpreter<'_> {
                 let zeros = "0".repeat(width.saturating_sub(text.chars().count()));
                 Value::text(&format!("{sign}{zeros}{digits}"))
             }
-            (Method::Split, Value::None) if all.len() < 2 => self.collect(
-                Collection::List,
-                text.split_whitespace().map(Value::text).collect(),
-                at,
-            )?,
+            (Method::Split, Value::None) => {
+                let most = all.get(1).map_or(Ok(-1), |it| self.integer(it, at))?;
+                self.collect(Collection::List, split_at_whitespace(text, most), at)?
+            }
             (Method::Strip, Value::None) => Value::text(text.trim()),
             (Method::LeftStrip, Value::None) => Value::text(text.trim_start()),
             (Method::RightStrip, Value::None) => Value::text(text.trim_end()),
@@ -218,9 +232,7 @@ impl Interpreter<'_> {
                 };
                 Value::Bool(options.iter().any(matches))
             }
-            (Method::Count | Method::Index, _) if all.len() == 1 => {
-                self.search_text(text, method, all, at)?
-            }
+            (Method::Count | Method::Index, _) => self.search_text(text, method, all, at)?,
             _ if method > Method::Join => self.search_text(text, method, all, at)?,
             _ => return Err(unsupported_method_error(&Value::Text(text.clone()), method, at)),
         };
@@ -236,15 +248,23 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         let part = self.text(&all[0], at)?;
-        let position = || text.find(part).map(|index| text[..index].chars().count() as i64);
+        let position_from = |start: usize| {
+            let rest: String = text.chars().skip(start).collect();
+            rest.find(part).map(|index| (start + rest[..index].chars().count()) as i64)
+        };
         Ok(match method {
             Method::StartsWith => Value::Bool(text.starts_with(part)),
             Method::EndsWith => Value::Bool(text.ends_with(part)),
             Method::RemovePrefix => Value::text(text.strip_prefix(part).unwrap_or(text)),
             Method::RemoveSuffix => Value::text(text.strip_suffix(part).unwrap_or(text)),
             Method::Count => Value::Int(text.matches(part).count() as i64),
-            Method::Find => Value::Int(position().unwrap_or(-1)),
-            Method::Index => Value::Int(position().ok_or_else(|| not_found_error(&all[0], at))?),
+            Method::Find => Value::Int(position_from(0).unwrap_or(-1)),
+            Method::Index => {
+                let start = all.get(1).filter(|it| **it != Value::None);
+                let start = start.map_or(Ok(0), |it| self.integer(it, at))?;
+                let position = position_from(clamp_index(start, text.chars().count()));
+                Value::Int(position.ok_or_else(|| not_found_error(&all[0], at))?)
+            }
             Method::Replace => {
                 let new = self.text(&all[1], at)?;
                 self.reserve_text(text.matches(part).count().saturating_mul(new.len()), at)?;
@@ -275,11 +295,25 @@ impl Interpreter<'_> {
     }
 }
 
+/// Splits a string at runs of whitespace, at most `most` times unless that is negative.
+fn split_at_whitespace(text: &str, most: i64) -> Vec<Value> {
+    let mut parts = Vec::new();
+    let mut rest = text.trim_start();
+    while parts.len() as i64 != most
+        && let Some((word, after)) = rest.split_once(char::is_whitespace)
+    {
+        parts.push(Value::text(word));
+        rest = after.trim_start();
+    }
+    parts.extend((!rest.is_empty()).then(|| Value::text(rest)));
+    parts
+}
+
 fn format_error(at: SourceLocation) -> EvalStop {
     diagnostic!(
         at,
-        "This format is not supported, or does not match its values. Write an f-string, such as `f\"{{term}}\"` or `f\"{{term:>3}}\"`.",
-        "不支持这个格式，或者它与给出的值不匹配。请用 f 字符串，例如 `f\"{{term}}\"` 或 `f\"{{term:>3}}\"`。"
+        "This format does not match its values. Write an f-string, such as `f\"{{term}}\"` or `f\"{{term:>3}}\"`.",
+        "这个格式与给出的值不匹配。请用 f 字符串，例如 `f\"{{term}}\"` 或 `f\"{{term:>3}}\"`。"
     )
     .into()
 }

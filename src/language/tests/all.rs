@@ -13,4 +13,5 @@ mod harness;
 mod objects;
 mod programs;
 mod semantics;
+mod set_order;
 mod warnings;

@@ -1,6 +1,7 @@
 //! Differential tests against CPython. `generate.py` writes the golden file and runs the program.
 
 mod coroutines;
+mod edges;
 mod sharing;
 
 use crate::harness::format_diagnostics;
