@@ -339,7 +339,9 @@ fn simulated_run_must_reach_its_goals_despite_the_declared_faults() {
         // The crash interrupts the sending, so that even a reliable link delivers nothing.
         (&TELLS.replace("correct: assume = 0\n", ""), "With 1 crash and 1 lost message,"),
     ] {
-        let cause = cause(source);
+        let simulated =
+            program(source).search(SearchTarget::Violation, SearchRound::Delays, English);
+        let cause = simulated.ok().and_then(|it| it.finding).expect("a counterexample").cause;
         assert!(cause.contains(faults), "{cause}");
     }
 }

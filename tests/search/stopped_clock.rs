@@ -2,9 +2,8 @@
 
 use bivalent::session::open;
 use bivalent::wire::fragment::pack;
-use bivalent::wire::search::judge::Verdict;
 use bivalent::wire::search::schedule::SearchPortfolio;
-use bivalent::wire::{FaultBudget, SearchTarget};
+use bivalent::wire::{FaultBudget, SearchTarget, Verdict};
 use bivalent::words::Language::English;
 
 const MODEL: &str = "processes: assume = 2\nlinks: assume = 'reliable'\ncrashes: assume = 0\n";
@@ -81,7 +80,8 @@ fn finds_failure(source: &str) -> [bool; 2] {
     let verdict = rounds.verdict();
     assert!(!matches!(verdict, Verdict::Proved { .. }), "{source}");
 
-    let status = run.explore(SearchTarget::Violation, faults, 100_000, English).expect(source);
+    let advance = || run.explore(SearchTarget::Violation, faults, 100_000, English).expect(source);
+    let status = std::iter::repeat_with(advance).find(|it| it.told.is_some()).expect(source);
     if let Some(way) = status.way.as_ref().filter(|way| !way.is_empty()) {
         run.act(way).expect("the failure replays with the real clock");
     }

@@ -1,5 +1,6 @@
 //! Inspects the locks of a process, and the invocations that wait for them.
 
+use crate::ast::Awaited;
 use crate::process::Process;
 use crate::program::Program;
 use crate::value::Value;
@@ -13,9 +14,11 @@ pub struct HeldLock {
 }
 
 impl Program {
-    /// True if the program has a lock or a task.
-    pub fn has_scheduler(&self) -> bool {
-        self.calls.scheduler.is_some()
+    /// True if the program has an `async with`.
+    pub fn takes_locks(&self) -> bool {
+        let mut takes_locks = false;
+        super::for_each_await(&self.functions, &mut |it, _| takes_locks |= it == Awaited::Lock);
+        takes_locks
     }
 }
 

@@ -239,6 +239,12 @@ impl Program {
         self.calls.after_step.is_some()
     }
 
+    /// True if a `call` names an `async def`. Any other handler replies at once.
+    pub fn calls_async_handler(&self) -> bool {
+        let mut callees = self.messages.iter().filter(|handler| handler.takes_call);
+        callees.any(|handler| self.function(handler.function).is_async)
+    }
+
     /// Returns what the caller does with a message, if it is the reply to a call.
     pub fn use_of_reply(&self, message: &Message) -> Option<&ResultUse> {
         answered_kind(&message.kind)?;

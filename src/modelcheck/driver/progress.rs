@@ -9,7 +9,7 @@ use crate::explore::{
     Check, CounterexampleKind, CounterexampleTrace, Deadlock, FaultCounts, Limits, ModelChecker,
     Obstacle, Replay, Waits, checks_liveness,
 };
-use bivalent_engine::sim::{Action, Process, ProcessId};
+use bivalent_engine::sim::{Action, Process};
 use bivalent_protocols::own::{self, Wait};
 use bivalent_wire::property::{NO_DEADLOCK, NO_ERRORS, as_noun, describe_deadlock};
 use bivalent_wire::search::schedule::tuning::{
@@ -219,6 +219,11 @@ impl Driver<'_> {
         }
     }
 
+    /// True if the run has a program with an `async with`.
+    pub(super) fn takes_locks(&self) -> bool {
+        own::scripts(self.start().engine()).first().is_some_and(|it| it.program().takes_locks())
+    }
+
     /// Checks that no task waits for a lock forever. Other endless waits may be long polls.
     pub(super) fn check_locks(
         &self,
@@ -227,11 +232,8 @@ impl Driver<'_> {
         result: &mut RoundResult,
         language: Language,
     ) {
-        let first = self.start().engine().configuration().state_of(ProcessId(0));
-        let has_locks =
-            own::script_of(&first.process).is_some_and(|it| it.program().has_scheduler());
         // A wait that follows a crash or a loss is a matter for an `eventually_` property.
-        if !has_locks || !self.can_judge_progress(query) || self.has_past_faults() {
+        if !self.takes_locks() || !self.can_judge_progress(query) || self.has_past_faults() {
             return;
         }
 
@@ -279,7 +281,13 @@ impl Driver<'_> {
     ) {
         // Without faults, nothing else blocks a handler.
         let may_block = self.program().is_some_and(own::waits_for_conditions);
-        if !may_block || !self.can_judge_progress(query) || self.has_past_faults() {
+        let scripts = own::scripts(self.start().engine());
+        let may_delay_reply = scripts.first().is_some_and(|it| it.program().calls_async_handler());
+        if !may_block
+            || !may_delay_reply
+            || !self.can_judge_progress(query)
+            || self.has_past_faults()
+        {
             return;
         }
 

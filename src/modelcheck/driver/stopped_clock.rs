@@ -9,7 +9,7 @@ use crate::explore::Replay;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::sim::{Action, MessageId, TimerId, Timing};
 use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::own::{self, RACING_CLOCK, STOPPED_CLOCK, TASK_CLOCK};
+use bivalent_protocols::own::{RACING_CLOCK, STOPPED_CLOCK, TASK_CLOCK};
 use bivalent_session::{OpenRun, open_at_link_step};
 use bivalent_wire::RoundResult;
 use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
@@ -52,11 +52,9 @@ impl Driver<'_> {
         }
 
         let has_goals = self.start().monitors().iter().any(|it| it.must_hold_eventually());
-        let scripts = own::scripts(self.start().engine());
-        let has_locks = scripts.first().is_some_and(|it| it.program().has_scheduler());
         // Such timers advance the clocks of a replay, whose messages then carry other times.
         let may_fail_to_replay = model.timing == Timing::OnTime;
-        has_goals || has_locks || may_fail_to_replay
+        has_goals || self.takes_locks() || may_fail_to_replay
     }
 
     /// Opens the run at its current step, with another value of [`TASK_CLOCK`].
