@@ -8,7 +8,7 @@ use super::start::SearchStart;
 use bivalent_playground::Session;
 use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::words::{Language, Phrase, group_digits};
-use bivalent_wire::{SearchTarget, say};
+use bivalent_wire::{SearchRound, SearchTarget, say};
 use std::error::Error;
 use std::io::IsTerminal;
 use std::sync::atomic::Ordering;
@@ -23,7 +23,22 @@ pub const DEFAULT_TIME_LIMIT_SECONDS: u32 = 10;
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
-/// Searches for a counterexample on `threads` threads, for at most `seconds` seconds.
+/// The resources of a search.
+#[derive(Clone, Copy)]
+pub struct Resources {
+    pub seconds: u32,
+    pub threads: usize,
+    /// The memory of a program's proof, in bytes.
+    pub proof_bytes: u64,
+}
+
+/// The run that takes every turn of a program's proof, so that only one thread holds its states.
+struct Prover {
+    run: Mutex<Box<Session>>,
+    bytes: u64,
+}
+
+/// Searches for a counterexample until the portfolio or the time ends.
 ///
 /// # Errors
 /// Returns an error if the run cannot be opened or searched.
@@ -31,23 +46,18 @@ pub fn run_portfolio_search(
     from: &SearchStart,
     portfolio: SearchPortfolio,
     target: SearchTarget,
-    seconds: u32,
-    threads: usize,
+    Resources { seconds, threads, proof_bytes }: Resources,
     language: Language,
 ) -> Result<SearchPortfolio, Box<dyn Error>> {
     let shared = Arc::new(Mutex::new(portfolio));
-    // Opening the first run reports an invalid link before any thread starts.
-    let mut first = Some(from.open()?);
+    // This reports an invalid link before any thread starts.
+    let prover = Arc::new(Prover { run: Mutex::new(from.open()?), bytes: proof_bytes });
     let (done, rounds) = mpsc::channel();
     for _ in 0..threads {
-        let run = match first.take() {
-            Some(run) => run,
-            None => from.open()?,
-        };
-        let shared = shared.clone();
-        let done = done.clone();
+        let run = from.open()?;
+        let (prover, shared, done) = (prover.clone(), shared.clone(), done.clone());
         // A thread that is still in a round at the deadline ends with the process.
-        thread::spawn(move || run_rounds(&run, target, &shared, &done, language));
+        thread::spawn(move || run_rounds(&run, &prover, target, &shared, &done, language));
     }
     drop(done);
     let start = Instant::now();
@@ -76,6 +86,7 @@ pub fn run_portfolio_search(
 /// Takes search jobs from the shared portfolio and runs them until none are left.
 fn run_rounds(
     run: &Session,
+    prover: &Prover,
     target: SearchTarget,
     shared: &Mutex<SearchPortfolio>,
     done: &mpsc::Sender<Result<(), Phrase>>,
@@ -83,7 +94,12 @@ fn run_rounds(
 ) {
     loop {
         let Some((nth, round)) = lock(shared).assign_next_search() else { return };
-        let searched = run.search(target, round, language);
+        let searched = match round {
+            SearchRound::Proof { .. } => {
+                lock(&prover.run).search_with_memory(target, round, prover.bytes, language)
+            }
+            _ => run.search(target, round, language),
+        };
         let result = searched.map(|searched| lock(shared).record_result(nth, searched));
         let is_refused = result.is_err();
 
@@ -94,6 +110,6 @@ fn run_rounds(
     }
 }
 
-fn lock(search: &Mutex<SearchPortfolio>) -> MutexGuard<'_, SearchPortfolio> {
-    search.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
+    shared.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -9,7 +9,7 @@ use bivalent_engine::run::{InputError, ProtocolText, RunError, Scenario, TimeMac
 use bivalent_engine::sim::{Action, ProcessId};
 #[cfg(feature = "cli")]
 use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
-use bivalent_modelcheck::{Driver, ExhaustiveSearch, PausedProof, flp};
+use bivalent_modelcheck::{Driver, ExhaustiveSearch, PausedProof, explore::Limits, flp};
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::diagram::trace::Trace;
 use bivalent_session::TracePart;
@@ -644,8 +644,20 @@ impl Session {
         round: SearchRound,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
+        self.search_with_memory(sought, round, Limits::ROUND.bytes, language)
+    }
+
+    /// Like [`Self::search`], but a program's proof may use `bytes` of memory.
+    pub fn search_with_memory(
+        &self,
+        sought: SearchTarget,
+        round: SearchRound,
+        bytes: u64,
+        language: Language,
+    ) -> Result<RoundResult, Phrase> {
         let mut proof = self.proof.lock().unwrap_or_else(PoisonError::into_inner);
-        self.driver().run_search_round(&mut proof, sought, round, language)
+        let driver = self.driver().with_limits(Limits { bytes, ..Limits::ROUND });
+        driver.run_search_round(&mut proof, sought, round, language)
     }
 
     /// Returns the runs and properties that a search covers, besides its fault budget.

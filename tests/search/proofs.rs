@@ -5,6 +5,7 @@ use bivalent::session::{Link, open, open_at_link_step};
 use bivalent::sim::KeyedRng;
 use bivalent::wire::fragment::pack;
 use bivalent::wire::search::schedule::SearchPortfolio;
+use bivalent::wire::search::series::SearchSeries;
 use bivalent::wire::{
     Conclusion, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchSummary,
     SearchTarget,
@@ -147,6 +148,53 @@ def eventually_heard(processes):
             "{}",
             summary.text
         );
+    }
+}
+
+#[test]
+fn check_of_waits_runs_only_where_it_can_fail() {
+    let model = "processes: assume = 1\nlinks: assume = 'reliable'\ncrashes: assume = 0\n";
+    let head = "lock = asyncio.Lock()\nis_open = False\n\
+        def on_open(sender):\n    is_open = True\n\
+        async def enter():\n    await wait_until(lambda: is_open)\n\
+        async def on_enter(sender):\n    await enter()\n\
+        async def on_start():\n    send(0, 'open')\n    ";
+    for (body, can_fail) in [
+        ("await enter()", false),
+        ("await asyncio.gather(enter(), enter())", false),
+        ("await call(0, 'open')", false),
+        ("await call(0, 'enter')", true),
+        ("async with lock: await enter()", true),
+    ] {
+        // The search for violations visits all its states at once, and every later check gives up.
+        let run = bivalent_session::open_url(&link(&format!("{model}{head}{body}\n"))).expect(body);
+        let limits = Limits { bytes: 0, ..Limits::ROUND };
+        let driver = Driver::new(&run, SearchAssumptions::default()).with_limits(limits);
+        let round = SearchRound::Exhaustive { faults: FaultBudget::default(), most: 1_000 };
+        let result = driver.run_search_round(&mut None, SearchTarget::Violation, round, English);
+        assert_eq!(result.expect(body).gave_up, can_fail, "{body}");
+    }
+}
+
+#[test]
+fn page_names_the_command_if_the_proof_lacks_memory() {
+    let run = bivalent_session::open_url(&link(COUNTER)).expect("the program opens");
+    for (states, is_named) in [(2, true), (usize::MAX, false)] {
+        let limits = Limits { states, ..Limits::ROUND };
+        let driver = Driver::new(&run, SearchAssumptions::default()).with_limits(limits);
+        let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_max_searches(2);
+        let mut series = SearchSeries::new(driver.plan(English), &portfolio);
+        while let Some(job) = series.assign() {
+            let result = match job.round {
+                SearchRound::Proof { .. } => driver
+                    .run_search_round(&mut None, SearchTarget::Violation, job.round, English)
+                    .expect("it is searched"),
+                _ => RoundResult { scope: driver.scope(English), ..RoundResult::default() },
+            };
+            series.record(job, result);
+        }
+        let text = series.summary(English).text;
+        assert_eq!(text.contains("`bivalent explore`"), is_named, "{text}");
     }
 }
 

@@ -6,7 +6,7 @@ mod result_table;
 
 pub use random::RandomSearchResult;
 
-use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, run_portfolio_search};
+use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, Resources, run_portfolio_search};
 use super::program::ProgramText;
 use super::seeds::{SeedRange, Shard, ShardResult, interrupt_flag};
 use super::start::SearchStart;
@@ -84,8 +84,8 @@ pub struct Arguments {
     #[arg(long, value_name = "N", conflicts_with = "depth_first",
           value_parser = clap::value_parser!(u16).range(1..=1024))]
     workers: Option<u16>,
-    /// Memory limit of each process, in megabytes or as in 8G [default: 2G]. The automatic search keeps
-    /// to it by using fewer threads
+    /// Memory limit of each process, in megabytes or as in 8G [default: 2G]. The automatic search divides
+    /// it between its threads and the proof of a program
     #[arg(long, value_name = "SIZE", value_parser = super::text::parse_size, conflicts_with = "random")]
     memory: Option<u64>,
     /// Runs N short random searches instead of an exhaustive one
@@ -179,15 +179,23 @@ impl Arguments {
         false
     }
 
-    /// Returns the number of threads that run rounds. Each round has its own memory.
-    fn round_threads(&self) -> usize {
-        // One thread makes the counts of a search with explicit bounds reproducible.
-        if self.is_manual() {
-            return 1;
-        }
+    /// Divides the memory among the threads, each of which runs one round at a time. The proof of a
+    /// program gets the rest, which is at least half.
+    fn resources(&self, is_program: bool) -> Resources {
+        let memory = self.memory.unwrap_or(DEFAULT_MEMORY_BYTES).max(MAX_BOUNDED_SEARCH_BYTES);
+        let for_rounds = if is_program { memory / 2 } else { memory };
+        let affordable = (for_rounds / MAX_BOUNDED_SEARCH_BYTES).max(1) as usize;
         let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
-        let affordable = self.memory.unwrap_or(DEFAULT_MEMORY_BYTES) / MAX_BOUNDED_SEARCH_BYTES;
-        self.workers.map_or(cores, usize::from).min(affordable.max(1) as usize)
+        let wanted = self.workers.map_or(cores, usize::from);
+
+        // One thread makes the counts of a search with explicit bounds reproducible.
+        let threads = if self.is_manual() { 1 } else { wanted.min(affordable) };
+        let rest = memory - threads as u64 * MAX_BOUNDED_SEARCH_BYTES;
+        Resources {
+            seconds: self.seconds,
+            threads,
+            proof_bytes: rest.max(MAX_BOUNDED_SEARCH_BYTES),
+        }
     }
 }
 
@@ -456,11 +464,10 @@ fn explore_automatically(
             "自动搜索可能占用 {megabytes} MB 内存，超过 --memory 的上限。要遵守这个上限，请指定搜索范围，例如 --timeouts 1。"
         ));
     }
-    let threads = arguments.round_threads();
-    let search =
-        run_portfolio_search(start, portfolio, target, arguments.seconds, threads, language)?;
-    let stall = search.simulated().and_then(|it| it.stall.as_ref());
     let run = start.open()?;
+    let resources = arguments.resources(run.search_scope(language).is_program);
+    let search = run_portfolio_search(start, portfolio, target, resources, language)?;
+    let stall = search.simulated().and_then(|it| it.stall.as_ref());
     let refined = search.counterexample().map(|found| run.refine(found.clone(), language).finding);
     let finding = refined.as_ref();
     let trace = finding.map(|finding| &*finding.way).or(search.stuck_trace()).map(str::to_owned);

@@ -8,7 +8,7 @@ use super::{Driver, report};
 use crate::explore::Limits;
 use bivalent_protocols::own;
 use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, OPERATIONS_PER_WORK,
+    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, MAX_REDUCTION_BYTES, OPERATIONS_PER_WORK,
     SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
 };
 use bivalent_wire::words::{Language, Phrase};
@@ -24,6 +24,7 @@ pub struct PausedProof {
     /// The states and the work of the search without reduction, once that has given up.
     earlier: (u64, u64),
     operations: u64,
+    has_tried_merging: bool,
 }
 
 impl PausedProof {
@@ -33,7 +34,11 @@ impl PausedProof {
 
     /// Searches until there is an outcome, or the allowed work is done.
     fn advance(&mut self, driver: &Driver) -> Result<Outcome, Phrase> {
-        let limits = driver.limits;
+        // Merging is tried at the same size with any limit, so that more memory delays no proof.
+        let mut limits = driver.limits;
+        if !self.has_tried_merging {
+            limits.bytes = limits.bytes.min(Limits::ROUND.bytes);
+        }
         self.search.allow_operations(limits.operations.saturating_sub(self.operations));
 
         while self.work() < self.allowed_work {
@@ -50,10 +55,6 @@ impl PausedProof {
             }
         }
         Ok(Outcome::Running)
-    }
-
-    fn is_merged(&self) -> bool {
-        self.search.current().reductions().merging
     }
 }
 
@@ -117,19 +118,28 @@ impl Driver<'_> {
                 allowed_work,
                 earlier: (0, 0),
                 operations: 0,
+                has_tried_merging: false,
             },
         };
         let mut outcome = proof.advance(self)?;
 
         // Merging rarely pays, so it is the last resort, and gets no more work than was spent.
-        let may_merge = !proof.is_merged() && proof.operations < self.limits.operations;
+        let may_merge = !proof.has_tried_merging && proof.operations < self.limits.operations;
         if matches!(outcome, Outcome::OutOfMemory) && may_merge {
+            proof.has_tried_merging = true;
+            let spent = (proof.search.states(), proof.search.current().work());
             let mut failed = self.round_result(&proof.search, &outcome, language);
-            proof.earlier = (proof.search.states(), proof.search.current().work());
-            drop(proof.search);
-            proof.search = start((proof.earlier.1 / WORK_PER_CALL) as usize)?;
-            if !proof.is_merged() {
-                drop(proof);
+
+            // Without room for both searches, the first must free its memory.
+            let has_room = self.limits.bytes >= Limits::ROUND.bytes + MAX_REDUCTION_BYTES;
+            let unmerged = has_room.then_some(proof.search);
+            let merged = start((spent.1 / WORK_PER_CALL) as usize)?;
+            if merged.current().reductions().merging {
+                (proof.search, proof.earlier) = (merged, spent);
+            } else if let Some(unmerged) = unmerged {
+                proof.search = unmerged;
+            } else {
+                drop(merged);
                 self.give_up(query, &mut failed, language);
                 return Ok(failed);
             }

@@ -6,11 +6,16 @@
 
 use super::schedule::SearchPortfolio;
 use super::schedule::tuning::{HEAD_START_ROUNDS, MAX_COMPARISON_ROUNDS, MAX_SHORT_TRACE_STEPS};
-use crate::words::{Language, join_sentences};
+use crate::words::{Language, Phrase, join_sentences};
 use crate::{
-    Conclusion, Counterexample, FaultBudget, RoundResult, SearchRound, SearchSummary, say,
+    Conclusion, Counterexample, FaultBudget, RoundResult, SearchRound, SearchSummary, phrase, say,
 };
 use serde::{Deserialize, Serialize};
+
+const USE_THE_COMMAND: Phrase = phrase!(
+    "The command `bivalent explore` can go further, because it has more memory.",
+    "命令 `bivalent explore` 可用的内存更多，能搜索得更远。"
+);
 
 /// The relation of a searched system to the open run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -197,7 +202,10 @@ impl SearchSeries {
     pub fn summary(&self, language: Language) -> SearchSummary {
         let (SearchSystem { step, note, .. }, search) = self.reported();
         let summary = search.summary(language);
-        let text = join_sentences(&[&summary.text, note], language);
+        let is_too_large =
+            summary.conclusion == Conclusion::Unproved && search.is_proof_too_large();
+        let remedy = if is_too_large { USE_THE_COMMAND.say(language) } else { "" };
+        let text = join_sentences(&[&summary.text, note, remedy], language);
         match summary.conclusion {
             Conclusion::Verified | Conclusion::Unproved
                 if *step > 0 && search.table(language).is_some() =>

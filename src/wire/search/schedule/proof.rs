@@ -21,6 +21,8 @@ pub(super) struct Proof {
     pub after_round: u32,
     is_running: bool,
     has_ended: bool,
+    /// True if the latest turn has reached its limits.
+    is_full: bool,
     /// The budget of the latest turn, and the states visited within it.
     latest: (FaultBudget, u64),
     /// The states visited within all budgets.
@@ -56,6 +58,11 @@ impl SearchPortfolio {
     /// Returns the number of states that rounds other than the proof's have visited.
     pub fn state_count_without_proof(&self) -> u64 {
         self.configurations - self.proof.states
+    }
+
+    /// True if the proof of a program has given up for lack of memory.
+    pub fn is_proof_too_large(&self) -> bool {
+        self.proof.is_full
     }
 
     /// True for the automatic search of a program, once a result has shown that it is one.
@@ -133,6 +140,7 @@ impl SearchPortfolio {
         proof.latest.1 += new_states;
         proof.states += new_states;
         proof.is_running = false;
+        proof.is_full = result.is_full;
 
         if result.finding.is_some() {
             proof.finding = result.finding.take().zip(result.sampled.take());
