@@ -36,10 +36,6 @@ const WRONG_ON_PURPOSE: [&str; 6] = [
     "if len(values) == n - 1:",
 ];
 
-/// The programs whose cross a `now()` removes, because only the model checker sees them miss their
-/// goals. No simulated run has a Byzantine process, or shows that a loop never ends.
-const LOSE_THEIR_CROSS: [&str; 2] = ["bracha", "self-stabilizing-ring"];
-
 /// Runs the visitor's search, and describes the counterexample if there is one. A run that only
 /// blocks after an undeclared fault is no counterexample.
 fn counterexample(link: &str) -> Option<String> {
@@ -234,9 +230,7 @@ fn logging_the_time_keeps_every_cross_and_adds_none() {
             crosses = links.map(|it| gets_cross(it, SEARCHES_PER_FIX_CHECK));
         }
 
-        let is_exception = LOSE_THEIR_CROSS.contains(&name.as_str());
-        let expected = if is_exception { [true, false] } else { [crosses[0]; 2] };
-        if crosses != expected {
+        if crosses[0] != crosses[1] {
             failures.push(format!("{name}: crosses without and with `now()` are {crosses:?}"));
         }
     }
