@@ -271,6 +271,8 @@ impl Interpreter<'_> {
         if lacks_default_key(value, key) {
             return self.add_default(value, key, at);
         }
+        // A member of a `StrEnum` has characters besides its attributes.
+        let value = if number(key).is_some() { value.plain() } else { value };
         let Value::Text(text) = value else {
             return enum_item(value, key, at)?.map_or_else(|| item(value, key, at).cloned(), Ok);
         };

@@ -105,6 +105,7 @@ impl Interpreter<'_> {
         let empty_dict = || Value::dict(Vec::new());
         Ok(match builtin {
             Builtin::Len => {
+                let first = first.plain();
                 // Counting the characters of a string takes linear time.
                 let is_text = matches!(first, Value::Text(_));
                 self.spend(if is_text { first.size().values } else { 0 }, at)?;
@@ -321,7 +322,11 @@ fn type_of(value: &Value) -> Option<Builtin> {
         Value::Tuple(_) => Builtin::Tuple,
         Value::List(_) => Builtin::List,
         Value::Set(_) => Builtin::Set,
-        Value::Dict(_) => Builtin::Dict,
+        Value::Dict(entries) => match entries.missing() {
+            Some(Missing::Counter) => Builtin::Counter,
+            Some(Missing::Default(_)) => Builtin::DefaultDict,
+            None => Builtin::Dict,
+        },
         Value::None | Value::Function(_) | Value::Record(_) | Value::Member(..) => return None,
     })
 }
@@ -342,10 +347,7 @@ fn is_instance(value: &Value, class: &Value, at: SourceLocation) -> EvalResult<b
         Some(Callable::Builtin(Builtin::FrozenSet)) => matches!(value, Value::Set(_)),
         Some(Callable::Builtin(Builtin::Deque)) => matches!(value, Value::List(_)),
         Some(Callable::Builtin(Builtin::Lock)) => value.class().is_some_and(|it| it.is_lock()),
-        Some(Callable::Builtin(Builtin::Counter)) => value.is_counter(),
-        Some(Callable::Builtin(Builtin::DefaultDict)) => {
-            matches!(value, Value::Dict(it) if matches!(it.missing(), Some(Missing::Default(_))))
-        }
+        Some(Callable::Builtin(Builtin::Dict)) => matches!(value, Value::Dict(_)),
         Some(Callable::Builtin(class)) if class.is_type() => type_of(value) == Some(*class),
         _ => {
             return fail!(

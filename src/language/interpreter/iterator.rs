@@ -80,7 +80,7 @@ impl Interpreter<'_> {
 
     /// Returns the iterator of a collection or a string.
     fn iterator_of(&mut self, value: &Value, at: SourceLocation) -> Value {
-        match value {
+        match value.plain() {
             Value::List(_) => value.clone(),
             Value::Dict(_) => view_of(value, Method::Keys),
             Value::Set(items) if self.is_repetition() && items.len() > 1 => {

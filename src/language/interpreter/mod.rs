@@ -392,7 +392,7 @@ impl<'a> Interpreter<'a> {
         value: &Value,
         at: SourceLocation,
     ) -> EvalResult<Arc<Items<Value>>> {
-        if let Value::Text(text) = value {
+        if let Value::Text(text) = value.plain() {
             self.spend_each(text.len(), at)?;
             return Ok(Arc::new(Items::new(text.chars().map(text::character).collect())));
         }

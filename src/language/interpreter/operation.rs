@@ -34,7 +34,7 @@ impl Interpreter<'_> {
     }
 
     fn contains(&mut self, all: &Value, item: &Value, at: SourceLocation) -> EvalResult<bool> {
-        match (all, item) {
+        match (all.plain(), item.plain()) {
             (Value::Set(items), _) => Ok(items.binary_search(item).is_ok()),
             (Value::Dict(entries), _) => Ok(find_dict_entry(entries, item).is_ok()),
             (Value::List(items) | Value::Tuple(items), _) => {
@@ -190,7 +190,7 @@ impl Interpreter<'_> {
         bounds: &[Value; 3],
         at: SourceLocation,
     ) -> EvalResult<Value> {
-        let items = match value {
+        let items = match value.plain() {
             Value::List(items) | Value::Tuple(items) => items,
             Value::Text(_) => &self.items_of(value, at)?,
             other => {

@@ -12,6 +12,7 @@ IMPORTS = """
 from collections import Counter, defaultdict, deque, namedtuple
 from copy import copy, deepcopy
 from dataclasses import asdict, astuple, dataclass, replace
+from enum import StrEnum
 from functools import reduce
 from heapq import heapify, heappop, heappush
 from itertools import chain, combinations, permutations, product
@@ -20,6 +21,8 @@ Pair = namedtuple("Pair", "x y")
 @dataclass
 class Box:
     value: list
+class Word(StrEnum):
+    AB = "ab"
 """
 
 CASES = r"""
@@ -54,6 +57,8 @@ pow(«0¦3¦-2», «0¦3¦-1»«¦, None¦, 1¦, 7¦, -5¦, 6¦, 0»)
 «2 ** 64¦1 << 64¦-1 >> 70¦1 << -1¦0 ** 0¦-7 // 2¦7 % -2¦True + True¦~True»
 isinstance(«None¦True¦1¦'a'¦Counter()¦Pair(1, 2)», «int¦bool¦dict¦tuple¦()¦type(None)¦(str, (int,))»)
 type(«None¦True¦()¦{}») == type(«None¦1¦{1: 2}»)
+type(«{}¦Counter()¦defaultdict(int)») == «dict¦Counter¦defaultdict»
+x = Word.AB ; «len(x)¦x[0]¦x[:1]¦list(x)¦max(x)¦'a' in x¦x in 'abc'¦x + 'c'¦x.upper()¦x.value»
 «ord('票')¦ord('')¦ord('ab')¦chr(0x7968)¦chr(-1)»
 («True¦0¦-8»).bit_length()
 x = [[1]] ; y = «copy¦deepcopy¦list»(x) ; y[0].append(2) ; x

@@ -6,7 +6,8 @@ use bivalent_language::{Process, Stimulus, Value, compile};
 
 const CASES: &str = include_str!("edges.golden");
 
-const CLASSES: &str = "Pair = namedtuple('Pair', 'x y')\n@dataclass\nclass Box:\n    value: list\n";
+const CLASSES: &str = "Pair = namedtuple('Pair', 'x y')\n@dataclass\nclass Box:\n    value: list\n\
+    class Word(StrEnum):\n    AB = 'ab'\n";
 
 /// The functions that Python lacks, or whose results are random, vary, or are no values.
 const NOT_COMPARABLE: &str = "choice set_timer cancel_timer propose decide deliver stamp ignore log \
