@@ -48,7 +48,7 @@ fn conflict_leads_to_the_line_that_chose_between_its_values() {
     let violation = view(LOG, LOG_COUNTEREXAMPLE, Chinese).script.violation.expect("a violation");
     let text = violation.data_flow.and_then(|flow| flow.check).expect("a comparison").text;
     assert!(
-        text.contains("第 71 行") && text.contains(&format!("`R2.entries[0]` 为 {a}")),
+        text.contains("第 71 行") && text.contains(&format!("`R2.entries` 为 [{a}]")),
         "{text}"
     );
 }
