@@ -355,15 +355,16 @@ fn missed_goal_is_shown_without_faults_if_a_delay_suffices() {
 
 #[test]
 #[ignore = "more"]
-fn goal_counts_after_earlier_faults_if_they_are_declared_and_over() {
-    for (actions, conclusion) in [
-        ("crash.0;recover.0", Conclusion::Refuted),
-        ("crash.1;recover.1;crash.0;recover.0", Conclusion::Unproved),
-        ("crash.0", Conclusion::Unproved),
+fn simulated_goal_counts_after_earlier_faults_if_they_are_declared_and_over() {
+    for (actions, counts) in [
+        ("crash.0;recover.0", true),
+        ("crash.1;recover.1;crash.0;recover.0", false),
+        ("crash.0", false),
     ] {
         let mut run = program(PUBLISHES);
         run.act(actions).expect("it is possible");
-        assert_eq!(search(&run).0.verdict().conclusion(), conclusion, "{actions}");
+        let simulated = run.search(SearchTarget::Violation, SearchRound::Delays, English);
+        assert_eq!(simulated.expect("it is searched").finding.is_some(), counts, "{actions}");
     }
 }
 
