@@ -2,9 +2,11 @@
 
 use super::input::{self, Input, Options, Source};
 use super::{CommandResult, OutputFormat, Report, UNKNOWN, VIOLATED, program, text};
+use bivalent_history::lab::ONLY_EXCERPT;
 use bivalent_history::{
     ConsistencyModel, DEFAULT_LIMIT, DataModelKind, Evidence, RecordedHistory, read,
 };
+use bivalent_playground::Document;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::{Language, LocalizedError, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
@@ -27,7 +29,7 @@ pub struct Arguments {
     /// The data model of the operations [default: inferred from the file]
     #[arg(long, value_name = "MODEL", value_parser = model_parser())]
     model: Option<DataModelKind>,
-    /// Initial value of each register [default: the file's, or nil; another is assumed only if the history needs one]
+    /// Initial value of each register [default: the file's, or else nil or 0]
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
     /// Also checks sequential consistency, which preserves each client's order but not real-time
@@ -86,15 +88,6 @@ pub fn check_history(arguments: &Arguments, language: Language) -> CommandResult
         )
     }));
     notices.extend(record.conventions(language));
-    let refused = record.refused_assumption(&conflict(&answers[0]), language);
-    notices.extend(refused.map(|why| {
-        let why = text::replace_controls(&why);
-        say!(
-            language,
-            "{why} If you know the initial value, give it with --initial.",
-            "{why}如果知道初始值，请用 --initial 指定。"
-        )
-    }));
     Ok(Report { text, notices, code })
 }
 
@@ -114,7 +107,11 @@ fn read_history(
 
     let input = input::resolve(source, Options::default(), language)?;
     let is_program = matches!(input, Input::Program(..));
-    input.into_document(language)?.history().ok_or_else(|| {
+    let document = input.into_document(language)?;
+    if matches!(&document, Document::Lab(editor) if editor.lacks_file()) {
+        return Err(ONLY_EXCERPT.say(language).into());
+    }
+    document.history().ok_or_else(|| {
         if is_program {
             let name = file.display();
             return say!(

@@ -16,22 +16,12 @@ pub fn check_linearizability<O: DataModel>(
     history: &History<O>,
     limit: usize,
 ) -> ConsistencyVerdict {
-    check_each_object(history, limit, |all, budget| check_object(history, all, budget))
-}
-
-/// Linearizes the operations on each object with `judge`, and merges the orders into one that
-/// respects real time.
-pub(crate) fn check_each_object<O: DataModel>(
-    history: &History<O>,
-    limit: usize,
-    mut judge: impl FnMut(&[u32], &mut WorkBudget) -> Result<Vec<u32>, Option<Conflict>>,
-) -> ConsistencyVerdict {
     let mut budget = WorkBudget::new(limit);
     let mut is_known = true;
     let mut order = Vec::with_capacity(history.operations.len());
     // A history is linearizable exactly if that of each object is (Herlihy and Wing 1990).
     for all in history.group_by_object() {
-        match judge(&all, &mut budget) {
+        match check_object(history, &all, &mut budget) {
             Ok(found) => order.extend(linearization_points(history, found)),
             Err(Some(conflict)) => return ConsistencyVerdict::No(conflict),
             Err(None) => is_known = false,
@@ -46,7 +36,7 @@ pub(crate) fn check_each_object<O: DataModel>(
 
 /// Returns a linearization of the operations on one object. The error holds operations that have no
 /// legal order, or is `None` if the work budget ran out.
-pub(crate) fn check_object<O: DataModel>(
+fn check_object<O: DataModel>(
     history: &History<O>,
     all: &[u32],
     budget: &mut WorkBudget,
@@ -64,17 +54,6 @@ pub(crate) fn check_object<O: DataModel>(
                 return Err(Some(conflict));
             }
             let part = Subproblem { history, all, kept: all };
-            if let Some(object) = O::guess_initial_state(history, all) {
-                let share = budget.left / 4;
-                let mut some = WorkBudget::new(share);
-                let found = OrderSearch::with_model(object, &part, OrderConstraint::RealTime)
-                    .run(&mut some);
-                budget.left -= share - some.left;
-                budget.visited += some.visited;
-                if let OrderSearchResult::Order(order) = found {
-                    return Ok(order);
-                }
-            }
             match OrderSearch::new(&part, OrderConstraint::RealTime).run(budget) {
                 OrderSearchResult::Order(order) => return Ok(order),
                 OrderSearchResult::NoOrder(last) => ConflictHint::from_failed_operation(last),
@@ -247,7 +226,7 @@ pub fn find_order_flaw<O: DataModel>(history: &History<O>, order: &[usize]) -> O
     let mut states: BTreeMap<u32, O::State> = BTreeMap::new();
     for (index, action) in order.iter().zip(&actions) {
         let Operation { client, object: of, .. } = all[*index];
-        let state = states.entry(of).or_insert_with(|| object.initial_state_of(of));
+        let state = states.entry(of).or_insert_with(|| object.initial_state());
         match object.apply(state, client, action) {
             Some(after) => *state = after,
             None => return Some(OrderFlaw::Answer(*index)),

@@ -72,7 +72,7 @@ pub(crate) fn minimal_conflict<O: DataModel>(
 /// A linearization of a few operations, replayed to get the object's state after each.
 struct OrderReplay<'a, O: DataModel> {
     history: &'a History<O>,
-    object: O,
+    object: &'a O,
     effects: &'a [LinearizationStep],
     /// The object's initial state, then its state after each step of the linearization.
     states: Vec<O::State>,
@@ -81,9 +81,7 @@ struct OrderReplay<'a, O: DataModel> {
 }
 
 impl<'a, O: DataModel> OrderReplay<'a, O> {
-    fn new(history: &'a History<O>, object: &O, effects: &'a [LinearizationStep]) -> Self {
-        let actions: Vec<O::Action> = effects.iter().map(|it| action(history, it)).collect();
-        let object = object.with_inferred_initial(&actions);
+    fn new(history: &'a History<O>, object: &'a O, effects: &'a [LinearizationStep]) -> Self {
         let mut uses: BTreeMap<u32, (usize, usize)> = BTreeMap::new();
         for (at, effect) in effects.iter().enumerate() {
             uses.entry(effect.operation).or_insert((0, at)).0 += 1;

@@ -20,8 +20,8 @@ struct WriteGroup {
 /// The state of the greedy pass: the operations linearized so far, and those invoked but not yet
 /// linearized.
 struct GreedyPass<'a> {
-    /// The register's value; `None` while the initial value is unknown.
-    current: Option<&'a Value>,
+    /// The register's value.
+    current: &'a Value,
     groups: Vec<WriteGroup>,
     /// The time at which the last write took effect.
     since: Option<u64>,
@@ -37,7 +37,7 @@ impl<'a> GreedyPass<'a> {
         let reads = self.reads.remove(value).unwrap_or_default();
         reads.iter().for_each(|read| self.is_done[*read as usize] = true);
         self.groups.push(WriteGroup { unseen: Vec::new(), write: Some(one.1), reads });
-        (self.current, self.since) = (Some(value), Some(now));
+        (self.current, self.since) = (value, Some(now));
     }
 
     /// Marks a write as linearized and removes it from `self.writes`.
@@ -96,24 +96,19 @@ pub(crate) fn linearize_greedily(history: &History<Register>, all: &[u32]) -> Op
                 while awaited.next_if(|(_, read, _)| pass.is_done[*read as usize]).is_some() {}
                 let is_next = awaited.peek().is_some_and(|(.., next)| *next == value);
                 let is_needed = is_next || pass.reads.contains_key(value);
-                if pass.since >= Some(*start) && (!is_needed || pass.current == Some(value)) {
+                if pass.since >= Some(*start) && (!is_needed || pass.current == value) {
                     pass.remove_pending(value, one);
                     pass.last_group().unseen.push(nth);
                 } else {
                     pass.write(value, one, now);
                 }
             }
-            RegisterAction::Read(value) if !is_end => {
-                let is_there =
-                    value.is_none() || pass.current.is_none() || pass.current == value.as_ref();
-                match value {
-                    Some(value) if !is_there => pass.reads.entry(value).or_default().push(nth),
-                    _ => {
-                        pass.current = value.as_ref().or(pass.current);
-                        pass.is_done[nth as usize] = true;
-                        pass.last_group().reads.push(nth);
-                    }
-                }
+            RegisterAction::Read(Some(value)) if !is_end && value != pass.current => {
+                pass.reads.entry(value).or_default().push(nth);
+            }
+            RegisterAction::Read(_) if !is_end => {
+                pass.is_done[nth as usize] = true;
+                pass.last_group().reads.push(nth);
             }
             RegisterAction::Read(value) => {
                 let value = value.as_ref()?;

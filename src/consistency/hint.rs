@@ -44,14 +44,6 @@ impl ConflictHint {
         Self { operations, reason, is_certain: true, is_proven: true }
     }
 
-    /// Merges the operations of two hints and drops the reason.
-    pub(crate) fn merge(mut self, other: Self) -> Self {
-        self.operations.extend(other.operations);
-        self.operations.sort_unstable();
-        self.operations.dedup();
-        self.without_reason()
-    }
-
     pub(crate) fn without_reason(self) -> Self {
         Self { reason: None, ..self }
     }

@@ -21,7 +21,6 @@ mod greedy;
 mod hint;
 mod history;
 mod incremental;
-mod initial;
 mod locks;
 mod object;
 mod queues;
@@ -40,11 +39,9 @@ mod tests;
 pub use check::{OrderFlaw, check_linearizability, check_sequential_consistency, find_order_flaw};
 pub use history::{History, Operation};
 pub use incremental::IncrementalChecker;
-pub use initial::InitialValueExclusions;
 pub use object::{
     Bag, DataModel, GrowOnlySet, Lock, LockAction, OwnedLock, PutResult, Queue, QueueAction,
     Register, RegisterAction, SetAction, Value, VersionedAction, VersionedEntry,
-    required_initial_values,
 };
 pub use search::OrderConstraint;
 pub use verdict::{Conflict, ConflictReason, ConsistencyVerdict, DEFAULT_LIMIT};

@@ -95,7 +95,7 @@ pub(crate) fn find_linearization<O: DataModel>(
         let is_kept = kept.binary_search(index).is_ok();
         let mut can_help = || {
             let action = O::without_result(action);
-            *budget = budget.saturating_sub(object.search_cost(None, &action));
+            *budget = budget.saturating_sub(object.search_cost(&action));
             !O::is_read(&action) && object.affects_results(&action)
         };
         if *start <= last && (is_kept || can_help()) {
@@ -185,12 +185,6 @@ impl<O: DataModel> Sweep<'_, O> {
             if *budget == 0 {
                 return;
             }
-            let began = match relaxed {
-                Some(nth) => &self.relaxed[nth].2,
-                None => &self.open[self.open.len() - 1].1,
-            };
-            *budget =
-                budget.saturating_sub(self.object.search_cost(Some(&configuration.state), began));
             match relaxed {
                 Some(nth) => self.repeat(nth, configuration, *number, &mut new),
                 None => self.take(self.open.len() - 1, configuration, *number, &mut new),
@@ -204,9 +198,6 @@ impl<O: DataModel> Sweep<'_, O> {
                 return;
             }
             for nth in 0..self.relaxed.len() {
-                let effort =
-                    self.object.search_cost(Some(&configuration.state), &self.relaxed[nth].2);
-                *budget = budget.saturating_sub(effort);
                 self.repeat(nth, &configuration, number, &mut new);
             }
             for nth in 0..self.open.len() {

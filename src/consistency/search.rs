@@ -112,11 +112,7 @@ impl<S: Clone + Ord> StateInterner<S> {
 
 impl<O: DataModel> OrderSearch<O> {
     pub fn new(part: &Subproblem<'_, O>, order: OrderConstraint) -> Self {
-        Self::with_model(part.history.object.clone(), part, order)
-    }
-
-    /// Creates a search that uses the data model `object` instead of the history's own.
-    pub fn with_model(mut object: O, part: &Subproblem<'_, O>, order: OrderConstraint) -> Self {
+        let mut object = part.history.object.clone();
         let operations = &part.history.operations;
         let mut objects: Vec<u32> =
             part.all.iter().map(|index| operations[*index as usize].object).collect();
@@ -173,8 +169,7 @@ impl<O: DataModel> OrderSearch<O> {
         let fixed = returned.len() + objects.len();
         let rows = VisitedSet::new(fixed + unknown.len(), fixed);
         let mut states = StateInterner { numbers: BTreeMap::new(), all: Vec::new() };
-        let starts =
-            objects.iter().map(|it| states.number(object.initial_state_of(*it)).0).collect();
+        let starts = vec![states.number(object.initial_state()).0; objects.len()];
         let objects = objects.len();
         Self { object, order, returned, objects, starts, unknown, free, states, rows }
     }
@@ -314,7 +309,6 @@ impl<O: DataModel> OrderSearch<O> {
         let object = self.returned.len() + step.object;
         let state = &self.states.all[row[object] as usize];
         let is_free = choice as usize >= self.returned.len() + self.unknown.len();
-        let effort = self.object.search_cost(Some(state), &step.action);
         let after = match other.checked_sub(1) {
             None if is_free => self.object.apply_relaxed(state, step.client, &step.action),
             None => self.object.apply(state, step.client, &step.action),
@@ -331,7 +325,7 @@ impl<O: DataModel> OrderSearch<O> {
         }
         let size = O::state_size(&after);
         let (number, is_new) = self.states.number(after);
-        self.rows.work += effort + if is_new { size } else { 0 };
+        self.rows.work += if is_new { size } else { 0 };
         row[object] = number;
         if is_needed {
             row[choice as usize] += 1;
@@ -366,7 +360,7 @@ impl<O: DataModel> OrderSearch<O> {
     }
 
     /// True if a read's result is legal and leaves the state unchanged, including what is known of
-    /// an unknown initial value.
+    /// an unknown number.
     fn is_legal_read(&self, row: &[u32], step: &SearchOperation<O::Action>) -> bool {
         let state = &self.states.all[row[self.returned.len() + step.object] as usize];
         self.object.apply(state, step.client, &step.action).as_ref() == Some(state)

@@ -52,8 +52,6 @@ pub(crate) fn find_impossible_result(
         writes.extend(written_value(&one.action).map(|value| (value, one.start, *index)));
     }
     writes.sort_unstable();
-    let mut first: Option<(Value, u32)> =
-        history.object.initial_value().map(|it| (it.clone(), u32::MAX));
     for index in all.iter().copied() {
         let one = operation(index);
         let Some(value) = observed_value(one) else { continue };
@@ -62,36 +60,23 @@ pub(crate) fn find_impossible_result(
         if write.is_some_and(|(_, start, _)| Some(*start) <= one.end) {
             continue;
         }
-        match &first {
-            None => first = Some((value, index)),
-            Some((known, _)) if *known == value => {}
-            Some((_, u32::MAX)) => {
-                let read = index as usize;
-                let reason = match write {
-                    Some((.., write)) => {
-                        ConflictReason::ReadTooEarly { read, write: *write as usize }
-                    }
-                    None => ConflictReason::NeverWritten { read },
-                };
-                return Some(ConflictHint::from_minimal_conflict(vec![index], Some(reason)));
-            }
-            // One such value can be the initial value, but not two.
-            Some((_, other)) => {
-                let read = index.max(*other) as usize;
-                let reason = write.is_none().then_some(ConflictReason::NeverWritten { read });
-                return Some(ConflictHint::from_minimal_conflict(
-                    vec![index.min(*other), index.max(*other)],
-                    reason,
-                ));
-            }
+        if value == *history.object.initial_value() {
+            continue;
         }
+
+        let read = index as usize;
+        let reason = match write {
+            Some((.., write)) => ConflictReason::ReadTooEarly { read, write: *write as usize },
+            None => ConflictReason::NeverWritten { read },
+        };
+        return Some(ConflictHint::from_minimal_conflict(vec![index], Some(reason)));
     }
     None
 }
 
 /// Finds a read of a counter that the additions so far cannot explain.
 fn find_sum_out_of_range(history: &History<Register>, all: &[u32]) -> Option<ConflictHint> {
-    let Some(Value::Number(initial)) = history.object.initial_value() else { return None };
+    let Value::Number(initial) = history.object.initial_value() else { return None };
     let mut begun = Vec::new();
     let mut ended = Vec::new();
     let mut reads = Vec::new();
@@ -200,15 +185,8 @@ fn find_missing_append(history: &History<Register>, all: &[u32]) -> Option<Confl
         if let Some(append) = lost {
             let reason =
                 ConflictReason::MissingAppend { read: read as usize, append: append as usize };
-            let conflict_hint = ConflictHint::from_minimal_conflict(
-                vec![append.min(read), append.max(read)],
-                Some(reason),
-            );
-            // An unknown initial value can explain a single read.
-            return Some(ConflictHint {
-                is_proven: history.object.initial_value().is_none(),
-                ..conflict_hint
-            });
+            let operations = vec![append.min(read), append.max(read)];
+            return Some(ConflictHint::from_minimal_conflict(operations, Some(reason)));
         }
     }
     None
@@ -233,7 +211,7 @@ pub(crate) fn explain_conflict(
         _ => return None,
     };
     let value = observed_value(operation(read))?;
-    let is_first = history.object.initial_value().is_none_or(|initial| *initial == value);
+    let is_first = *history.object.initial_value() == value;
     if known.is_none() && (is_first || has_increments(history, all)) {
         return None;
     }

@@ -53,8 +53,8 @@ pub enum WeakVerdict {
     /// The sorted indexes of operations that violate the model. If a value could be either the
     /// initial one or a written one, they violate it both ways; otherwise the set is minimal.
     No(Vec<usize>),
-    /// The read with this index returned a value that was never written. Only causal consistency
-    /// reports this: the session guarantees concern the order of writes and ignore such reads.
+    /// The read with this index returned a value that was never written. The session guarantees
+    /// concern the order of writes, so they report this only if the other reads satisfy them.
     NeverWritten(usize),
     /// The check does not apply: a value was written twice, or there are operations other than reads
     /// and writes.
@@ -76,46 +76,32 @@ enum ReadsFrom {
 
 /// Checks whether a history satisfies a weak model for every client.
 pub fn check_weak_model(history: &History<Register>, model: WeakModel) -> WeakVerdict {
-    check_weak_model_with_initial_filter(history, model, &|_, _| true)
-}
-
-/// A predicate that is true if an object may have started with a value.
-type InitialValueFilter<'a> = &'a dyn Fn(u32, &Value) -> bool;
-
-/// Like [`check_weak_model`], but assumes only the initial values that `allows` accepts.
-pub(crate) fn check_weak_model_with_initial_filter(
-    history: &History<Register>,
-    model: WeakModel,
-    allows: InitialValueFilter,
-) -> WeakVerdict {
     if history.operations.len() > MAX_OPERATIONS {
         return WeakVerdict::TooLong(MAX_OPERATIONS);
     }
 
-    let Some((mut checker, unwritten)) = WeakChecker::new(history, allows) else {
+    let Some((mut checker, unwritten)) = WeakChecker::new(history) else {
         return WeakVerdict::Unknown;
     };
     if let Some(read) = unwritten.filter(|_| model == WeakModel::Causal) {
         return WeakVerdict::NeverWritten(read);
     }
-    checker.check(model, &[], &mut MAX_TRIES.clone())
+    match (checker.check(model, &[], &mut MAX_TRIES.clone()), unwritten) {
+        (WeakVerdict::Yes, Some(read)) => WeakVerdict::NeverWritten(read),
+        (verdict, _) => verdict,
+    }
 }
 
 struct WeakChecker<'a> {
     operations: &'a [Operation<RegisterAction>],
     sources: BTreeMap<usize, ReadsFrom>,
-    /// The initial values of the objects, as far as they are known.
-    initial_values: BTreeMap<u32, &'a Value>,
-    allows: InitialValueFilter<'a>,
+    initial: &'a Value,
 }
 
 impl<'a> WeakChecker<'a> {
     /// Computes the reads-from relation. Also returns a read of a value that was never written, if
     /// any.
-    fn new(
-        history: &'a History<Register>,
-        allows: InitialValueFilter<'a>,
-    ) -> Option<(Self, Option<usize>)> {
+    fn new(history: &'a History<Register>) -> Option<(Self, Option<usize>)> {
         let operations = &history.operations;
         let mut writes: BTreeMap<(u32, &Value), usize> = BTreeMap::new();
         for (index, one) in operations.iter().enumerate() {
@@ -131,23 +117,16 @@ impl<'a> WeakChecker<'a> {
         }
         let mut sources = BTreeMap::new();
         let mut unwritten = None;
-        // If the initial value is unknown, it can be one value that was never written.
         let initial = history.object.initial_value();
-        let known = operations.iter().filter_map(|one| Some((one.object, initial?)));
-        let mut initial_values: BTreeMap<u32, &Value> = known.collect();
         for (index, one) in operations.iter().enumerate() {
             let source = match &one.action {
                 RegisterAction::Read(Some(value)) if one.end.is_some() => {
                     match writes.get(&(one.object, value)) {
                         Some(write) => ReadsFrom::Write(*write),
+                        None if value == initial => ReadsFrom::Initial,
                         None => {
-                            if !allows(one.object, value)
-                                || *initial_values.entry(one.object).or_insert(value) != value
-                            {
-                                unwritten = unwritten.or(Some(index));
-                                continue;
-                            }
-                            ReadsFrom::Initial
+                            unwritten = unwritten.or(Some(index));
+                            continue;
                         }
                     }
                 }
@@ -156,7 +135,7 @@ impl<'a> WeakChecker<'a> {
             };
             sources.insert(index, source);
         }
-        Some((Self { operations, sources, initial_values, allows }, unwritten))
+        Some((Self { operations, sources, initial }, unwritten))
     }
 
     /// Checks a weak model, retrying with reads treated as reads of the initial value where that
@@ -169,14 +148,13 @@ impl<'a> WeakChecker<'a> {
         let mut known = conflict.clone();
         // Only another source for one of these reads can resolve the conflict.
         for read in conflict.iter().copied() {
-            let Operation { object, action, .. } = &self.operations[read];
+            let action = &self.operations[read].action;
             let (RegisterAction::Read(Some(value)), source @ ReadsFrom::Write(_)) =
                 (action, self.sources[&read])
             else {
                 continue;
             };
-            let first = self.initial_values.get(object).copied();
-            if first.is_some_and(|first| first != value) || !(self.allows)(*object, value) {
+            if value != self.initial {
                 continue;
             }
             if *tries == 0 {
@@ -184,12 +162,8 @@ impl<'a> WeakChecker<'a> {
             }
             *tries -= 1;
             self.sources.insert(read, ReadsFrom::Initial);
-            self.initial_values.insert(*object, value);
             let kept = self.check(model, &conflict, tries);
             self.sources.insert(read, source);
-            if first.is_none() {
-                self.initial_values.remove(object);
-            }
             match kept {
                 WeakVerdict::No(more) => known.extend(more),
                 other => return other,

@@ -111,39 +111,7 @@ pub(crate) fn linearize_distinct_writes(
     all: &[u32],
 ) -> Option<Result<Vec<u32>, ConflictHint>> {
     let mut accesses = accesses(history, all)?;
-    if let Some(initial) = history.object.initial_value() {
-        return check_with_initial(&mut accesses, Some(initial));
-    }
-    // A value that was read but never written must be the initial one. Otherwise try without an
-    // initial value first. If one resolves a conflict, it is among the values of that conflict.
-    let orphan = accesses.chunk_by(|a, b| a.value == b.value).find(|group| group[0].is_read);
-    if let Some(first) = orphan.map(|group| group[0].value.clone()) {
-        return check_with_initial(&mut accesses, Some(&first));
-    }
-    let mut conflict_hint = match check_with_initial(&mut accesses, None)? {
-        Ok(order) => return Some(Ok(order)),
-        Err(conflict_hint) => conflict_hint,
-    };
-    let is_in_clash = |it: &&Access| conflict_hint.operations.contains(&it.place);
-    let mut values: Vec<Value> =
-        accesses.iter().filter(is_in_clash).map(|it| it.value.clone()).collect();
-    values.dedup();
-    for first in values {
-        accesses.sort_unstable();
-        match check_with_initial(&mut accesses, Some(&first))? {
-            Ok(order) => return Some(Ok(order)),
-            // Each conflict rules out one more initial value.
-            Err(other) => conflict_hint = conflict_hint.merge(other),
-        }
-    }
-    Some(Err(conflict_hint))
-}
-
-fn check_with_initial(
-    accesses: &mut [Access],
-    first: Option<&Value>,
-) -> Option<Result<Vec<u32>, ConflictHint>> {
-    let blocks = match blocks(accesses, first)? {
+    let blocks = match blocks(&mut accesses, history.object.initial_value())? {
         Ok(blocks) => blocks,
         Err(conflict_hint) => return Some(Err(conflict_hint)),
     };
@@ -175,10 +143,10 @@ fn accesses(history: &History<Register>, all: &[u32]) -> Option<Vec<Access>> {
 /// Groups the accesses by value. Returns `None` if a value is written twice.
 fn blocks(
     accesses: &mut [Access],
-    first: Option<&Value>,
+    first: &Value,
 ) -> Option<Result<Vec<OperationBlock>, ConflictHint>> {
     // The earliest end of a write, or of a read of another value than the initial one.
-    let others = accesses.iter().filter(|it| !it.is_read || Some(&it.value) != first);
+    let others = accesses.iter().filter(|it| !it.is_read || it.value != *first);
     let changed = others.map(|it| it.end).min().unwrap_or(u64::MAX);
     let mut blocks = Vec::new();
     let mut end = 0;
@@ -192,7 +160,7 @@ fn blocks(
             return None;
         }
         let mut begin = begin;
-        if first == Some(&value) {
+        if *first == value {
             // Reads that began by then can be treated as reading the initial value.
             let early = group.iter().skip(writes).take_while(|it| it.start <= changed).count();
             group[..writes + early].rotate_left(writes);

@@ -284,7 +284,7 @@ impl FileCodec for Bag {
         match &raw.result {
             None => Ok(vec![QueueAction::Dequeue(None); max_taken]),
             Some(EdnForm::Nil) => Ok(vec![QueueAction::Dequeue(Some(None))]),
-            Some(EdnForm::List(all)) => {
+            Some(EdnForm::List(all) | EdnForm::Set(all)) => {
                 Ok(all.iter().map(take).chain([QueueAction::Dequeue(Some(None))]).collect())
             }
             Some(_) => Err(VALUES),
@@ -322,7 +322,7 @@ impl FileCodec for GrowOnlySet {
             "add" => Ok(SetAction::Add(argument(model, raw)?)),
             "read" => match &raw.result {
                 None | Some(EdnForm::Nil) => Ok(SetAction::Read(None)),
-                Some(EdnForm::List(all)) => {
+                Some(EdnForm::List(all) | EdnForm::Set(all)) => {
                     let values = all.iter().map(|form| parse_value(model, form)).collect();
                     Ok(SetAction::Read(Some(Arc::new(values))))
                 }

@@ -4,6 +4,7 @@ use super::{ConsistencyVerdict, RecordedHistory, TypedHistory};
 
 use bivalent_consistency::{
     Conflict, ConflictReason, Operation, OrderConstraint, RegisterAction, WeakModel, WeakVerdict,
+    check_weak_model,
 };
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
@@ -156,31 +157,62 @@ impl RecordedHistory {
         view(question, status, why, (&[], &conflict), language)
     }
 
-    /// Checks the history against several models, the strongest first. Once a total order of a
-    /// register's operations is found, the weak models follow without their slower check.
+    /// Checks the history against several models, the strongest first. A model that follows from
+    /// an earlier one is not checked again.
     pub fn judge_all(
         &self,
         questions: &[ConsistencyModel],
         limit: usize,
         language: Language,
     ) -> Vec<ConsistencyVerdictView> {
-        let is_register = matches!(self.operations, TypedHistory::Register(_));
-        let mut has_total_order = false;
+        let mut linearizable = None;
         let mut answers = Vec::new();
         for &question in questions {
-            let answer = match question {
-                ConsistencyModel::Kept(guarantee) if is_register && has_total_order => {
-                    let why = success_text(guarantee, language);
-                    view(question, VerdictStatus::Holds, why, (&[], &[]), language)
+            let answer = match (question, &linearizable) {
+                (ConsistencyModel::Linearizable, _) => {
+                    self.answer(question, linearizable.insert(self.linearizable(limit)), language)
                 }
-                _ => self.judge(question, limit, language),
+                (ConsistencyModel::Sequential, Some(known)) => {
+                    self.answer(question, &self.sequential_given(known, limit), language)
+                }
+                _ => self.judge_given(question, &answers, limit, language),
             };
-
-            let is_strong = ConsistencyModel::STRONG.contains(&question);
-            has_total_order |= is_strong && answer.status == VerdictStatus::Holds;
             answers.push(answer);
         }
         answers
+    }
+
+    /// Returns the verdicts for causal consistency and the session guarantees, given those for the
+    /// strong models. Empty unless the objects are registers.
+    pub(crate) fn weak_verdicts(
+        &self,
+        strong: &[ConsistencyVerdictView],
+        language: Language,
+    ) -> Vec<ConsistencyVerdictView> {
+        let is_register = matches!(self.operations, TypedHistory::Register(_));
+        let questions = ConsistencyModel::WEAK.into_iter().filter(|_| is_register);
+        questions.map(|question| self.judge_given(question, strong, 0, language)).collect()
+    }
+
+    /// Like [`Self::judge`]. If `earlier` has a total order of a register's operations, the weak
+    /// models follow without their slower check.
+    fn judge_given(
+        &self,
+        question: ConsistencyModel,
+        earlier: &[ConsistencyVerdictView],
+        limit: usize,
+        language: Language,
+    ) -> ConsistencyVerdictView {
+        let is_strong = |name: &str| ConsistencyModel::STRONG.iter().any(|it| it.name() == name);
+        let has_total_order =
+            earlier.iter().any(|it| it.status == VerdictStatus::Holds && is_strong(&it.name));
+        match (question, &self.operations) {
+            (ConsistencyModel::Kept(guarantee), TypedHistory::Register(_)) if has_total_order => {
+                let why = success_text(guarantee, language);
+                view(question, VerdictStatus::Holds, why, (&[], &[]), language)
+            }
+            _ => self.judge(question, limit, language),
+        }
     }
 
     /// Checks a weak consistency model. Returns the status, an explanation and the operations that
@@ -192,7 +224,7 @@ impl RecordedHistory {
     ) -> (VerdictStatus, String, Vec<usize>) {
         let (kept, operations) = match &self.operations {
             TypedHistory::Register(history) => {
-                (self.exclusions.check_weak_model(history, guarantee), &history.operations[..])
+                (check_weak_model(history, guarantee), &history.operations[..])
             }
             _ => (WeakVerdict::Unknown, &[][..]),
         };
@@ -206,7 +238,11 @@ impl RecordedHistory {
                 let conflict =
                     Conflict { operations: vec![read], is_minimal: true, reason, constraint };
                 let why = self.explain(&ConsistencyVerdict::No(conflict), language);
-                (VerdictStatus::Violated, why, vec![read])
+                match guarantee {
+                    WeakModel::Causal => (VerdictStatus::Violated, why, vec![read]),
+                    // A session guarantee is about the order of writes, and this read saw none.
+                    _ => (VerdictStatus::Unknown, why, Vec::new()),
+                }
             }
             WeakVerdict::No(conflict) => {
                 let why = violation_text(guarantee, was_seen_later(operations, &conflict));

@@ -8,7 +8,7 @@ use bivalent_consistency::{
     OwnedLock, PutResult, Queue, QueueAction, Register, RegisterAction, SetAction, Value,
     VersionedAction, VersionedEntry,
 };
-use bivalent_wire::words::{Language, Phrase, clip, list};
+use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
 pub(super) const UNTIMED: Phrase = phrase!(
@@ -18,6 +18,14 @@ pub(super) const UNTIMED: Phrase = phrase!(
 pub(super) const ASSUMED_QUEUE: Phrase = phrase!(
     "The object is read as a FIFO queue: add enqueues, and pop or poll dequeues.",
     "这个对象按先进先出的队列处理：add 是入队，pop 或 poll 是出队。"
+);
+pub(super) const ASSUMED_PAIRS: Phrase = phrase!(
+    "Each written pair is read as one value, and not as [key value], because the reads have no key.",
+    "读操作都没有键，所以写入的二元组按一个值处理，而不是 [键 值]。"
+);
+const OTHER_INITIAL: Phrase = phrase!(
+    "If the registers start with another value, give it with `bivalent check --initial`.",
+    "如果寄存器的初始值是其他值，请用 `bivalent check --initial` 指定。"
 );
 
 /// A data model whose operations can be described in text.
@@ -122,21 +130,25 @@ impl RecordedHistory {
         }
     }
 
-    /// Says how the notation of a textbook was understood. Empty for other histories.
+    /// Says how a textbook's notation, or an ambiguous file, was understood.
     pub fn conventions(&self, language: Language) -> Vec<String> {
         let mut all = Vec::from_iter(self.is_untimed.then(|| UNTIMED.say(language).to_owned()));
         if self.assumes_queue {
             all.push(ASSUMED_QUEUE.say(language).to_owned());
         }
+        if self.assumes_pairs {
+            all.push(ASSUMED_PAIRS.say(language).to_owned());
+        }
         if let (TimeBase::Columns, TypedHistory::Register(history)) =
             (&self.time_base, &self.operations)
         {
-            all.push(match history.object.initial_value().map(format_value) {
-                Some(value) => say!(language, "Registers start with {value}.", "寄存器的初始值为 {value}。"),
-                None => say!(
+            let value = format_value(history.object.initial_value());
+            all.push(match self.is_initial_assumed {
+                false => say!(language, "Registers start with {value}.", "寄存器的初始值为 {value}。"),
+                true => say!(
                     language,
-                    "Registers start with nil, unless a result needs another value. To set one, add a line such as `initially 0`.",
-                    "寄存器的初始值取 nil，解释不通时才假定其他值。要指定初始值，请加上一行，例如 `初始值为 0`。"
+                    "Registers are assumed to start with {value}. To set another value, add a line such as `initially 5`.",
+                    "假定寄存器的初始值为 {value}。要指定其他值，请加上一行，例如 `初始值为 5`。"
                 ),
             });
         }
@@ -146,20 +158,24 @@ impl RecordedHistory {
     /// Explains a verdict.
     pub fn explain(&self, verdict: &ConsistencyVerdict, language: Language) -> String {
         match verdict {
-            ConsistencyVerdict::Yes { order } => match self.assumed_initial_values(order, language)
-            {
-                Some(firsts) => say!(
-                    language,
-                    "One order of the operations explains every result, if {firsts}.",
-                    "存在一种操作顺序，能解释所有返回值，前提是{firsts}。"
-                ),
-                None => say!(
-                    language,
-                    "One order of the operations explains every result.",
-                    "存在一种操作顺序，能解释所有返回值。"
-                ),
-            },
-            ConsistencyVerdict::No(conflict) => self.explain_conflict(conflict, language),
+            ConsistencyVerdict::Yes { order } if self.needs_assumed_zero(order) => say!(
+                language,
+                "One order of the operations explains every result, if the initial value is 0.",
+                "存在一种操作顺序，能解释所有返回值，前提是初始值为 0。"
+            ),
+            ConsistencyVerdict::Yes { .. } => say!(
+                language,
+                "One order of the operations explains every result.",
+                "存在一种操作顺序，能解释所有返回值。"
+            ),
+            ConsistencyVerdict::No(conflict) => {
+                let why = self.explain_conflict(conflict, language);
+                let is_open = |read: &usize| self.may_have_read_initial(*read);
+                match self.is_initial_assumed && conflict.operations.iter().any(is_open) {
+                    true => [&why, OTHER_INITIAL.say(language)].join(language.gap()),
+                    false => why,
+                }
+            }
             ConsistencyVerdict::Unknown { visited } => say!(
                 language,
                 "The search reached its limit after {visited} states, without a verdict.",
@@ -168,22 +184,21 @@ impl RecordedHistory {
         }
     }
 
-    /// Describes the initial values that `order` assumes where the history gives none, such as
-    /// `it began with 0`.
-    fn assumed_initial_values(&self, order: &[usize], language: Language) -> Option<String> {
-        let TypedHistory::Register(history) = &self.operations else { return None };
-        let firsts = self.exclusions.assumed_initial_values(history, order);
-        let first = |nth: usize, (object, value): &(u32, Value)| {
-            let key = clip(&self.keys[*object as usize]);
-            let value = format_value(value);
-            match (key.as_str(), nth) {
-                ("", _) => say!(language, "it began with {value}", "它最初为 {value}"),
-                (key, 0) => say!(language, "{key} started with {value}", "{key} 最初为 {value}"),
-                (key, _) => say!(language, "{key} with {value}", "{key} 为 {value}"),
-            }
+    /// True if an operation found a value, or the beginning of a text, that no client had written.
+    fn may_have_read_initial(&self, read: usize) -> bool {
+        let TypedHistory::Register(history) = &self.operations else { return false };
+        let Operation { object, action, .. } = &history.operations[read];
+        let Some(value) = action.observed().filter(|it| !self.is_initial(it)) else { return false };
+        if !self.value_existed(read, self.end(read)) {
+            return true;
+        }
+
+        let Value::Text(text) = &value else { return false };
+        let wrote_beginning = |one: &Operation<RegisterAction>| match &one.action {
+            RegisterAction::Append { end, .. } => text.starts_with(&**end),
+            other => matches!(other.stored(), Some(Value::Text(it)) if text.starts_with(&**it)),
         };
-        let parts = firsts.iter().enumerate().map(|(nth, one)| first(nth, one));
-        (!firsts.is_empty()).then(|| list(language, parts))
+        !history.operations.iter().any(|it| it.object == *object && wrote_beginning(it))
     }
 
     fn explain_conflict(&self, conflict: &Conflict, language: Language) -> String {
@@ -193,7 +208,6 @@ impl RecordedHistory {
             ConflictReason::ReadTooEarly { read, .. } if self.is_aborted_read(read) => {
                 self.never_written(read, language)
             }
-            // It could have been the initial value, but earlier operations rule that out.
             ConflictReason::Stale { read, .. } | ConflictReason::ReadTooEarly { read, .. }
                 if !self.value_existed(read, u64::MAX) =>
             {
@@ -405,10 +419,10 @@ impl RecordedHistory {
         self.is_initial(&value) || all.any(writes)
     }
 
-    /// Returns whether registers start with `value`. Without a known initial value they start empty.
+    /// Returns whether registers start with `value`.
     fn is_initial(&self, value: &Value) -> bool {
         let TypedHistory::Register(history) = &self.operations else { return false };
-        value == history.object.initial_value().unwrap_or(&Value::default())
+        value == history.object.initial_value()
     }
 
     /// Explains a stale read: `read` returned a value that `known` shows to have been replaced.

@@ -9,12 +9,13 @@ use super::{HistoryError, number};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Phrase, clip};
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 /// The maximum nesting depth of lists and maps.
 const MAX_DEPTH: usize = 32;
 
 /// A parsed EDN or JSON value. Strings without escapes are borrowed from the input.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub enum EdnForm<'a> {
     Nil,
     Bool(bool),
@@ -24,11 +25,30 @@ pub enum EdnForm<'a> {
     /// A keyword without its colon, or a symbol.
     Symbol(&'a str),
     List(Vec<EdnForm<'a>>),
+    Set(Vec<EdnForm<'a>>),
     Map(EdnMap<'a>),
 }
 
+/// Sets and maps are equal in whichever order they are written.
+impl PartialEq for EdnForm<'_> {
+    fn eq(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Nil, Self::Nil) => true,
+            (Self::Bool(one), Self::Bool(other)) => one == other,
+            (Self::Number(one), Self::Number(other)) => one == other,
+            (Self::Text(one), Self::Text(other)) => one == other,
+            (Self::Symbol(one), Self::Symbol(other)) => one == other,
+            (Self::List(one), Self::List(other)) => one == other,
+            (Self::Set(_), Self::Set(_)) | (Self::Map(_), Self::Map(_)) => {
+                self.to_text("nil") == other.to_text("nil")
+            }
+            _ => false,
+        }
+    }
+}
+
 /// The fields of an EDN map or JSON object, and the line on which it starts.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default)]
 pub struct EdnMap<'a> {
     pub line: usize,
     fields: Vec<(EdnForm<'a>, EdnForm<'a>)>,
@@ -65,8 +85,13 @@ impl<'a> EdnForm<'a> {
         if let Self::List(all) = self { Some(all) } else { None }
     }
 
+    /// Returns the items of a list or a set.
+    pub fn as_collection(&self) -> Option<&[EdnForm<'a>]> {
+        if let Self::List(all) | Self::Set(all) = self { Some(all) } else { None }
+    }
+
     /// Formats the value as JSON or EDN. `nil` is the spelling of the null value, in which the two
-    /// differ.
+    /// differ. Sets and maps are sorted, so that equal values have equal texts.
     pub fn to_text(&self, nil: &str) -> String {
         match self {
             Self::Nil => nil.to_owned(),
@@ -78,11 +103,12 @@ impl<'a> EdnForm<'a> {
                 let forms: Vec<String> = forms.iter().map(|form| form.to_text(nil)).collect();
                 format!("[{}]", forms.join(", "))
             }
+            Self::Set(forms) => format!("#{}", in_braces(forms.iter().map(|it| it.to_text(nil)))),
             Self::Map(map) => {
                 let field = |(key, value): &(EdnForm, EdnForm)| {
                     format!("{} {}", key.to_text(nil), value.to_text(nil))
                 };
-                format!("{{{}}}", map.fields.iter().map(field).collect::<Vec<_>>().join(", "))
+                in_braces(map.fields.iter().map(field))
             }
         }
     }
@@ -91,6 +117,12 @@ impl<'a> EdnForm<'a> {
     pub fn to_error_excerpt(&self) -> String {
         clip(&self.as_name().map_or_else(|| self.to_text("nil"), str::to_owned))
     }
+}
+
+/// Writes items between braces, in sorted order.
+fn in_braces(items: impl Iterator<Item = String>) -> String {
+    let sorted = Vec::from_iter(items.collect::<BTreeSet<_>>());
+    format!("{{{}}}", sorted.join(", "))
 }
 
 impl<'a> EdnMap<'a> {
@@ -117,9 +149,8 @@ pub fn for_each_map<'a>(
     let mut reader = EdnParser { rest: text, line };
     let mut head = None;
     while let Some(first) = reader.peek(0)? {
-        if let Some(end) = closing(first) {
-            reader.skip(1);
-            reader.visit_maps(end, 1, &mut visit)?;
+        if matches!(first, '[' | '(') {
+            reader.visit_maps(1, &mut visit)?;
             continue;
         }
         let line = reader.line;
@@ -135,12 +166,10 @@ pub fn for_each_map<'a>(
         let mut has_operations = false;
         reader.fields(0, &mut |reader, key| {
             let is_list = matches!(key.as_name(), Some("operations" | "history"))
-                && reader.peek(1)?.and_then(closing).is_some();
+                && matches!(reader.peek(1)?, Some('[' | '('));
             if is_list {
-                let end = if reader.rest.starts_with('[') { ']' } else { ')' };
-                reader.skip(1);
                 has_operations = true;
-                return reader.visit_maps(end, 2, &mut visit);
+                return reader.visit_maps(2, &mut visit);
             }
             map.fields.push((key, reader.form(1)?));
             Ok(())
@@ -159,14 +188,6 @@ fn not_a_map(line: usize, found: &EdnForm) -> HistoryError {
     HistoryError::Line { line, expected: MAP, found: found.to_error_excerpt() }
 }
 
-fn closing(opening: char) -> Option<char> {
-    match opening {
-        '[' => Some(']'),
-        '(' => Some(')'),
-        _ => None,
-    }
-}
-
 /// Parses as many EDN values as possible from one line of a log.
 pub fn parse_line(text: &str, line: usize) -> Vec<EdnForm<'_>> {
     let mut reader = EdnParser { rest: text, line };
@@ -179,10 +200,29 @@ pub fn parse_line(text: &str, line: usize) -> Vec<EdnForm<'_>> {
     forms
 }
 
+/// Fails if one line of a log begins with a malformed value.
+pub fn reject_malformed(text: &str, line: usize) -> Result<(), HistoryError> {
+    let mut reader = EdnParser { rest: text, line };
+    if reader.peek(0)?.is_some() {
+        reader.form(0)?;
+    }
+    Ok(())
+}
+
+#[derive(Clone)]
 struct EdnParser<'a> {
     rest: &'a str,
     line: usize,
 }
+
+/// An opening bracket whose closing one is still to come.
+struct Bracket<'a> {
+    /// The parser as it was at the bracket.
+    start: EdnParser<'a>,
+    closing: char,
+}
+
+const CLOSING: [char; 3] = [']', ')', '}'];
 
 const DATA: Phrase = phrase!("a value", "一个值");
 
@@ -259,8 +299,7 @@ impl<'a> EdnParser<'a> {
                 })?;
                 Ok(EdnForm::Map(map))
             }
-            Some('[') => self.list(']', depth),
-            Some('(') => self.list(')', depth),
+            Some('[' | '(') => self.items(depth).map(EdnForm::List),
             Some('#') => self.tagged(depth),
             // A character literal: any character may follow the backslash.
             Some('\\') => {
@@ -281,13 +320,13 @@ impl<'a> EdnParser<'a> {
     }
 
     /// Parses a form that starts with `#`: a set, a regular expression, a symbolic number such as
-    /// `##Inf`, or a tagged value.
+    /// `##Inf`, a var such as `#'a/b`, or a tagged value.
     fn tagged(&mut self, depth: usize) -> Result<EdnForm<'a>, HistoryError> {
         self.skip(1);
         match self.rest.chars().next() {
-            Some('{') => self.list('}', depth),
+            Some('{') => self.items(depth).map(EdnForm::Set),
             Some('"') => self.string_literal().map(|text| EdnForm::Text(text.into())),
-            Some('#') => Ok(EdnForm::Symbol(self.skip_word())),
+            Some('#' | '\'') => Ok(EdnForm::Symbol(self.skip_word())),
             _ => {
                 self.skip_word();
                 self.form(depth + 1)
@@ -295,24 +334,62 @@ impl<'a> EdnParser<'a> {
         }
     }
 
-    fn list(&mut self, end: char, depth: usize) -> Result<EdnForm<'a>, HistoryError> {
-        self.skip(1);
+    /// Skips the opening bracket that comes next.
+    fn open(&mut self) -> Bracket<'a> {
+        let start = self.clone();
+        let closing = match self.skip(1) {
+            "[" => ']',
+            "(" => ')',
+            _ => '}',
+        };
+        Bracket { start, closing }
+    }
+
+    /// Returns whether the closing bracket comes next.
+    ///
+    /// # Errors
+    /// Returns an error at the opening bracket if another closing one comes, or the text ends. The
+    /// lines in between were taken for its content, so the current line says nothing.
+    fn is_at_end(&mut self, bracket: &Bracket<'a>, depth: usize) -> Result<bool, HistoryError> {
+        match self.peek(depth)? {
+            Some(next) if next == bracket.closing => Ok(true),
+            Some(next) if !CLOSING.contains(&next) => Ok(false),
+            _ => bracket.start.error(match bracket.closing {
+                ']' => phrase!("a `]` that closes this `[`", "与这个 `[` 配对的 `]`"),
+                ')' => phrase!("a `)` that closes this `(`", "与这个 `(` 配对的 `)`"),
+                _ => phrase!("a `}` that closes this `{`", "与这个 `{` 配对的 `}`"),
+            }),
+        }
+    }
+
+    /// Parses the items of a list or a set.
+    fn items(&mut self, depth: usize) -> Result<Vec<EdnForm<'a>>, HistoryError> {
+        let bracket = self.open();
         let mut forms = Vec::new();
-        while self.peek(depth)? != Some(end) {
+        while !self.is_at_end(&bracket, depth)? {
             forms.push(self.form(depth + 1)?);
         }
         self.skip(1);
-        Ok(EdnForm::List(forms))
+        Ok(forms)
     }
 
-    /// Calls `visit` for each map up to the closing bracket `end` of an opened list.
+    /// Calls `visit` for each map in a list.
     fn visit_maps(
         &mut self,
-        end: char,
         depth: usize,
         visit: &mut impl FnMut(EdnMap<'a>) -> Result<(), HistoryError>,
     ) -> Result<(), HistoryError> {
-        while self.peek(depth)? != Some(end) {
+        let bracket = self.open();
+        loop {
+            // A brace between two operations is one too many, and the list is not at fault.
+            let is_stray = self.peek(depth)? == Some('}') && self.rest.contains(bracket.closing);
+            if is_stray {
+                return self.error(MAP);
+            }
+            if self.is_at_end(&bracket, depth)? {
+                break;
+            }
+
             let line = self.line;
             match self.form(depth)? {
                 EdnForm::Map(map) => visit(map)?,
@@ -329,12 +406,15 @@ impl<'a> EdnParser<'a> {
         depth: usize,
         visit: &mut dyn FnMut(&mut Self, EdnForm<'a>) -> Result<(), HistoryError>,
     ) -> Result<(), HistoryError> {
-        self.skip(1);
-        while self.peek(depth)? != Some('}') {
+        let bracket = self.open();
+        while !self.is_at_end(&bracket, depth)? {
             let key = self.form(depth + 1)?;
             // A colon after a string key is JSON's separator.
             if matches!(key, EdnForm::Text(_)) && self.peek(depth)? == Some(':') {
                 self.skip(1);
+            }
+            if self.is_at_end(&bracket, depth)? {
+                return self.error(DATA);
             }
             visit(self, key)?;
         }

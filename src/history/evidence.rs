@@ -149,33 +149,6 @@ impl RecordedHistory {
         }
     }
 
-    /// Explains why a value read in the conflict cannot be the register's unknown initial value.
-    /// Returns `None` if no failed operation rules it out.
-    pub fn refused_assumption(&self, conflict: &[usize], language: Language) -> Option<String> {
-        let TypedHistory::Register(history) = &self.operations else { return None };
-        let mut reads = conflict.iter().take(MAX_CONFLICT);
-        let (read, failure) = reads.find_map(|it| Some((*it, self.failure_behind(*it)?)))?;
-        let value = history.operations[read].action.observed()?;
-        if history.object.initial_value().is_some()
-            || self.exclusions.allows_initial_value(failure.object, &value)
-        {
-            return None;
-        }
-        let value = format_value(&value);
-        Some(match failure.kind {
-            FailureKind::Absent => say!(
-                language,
-                "{value} is not assumed to be the initial value, because the key was reported absent.",
-                "该键曾被报告为不存在，所以不把 {value} 当作初始值。"
-            ),
-            _ => say!(
-                language,
-                "{value} is not assumed to be the initial value, because a write of it failed.",
-                "写入 {value} 的操作失败过，所以不把它当作初始值。"
-            ),
-        })
-    }
-
     /// Returns the operations of a conflict and the successful writes of the values that they observed.
     pub(super) fn with_sources(&self, conflict: &[usize]) -> BTreeSet<usize> {
         let source = |read: &usize| match &self.operations {
@@ -205,8 +178,7 @@ impl RecordedHistory {
         let end = (*end)?;
         let write = find_write(&history.operations, read);
         let is_written = write.is_some_and(|write| history.operations[write].start <= end);
-        if is_written || value == Value::default() || history.object.initial_value() == Some(&value)
-        {
+        if is_written || value == Value::default() || history.object.initial_value() == &value {
             return None;
         }
         let failures = || self.failures.iter().filter(|it| it.object == *object);

@@ -11,6 +11,7 @@ mod events;
 mod evidence;
 mod failure;
 mod foreign;
+mod initial;
 pub mod lab;
 mod log;
 mod number;
@@ -30,9 +31,8 @@ pub use read::{is_history, read, unknown_operations};
 
 use action::parse_value;
 use bivalent_consistency::{
-    Bag, GrowOnlySet, History, InitialValueExclusions, Lock, Operation, OwnedLock, Queue, Register,
-    RegisterAction, Value, VersionedEntry, check_linearizability, check_sequential_consistency,
-    find_order_flaw,
+    Bag, GrowOnlySet, History, Lock, Operation, OwnedLock, Queue, Register, RegisterAction, Value,
+    VersionedEntry, check_linearizability, check_sequential_consistency, find_order_flaw,
 };
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{phrase, say};
@@ -149,13 +149,15 @@ pub struct RecordedHistory {
     /// The index of each operation, if the file has several on one line. Otherwise empty.
     indices: Vec<u64>,
     failures: Vec<failure::FailedOperation>,
-    /// The initial values that the failed operations rule out.
-    exclusions: InitialValueExclusions,
+    /// True if the registers' initial value was not stated.
+    is_initial_assumed: bool,
     time_base: TimeBase,
     /// True if timestamps only order the operations of each client.
     is_untimed: bool,
     /// True if `add` was taken for an enqueue.
     assumes_queue: bool,
+    /// True if the writes could have keys, but their pairs were taken for values.
+    assumes_pairs: bool,
 }
 
 /// The meaning of a history's timestamps.
@@ -202,10 +204,11 @@ impl RecordedHistory {
             lines,
             indices: Vec::new(),
             failures: Vec::new(),
-            exclusions: InitialValueExclusions::default(),
+            is_initial_assumed: false,
             time_base: TimeBase::Timed(0),
             is_untimed: false,
             assumes_queue: false,
+            assumes_pairs: false,
         }
     }
 
@@ -232,6 +235,7 @@ impl RecordedHistory {
         };
         let form = edn::parse_line(initial, 1).into_iter().next().unwrap_or(edn::EdnForm::Nil);
         history.object = self.model.register(parse_value(self.model, &form));
+        self.is_initial_assumed = false;
         Ok(self)
     }
 
@@ -252,8 +256,27 @@ impl RecordedHistory {
 
     /// Returns the verdict for each of [`Self::strong_models`].
     fn strong_verdicts(&self, limit: usize) -> Vec<ConsistencyVerdict> {
-        let linearizable = (!self.is_untimed).then(|| self.linearizable(limit));
-        linearizable.into_iter().chain([self.sequential(limit)]).collect()
+        if self.is_untimed {
+            return vec![self.sequential(limit)];
+        }
+        let linearizable = self.linearizable(limit);
+        let sequential = self.sequential_given(&linearizable, limit);
+        vec![linearizable, sequential]
+    }
+
+    /// Checks sequential consistency, without a search if the history is linearizable.
+    fn sequential_given(
+        &self,
+        linearizable: &ConsistencyVerdict,
+        limit: usize,
+    ) -> ConsistencyVerdict {
+        // Equal timestamps can leave a client's own operations unordered in real time.
+        if let ConsistencyVerdict::Yes { order } = linearizable
+            && with_history!(&self.operations, history => touching::keeps_program_order(history, order))
+        {
+            return linearizable.clone();
+        }
+        self.sequential(limit)
     }
 
     /// Checks linearizability: whether one order that respects real time explains every response.
@@ -261,11 +284,6 @@ impl RecordedHistory {
     pub fn linearizable(&self, limit: usize) -> ConsistencyVerdict {
         if self.is_untimed {
             return self.sequential(limit);
-        }
-        if let TypedHistory::Register(history) = &self.operations {
-            return touching::check_in_program_order(history, |it| {
-                self.exclusions.check_linearizability(it, limit)
-            });
         }
         with_history!(&self.operations, history => touching::check_in_program_order(history, |it| check_linearizability(it, limit)))
     }
@@ -279,9 +297,6 @@ impl RecordedHistory {
     /// Checks sequential consistency: whether one order that respects each client's program order
     /// explains every response.
     pub fn sequential(&self, limit: usize) -> ConsistencyVerdict {
-        if let TypedHistory::Register(history) = &self.operations {
-            return self.exclusions.check_sequential_consistency(history, limit);
-        }
         with_history!(&self.operations, history => check_sequential_consistency(history, limit))
     }
 }
@@ -315,6 +330,25 @@ pub enum HistoryError {
     OtherKind(FileKind),
 }
 
+impl HistoryError {
+    /// Returns the faulty line, counted from 1, if the error has one.
+    pub fn line(&self) -> Option<usize> {
+        match self {
+            Self::Line { line, .. }
+            | Self::Transactions { line }
+            | Self::Overlap { both: [_, (line, _)], .. } => Some(*line).filter(|line| *line > 0),
+            _ => None,
+        }
+    }
+
+    /// Explains the error to a reader who is already looking at its [line](Self::line).
+    pub fn reason(&self, language: Language) -> String {
+        let Self::Line { expected, found, .. } = self else { return self.explain(language) };
+        let expected = expected.say(language);
+        say!(language, "expected {expected}, found `{found}`", "应为{expected}，实为 `{found}`")
+    }
+}
+
 fn cite((line, description): &CitedOperation, language: Language) -> String {
     match line {
         0 => format!("`{description}`"),
@@ -326,9 +360,7 @@ impl LocalizedError for HistoryError {
     fn chinese(&self) -> String {
         match self {
             Self::TooLarge => format!("文件太大：最多 {} MiB", MAX_FILE_BYTES / 1024 / 1024),
-            Self::Line { line, expected, found } => {
-                format!("第 {line} 行：应为{}，实为 `{found}`", expected.zh)
-            }
+            Self::Line { line, .. } => format!("第 {line} 行：{}", self.reason(Language::Chinese)),
             Self::Empty => "文件中没有客户端的操作：应为 Jepsen 的 history.edn、history.txt、jepsen.log，Bivalent 的 JSON 历史，或 `P1: W(x)1` 这样的行".to_owned(),
             Self::AllFailed => "文件中的操作全部失败，没有可以检查的内容".to_owned(),
             Self::Transactions { line } => {

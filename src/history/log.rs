@@ -13,7 +13,7 @@
 //! from Jepsen's logger, all its other lines are skipped.
 
 use super::HistoryError;
-use super::edn::{EdnForm, parse_line as forms, parse_number};
+use super::edn::{EdnForm, parse_line as forms, parse_number, reject_malformed};
 use super::events::{EventPairer, EventType, JepsenEvent};
 use bivalent_wire::notation::after_line_number;
 use bivalent_wire::phrase;
@@ -152,10 +152,18 @@ pub fn read_events<'a>(
         if is_incomplete && !text.ends_with('\n') && !events.is_empty() {
             break;
         }
+
+        // Without its value, a read would explain anything. The nemesis's values are never used.
+        let process = forms(process, line).into_iter().next().unwrap_or(EdnForm::Nil);
+        let is_used = matches!(kind, EventType::Invoke | EventType::Ok)
+            && process.as_name() != Some("nemesis");
+        if is_used && value.is_none() {
+            reject_malformed(rest.trim_start_matches(is_separator), line)?;
+        }
         events.push(JepsenEvent {
             line,
             index: None,
-            process: forms(process, line).into_iter().next().unwrap_or(EdnForm::Nil),
+            process,
             kind,
             name: name[1..].into(),
             key: None,

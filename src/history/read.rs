@@ -3,7 +3,7 @@
 use super::action::{FileCodec, argument_count, operation_names, parse_value};
 use super::edn::{EdnForm, for_each_map};
 use super::events::{EventPairer, JepsenEvent};
-use super::failure::{self, FailedOperation, FailureKind};
+use super::failure::{FailedOperation, FailureKind};
 use super::source::{JsonOperations, RawHistory, RawOperation, line_error};
 use super::{
     DataModelKind, FileKind, HistoryError, MAX_FILE_BYTES, RecordedHistory, TimeBase, log, textbook,
@@ -52,9 +52,7 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
             let found = format!("{} KiB", text.len().div_ceil(1024));
             return Err(HistoryError::Line { line: 1, expected, found });
         }
-        let mut record = interpret(textbook::read(&textbook::normalize(text))?, model)?;
-        textbook::initial::restrict(&mut record);
-        return Ok(record);
+        return interpret(textbook::read(&textbook::normalize(text))?, model);
     }
     // Classic Mac OS line endings.
     let text = match text.contains('\r') && !text.trim_end().contains('\n') {
@@ -82,7 +80,10 @@ fn interpret(
     model: Option<DataModelKind>,
 ) -> Result<RecordedHistory, HistoryError> {
     source.check_overlaps()?;
-    source.split_keys();
+    if let Some(transaction) = source.entries.iter().find(|entry| entry.is_transaction()) {
+        return Err(HistoryError::Transactions { line: transaction.line });
+    }
+    source.split_keys()?;
     take_initial(&mut source);
     let named = match source.model.take() {
         None => None,
@@ -113,11 +114,14 @@ fn interpret(
         }
         DataModelKind::Register | DataModelKind::CasRegister | DataModelKind::Store => {
             let initial = source.initial.as_ref().map(|form| parse_value(model, form));
-            build_history(
-                initial.map_or_else(Register::with_unknown_initial, Register::new),
-                model,
-                source,
-            )
+            let (is_stated, assumes_pairs) = (initial.is_some(), source.assumes_pairs);
+            let mut record =
+                build_history(Register::new(initial.unwrap_or_default()), model, source)?;
+            record.assumes_pairs = assumes_pairs;
+            if !is_stated {
+                record.assume_initial_value();
+            }
+            Ok(record)
         }
     }
 }
@@ -177,14 +181,7 @@ fn parse_maps<'a>(text: &str, rest: &'a str, line: usize) -> Result<RawHistory<'
 /// Infers the data model from the operation names.
 fn infer_model(entries: &[RawOperation]) -> Result<DataModelKind, HistoryError> {
     let mut has: BTreeSet<&str> = BTreeSet::new();
-    for RawOperation { line, action: raw, .. } in entries {
-        if !has.contains(&*raw.name) {
-            if matches!(&*raw.name, "txn" | "transaction") {
-                return Err(HistoryError::Transactions { line: *line });
-            }
-            has.insert(&raw.name);
-        }
-    }
+    has.extend(entries.iter().map(|entry| &*entry.action.name));
     let known = entries.iter().find(|entry| argument_count(&entry.action.name).is_some());
     let model = known.map(|entry| match &*entry.action.name {
         "get" | "put" | "append" if is_versioned(entries) => DataModelKind::Versioned,
@@ -210,20 +207,27 @@ fn infer_model(entries: &[RawOperation]) -> Result<DataModelKind, HistoryError> 
     model.ok_or(HistoryError::Empty)
 }
 
+/// Returns the operations whose form says something about the file.
+fn effective<'a, 'b>(
+    entries: &'a [RawOperation<'b>],
+) -> impl Iterator<Item = &'a RawOperation<'b>> {
+    entries.iter().filter(|entry| !entry.is_void())
+}
+
 /// True if every put has a version besides its value.
 fn is_versioned(entries: &[RawOperation]) -> bool {
-    let mut puts = entries.iter().filter(|entry| entry.action.name == "put").peekable();
+    let puts = || entries.iter().filter(|entry| entry.action.name == "put");
     let has_version = |entry: &RawOperation| {
         let asked = entry.action.argument.as_ref().and_then(EdnForm::as_list);
         matches!(asked, Some([_, EdnForm::Number(_)]))
     };
-    puts.peek().is_some() && puts.all(has_version)
+    puts().any(has_version) && puts().all(|entry| entry.has_failed || has_version(entry))
 }
 
 /// True if an argument is not a number or a read returns a list.
 fn adds_to_a_set(entries: &[RawOperation]) -> bool {
-    entries.iter().any(|RawOperation { action: raw, .. }| match &*raw.name {
-        "read" => raw.result.as_ref().and_then(EdnForm::as_list).is_some(),
+    effective(entries).any(|RawOperation { action: raw, .. }| match &*raw.name {
+        "read" => raw.result.as_ref().and_then(EdnForm::as_collection).is_some(),
         _ => !matches!(raw.argument, Some(EdnForm::Number(_))),
     })
 }
@@ -243,7 +247,7 @@ fn take_initial<'a>(source: &mut RawHistory<'a>) {
 
 /// True if appends return the previous text. In other files they echo their argument.
 fn appends_return_previous(entries: &[RawOperation]) -> bool {
-    let mut appends = entries.iter().filter(|entry| entry.action.name == "append");
+    let mut appends = effective(entries).filter(|entry| entry.action.name == "append");
     appends
         .any(|RawOperation { action: raw, .. }| raw.result.is_some() && raw.result != raw.argument)
 }
@@ -305,6 +309,12 @@ fn build_history<O: FileCodec>(
         if returns_previous {
             raw.before = raw.result.clone().filter(|answer| *answer != EdnForm::Nil).map(Box::new);
         }
+        let failure = |kind| FailedOperation { line, index, client, object, start, kind };
+        record.failures.extend(FailureKind::from_operation(model, &raw, has_failed).map(failure));
+        if has_failed {
+            continue;
+        }
+
         // One drain with unknown outcome stands for all: it was invoked first and may have dequeued
         // everything.
         let is_endless = raw.name == "drain" && end.is_none();
@@ -318,11 +328,6 @@ fn build_history<O: FileCodec>(
             };
             line_error(line, expected, found)
         })?;
-        let failure = |kind| FailedOperation { line, index, client, object, start, kind };
-        record.failures.extend(FailureKind::from_operation(model, &raw, has_failed).map(failure));
-        if has_failed {
-            continue;
-        }
         record.lines.resize(record.lines.len() + actions.len(), line);
         if shares_lines {
             record.indices.resize(record.lines.len(), index);
@@ -337,6 +342,5 @@ fn build_history<O: FileCodec>(
         (false, false) => TimeBase::Lines(lines),
     };
     record.operations = O::wrap(History { object, operations });
-    record.exclusions = failure::excluded_initial_values(&record);
     Ok(record)
 }

@@ -27,6 +27,8 @@ pub struct RawHistory<'a> {
     pub is_untimed: bool,
     /// True if `add` was taken for an enqueue.
     pub assumes_queue: bool,
+    /// True if the writes could have keys, but their pairs were taken for values.
+    pub assumes_pairs: bool,
 }
 
 /// An operation as read from a file.
@@ -67,12 +69,57 @@ impl<'a> RawOperation<'a> {
         }
     }
 
+    fn is_read(&self) -> bool {
+        matches!(&*self.action.name, "read" | "get")
+    }
+
+    /// True if the operation neither changed nor showed anything, so that its form says nothing
+    /// about the file.
+    pub fn is_void(&self) -> bool {
+        self.has_failed || self.is_read() && self.end.is_none()
+    }
+
+    /// True if the argument has the form `[k v]`, `[k nil]` for an operation without an argument,
+    /// or `[k [a b]]` or `[k a b]` for one with two.
+    fn has_key_in_value(&self) -> bool {
+        let items = self.action.argument.as_ref().and_then(EdnForm::as_list);
+        let Some(items) = items.filter(|_| self.key.is_none()) else { return false };
+        // A versioned put has two arguments too.
+        let takes_two = matches!(&*self.action.name, "cas" | "put");
+        match (items, action::argument_count(&self.action.name)) {
+            ([_, argument], Some(0)) => *argument == EdnForm::Nil,
+            ([_, _], Some(1)) | ([_, EdnForm::List(_)], Some(2)) => true,
+            ([_, _, _], _) => takes_two,
+            _ => false,
+        }
+    }
+
+    /// True if the operation is a transaction, by its name or by its value.
+    pub fn is_transaction(&self) -> bool {
+        let RawAction { name, argument, result, .. } = &self.action;
+        matches!(&**name, "txn" | "transaction")
+            || [argument, result].into_iter().flatten().any(has_micro_operations)
+    }
+
     /// Describes the invocation for an error message.
     fn describe(&self) -> String {
         let value = self.action.argument.as_ref().filter(|value| **value != EdnForm::Nil);
         let value = value.map_or(String::new(), |value| format!(" {}", value.to_error_excerpt()));
         format!("{}{value}", self.action.name)
     }
+}
+
+/// True for a list such as `[[:r 0 nil] [:w 1 7]]`, also if it has a key before it.
+fn has_micro_operations(value: &EdnForm) -> bool {
+    let is_micro_operation = |form: &EdnForm| {
+        let Some([name, _, ..]) = form.as_list() else { return false };
+        name.as_name()
+            .is_some_and(|it| matches!(it, "r" | "w") || action::argument_count(it).is_some())
+    };
+    let is_list_of_them = |form: &EdnForm| {
+        form.as_list().is_some_and(|all| !all.is_empty() && all.iter().all(is_micro_operation))
+    };
+    is_list_of_them(value) || matches!(value.as_list(), Some([_, rest]) if is_list_of_them(rest))
 }
 
 /// Assigns consecutive ids to client names.
@@ -122,27 +169,20 @@ impl ClientIds {
 }
 
 impl RawHistory<'_> {
-    /// Extracts keys from the values if every operation has one there: `[k v]`, `[k nil]` for
-    /// operations without an argument, and `[k [a b]]` or `[k a b]` for those with two.
-    pub fn split_keys(&mut self) {
-        let has_key = |entry: &RawOperation| {
-            let Some(items) = entry.action.argument.as_ref().and_then(EdnForm::as_list) else {
-                return false;
-            };
-            // A versioned put has two arguments too.
-            let takes_two = matches!(&*entry.action.name, "cas" | "put");
-            match (items, action::argument_count(&entry.action.name)) {
-                ([_, argument], Some(0)) => *argument == EdnForm::Nil,
-                ([_, _], Some(1)) | ([_, EdnForm::List(_)], Some(2)) => true,
-                ([_, _, _], _) => takes_two,
-                _ => false,
-            }
-        };
-        let is_split = !self.entries.is_empty()
-            && self.entries.iter().all(|entry| entry.key.is_none() && has_key(entry));
-        if !is_split {
-            return;
+    /// Extracts keys from the values if every operation that matters has one there.
+    ///
+    /// # Errors
+    /// Returns an error if a read has an argument that would otherwise be ignored.
+    pub fn split_keys(&mut self) -> Result<(), HistoryError> {
+        let effective = || self.entries.iter().filter(|entry| !entry.is_void());
+        if effective().next().is_none() || !effective().all(RawOperation::has_key_in_value) {
+            let mut updates = effective().filter(|entry| !entry.is_read()).peekable();
+            self.assumes_pairs =
+                updates.peek().is_some() && updates.all(RawOperation::has_key_in_value);
+            return self.reject_read_arguments();
         }
+
+        self.entries.retain(RawOperation::has_key_in_value);
         for entry in &mut self.entries {
             let RawAction { argument, result, .. } = &mut entry.action;
             let (key, value) = split(argument.take());
@@ -155,6 +195,25 @@ impl RawHistory<'_> {
             }
             (entry.key, *argument) = (key, value);
         }
+        Ok(())
+    }
+
+    /// Fails if a read without a key is invoked with a list or a map. That says what to read, so
+    /// the file is not about a single object.
+    fn reject_read_arguments(&self) -> Result<(), HistoryError> {
+        for entry in &self.entries {
+            let RawAction { argument, result, .. } = &entry.action;
+            let is_structured = argument.as_ref().is_some_and(|it| {
+                matches!(it, EdnForm::Map(_))
+                    || it.as_collection().is_some_and(|all| !all.is_empty())
+            });
+            // Bivalent's JSON has one value for both, and some tools copy the result to the invocation.
+            let is_ignored = is_structured && argument != result && entry.key.is_none();
+            if is_ignored && entry.is_read() && !entry.is_void() {
+                return Err(line_error(entry.line, READ_ARGUMENT, argument.as_ref()));
+            }
+        }
+        Ok(())
     }
 
     /// Checks that no two operations of one client overlap.
@@ -204,6 +263,10 @@ pub fn line_error(line: usize, expected: Phrase, found: Option<&EdnForm>) -> His
     HistoryError::Line { line, expected, found }
 }
 
+const READ_ARGUMENT: Phrase = phrase!(
+    "nil as the argument of a read, or [key nil] if every other operation has a key too",
+    "读操作的参数 nil；如果其他操作也都有键，则为 [键 nil]"
+);
 const START: Phrase = phrase!("\"start\" with a time", " \"start\" 和一个时刻");
 const TIME: Phrase = phrase!("a non-negative time", "非负的时刻");
 const DO: Phrase = phrase!("\"do\" with a name", " \"do\" 和一个名称");

@@ -3,7 +3,7 @@
 //! Such a history has no times, unless its operations are drawn as intervals: `|--Wx1--|` or
 //! `--|Wx1|--`. Prose around it is skipped, but a line with an operation is either read or an error.
 
-pub mod initial;
+mod initial;
 mod syntax;
 pub mod vocabulary;
 

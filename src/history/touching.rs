@@ -24,6 +24,21 @@ pub fn check_in_program_order<O: DataModel>(
     }
 }
 
+/// True if `order` has each operation after the completed ones that its client invoked before it.
+pub fn keeps_program_order<O: DataModel>(history: &History<O>, order: &[usize]) -> bool {
+    let mut latest = BTreeMap::new();
+    for &index in order {
+        let operation = &history.operations[index];
+        let invoked = (operation.start, index);
+        let latest = latest.entry(operation.client).or_insert(invoked);
+        if invoked < *latest && operation.end.is_some() {
+            return false;
+        }
+        *latest = invoked.max(*latest);
+    }
+    true
+}
+
 /// A history in which no operation ends at the timestamp at which its client's next one starts.
 struct Separated<O: DataModel> {
     /// The timestamp `times[i]` has become `2 * i` or `2 * i + 1`. Doubling the timestamps

@@ -29,10 +29,10 @@ impl RecordedHistory {
         with_history!(&self.operations, history => self.edn_events(history))
     }
 
-    /// Returns the initial value of the registers, if it is known.
+    /// Returns the initial value of the registers, or `None` for other objects.
     fn initial(&self) -> Option<EdnForm<'_>> {
         let TypedHistory::Register(history) = &self.operations else { return None };
-        history.object.initial_value().map(value_to_edn)
+        Some(value_to_edn(history.object.initial_value()))
     }
 
     /// Returns the client and the key of an operation as they are written in files.

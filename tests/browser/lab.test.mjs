@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { editorText, says as editorSays } from "./editor.mjs";
 import { centreOf, drag } from "./hand.mjs";
 import { chooseTab, openList } from "./navigation.mjs";
+import { openShare } from "./sharing.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
 
 const HISTORY = "#v1/history?name=new-then-old";
@@ -125,6 +127,28 @@ test("a file about objects that are not drawn is judged all the same, and names 
   await says(page, "no,no");
   const listed = await page.locator(".lab-listed li").allTextContents();
   assert.deepEqual(listed, ["line 1: client 0 added 1", "line 3: client 0 found the set empty"]);
+});
+
+test("a long history keeps its verdicts in the editor, and a reload gives its excerpt no others", async (t) => {
+  const { open } = await chromium(t);
+  const writes = Array.from({ length: 70 }, (_, n) => [event("invoke", "write", n + 1), event("ok", "write", n + 1)]);
+  const staleRead = [...writes.flat(), event("invoke", "read", "nil"), event("ok", "read", 5)];
+
+  const page = await open("#v1/history?name=either");
+  await says(page, "yes,yes");
+  await drop(page, staleRead);
+  await says(page, "no,no");
+  await until(() => page.url().includes("excerpt=71"), "the excerpt's address");
+  await (await openShare(page)).getByText("only an excerpt of the history").waitFor();
+  await page.reload();
+  await page.getByRole("heading", { name: "An excerpt of a history", level: 1 }).waitFor();
+  await says(page, "no,unknown");
+
+  const editor = await open("?algorithm=own");
+  await editor.locator(".cm-content").waitFor();
+  await drop(editor, staleRead);
+  await editorSays(editor, "Linearizable: no. Sequentially consistent: no.");
+  assert.equal(await editorText(editor), staleRead.join("\n"));
 });
 
 test("a recorded history opens by dropping its file, with queues as well", async (t) => {

@@ -126,34 +126,23 @@ fn log_line_quoted_in_a_history_is_not_an_event() {
 }
 
 #[test]
-fn initial_value_is_assumed_only_for_keys_that_need_one() {
-    let needless = "0 :invoke :write [:a 3]\n1 :invoke :read [:a nil]\n0 :ok :write [:a 3]\n\
-        2 :invoke :write [:a 3]\n2 :ok :write [:a 3]\n1 :ok :read [:a 3]\n";
-    assert_eq!(why(needless), YES);
-    let both = record(&format!("{needless}{}", history(&["ok read [:b 5]"])));
-    for question in ConsistencyModel::STRONG {
-        let why = both.judge(question, DEFAULT_LIMIT, ENGLISH).why;
-        assert!(why.ends_with("if b started with 5."), "{why}");
-    }
-}
-
-#[test]
-fn value_of_a_failed_write_is_the_initial_value_only_if_it_was_read_before() {
+fn value_of_a_failed_write_is_the_initial_value_only_if_it_is_zero_and_was_read_before() {
+    const ZERO: &str = "if the initial value is 0.";
     for (operations, expected) in [
-        (&["fail write 7", "ok read 7"][..], "client 1 read 7, whose write had failed."),
-        (&["fail cas [1 7]", "ok read 7"], "client 1 read 7, whose write had failed."),
-        (&["ok read 7", "fail write 7"], "if it began with 7."),
-        (&["ok read 7", "fail cas [1 7]", "ok read 7"], "if it began with 7."),
-        (&["ok cas [7 8]", "fail write 7"], "if it began with 7."),
-        (&["ok get \"xy\"", "fail append \"x\""], "if it began with"),
-        (&["fail write 7", "ok read 7", "fail write 7"], "whose write had failed."),
-        (&["ok read [:b 7]", "fail write [:a 7]", "ok read [:a 7]"], "whose write had failed."),
+        (&["fail write 0", "ok read 0"][..], "client 1 read 0, whose write had failed."),
+        (&["fail cas [1 0]", "ok read 0"], "client 1 read 0, whose write had failed."),
+        (&["ok read 0", "fail write 0"], ZERO),
+        (&["ok read 7", "fail write 7"], "client 0 read 7, which no client wrote."),
+        (&["ok read 0", "fail cas [1 0]", "ok read 0"], ZERO),
+        (&["ok cas [0 8]", "fail write 0"], ZERO),
+        (&["fail write 0", "ok read 0", "fail write 0"], "whose write had failed."),
+        (&["ok read [:b 0]", "fail write [:a 0]", "ok read [:a 0]"], ZERO),
         (&["fail write 7", "ok cas [7 8]"], "client 1's compare-and-set found 7, whose write"),
         (&["fail append \"x\"", "ok append \"y\"", "ok get \"xy\""], "whose write had failed"),
         (&["fail append \"x\"", "fail append \"y\"", "ok get \"xy\""], "whose write had failed"),
-        (&["fail write 6", "ok read 7"], "if it began with 7."),
-        (&["fail write [:a 7]", "ok read [:b 7]"], "if b started with 7."),
-        (&["fail write 7", "info cas [1 7]", "ok read 7"], "if it began with 1."),
+        (&["fail write 6", "ok read 0"], ZERO),
+        (&["fail write [:a 0]", "ok read [:b 0]"], ZERO),
+        (&["fail write 7", "info cas [0 7]", "ok read 7"], ZERO),
     ] {
         let why = why(&history(operations));
         assert!(why.contains(expected), "{operations:?}: {why}");
@@ -207,9 +196,9 @@ fn absent_key_has_no_initial_value() {
     ] {
         for failed in ["read [:a nil]", "cas [:a [1 2]]"] {
             let failed = format!("fail {failed} {error}");
-            let why = why(&history(&[&failed, "ok read [:b 4]", "ok read [:a 0]"]));
+            let why = why(&history(&[&failed, "ok write [:b 4]", "ok read [:a 0]"]));
             assert_eq!(
-                why == "client 2 read 0, which no client wrote.",
+                why.starts_with("client 2 read 0, which no client wrote."),
                 is_absent,
                 "{failed}: {why}"
             );
@@ -273,9 +262,7 @@ fn events_on_one_line_are_named_by_index() {
         |(at, event): (usize, &str)| event.replace('}', &format!(", :index {}}}", at + 10));
     let indexed: String = text.lines().enumerate().map(indexed).collect();
     assert_eq!(evidence(&indexed)[3], "index 15: client 3 read 2");
-    assert!(why(&indexed).contains("these 4 operations"), "{}", why(&indexed));
-    let known = record(&indexed).beginning_with("nil").expect("a register");
-    let why = known.judge(ConsistencyModel::Linearizable, DEFAULT_LIMIT, ENGLISH).why;
+    let why = why(&indexed);
     assert!(why.ends_with("client 1 wrote 2 before client 2 read 1."), "{why}");
     assert_eq!(evidence(&text.replace('\n', ""))[3], "index 5: client 3 read 2");
 }

@@ -2,4 +2,5 @@
 
 mod history_files;
 mod history_reasons;
+mod one_verdict;
 mod verdicts;

@@ -43,7 +43,7 @@ fn external_recorded_histories_get_their_known_verdicts() {
     }
 }
 
-/// Small files in common formats, with the expected answers: `yes`, `yes, if it began with 0`,
+/// Small files in common formats, with the expected answers: `yes`, `no, --initial`,
 /// `no`, `error`.
 #[test]
 fn common_files_get_the_same_verdict_in_the_command_and_the_page() {
@@ -274,7 +274,7 @@ fn parse_errors_name_the_line_and_the_expected_input() {
             "{:process 0, :type :invoke\n:f \"read}",
             "line 2: expected a string with a closing quote",
         ),
-        ("{:process 0,\n\n[", "line 3: expected a value"),
+        ("{:process 0,\n\n[", "line 3: expected a `]` that closes this `[`"),
         (
             "{\"operations\": [\n{\"client\": 0, \"start\": 5, \"end\": 3, \"do\": \"read\"}]}",
             "line 2: expected an end that is not before the start, found `3`",

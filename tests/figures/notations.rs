@@ -84,7 +84,7 @@ fn errors_name_the_line_of_the_block() {
         (format!("title: T\n{TABLE}No such step: X\n"), 5, "no step's description"),
         ("title: T\n\nA: p1 a1X\nB: p1 oops\n".to_owned(), 4, "oops"),
         ("title: T\nA: p1 p2 a1X\nB: p1 p2\n".to_owned(), 2, "Paxos forbids"),
-        ("title: T\nP1: W(x)1\nP2: R(x)1 oops\n".to_owned(), 2, "in this block, line 3"),
+        ("title: T\nP1: W(x)1\nP2: R(x)1 oops\n".to_owned(), 3, "found `oops`"),
     ] {
         let error = resolve(&text).expect_err(&text);
         assert!(error.line == line && error.message.contains(words), "{text}: {error:?}");

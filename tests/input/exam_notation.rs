@@ -393,7 +393,7 @@ fn history_is_checked_for_linearizability_only_if_it_has_intervals() {
 fn command_and_page_agree_on_lines_and_initial_values() {
     for (text, is_consistent) in [
         ("P1: R(x)0 W(x)1 / P2: R(x)1 W(x)0", true),
-        ("P1: R(x)5 W(x)1 / P2: R(x)1 W(x)5", true),
+        ("P1: R(x)5 W(x)1 / P2: R(x)1 W(x)5", false),
         ("P1: R(x)1 W(y)1 / P2: R(y)1 W(x)1", false),
         ("P1: R(x)5 R(x)6", false),
         ("P1: W(x)a P2: W(x)b P3: R(x)b R(x)a P4: R(x)a R(x)b", false),
@@ -404,7 +404,7 @@ fn command_and_page_agree_on_lines_and_initial_values() {
         ("Question 3: initially all variables are zero / P1: R(x)3", false),
         ("All variables originally hold the value 0. / P1: R(x)1 W(x)1", false),
         ("所有变量的初始值为0。 / P1: R(x)1", false),
-        ("Problem 2 asks for the initial value. / P1: R(x)7", true),
+        ("Problem 2 asks for the initial value. / P1: R(x)0", true),
         ("P1: W(x)1 W(x)2 / P2: R(x)2 / Process three (slow): R(x)2 R(x)1", false),
         ("P1: W(x)1 W(x)2 / Client #2: R(x)2 R(x)1", false),
         ("1: W(x)1 W(x)2 / 2: R(x)1", true),
@@ -421,9 +421,9 @@ fn command_and_page_agree_on_lines_and_initial_values() {
 
 #[test]
 fn assumed_initial_values_are_named() {
-    let record = read("P1: R(x)3 R(y)4", None).expect("a history");
+    let record = read("P1: R(x)0 R(y)0", None).expect("a history");
     let why = record.explain(&record.sequential(DEFAULT_LIMIT), English);
-    assert!(why.ends_with("if x started with 3 and y with 4."), "{why}");
+    assert!(why.ends_with("if the initial value is 0."), "{why}");
 }
 
 #[test]

@@ -10,8 +10,7 @@ mod versioned;
 pub use bag::Bag;
 pub use lock::{Lock, LockAction, OwnedLock};
 pub use queue::{Queue, QueueAction};
-pub(crate) use register::allowed_initial_values;
-pub use register::{Register, RegisterAction, Value, required_initial_values};
+pub use register::{Register, RegisterAction, Value};
 pub use set::{GrowOnlySet, SetAction};
 pub use versioned::{PutResult, VersionedAction, VersionedEntry};
 
@@ -31,11 +30,6 @@ pub trait DataModel: Clone {
 
     /// Returns the initial state.
     fn initial_state(&self) -> Self::State;
-
-    /// Returns the initial state of one object, for models in which objects start differently.
-    fn initial_state_of(&self, _object: u32) -> Self::State {
-        self.initial_state()
-    }
 
     /// Returns the state after an action, or `None` if its result is not legal in `state`.
     fn apply(&self, state: &Self::State, client: u32, action: &Self::Action)
@@ -66,7 +60,7 @@ pub trait DataModel: Clone {
     /// Returns the action with its result unknown.
     fn without_result(action: &Self::Action) -> Self::Action;
 
-    /// True if the action never modifies the object. It may still reveal an unknown initial state.
+    /// True if the action never modifies the object. It may still narrow down an unknown state.
     /// Searches use this as a shortcut.
     fn is_read(_action: &Self::Action) -> bool {
         false
@@ -76,26 +70,14 @@ pub trait DataModel: Clone {
     /// model can use them to merge states that no result distinguishes, which speeds up the search.
     fn prepare(&mut self, _certain: &[&Self::Action], _possible: &[&Self::Action]) {}
 
-    /// Returns the work to charge to the search budget for applying `action` in `state`, or for
-    /// calling `affects_results` if `state` is `None`.
-    fn search_cost(&self, _state: Option<&Self::State>, _action: &Self::Action) -> usize {
+    /// Returns the work to charge to the search budget for calling `affects_results`.
+    fn search_cost(&self, _action: &Self::Action) -> usize {
         0
-    }
-
-    /// Returns a copy of the model with a likely initial state to try first, if the real one is
-    /// unknown.
-    fn guess_initial_state(_history: &History<Self>, _all: &[u32]) -> Option<Self> {
-        None
     }
 
     /// True if `action` can affect any of the recorded results that were passed to `prepare`.
     fn affects_results(&self, _action: &Self::Action) -> bool {
         true
-    }
-
-    /// Returns the model with its initial state fixed, if these actions determine it.
-    fn with_inferred_initial(&self, _actions: &[Self::Action]) -> Self {
-        self.clone()
     }
 
     /// True if an optional action that leads to `after` may help to explain later results.

@@ -3,8 +3,7 @@
 use super::DataModel;
 use crate::hint::ConflictHint;
 use crate::verdict::ConflictReason;
-use crate::{History, InitialValueExclusions, greedy, stale, zones};
-use std::collections::BTreeMap;
+use crate::{History, greedy, stale, zones};
 use std::sync::Arc;
 
 /// A value in a register, queue or set.
@@ -98,9 +97,7 @@ pub enum RegisterAction {
 /// The data model of a register with read, write, append, add and compare-and-set.
 #[derive(Clone, Debug)]
 pub struct Register {
-    initial: Option<Value>,
-    /// Restrictions on an unknown initial value. Only [`DataModel::initial_state_of`] applies them.
-    exclusions: Option<Arc<InitialValueExclusions>>,
+    initial: Value,
     /// The values that results depend on, sorted.
     observed: Vec<Value>,
     /// The total length of these values, in bytes.
@@ -126,76 +123,20 @@ pub enum RegisterState {
     Absent,
     /// A value that is not a prefix of any observed value.
     Other,
-    /// The unknown initial value, possibly modified.
-    UnknownInitial(Box<SymbolicValue>),
+    /// Any number but these, which are sorted. Only relaxed additions lead here.
+    AnyNumberBut(Vec<i64>),
 }
 
-/// The constraints on an unknown initial value, and the modifications applied to it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct SymbolicValue {
-    /// True if a number was added to the initial value.
-    is_number: bool,
-    /// The text appended to the initial value.
-    suffix: String,
-    /// The values that the register is known not to hold now, sorted.
-    excluded: Vec<Value>,
-    /// Texts that the initial value did not contain.
-    lacks: Arc<[Arc<str>]>,
-}
-
-impl SymbolicValue {
-    fn can_be(&self, value: &Value) -> bool {
-        let has_end = match value {
-            Value::Number(_) => self.suffix.is_empty(),
-            Value::Text(text) => {
-                let is_allowed = |first: &str| !self.lacks.iter().any(|it| first.contains(&**it));
-                !self.is_number && text.strip_suffix(&*self.suffix).is_some_and(is_allowed)
-            }
-        };
-        has_end && self.excluded.binary_search(value).is_err()
-    }
-
-    fn is_not(&self, value: &Value) -> Self {
-        let mut other = self.clone();
-        if let Err(index) = other.excluded.binary_search(value)
-            && self.can_be(value)
+impl RegisterState {
+    /// Returns the state after a comparison has shown that the register does not hold `value`.
+    fn without(&self, value: &Value) -> Self {
+        let mut state = self.clone();
+        if let (Self::AnyNumberBut(excluded), Value::Number(number)) = (&mut state, value)
+            && let Err(index) = excluded.binary_search(number)
         {
-            other.excluded.insert(index, value.clone());
+            excluded.insert(index, *number);
         }
-        other
-    }
-
-    fn add(&self, more: i64) -> RegisterState {
-        if !self.suffix.is_empty() {
-            return RegisterState::Other;
-        }
-        // Adding to 0 and to no value gives the same sum.
-        let may_be_absent = self.can_be(&Value::default());
-        let numbers = self.excluded.iter().filter(|value| match value {
-            Value::Number(number) => *number != 0 || !may_be_absent,
-            Value::Text(_) => false,
-        });
-        let excluded = numbers.filter_map(|value| value.plus(more)).collect();
-        RegisterState::UnknownInitial(Box::new(Self {
-            is_number: true,
-            excluded,
-            ..Self::default()
-        }))
-    }
-
-    fn append(&self, suffix: &str) -> RegisterState {
-        if self.is_number {
-            return RegisterState::Other;
-        }
-        let appended = |value: &Value| match value {
-            Value::Text(text) => Some(Value::from(format!("{text}{suffix}").as_str())),
-            Value::Number(_) => None,
-        };
-        let mut excluded: Vec<Value> = self.excluded.iter().filter_map(appended).collect();
-        excluded.sort_unstable();
-        let suffix = format!("{}{suffix}", self.suffix);
-        let lacks = self.lacks.clone();
-        RegisterState::UnknownInitial(Box::new(Self { is_number: false, suffix, excluded, lacks }))
+        state
     }
 }
 
@@ -208,15 +149,8 @@ impl Default for Register {
 impl Register {
     /// Creates a register with the initial value `initial`.
     pub fn new(initial: Value) -> Self {
-        Self { initial: Some(initial), ..Self::with_unknown_initial() }
-    }
-
-    /// Creates a register whose initial value is unknown. Each object may start with a different
-    /// value.
-    pub fn with_unknown_initial() -> Self {
         Self {
-            initial: None,
-            exclusions: None,
+            initial,
             observed: Vec::new(),
             length: 0,
             has_failed_cas: false,
@@ -236,14 +170,9 @@ impl Register {
         self.is_counter
     }
 
-    /// Creates a register that may start with any value that `exclusions` allows.
-    pub(crate) fn with_exclusions(exclusions: InitialValueExclusions) -> Self {
-        Self { exclusions: Some(Arc::new(exclusions)), ..Self::with_unknown_initial() }
-    }
-
-    /// Returns the initial value, if it is known.
-    pub fn initial_value(&self) -> Option<&Value> {
-        self.initial.as_ref()
+    /// Returns the initial value.
+    pub fn initial_value(&self) -> &Value {
+        &self.initial
     }
 
     fn state_of(&self, value: &Value) -> RegisterState {
@@ -263,7 +192,9 @@ impl Register {
 
     fn is(&self, state: &RegisterState, value: &Value) -> bool {
         match state {
-            RegisterState::UnknownInitial(first) => first.can_be(value),
+            RegisterState::AnyNumberBut(excluded) => {
+                matches!(value, Value::Number(number) if excluded.binary_search(number).is_err())
+            }
             RegisterState::Other => false,
             RegisterState::Absent => match value {
                 Value::Number(number) => self.is_counter && *number == 0,
@@ -283,12 +214,6 @@ impl Register {
     fn append(&self, state: &RegisterState, end: &str) -> RegisterState {
         let &RegisterState::Observed(index, length) = state else {
             return match state {
-                RegisterState::UnknownInitial(first) => match first.append(end) {
-                    RegisterState::UnknownInitial(first) if !self.is_part(&first.suffix) => {
-                        RegisterState::Other
-                    }
-                    after => after,
-                },
                 RegisterState::Absent => self.state_of(&end.into()),
                 _ => RegisterState::Other,
             };
@@ -311,23 +236,7 @@ impl DataModel for Register {
     type State = RegisterState;
 
     fn initial_state(&self) -> RegisterState {
-        match &self.initial {
-            _ if self.is_counter => RegisterState::Absent,
-            Some(initial) => self.state_of(initial),
-            None => RegisterState::UnknownInitial(Box::default()),
-        }
-    }
-
-    fn initial_state_of(&self, object: u32) -> RegisterState {
-        match self.exclusions.as_ref().and_then(|all| all.for_object(object)) {
-            None => self.initial_state(),
-            Some(excluded) if excluded.all => self.state_of(&Value::default()),
-            Some(excluded) => RegisterState::UnknownInitial(Box::new(SymbolicValue {
-                excluded: excluded.values.iter().cloned().collect(),
-                lacks: excluded.parts.iter().cloned().collect(),
-                ..SymbolicValue::default()
-            })),
-        }
+        if self.is_counter { RegisterState::Absent } else { self.state_of(&self.initial) }
     }
 
     fn apply(
@@ -353,25 +262,24 @@ impl DataModel for Register {
                     number.checked_add(*more).map_or(RegisterState::Other, RegisterState::Number)
                 }
                 RegisterState::Absent => RegisterState::Number(*more),
-                RegisterState::UnknownInitial(first) => first.add(*more),
+                RegisterState::AnyNumberBut(excluded) => {
+                    let sums = excluded.iter().filter_map(|number| number.checked_add(*more));
+                    RegisterState::AnyNumberBut(sums.collect())
+                }
                 _ => RegisterState::Other,
             }),
             RegisterAction::CompareAndSet { expected, new, was_set } => {
                 match (self.is(state, expected), was_set) {
                     (true, Some(true) | None) => Some(self.state_of(new)),
                     (false, Some(true)) => None,
-                    (_, _) => match state {
-                        RegisterState::UnknownInitial(first) => {
-                            Some(RegisterState::UnknownInitial(Box::new(first.is_not(expected))))
-                        }
-                        _ => (!self.is(state, expected)).then(|| state.clone()),
-                    },
+                    (true, Some(false)) if !matches!(state, RegisterState::AnyNumberBut(_)) => None,
+                    (_, _) => Some(state.without(expected)),
                 }
             }
         }
     }
 
-    /// If the initial value is unknown, a compare-and-set with an unknown result may also have
+    /// If the number is unknown, a compare-and-set with an unknown result may also have
     /// failed.
     fn alternative_states(
         &self,
@@ -382,10 +290,8 @@ impl DataModel for Register {
         match (action, state) {
             (
                 RegisterAction::CompareAndSet { expected, was_set: None, .. },
-                RegisterState::UnknownInitial(first),
-            ) if first.can_be(expected) => {
-                vec![RegisterState::UnknownInitial(Box::new(first.is_not(expected)))]
-            }
+                RegisterState::AnyNumberBut(_),
+            ) if self.is(state, expected) => vec![state.without(expected)],
             _ => Vec::new(),
         }
     }
@@ -398,7 +304,7 @@ impl DataModel for Register {
         action: &RegisterAction,
     ) -> Option<RegisterState> {
         match action {
-            RegisterAction::Add(_) => Some(SymbolicValue::default().add(0)),
+            RegisterAction::Add(_) => Some(RegisterState::AnyNumberBut(Vec::new())),
             RegisterAction::CompareAndSet { new, .. } => Some(self.state_of(new)),
             _ => self.apply(state, client, action),
         }
@@ -440,22 +346,9 @@ impl DataModel for Register {
         self.length = self.observed.iter().map(Value::length).sum();
     }
 
-    /// Appending to an unknown initial value requires a scan of the observed texts.
-    fn search_cost(&self, state: Option<&RegisterState>, action: &RegisterAction) -> usize {
-        let is_searched = matches!(state, None | Some(RegisterState::UnknownInitial(_)));
-        match action {
-            RegisterAction::Append { .. } if is_searched => self.length / 64,
-            _ => 0,
-        }
-    }
-
-    /// Guesses that a register with appends starts as the empty text, as most do.
-    fn guess_initial_state(history: &History<Self>, all: &[u32]) -> Option<Self> {
-        let is_append = |index: &u32| {
-            matches!(history.operations[*index as usize].action, RegisterAction::Append { .. })
-        };
-        let is_open = history.object.initial.is_none();
-        (is_open && all.iter().any(is_append)).then(Self::default)
+    /// An append requires a scan of the observed texts.
+    fn search_cost(&self, action: &RegisterAction) -> usize {
+        if matches!(action, RegisterAction::Append { .. }) { self.length / 64 } else { 0 }
     }
 
     fn affects_results(&self, action: &RegisterAction) -> bool {
@@ -469,22 +362,13 @@ impl DataModel for Register {
             }
     }
 
-    fn with_inferred_initial(&self, actions: &[RegisterAction]) -> Self {
-        let mut beginning = InitialValueInference::default();
-        actions.iter().for_each(|action| beginning.record(action.clone()));
-        let initial = self.initial.clone().or_else(|| beginning.value(|_| true));
-        Self { initial, ..self.clone() }
-    }
-
     fn can_explain_results(&self, _: &RegisterAction, after: &RegisterState) -> bool {
         *after != RegisterState::Other || self.has_failed_cas
     }
 
     fn state_size(state: &RegisterState) -> usize {
         match state {
-            RegisterState::UnknownInitial(first) => {
-                16 + first.suffix.len() / 4 + 6 * first.excluded.len()
-            }
+            RegisterState::AnyNumberBut(excluded) => 16 + 2 * excluded.len(),
             _ => 4,
         }
     }
@@ -505,99 +389,5 @@ impl DataModel for Register {
         conflict: &[u32],
     ) -> Option<ConflictReason> {
         stale::explain_conflict(history, all, conflict)
-    }
-}
-
-/// Returns the (object, initial value) pairs that `order` requires, for objects whose initial value
-/// is unknown and matters.
-pub fn required_initial_values(history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
-    allowed_initial_values(history, order, |_, _| true)
-}
-
-/// Like [`required_initial_values`], but picks only values that `allows` accepts for their object.
-pub(crate) fn allowed_initial_values(
-    history: &History<Register>,
-    order: &[usize],
-    allows: impl Fn(u32, &Value) -> bool,
-) -> Vec<(u32, Value)> {
-    if history.object.initial.is_some() {
-        return Vec::new();
-    }
-    let mut firsts: BTreeMap<u32, InitialValueInference> = BTreeMap::new();
-    for operation in order.iter().map(|index| &history.operations[*index]) {
-        let action = match operation.end {
-            Some(_) => operation.action.clone(),
-            None => Register::without_result(&operation.action),
-        };
-        firsts.entry(operation.object).or_default().record(action);
-    }
-    let value = |(object, first): (u32, InitialValueInference)| {
-        Some((object, first.value(|it| allows(object, it))?))
-    };
-    firsts.into_iter().filter_map(value).collect()
-}
-
-/// Infers an object's initial value from the operations before it is overwritten or observed.
-#[derive(Default)]
-struct InitialValueInference {
-    actions: Vec<RegisterAction>,
-    /// The sum added and the text appended so far.
-    sum: i64,
-    end: String,
-    /// The initial values that the results suggest.
-    candidates: Vec<Value>,
-    /// True if a read or a successful compare-and-set confirmed the last of the `candidates`.
-    is_seen: bool,
-    is_over: bool,
-}
-
-impl InitialValueInference {
-    fn record(&mut self, action: RegisterAction) {
-        if self.is_over {
-            return;
-        }
-        let (seen, is_certain) = match &action {
-            RegisterAction::Read(value) => (value.clone(), true),
-            RegisterAction::Append { before, .. } => (before.clone().map(Value::Text), true),
-            RegisterAction::CompareAndSet { expected, was_set, .. } => {
-                (Some(expected.clone()).filter(|_| *was_set != Some(false)), *was_set == Some(true))
-            }
-            _ => (None, false),
-        };
-        let first = seen.and_then(|value| match value {
-            Value::Number(number) => number.checked_sub(self.sum).map(Value::Number),
-            Value::Text(text) => text.strip_suffix(&*self.end).map(Value::from),
-        });
-        if let Some(first) = first {
-            self.candidates.push(first);
-            self.is_seen = is_certain;
-        }
-        match &action {
-            RegisterAction::Write(_) => self.is_over = true,
-            RegisterAction::Add(more) => self.sum = self.sum.wrapping_add(*more),
-            RegisterAction::Append { end, .. } => self.end += end,
-            _ => {}
-        }
-        self.is_over |= self.is_seen;
-        self.actions.push(action);
-    }
-
-    /// Returns an initial value that explains the results, or `None` if they do not determine one.
-    fn value(self, is_allowed: impl Fn(&Value) -> bool) -> Option<Value> {
-        let Self { actions, candidates, is_seen, .. } = self;
-        // A compare-and-set of unknown outcome may have replaced the initial value before another
-        // one was observed.
-        let explains = |first: &&Value| {
-            let mut register = Register::new((*first).clone());
-            register.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
-            let go_on = |state: RegisterState, action| register.apply(&state, 0, action);
-            actions.iter().try_fold(register.initial_state(), go_on).is_some()
-        };
-        if !is_seen {
-            return None;
-        }
-        let empty = Value::default();
-        let candidates = candidates.iter().rev().filter(|it| is_allowed(it));
-        std::iter::once(&empty).chain(candidates).find(explains).cloned()
     }
 }

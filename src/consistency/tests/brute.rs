@@ -34,17 +34,7 @@ impl ReferenceModel for Register {
     type Concrete = Value;
 
     fn initial_states(&self) -> Vec<Value> {
-        let texts = ["a", "b"].into_iter().flat_map(|first| {
-            let seconds = ["", "a", "b"].into_iter();
-            seconds.flat_map(move |second| {
-                ["", "a", "b"].into_iter().map(move |third| format!("{first}{second}{third}"))
-            })
-        });
-        let texts = texts.chain([String::new(), "c".to_owned()]).map(|it| it.as_str().into());
-        match self.initial_value() {
-            Some(initial) => vec![initial.clone()],
-            None => NUMBERS.map(Value::from).chain(texts).collect(),
-        }
+        vec![self.initial_value().clone()]
     }
 
     fn step(now: &Value, _: u32, action: &RegisterAction) -> Vec<Value> {

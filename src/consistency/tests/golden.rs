@@ -214,10 +214,7 @@ fn appended(count: u64, lost: Option<u64>) -> History<Register> {
         let start = 2 * nth;
         Operation { client, object: 0, start, end: Some(start + 1), action }
     };
-    History {
-        object: Register::with_unknown_initial(),
-        operations: (0..).zip(actions).map(operation).collect(),
-    }
+    History { object: Register::default(), operations: (0..).zip(actions).map(operation).collect() }
 }
 
 #[test]

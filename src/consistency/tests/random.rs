@@ -7,8 +7,7 @@ use crate::verdict::ConflictReason;
 use crate::{
     Bag, ConsistencyVerdict, DEFAULT_LIMIT, GrowOnlySet, History, Lock, LockAction, Operation,
     OwnedLock, PutResult, Queue, QueueAction, Register, RegisterAction, SetAction, Value,
-    VersionedAction, VersionedEntry, check_linearizability, check_sequential_consistency,
-    required_initial_values, zones,
+    VersionedAction, VersionedEntry, check_linearizability, check_sequential_consistency, zones,
 };
 use bivalent_testing::sample_size;
 use std::sync::Arc;
@@ -146,6 +145,10 @@ where
                 return false;
             }
             assert!(!has_legal_order(history, core, time), "{conflict:?} is none in {history:?}");
+            // The missing append is listed even if the text that was read is impossible by itself.
+            if let ConflictReason::MissingAppend { .. } = conflict.reason {
+                return false;
+            }
             for left_out in core {
                 let fewer: Vec<usize> = core.iter().copied().filter(|it| it != left_out).collect();
                 assert!(
@@ -197,9 +200,9 @@ fn sums_agree_with_brute_force() {
 }
 
 #[test]
-fn registers_with_unknown_initial_value_agree_with_brute_force() {
-    for actions in [numbers, texts, sums] {
-        compare(500, &Register::with_unknown_initial(), actions);
+fn empty_registers_agree_with_brute_force() {
+    for actions in [numbers, sums] {
+        compare(5000, &Register::default(), actions);
     }
 }
 
@@ -229,76 +232,6 @@ fn versioned_entries_agree_with_brute_force() {
     compare(10_000, &VersionedEntry::default(), versioned);
 }
 
-#[test]
-fn inferred_initial_values_make_the_order_legal() {
-    let mut inferred = 0;
-    for seed in 0..sample_size(2000, 20_000) {
-        let actions = [numbers, texts, sums][seed as usize % 3];
-        let mut history =
-            random_history(&mut TestRng(seed), Register::with_unknown_initial(), 1, actions);
-        let ConsistencyVerdict::Yes { order } = check_linearizability(&history, DEFAULT_LIMIT)
-        else {
-            continue;
-        };
-        let firsts = required_initial_values(&history, &order);
-        let first = firsts.first().map_or_else(|| Value::from("never named"), |it| it.1.clone());
-        history.object = Register::new(first);
-        let has_sums =
-            history.operations.iter().any(|it| matches!(it.action, RegisterAction::Add(_)));
-        if !firsts.is_empty() || !has_sums {
-            assert!(
-                is_legal_order(&history, &order, Order::RealTime),
-                "{firsts:?} {order:?} {history:?}"
-            );
-        }
-        inferred += u32::from(!firsts.is_empty());
-    }
-    assert!(inferred > sample_size(200, 2000), "{inferred}");
-}
-
-#[test]
-fn exclusions_agree_with_trying_each_allowed_initial_value() {
-    let is_yes = |verdict: &ConsistencyVerdict| matches!(verdict, ConsistencyVerdict::Yes { .. });
-    let (mut assumed, mut refused) = (0, 0);
-    for seed in 0..sample_size(500, 5000) {
-        let unknown =
-            random_history(&mut TestRng(seed), Register::with_unknown_initial(), 1, numbers);
-        let mut exclusions = crate::InitialValueExclusions::default();
-        exclusions.exclude_value(0, Value::from(seed as i64 % 3));
-        let from =
-            |first: &Value| History { object: Register::new(first.clone()), ..unknown.clone() };
-        let candidates =
-            (-1..10).map(Value::from).filter(|it| exclusions.allows_initial_value(0, it));
-        let candidates: Vec<Value> = [Value::default()].into_iter().chain(candidates).collect();
-        for (check, verdict) in [
-            (
-                check_linearizability as fn(&_, _) -> _,
-                exclusions.check_linearizability(&unknown, DEFAULT_LIMIT),
-            ),
-            (
-                check_sequential_consistency,
-                exclusions.check_sequential_consistency(&unknown, DEFAULT_LIMIT),
-            ),
-        ] {
-            let works = |first: &Value| is_yes(&check(&from(first), DEFAULT_LIMIT));
-            assert_eq!(is_yes(&verdict), candidates.iter().any(works), "{seed}: {unknown:?}");
-            let ConsistencyVerdict::Yes { order } = verdict else {
-                refused += u32::from(is_yes(&check(&unknown, DEFAULT_LIMIT)));
-                continue;
-            };
-            let first =
-                exclusions.assumed_initial_values(&unknown, &order).pop().map(|(_, first)| first);
-            assert_eq!(first.is_none(), works(&Value::default()), "{seed}: {unknown:?}");
-            assert!(first.iter().all(|it| candidates.contains(it) && works(it)), "{seed}");
-            assumed += u32::from(first.is_some());
-        }
-    }
-    assert!(
-        assumed > sample_size(10, 100) && refused > sample_size(10, 100),
-        "{assumed} {refused}"
-    );
-}
-
 /// Makes the values of all writes distinct.
 pub fn with_distinct_writes(mut history: History<Register>) -> History<Register> {
     for (index, operation) in history.operations.iter_mut().enumerate() {
@@ -319,7 +252,7 @@ fn zones_agree_with_the_general_search_and_with_brute_force() {
             _ => RegisterAction::Read(Some(Value::from(rng.below(5) as i64 - 1))),
         };
         let register = match seed % 3 {
-            0 => Register::with_unknown_initial(),
+            0 => Register::default(),
             // The initial value may also be written.
             first => Register::new(Value::from(first as i64 - 2)),
         };

@@ -94,7 +94,7 @@ fn can_see(history: &History<Register>, client: u32, pairs: &[(usize, usize)]) -
                 match &one.action {
                     Action::Write(value) => now[object] = Some(value),
                     Action::Read(Some(value))
-                        if now[object].or(history.object.initial_value()) != Some(value) =>
+                        if now[object].unwrap_or(history.object.initial_value()) != value =>
                     {
                         return false;
                     }
@@ -153,11 +153,16 @@ fn weak_models_agree_with_brute_force() {
             known.operations.retain(|_| all.next().unwrap_or(true));
             match check_weak_model(&history, model) {
                 WeakVerdict::NeverWritten(read) => {
-                    assert!(model == WeakModel::Causal && !written(read))
+                    assert!(
+                        !written(read) && (model == WeakModel::Causal || satisfies(&known, model))
+                    );
                 }
                 _ if model == WeakModel::Causal && !is_known => panic!("nobody wrote: {history:?}"),
                 WeakVerdict::Yes => {
-                    assert!(satisfies(&known, model), "{model:?} is broken: {history:?}");
+                    assert!(
+                        is_known && satisfies(&known, model),
+                        "{model:?} is broken: {history:?}"
+                    );
                 }
                 WeakVerdict::No(core) => {
                     assert!(!satisfies(&known, model), "{model:?} is kept: {history:?}");
@@ -178,13 +183,9 @@ fn readings(history: &History<Register>) -> Vec<History<Register>> {
         _ => None,
     };
     let reads = || (0..history.operations.len()).filter(|it| value(it).is_some());
-    let firsts = history
-        .object
-        .initial_value()
-        .map_or_else(|| reads().filter_map(|it| value(&it)).collect(), |it| vec![it.clone()]);
     let is_unwritten = |it: usize| source(history, it).is_none();
     let mut all = Vec::new();
-    for first in firsts.into_iter().chain([Value::from(-1)]) {
+    for first in [history.object.initial_value().clone(), Value::from(-1)] {
         let of_first: Vec<usize> =
             reads().filter(|it| value(it).as_ref() == Some(&first)).collect();
         for chosen in 0..1_u32 << of_first.len() {
@@ -218,10 +219,7 @@ fn initial_value_that_is_also_written_can_explain_reads() {
     for model in WeakModel::ALL {
         let mut broken = 0;
         for seed in 0..sample_size(2000, 20_000) {
-            let register = match seed % 2 {
-                0 => Register::with_unknown_initial(),
-                _ => Register::new(Value::from(1)),
-            };
+            let register = Register::new(Value::from(seed as i64 % 2));
             let history =
                 with_distinct_writes(random_history(&mut TestRng(seed), register, 1, action));
             let readings = readings(&history);

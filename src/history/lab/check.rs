@@ -1,7 +1,7 @@
 //! Runs the consistency checkers on the history in the editor.
 
 use super::DrawnHistory;
-use crate::{ConsistencyModel, ConsistencyVerdict, OrderFlaw, RecordedHistory, TypedHistory};
+use crate::{ConsistencyVerdict, OrderFlaw, RecordedHistory, TypedHistory};
 use bivalent_consistency::{
     History, Lock, LockAction, Operation, Queue, QueueAction, Register, RegisterAction, Value,
     ValueInterval, find_value_intervals,
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 /// The maximum number of states searched for a verdict, so that the page stays responsive while an
 /// operation is dragged.
-const MAX_STATES: usize = 200_000;
+pub(super) const MAX_STATES: usize = 200_000;
 /// The maximum number of operations for which the possible results of each read are computed.
 const MAX_OPERATIONS_FOR_HINTS: usize = 24;
 /// The maximum number of states searched for each possible result of a read.
@@ -49,7 +49,7 @@ impl DrawnHistory {
         let letter = |of: u32| if most > 0 { object_name(of).to_string() } else { String::new() };
         let name = |of: u32| self.objects.get(of as usize).cloned().unwrap_or_else(|| letter(of));
         let record = RecordedHistory::of(operations, (0..=most).map(name).collect());
-        RecordedHistory { is_untimed: self.is_untimed, ..record }
+        RecordedHistory { is_untimed: self.is_untimed, clients: self.clients.clone(), ..record }
     }
 
     pub fn verdicts(
@@ -57,7 +57,7 @@ impl DrawnHistory {
         record: &RecordedHistory,
         language: Language,
     ) -> Vec<ConsistencyVerdictView> {
-        if record.is_empty() {
+        if record.is_empty() && self.excerpt.is_none() {
             return Vec::new();
         }
         let found = record.strong_verdicts(MAX_STATES);
@@ -70,27 +70,17 @@ impl DrawnHistory {
         verdicts
     }
 
-    /// Returns the verdicts for causal consistency and the session guarantees. They are informative
-    /// only if no total order exists.
-    pub fn weak_verdicts(
-        &self,
-        record: &RecordedHistory,
-        language: Language,
-    ) -> Vec<ConsistencyVerdictView> {
-        let is_asked = self.object() == ObjectType::Register;
-        let questions = ConsistencyModel::WEAK.into_iter().filter(|_| is_asked);
-        questions.map(|question| record.judge(question, MAX_STATES, language)).collect()
-    }
-
     /// Returns the intervals during which each value must have been the register's current one.
     pub fn current_value_intervals(
         &self,
         record: &RecordedHistory,
         language: Language,
     ) -> Vec<ZoneView> {
-        let (TypedHistory::Register(history), false) = (&record.operations, self.is_untimed) else {
+        let TypedHistory::Register(history) = &record.operations else { return Vec::new() };
+        if self.is_untimed || self.excerpt.is_some() {
             return Vec::new();
-        };
+        }
+
         let view = |zone: ValueInterval| {
             let value = self.operations[zone.operation].value.clone();
             let from = zone.from.unwrap_or_default() as u32;
@@ -180,7 +170,7 @@ impl DrawnHistory {
     pub fn linearizable_results(&self, index: usize) -> Vec<HistoryValue> {
         let asked = &self.operations[index];
         let is_known = asked.end.is_some() && self.operations.len() <= MAX_OPERATIONS_FOR_HINTS;
-        if !asked.deed.asks() || !is_known || self.is_untimed {
+        if !asked.deed.asks() || !is_known || self.is_untimed || self.excerpt.is_some() {
             return Vec::new();
         }
         let others = self.operations.iter().filter(|it| it.of == asked.of && !it.deed.asks());

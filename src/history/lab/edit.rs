@@ -55,13 +55,17 @@ impl HistoryEditor {
             }
             _ => return Err(HistoryEditorError::Act(clip(act))),
         }
+
+        // An edit makes the history the user's own. So does an order for an excerpt, which would
+        // prove nothing about the file.
+        if verb != "order" || next.excerpt.is_some() {
+            (next.is_imported, next.excerpt, next.clients) = (false, None, Vec::new());
+        }
         let before = std::mem::replace(&mut self.current, next.validated()?);
         if !joins_undo_group || self.undo_stack.is_empty() {
             self.undo_stack.push(before);
         }
         self.redo_stack.clear();
-        // Proposing an order does not change the imported history.
-        self.imported = self.imported.take().filter(|_| verb == "order");
         Ok(())
     }
 

@@ -1,5 +1,6 @@
 //! Reads and writes the links of histories. The parent module has the grammar.
 
+use super::excerpt::Excerpt;
 use super::gallery::{self, BuiltInHistory, find_built_in};
 use super::{
     DEFAULT_INITIAL, DrawnHistory, HistoryEditor, HistoryEditorError, MAX_OPERATIONS, NAME,
@@ -20,6 +21,7 @@ impl HistoryEditor {
         let mut initial = DEFAULT_INITIAL;
         let mut order = Vec::new();
         let (mut objects, mut is_untimed) = (Vec::new(), false);
+        let (mut clients, mut excerpt) = (Vec::new(), None);
         let mut figure = Figure::default();
         for (key, value) in fragment.fields() {
             match key {
@@ -34,6 +36,8 @@ impl HistoryEditor {
                 }
                 "order" => order = parse_indices(value)?,
                 "objects" => objects = parse_list(value, MAX_NAME_CHARS).unwrap_or_default(),
+                "clients" => clients = parse_list(value, MAX_NAME_CHARS).unwrap_or_default(),
+                "excerpt" => excerpt = parse_excerpt(value),
                 "times" => is_untimed = value == "none",
                 _ if Figure::has_field(key) => {
                     figure.set(key, value).map_err(FragmentError::from)?
@@ -42,7 +46,8 @@ impl HistoryEditor {
             }
         }
         let named = name.as_deref().and_then(find_built_in);
-        let Some(operations) = operations else {
+        // A link that is cut before its operations is still an excerpt.
+        let Some(operations) = operations.or(excerpt.map(|_| Vec::new())) else {
             let history = named.unwrap_or(&gallery::BUILT_IN_HISTORIES[0]).to_drawn();
             return Ok(Self { figure, ..Self::of(history) });
         };
@@ -54,8 +59,16 @@ impl HistoryEditor {
             named.operations() == operations && initial == DEFAULT_INITIAL && !is_untimed
         };
         let name = named.filter(is_unchanged).map(|it| it.name.to_owned());
-        let history =
-            DrawnHistory { name, operations, initial, order, objects, is_untimed }.validated()?;
+        let history = DrawnHistory {
+            name,
+            order: if excerpt.is_some() { Vec::new() } else { order },
+            objects,
+            is_untimed,
+            clients,
+            excerpt,
+            ..DrawnHistory::of(operations, initial)
+        };
+        let history = history.validated()?;
         Ok(Self { figure, ..Self::of(history) })
     }
 
@@ -75,6 +88,8 @@ impl HistoryEditor {
             DEFAULT_INITIAL,
         );
         history.is_untimed = fragment.fields().any(|field| field == ("times", "none"));
+        let excerpt = fragment.field("excerpt").and_then(parse_excerpt);
+        history.excerpt = excerpt.map(|it| Excerpt { shows_violation: false, ..it });
         // Of two overlapping operations, the later one is dropped.
         while let Some([_, other]) = history.find_overlap() {
             history.operations.remove(other);
@@ -84,7 +99,17 @@ impl HistoryEditor {
 
     /// Returns the URL fragment that reopens this history in the editor.
     pub fn link(&self, form: LinkEncoding) -> String {
-        let DrawnHistory { name, operations, initial, order, objects, is_untimed } = &self.current;
+        let DrawnHistory {
+            name,
+            operations,
+            initial,
+            order,
+            objects,
+            is_untimed,
+            clients,
+            excerpt,
+            ..
+        } = &self.current;
         let name = name.as_ref().map(|name| format!("name={name}"));
         let operations: Vec<String> = operations.iter().map(OperationView::text).collect();
         let initial = (*initial != DEFAULT_INITIAL).then(|| format!("initial={initial}"));
@@ -93,11 +118,15 @@ impl HistoryEditor {
         let operations = Some(format!("ops={}", operations.join(";")));
         let objects = (!objects.is_empty()).then(|| format!("objects={}", format_list(objects)));
         let times = is_untimed.then(|| "times=none".to_owned());
-        let fields: Vec<String> = [name, times, operations, initial, order, objects]
-            .into_iter()
-            .flatten()
-            .chain(self.figure.fields())
-            .collect();
+        let clients = (!clients.is_empty()).then(|| format!("clients={}", format_list(clients)));
+        // It precedes the operations, so that no cut of the link leaves them without it.
+        let excerpt = excerpt.map(|excerpt| format!("excerpt={}", excerpt.text()));
+        let fields: Vec<String> =
+            [name, excerpt, times, operations, initial, order, objects, clients]
+                .into_iter()
+                .flatten()
+                .chain(self.figure.fields())
+                .collect();
         write(form, NAME, &fields)
     }
 }
@@ -111,6 +140,11 @@ pub fn link_of(operations: Vec<OperationView>) -> Option<String> {
     }
     let editor = HistoryEditor::of(DrawnHistory::of(operations, DEFAULT_INITIAL).validated().ok()?);
     Some(shareable_link(|form| editor.link(form)))
+}
+
+/// Parses the field `excerpt`. A damaged one still marks an excerpt, and an empty one does not.
+fn parse_excerpt(text: &str) -> Option<Excerpt> {
+    (!text.is_empty()).then(|| Excerpt::read(text))
 }
 
 /// Parses an operation such as `1.w5.10-25`.

@@ -3,7 +3,8 @@
 //!
 //! ```text
 //! link       = "#v1/history?ops=" operation *( ";" operation ) [ "&initial=" [ value ] ] [ "&order=" indices ]
-//!              [ "&objects=" name *( "," name ) ] [ "&times=none" ]
+//!              [ "&objects=" name *( "," name ) ] [ "&clients=" name *( "," name ) ] [ "&times=none" ]
+//!              [ "&excerpt=" count [ ".violated" ] ]
 //! operation  = client "." action "." start "-" [ end ]
 //! action     = ( "w" / "r" / "a" / "p" / "e" / "d" ) [ value ] / ( "c" / "x" ) value "-" value / "l" / "u"  [ "_" object ]
 //! edit       = [ "~" ] ( "add." operation / "set." index "." operation / "remove." index / "share." object /
@@ -16,7 +17,9 @@
 //! undo group, so that one undo reverts a whole drag.
 
 mod check;
+mod drawing;
 mod edit;
+mod excerpt;
 mod gallery;
 mod import;
 mod link;
@@ -25,6 +28,7 @@ mod tests;
 mod view;
 
 pub use crate::{RecordedHistory, is_history};
+pub use excerpt::ONLY_EXCERPT;
 pub use gallery::gallery;
 pub use link::link_of;
 
@@ -32,8 +36,9 @@ use crate::{HistoryError, read};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::FragmentError;
-use bivalent_wire::words::LocalizedError;
-use bivalent_wire::{HistoryValue, ObjectType, OperationView};
+use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::{ConsistencyVerdictView, HistoryValue, ObjectType, OperationView};
+use excerpt::Excerpt;
 use import::ImportedHistory;
 
 /// The name that identifies the history editor in URLs, as in `#v1/history`.
@@ -51,7 +56,7 @@ pub struct HistoryEditor {
     redo_stack: Vec<DrawnHistory>,
     /// The error that caused part of a malformed URL to be ignored, if any.
     salvage_error: Option<HistoryEditorError>,
-    /// The imported file, as long as the history has not been edited.
+    /// The imported file. It stays after an edit, because undo returns to it.
     imported: Option<ImportedHistory>,
     /// True if the imported text has `add`, which was taken for an enqueue.
     assumes_queue: bool,
@@ -72,6 +77,12 @@ struct DrawnHistory {
     objects: Vec<String>,
     /// True if times only order the operations of each client.
     is_untimed: bool,
+    /// The names that a file gives the clients, in place of 0, 1, 2 and so on.
+    clients: Vec<String>,
+    /// True if this is the drawing of the imported file.
+    is_imported: bool,
+    /// Set if the operations do not suffice for the verdicts of the file that they come from.
+    excerpt: Option<Excerpt>,
 }
 
 /// The reason why a history cannot be opened or edited.
@@ -128,6 +139,9 @@ impl DrawnHistory {
             order: Vec::new(),
             objects: Vec::new(),
             is_untimed: false,
+            clients: Vec::new(),
+            is_imported: false,
+            excerpt: None,
         }
     }
 
@@ -180,11 +194,30 @@ impl HistoryEditor {
     pub fn import(text: &str) -> Result<Self, HistoryEditorError> {
         let record = read(text, None)?;
         let assumes_queue = record.assumes_queue;
-        if let Some((history, figure)) = import::draw_textbook(&record) {
-            return Ok(Self { figure, assumes_queue, ..Self::of(history) });
-        }
-        let (history, imported) = import::check_and_draw(record);
-        Ok(Self { imported: Some(imported), assumes_queue, ..Self::of(history) })
+        Ok(Self { assumes_queue, ..import::check_and_draw(record) })
+    }
+
+    /// Returns the imported file, unless the history has been edited.
+    fn file(&self) -> Option<&ImportedHistory> {
+        self.imported.as_ref().filter(|_| self.current.is_imported)
+    }
+
+    /// True if the history's link holds too little of a file to give that file's verdicts.
+    pub fn is_excerpt(&self) -> bool {
+        self.current.excerpt.is_some()
+    }
+
+    /// True if the history is an excerpt, and its file is not open.
+    pub fn lacks_file(&self) -> bool {
+        self.is_excerpt() && self.file().is_none()
+    }
+
+    /// Returns the description of the imported file, and its verdicts for the strong models.
+    pub fn file_verdicts(
+        &self,
+        language: Language,
+    ) -> Option<(String, Vec<ConsistencyVerdictView>)> {
+        self.file().map(|file| (file.description(language), file.verdict_views(language)))
     }
 
     fn of(current: DrawnHistory) -> Self {
@@ -203,9 +236,10 @@ impl HistoryEditor {
         self.figure = figure;
     }
 
-    /// Returns the history in the form that the checkers and exports take.
+    /// Returns the history in the form that the checkers and exports take. An imported file is
+    /// returned whole.
     pub fn record(&self) -> RecordedHistory {
-        self.current.to_recorded()
+        self.file().map_or_else(|| self.current.to_recorded(), |file| file.record().clone())
     }
 }
 

@@ -172,6 +172,6 @@ fn long_history_says_how_many_operations_are_drawn() {
     assert!(!view(3).is_excerpt);
 
     let long = view(200);
-    assert_eq!((long.is_excerpt, long.operations.len()), (true, 60));
-    assert!(long.about.ends_with("200 operations, and all were checked. The first 60 are drawn."));
+    assert_eq!((long.is_excerpt, long.operations.len()), (true, 8));
+    assert!(long.about.ends_with("200 operations, and all were checked. The first 8 are drawn."));
 }

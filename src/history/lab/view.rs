@@ -1,5 +1,6 @@
 //! The view of a history that the page draws.
 
+use super::excerpt;
 use super::gallery::find_built_in;
 use super::import::{ImportedHistory, client_titles};
 use super::{HistoryEditor, HistoryEditorError};
@@ -38,9 +39,10 @@ impl HistoryEditor {
             }
             Some(_) => PARTIAL_LINK_WARNING.say(language).to_owned(),
         };
-        let (title, mut about) = match &self.imported {
-            Some(imported) => (imported.title(language), imported.description(language)),
-            None => (title.say(language).to_owned(), about),
+        let (title, mut about) = match (self.file(), self.current.excerpt) {
+            (Some(file), _) => (file.title(language), file.description(language)),
+            (None, Some(it)) => (excerpt::TITLE.say(language).to_owned(), it.description(language)),
+            (None, None) => (title.say(language).to_owned(), about),
         };
         if self.assumes_queue && self.current.object() == ObjectType::Queue {
             about = [ASSUMED_QUEUE.say(language), &about].join(language.gap());
@@ -49,11 +51,11 @@ impl HistoryEditor {
         let mut record = self.with_named_values().unwrap_or_else(|| self.current.to_recorded());
         record.client_titles = client_titles(0.., &self.figure);
         let renamed = self
-            .imported
-            .as_ref()
+            .file()
             .filter(|_| !self.figure.names.is_empty())
             .map(|file| file.with_names(&self.figure));
-        let imported = renamed.as_ref().or(self.imported.as_ref());
+        let imported = renamed.as_ref().or(self.file());
+        let (lanes, weaker) = self.verdicts(&record, imported, language);
         let told = |index| imported.and_then(|it| it.describe_operation(index, language));
         let operations =
             self.current.operations.iter().enumerate().map(|(index, operation)| OperationView {
@@ -76,15 +78,13 @@ impl HistoryEditor {
             operations: operations.collect(),
             zones: self.current.current_value_intervals(&record, language),
             proposed: self.current.order.clone(),
-            clients: imported.map(ImportedHistory::drawn_client_names).unwrap_or_default(),
-            is_drawn: imported.is_none_or(ImportedHistory::is_drawn),
-            is_excerpt: imported.is_some_and(ImportedHistory::is_excerpt),
+            clients: imported
+                .map_or_else(|| self.current.clients.clone(), ImportedHistory::drawn_client_names),
+            is_drawn: !self.is_excerpt() || !self.current.operations.is_empty(),
+            is_excerpt: self.is_excerpt(),
             listed: imported.map(|it| it.evidence_descriptions(language)).unwrap_or_default(),
-            lanes: self.verdicts(&record, imported, language),
-            weaker: match imported {
-                Some(imported) => imported.weak_verdicts(language),
-                None => self.current.weak_verdicts(&record, language),
-            },
+            lanes,
+            weaker,
             can_undo: !self.undo_stack.is_empty(),
             can_redo: !self.redo_stack.is_empty(),
             what_ifs: what_if.into_iter().collect(),
@@ -139,27 +139,38 @@ impl HistoryEditor {
         self.figure.rename(VALUE_MARK, &mut view.about);
     }
 
-    /// Returns the verdicts. For an imported and unedited history they cover the whole file.
+    /// Returns the verdicts for the strong models and the proposed order, and those for the weak
+    /// models. For an imported and unedited history they cover the whole file.
     fn verdicts(
         &self,
         record: &RecordedHistory,
         imported: Option<&ImportedHistory>,
         language: Language,
-    ) -> Vec<ConsistencyVerdictView> {
-        let Some(imported) = imported else { return self.current.verdicts(record, language) };
-        let proposed = (!self.current.order.is_empty())
-            .then(|| self.current.check_proposed_order(record, language));
-        imported.verdict_views(language).into_iter().chain(proposed).collect()
+    ) -> (Vec<ConsistencyVerdictView>, Vec<ConsistencyVerdictView>) {
+        if let Some(file) = imported {
+            let mut strong = file.verdict_views(language);
+            let weak = file.weak_verdicts(&strong, language);
+            let has_order = !self.current.order.is_empty();
+            strong.extend(has_order.then(|| self.current.check_proposed_order(record, language)));
+            return (strong, weak);
+        }
+
+        let mut strong = self.current.verdicts(record, language);
+        let mut weak = record.weak_verdicts(&strong, language);
+        if let Some(excerpt) = self.current.excerpt {
+            // Without operations, the type of the objects is unknown too.
+            if record.is_empty() {
+                weak.clear();
+            }
+            excerpt.restrict(strong.iter_mut().chain(&mut weak), language);
+        }
+        (strong, weak)
     }
 
     /// Returns the status of each consistency model by name, for evaluating conditions.
     pub fn statuses(&self) -> Vec<(String, VerdictStatus)> {
         let record = self.current.to_recorded();
-        let language = Language::English;
-        let verdicts = self.verdicts(&record, self.imported.as_ref(), language).into_iter();
-        verdicts
-            .chain(self.current.weak_verdicts(&record, language))
-            .map(|verdict| (verdict.name, verdict.status))
-            .collect()
+        let (strong, weak) = self.verdicts(&record, self.file(), Language::English);
+        strong.into_iter().chain(weak).map(|verdict| (verdict.name, verdict.status)).collect()
     }
 }

@@ -270,7 +270,7 @@ fn only_source(problem: &Problem, read: usize) -> Option<Source> {
         return None;
     }
     let writes = peers.clone().filter(|it| problem.stored(*it) == Some(&value));
-    let initial = may_be_initial(problem, read, &value).then_some(Source::Initial);
+    let initial = is_initial(problem, &value).then_some(Source::Initial);
     let mut sources: Vec<Source> = writes.map(Source::Operation).chain(initial).collect();
     if sources.len() > 1 {
         let earlier = peers.filter(|it| problem.precedes(*it, read));
@@ -291,16 +291,8 @@ fn only_source(problem: &Problem, read: usize) -> Option<Source> {
     sources.pop().filter(|_| sources.is_empty())
 }
 
-/// True if the register of `read` can have started with `value`.
-fn may_be_initial(problem: &Problem, read: usize, value: &Value) -> bool {
+/// True if registers start with `value`.
+fn is_initial(problem: &Problem, value: &Value) -> bool {
     let Some(register) = problem.register() else { return false };
-    if let Some(initial) = register.initial_value() {
-        return initial == value || register.is_counter() && *value == Value::default();
-    }
-    // A register that was seen empty, and that no operation empties, started empty.
-    let nil = Value::default();
-    let started_empty = problem.peers(read).any(|it| problem.observed(it).as_ref() == Some(&nil))
-        && problem.peers(read).chain([read]).all(|it| problem.stored(it) != Some(&nil));
-    let object = problem.operations[read].object;
-    *value == nil || !started_empty && problem.record.exclusions.allows_initial_value(object, value)
+    register.initial_value() == value || register.is_counter() && *value == Value::default()
 }

@@ -276,19 +276,11 @@ impl Writer<'_> {
             values.push(say!(language, "one of {more} others", "另外 {more} 种之一"));
         }
         let values = one_of(language, values);
-        let given = match self.problem.register().is_some_and(|it| it.initial_value().is_none()) {
-            true => say!(
-                language,
-                "Given the other operations and the initial value nil",
-                "若初始值为 nil，根据其他操作"
-            ),
-            false => say!(language, "Given the other operations", "根据其他操作"),
-        };
         (possible.iter().all(|it| it.len() <= MAX_ITEMS)).then(|| {
             say!(
                 language,
-                "{given}, only {values} can be found at the point where {told}.",
-                "{given}，在“{told}”之时，能看到的只有：{values}。"
+                "Given the other operations, only {values} can be found at the point where {told}.",
+                "根据其他操作，在“{told}”之时，能看到的只有：{values}。"
             )
         })
     }

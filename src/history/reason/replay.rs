@@ -145,10 +145,8 @@ impl<'a> Replay<'a> {
 
 fn initial_content(problem: &Problem) -> Content {
     match (&problem.record.operations, problem.register()) {
-        (_, Some(register)) => {
-            let initial = register.initial_value().filter(|_| !register.is_counter());
-            vec![initial.cloned().unwrap_or_default()]
-        }
+        (_, Some(register)) if register.is_counter() => vec![Value::default()],
+        (_, Some(register)) => vec![register.initial_value().clone()],
         (TypedHistory::Versioned(_), _) => vec![Value::default(), 0.into()],
         _ => Vec::new(),
     }

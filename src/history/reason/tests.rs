@@ -98,9 +98,9 @@ fn random_history(kind: u64, seed: u64) -> RecordedHistory {
     let lock = |rng: &mut Rng, _| [LockAction::Acquire, LockAction::Release][rng.below(2) as usize];
     let operations = match kind {
         0 => TypedHistory::Register(history(rng, Register::new(0.into()), distinct)),
-        1 => TypedHistory::Register(history(rng, Register::with_unknown_initial(), distinct)),
+        1 => TypedHistory::Register(history(rng, Register::default(), distinct)),
         2 => TypedHistory::Register(history(rng, Register::new(0.into()), cas)),
-        3 => TypedHistory::Register(history(rng, Register::with_unknown_initial(), cas)),
+        3 => TypedHistory::Register(history(rng, Register::default(), cas)),
         4 => TypedHistory::Register(history(rng, Register::counter(), counter)),
         5 => TypedHistory::Register(history(rng, Register::default(), store)),
         6 => TypedHistory::Queue(history(rng, Queue::default(), queue)),
@@ -152,9 +152,7 @@ fn valid_order_obeys_every_derived_constraint_and_no_argument_refutes_it() {
                 "{record:?}"
             );
         }
-        if problem.register().is_none_or(|it| it.initial_value().is_some()) {
-            assert!(replay::find_dead_end(&problem, &all).is_none(), "{record:?}");
-        }
+        assert!(replay::find_dead_end(&problem, &all).is_none(), "{record:?}");
     });
     assert!(derived > 500, "{derived}");
 }
@@ -174,9 +172,7 @@ fn every_result_that_repairs_a_history_is_named_as_possible() {
         for value in (-2..8).map(Value::from).chain(texts) {
             let mut other = record.clone();
             match (&mut other.operations, problem.operations[operation].action) {
-                (TypedHistory::Register(it), Action::Register(RegisterAction::Read(_)))
-                    if it.object.initial_value().is_some() =>
-                {
+                (TypedHistory::Register(it), Action::Register(RegisterAction::Read(_))) => {
                     it.operations[operation].action = RegisterAction::Read(Some(value));
                 }
                 (TypedHistory::Queue(History { operations, .. }), _)
@@ -239,11 +235,9 @@ fn weak_models_have_a_cycle_only_if_they_are_violated() {
             |model| record.judge(ConsistencyModel::Kept(model), DEFAULT_LIMIT, Language::English);
         // The other guarantees are checked only for clients whose reads are monotonic.
         let is_monotonic = judge(WeakModel::MonotonicReads).status == VerdictStatus::Holds;
-        // The session guarantees ignore a read that contradicts an assumed initial value.
-        let is_written = !judge(WeakModel::Causal).why.contains("no client wrote");
         for model in WeakModel::ALL {
             let verdict = judge(model);
-            if verdict.status == VerdictStatus::Holds && is_monotonic && is_written {
+            if verdict.status == VerdictStatus::Holds && is_monotonic {
                 let cycle = record.explain_weak_conflict(model, &all, Language::English);
                 assert_eq!(cycle, None, "{model:?} {}", record.json());
             }

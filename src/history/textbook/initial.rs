@@ -1,16 +1,12 @@
-//! The initial value of a textbook's registers: the one that the text states, or those that the
-//! checker may assume.
+//! Finds the initial value that a textbook's history states.
 
 use super::syntax::value;
 use crate::edn::EdnForm;
-use crate::evidence::ValueAccess;
 use crate::source::RawOperation;
-use crate::{RecordedHistory, TypedHistory};
-use bivalent_consistency::{Operation, Register, RegisterAction, Value};
 use bivalent_wire::notation::SyntaxError;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Phrase, clip};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::BTreeSet;
 
 const INITIAL: Phrase = phrase!(
     "one initial value for all registers, as in `initially x = y = 0`",
@@ -91,94 +87,4 @@ pub fn stated<'a>(
         }
     }
     Ok(initial)
-}
-
-/// A register with one of its values.
-type Content<'a> = (u32, &'a Value);
-
-fn observed(operation: &Operation<RegisterAction>) -> Option<Content<'_>> {
-    match &operation.action {
-        RegisterAction::Read(Some(value))
-        | RegisterAction::CompareAndSet { expected: value, was_set: Some(true), .. } => {
-            Some((operation.object, value)).filter(|_| *value != Value::default())
-        }
-        _ => None,
-    }
-}
-
-fn stored(operation: &Operation<RegisterAction>) -> Option<Content<'_>> {
-    Some((operation.object, operation.action.stored()?))
-}
-
-/// Returns the values other than nil that a register may have started with: 0, and those that some
-/// read cannot have got from a write.
-///
-/// Textbooks identify a write by its value. If any value could be assumed, two processes could see
-/// `W(x)a` and `W(x)b` in opposite orders, because one of them might have read an initial `a`.
-pub fn candidates(
-    operations: &[Operation<RegisterAction>],
-    is_untimed: bool,
-) -> BTreeSet<Content<'_>> {
-    let mut first_writes = BTreeMap::new();
-    for operation in operations {
-        if let Some(content) = stored(operation) {
-            let start = first_writes.entry(content).or_insert(operation.start);
-            *start = operation.start.min(*start);
-        }
-    }
-    let mut candidates = BTreeSet::new();
-    for read in operations {
-        let Some(content @ (_, value)) = observed(read) else { continue };
-        let is_later = |start: &u64| !is_untimed && read.end.is_some_and(|end| end < *start);
-        if *value == 0.into() || first_writes.get(&content).is_none_or(is_later) {
-            candidates.insert(content);
-        }
-    }
-    candidates.extend(awaited_for_ever(operations, candidates.clone()));
-    candidates
-}
-
-/// Runs each process on each register until it reads a value that is not yet `available` or written.
-/// Returns the values for which processes wait in the end.
-fn awaited_for_ever<'a>(
-    operations: &'a [Operation<RegisterAction>],
-    mut available: BTreeSet<Content<'a>>,
-) -> Vec<Content<'a>> {
-    let mut programs: BTreeMap<_, VecDeque<_>> = BTreeMap::new();
-    for operation in operations {
-        programs.entry((operation.client, operation.object)).or_default().push_back(operation);
-    }
-    let mut ready: Vec<_> = programs.into_values().collect();
-    let mut waiting: BTreeMap<Content, Vec<_>> = BTreeMap::new();
-    while let Some(mut program) = ready.pop() {
-        let Some(&next) = program.front() else { continue };
-        if let Some(missing) = observed(next).filter(|content| !available.contains(content)) {
-            waiting.entry(missing).or_default().push(program);
-            continue;
-        }
-        if let Some(content) = stored(next) {
-            available.insert(content);
-            ready.extend(waiting.remove(&content).unwrap_or_default());
-        }
-        program.pop_front();
-        ready.push(program);
-    }
-    waiting.into_keys().collect()
-}
-
-/// Limits the initial values that the checker may assume to the [`candidates`].
-pub fn restrict(record: &mut RecordedHistory) {
-    let TypedHistory::Register(history) = &mut record.operations else { return };
-    if history.object.initial_value().is_some() {
-        return;
-    }
-    let candidates = candidates(&history.operations, record.is_untimed);
-    if candidates.is_empty() {
-        history.object = Register::new(Value::default());
-        return;
-    }
-    let read = history.operations.iter().filter_map(observed);
-    for (register, value) in read.filter(|content| !candidates.contains(content)) {
-        record.exclusions.exclude_value(register, value.clone());
-    }
 }

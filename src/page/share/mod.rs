@@ -35,6 +35,7 @@ use self::poster::poster;
 use crate::components::{Tabs, icons};
 use crate::context::use_page_context;
 use crate::platform::browser;
+use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
@@ -42,6 +43,10 @@ use yew::prelude::*;
 const WAYS: Phrase = phrase!("Ways to share", "分享方式");
 const ANNOTATE: Phrase = phrase!("Add captions or a question", "添加说明文字或问题");
 const BACK: Phrase = phrase!("Back", "返回");
+const ABOUT_EXCERPT: Phrase = phrase!(
+    "The link holds only an excerpt of the history. To share all its verdicts, send the file.",
+    "链接只含操作历史的节选。要分享全部结论，请发送原始文件。"
+);
 
 #[derive(Clone, Copy, PartialEq)]
 enum Tab {
@@ -120,17 +125,22 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
         }
     };
 
+    let is_excerpt =
+        LinkFragment::read(&link.address).is_ok_and(|it| it.field("excerpt").is_some());
+    let about = if is_excerpt { ABOUT_EXCERPT } else { link.about };
+    let link = OfferedLink { about, ..link.clone() };
+
     let caption = |title: &AttrValue| title_field.clone().unwrap_or_else(|| html! { { title } });
     let link_poster = poster(thumbnail, caption(&link.title), language);
     let content = match TABS[*open].0 {
         Tab::Link => html! {
-            <>{ link_poster }<LinkTab link={link.clone()} choice={choice.clone()} {more} /></>
+            <>{ link_poster }<LinkTab {link} choice={choice.clone()} {more} /></>
         },
         Tab::Embed => {
             let figure_poster = poster(&figure.files, caption(&figure.title), language);
             let choice = if props.embeds_choice { choice.clone() } else { Html::default() };
             html! {
-                <EmbedTab link={link.clone()} figure={figure.clone()} task={props.task} {link_poster} {figure_poster} {choice} {more} />
+                <EmbedTab {link} figure={figure.clone()} task={props.task} {link_poster} {figure_poster} {choice} {more} />
             }
         }
         Tab::Picture => html! { <PictureTab figure={figure.clone()} /> },

@@ -14,6 +14,7 @@ const OPEN_ABOUT: Phrase = phrase!(
     "选择 Mermaid 时序图、带向量时钟的日志、以 JSON 导出的运行，或者 Jepsen 等测试记录的操作历史；也可以把文件拖放到页面任意处，或粘贴其内容或链接。"
 );
 const CHOOSE: Phrase = phrase!("Choose a file", "选择文件");
+const OPENING: Phrase = phrase!("Opening the file…", "正在打开文件……");
 const TYPE: Phrase = phrase!(
     "Or type a Paxos table, a history or a sequence diagram",
     "也可以输入 Paxos 表格、操作历史或时序图"
@@ -33,14 +34,18 @@ pub fn OpenFileForm() -> Html {
             state.toast.clone().filter(|_| state.layout.dialog == Some(Dialog::Correction));
         refusal.map(|(_, why)| AttrValue::from(why))
     });
+    // The dialog closes once the file is open, so only an error ends this.
+    let is_opening = use_state_eq(|| false);
     let onchange = {
         let session = page.session.clone();
-        let error = error.setter();
+        let (error, is_opening) = (error.setter(), is_opening.setter());
         Callback::from(move |event: Event| {
             let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
             error.set(None);
-            let error = error.clone();
+            is_opening.set(!field.value().is_empty());
+            let (error, is_opening) = (error.clone(), is_opening.clone());
             import::import_files(&session, field.files(), move |why| {
+                is_opening.set(false);
                 error.set(Some(why.to_owned().into()))
             });
             // Clear the field, so that the same file can be picked again after it is fixed.
@@ -78,6 +83,9 @@ pub fn OpenFileForm() -> Html {
                 <input type="file" class="hidden" multiple=true accept=".py,.mmd,.mermaid,.md,.json,.jsonl,.edn,.txt,.log,application/json,text/plain,application/octet-stream" {onchange}
                     aria-describedby="open-about" />
             </label>
+            if *is_opening {
+                <p class="quiet" role="status">{ OPENING.say(language) }</p>
+            }
             <form class="note-form" {onsubmit}>
                 <label for="open-text">{ TYPE.say(language) }</label>
                 <textarea id="open-text" ref={text} rows="5" wrap="off" required=true spellcheck="false"

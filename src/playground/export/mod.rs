@@ -29,6 +29,7 @@ pub use figure::{
 };
 pub use picture::{link_svg, session_svg};
 
+use crate::notation::NotationError;
 use crate::{OpenError, Session};
 use bivalent_draw as draw;
 use bivalent_history::lab::{self, HistoryEditor};
@@ -239,6 +240,10 @@ pub fn export_history(
     }
     let name = format!("{}.{}", history_file_stem(&view), format.extension());
     if format == ExportFormat::Edn {
+        if lab.lacks_file() {
+            let refusal = NotationError::new(None, |it| lab::ONLY_EXCERPT.say(it).to_owned());
+            return Err(OpenError::from(refusal).into());
+        }
         let content = FileContent::Text(lab.record().edn());
         return Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None });
     }

@@ -397,9 +397,10 @@ fn record_history(
     let (first, last) = range(figure, count)?;
     let canvases = pictures::history_canvases(whole, figure, first..=last, language);
     // The description of a reader's own history explains its editor.
-    let opening = match whole.scenario {
-        Some(_) => whole.about.clone(),
-        None => say!(language, "No operation has started yet.", "还没有操作开始。"),
+    let is_described = whole.scenario.is_some() || whole.is_excerpt;
+    let opening = match is_described {
+        true => whole.about.clone(),
+        false => say!(language, "No operation has started yet.", "还没有操作开始。"),
     };
     let mut operations = whole.operations.clone();
     operations.sort_by_key(|operation| operation.start);
@@ -421,9 +422,9 @@ fn record_history(
     }
     Ok(Recording {
         subject: "history".to_owned(),
-        title: match whole.scenario {
-            Some(_) => whole.title.clone(),
-            None => say!(language, "A history of operations", "一段操作历史"),
+        title: match is_described {
+            true => whole.title.clone(),
+            false => say!(language, "A history of operations", "一段操作历史"),
         },
         off_rule: None,
         bugs: Vec::new(),

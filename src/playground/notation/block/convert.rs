@@ -59,7 +59,11 @@ fn convert(text: &str, language: Language) -> Option<String> {
         None if Subject::of(text).is_some() || starts_with_settings(text) => return None,
         // A conversion would drop a misspelt setting without its warning.
         None if has_unknown_settings(text, language) => return None,
-        None => Document::import_in(text, 0, language),
+        None => match Document::import_in(text, 0, language) {
+            // The link would replace the history by a part of it.
+            Ok(Document::Lab(history)) if history.is_excerpt() => return None,
+            imported => imported,
+        },
     };
     block_of(document.ok()?, language)
 }

@@ -1,16 +1,18 @@
 //! Reads a block whose run is in a notation that Bivalent imports: a Paxos table, a history, a log
 //! or a run file.
 
-use crate::Document;
 use crate::notation::{head, markdown, recognize, traces};
+use crate::parts::HISTORIES;
+use crate::{Document, OpenError};
+use bivalent_history::lab::HistoryEditorError;
 use bivalent_protocols::paxos::table;
 use bivalent_wire::block::{
     BlockError, Subject, is_key, is_numbered, is_setting, key_and_value, leading_settings,
     mark_items, unknown_setting,
 };
 use bivalent_wire::fragment::LinkEncoding;
-use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::{ConsistencyVerdictView, say};
 
 /// The number of lines that are checked for an unknown setting. Each check reads the notation again.
 const MAX_UNKNOWN_SETTINGS: usize = 8;
@@ -24,6 +26,9 @@ pub struct ImportedBlock<'a> {
     /// The text with empty lines in place of the items, so that errors name the author's lines.
     notation: String,
 }
+
+/// The description of a history's file, and its verdicts.
+pub type FileVerdicts = (String, Vec<ConsistencyVerdictView>);
 
 impl<'a> ImportedBlock<'a> {
     /// Splits a text, or returns `None` if it has no such notation.
@@ -47,22 +52,38 @@ impl<'a> ImportedBlock<'a> {
         is_known.then_some(Self { items, line, notation })
     }
 
-    /// Returns the link of the notation's run or history.
-    pub fn link(&self, language: Language) -> Result<String, BlockError> {
+    /// Returns the link of the notation's run or history. If it holds only an excerpt, also returns
+    /// the verdicts on the whole history.
+    pub fn read(&self, language: Language) -> Result<(String, Option<FileVerdicts>), BlockError> {
         if let Some(recognized) = recognize(&self.notation, 0, language) {
-            return recognized.map(|it| it.link).map_err(|error| BlockError {
+            return recognized.map(|it| (it.link, None)).map_err(|error| BlockError {
                 line: error.line.map_or(self.line, |line| line as usize),
                 message: error.reason(language),
             });
         }
 
+        let document = Document::import_in(&self.notation, 0, language)
+            .map_err(|error| self.locate(&error, language))?;
+        let verdicts = match &document {
+            Document::Lab(history) if history.is_excerpt() => {
+                HISTORIES.require(history).file_verdicts(language)
+            }
+            _ => None,
+        };
+        Ok((document.link(LinkEncoding::Readable), verdicts))
+    }
+
+    fn locate(&self, error: &OpenError, language: Language) -> BlockError {
+        if let OpenError::Lab(HistoryEditorError::File(error)) = error
+            && let Some(line) = error.line()
+        {
+            return BlockError { line, message: error.reason(language) };
+        }
+
         // The other readers name the faulty line only in their message.
-        let document = Document::import_in(&self.notation, 0, language).map_err(|error| {
-            let why = error.explain(language);
-            let message = say!(language, "in this block, {why}", "在这个代码块中，{why}");
-            BlockError { line: self.line, message }
-        })?;
-        Ok(document.link(LinkEncoding::Readable))
+        let why = error.explain(language);
+        let message = say!(language, "in this block, {why}", "在这个代码块中，{why}");
+        BlockError { line: self.line, message }
     }
 
     /// Warns about each line above the first row that looks like a setting, but that the notation's
@@ -86,7 +107,8 @@ impl<'a> ImportedBlock<'a> {
         let lines = (1..).zip(self.notation.split_inclusive('\n'));
         let notation = lines.map(|(number, text)| if number == line { "\n" } else { text });
         let without = Self { items: Vec::new(), line: self.line, notation: notation.collect() };
-        self.link(language).is_ok_and(|link| without.link(language) == Ok(link))
+        let link = |block: &Self| block.read(language).map(|(link, _)| link);
+        link(self).is_ok_and(|own| link(&without) == Ok(own))
     }
 }
 
@@ -112,7 +134,11 @@ fn unknown_key(line: &str) -> Option<&str> {
 /// Returns each line with its line break, and whether it is one of the block's own.
 fn marked_lines(text: &str) -> Vec<(&str, bool)> {
     // Any line of a log or of JSON may look like a setting, so only the first ones count.
-    let (settings, rest) = text.split_at(leading_settings(text).len());
+    // An event such as `0 :ok :read 1` has the form of a numbered caption.
+    let is_event = |line: &str| is_numbered(line) && bivalent_history::is_history(line);
+    let leading = leading_settings(text).split_inclusive('\n');
+    let length: usize = leading.take_while(|line| !is_event(line)).map(str::len).sum();
+    let (settings, rest) = text.split_at(length);
     if rest.contains('{') {
         let own = settings.split_inclusive('\n').map(|line| (line, true));
         return own.chain(rest.split_inclusive('\n').map(|line| (line, false))).collect();

@@ -1,7 +1,7 @@
 //! Expands a block in any notation into one with a link, a diagram or a line `program:`. The editor,
 //! the command and the script all read blocks through [`Source::expand`].
 
-use super::imported::ImportedBlock;
+use super::imported::{FileVerdicts, ImportedBlock};
 use super::resolver::has_property;
 use crate::{Link, open_at_start};
 use bivalent_protocols::own;
@@ -23,6 +23,8 @@ pub struct Source {
     pub header: String,
     /// The warnings about lines that an imported notation has skipped.
     pub warnings: Vec<BlockError>,
+    /// The verdicts on a history of which the link holds only an excerpt.
+    pub file_verdicts: Option<FileVerdicts>,
     origins: Vec<usize>,
 }
 
@@ -45,8 +47,11 @@ impl Source {
 
         let source = joined(&body);
         let (mut header, mut warnings) = (Vec::new(), Vec::new());
+        let mut file_verdicts = None;
         if let Some(imported) = ImportedBlock::split(&source) {
-            let link = imported.link(language).map_err(|error| relocate(error, &body))?;
+            let (link, verdicts) =
+                imported.read(language).map_err(|error| relocate(error, &body))?;
+            file_verdicts = verdicts;
             let unknown = imported.unknown_settings(language);
             warnings.extend(unknown.into_iter().map(|warning| relocate(warning, &body)));
 
@@ -63,7 +68,7 @@ impl Source {
 
         let all = [&before[..], &header, &body].concat();
         let origins = all.iter().map(|(_, origin)| *origin).collect();
-        Ok(Self { text: joined(&all), header: joined(&header), warnings, origins })
+        Ok(Self { text: joined(&all), header: joined(&header), warnings, file_verdicts, origins })
     }
 
     pub fn is_bare(&self) -> bool {

@@ -2,9 +2,11 @@
 
 use super::tracks::line_in_text;
 use super::{Finding, Resolver, diagnostics};
+use crate::notation::block::imported::FileVerdicts;
 use crate::notation::block::resolver::has_property;
 use crate::what_if::failure;
 use crate::{Link, Session, open_at_link_step};
+use bivalent_draw::capitalized;
 use bivalent_wire::block::BlockError;
 use bivalent_wire::check::{CheckResult, TextCheck};
 use bivalent_wire::property::{NO_ERRORS, describe_difference};
@@ -86,11 +88,31 @@ pub fn with_result(
             qualify_counterexample(status, &run, resolver, language)
         }
         // Histories and large overlay networks are no runs.
-        (_, None) => Status::new(CheckResult::Shown, figure.title.clone(), String::new()),
+        (_, None) => match &resolver.source.file_verdicts {
+            Some(verdicts) => of_whole_history(verdicts, language),
+            None => Status::new(CheckResult::Shown, figure.title.clone(), String::new()),
+        },
     };
     let Status { result, headline, detail, line } = status;
     let is_exhausted = resolver.is_exhausted && matches!(finding, Some(Finding::NoFailure(_)));
     TextCheck { result, headline, detail, line, is_exhausted, ..check }
+}
+
+/// Gives the verdicts on a history of which the figure has only an excerpt.
+fn of_whole_history((description, verdicts): &FileVerdicts, language: Language) -> Status {
+    let mut answers = Vec::new();
+    for verdict in verdicts {
+        let model = capitalized(&verdict.title);
+        answers.push(match verdict.status {
+            VerdictStatus::Holds => say!(language, "{model}: yes.", "{model}：是。"),
+            VerdictStatus::Violated => say!(language, "{model}: no.", "{model}：否。"),
+            _ => say!(language, "{model}: unknown.", "{model}：未知。"),
+        });
+    }
+
+    let why = verdicts.first().map(|it| capitalized(&it.why)).unwrap_or_default();
+    let detail = join_sentences(&[&why, description], language);
+    Status::new(CheckResult::Shown, answers.join(language.gap()), detail)
 }
 
 fn open_at_its_step(link: &str) -> Option<Box<Session>> {

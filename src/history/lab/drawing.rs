@@ -1,0 +1,268 @@
+//! Converts some operations of a file to those of the editor, whose values and times are small.
+
+use super::{DrawnHistory, MAX_OPERATIONS};
+use crate::value_text::{visible, without_middle};
+use crate::{RecordedHistory, TypedHistory};
+use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
+use bivalent_wire::figure::{Figure, MAX_ENTRIES, MAX_NAME_CHARS};
+use bivalent_wire::{HistoryValue, MAX_CLIENTS, MAX_OBJECTS, OperationKind, OperationView};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// An operation of the file, before its values and times are renamed for drawing.
+pub struct ImportedOperation {
+    client: u32,
+    object: u32,
+    start: u64,
+    end: Option<u64>,
+    kind: OperationKind,
+    value: Value,
+    expected: Value,
+}
+
+impl ImportedOperation {
+    fn of<A>(one: &Operation<A>, (kind, value, expected): (OperationKind, Value, Value)) -> Self {
+        let Operation { client, object, start, end, .. } = *one;
+        Self { client, object, start, end, kind, value, expected }
+    }
+
+    /// True if this operation may have written all or part of the value that `other` observed.
+    pub fn may_have_written(&self, other: &Self) -> bool {
+        let observed = if other.kind.has_expected() { &other.expected } else { &other.value };
+        let observes = other.kind.asks() || other.kind.has_expected();
+        let writes = !self.kind.asks() && self.kind != OperationKind::Miss && self.kind.has_value();
+        let is_part = match (observed, &self.value) {
+            (Value::Text(observed), Value::Text(part)) if self.kind == OperationKind::Append => {
+                observed.contains(&**part)
+            }
+            (observed, value) => observed == value,
+        };
+        observes && writes && self.object == other.object && is_part
+    }
+}
+
+/// Converts the operations to the editor's kinds. Empty if the editor does not support the data
+/// model.
+pub fn imported_operations(record: &RecordedHistory) -> Vec<ImportedOperation> {
+    let nothing = Value::default;
+    match &record.operations {
+        TypedHistory::Register(history) => {
+            let of = |one: &Operation<RegisterAction>| {
+                let kind = match one.action.clone() {
+                    RegisterAction::Read(value) => {
+                        (OperationKind::Read, value.unwrap_or_default(), nothing())
+                    }
+                    RegisterAction::Write(value) => (OperationKind::Write, value, nothing()),
+                    RegisterAction::Append { end, .. } => {
+                        (OperationKind::Append, Value::Text(end), nothing())
+                    }
+                    RegisterAction::Add(more) => (OperationKind::Add, more.into(), nothing()),
+                    RegisterAction::CompareAndSet { expected, new, was_set } => {
+                        let kind = if was_set == Some(false) {
+                            OperationKind::Miss
+                        } else {
+                            OperationKind::Swap
+                        };
+                        (kind, new, expected)
+                    }
+                };
+                ImportedOperation::of(one, kind)
+            };
+            history.operations.iter().map(of).collect()
+        }
+        TypedHistory::Queue(history) => {
+            let of = |one: &Operation<QueueAction>| {
+                let (kind, value) = match one.action.clone() {
+                    QueueAction::Enqueue(value) => (OperationKind::Enqueue, value),
+                    QueueAction::Dequeue(value) => {
+                        (OperationKind::Dequeue, value.flatten().unwrap_or_default())
+                    }
+                };
+                ImportedOperation::of(one, (kind, value, nothing()))
+            };
+            history.operations.iter().map(of).collect()
+        }
+        TypedHistory::Lock(history) => {
+            let of = |one: &Operation<LockAction>| {
+                let is_first = one.action == LockAction::Acquire;
+                let kind = if is_first { OperationKind::Acquire } else { OperationKind::Release };
+                ImportedOperation::of(one, (kind, nothing(), nothing()))
+            };
+            history.operations.iter().map(of).collect()
+        }
+        TypedHistory::Versioned(_)
+        | TypedHistory::Set(_)
+        | TypedHistory::Bag(_)
+        | TypedHistory::OwnedLock(_) => Vec::new(),
+    }
+}
+
+/// Operations of a file as the editor draws them.
+pub struct Drawing {
+    pub history: DrawnHistory,
+    /// The names of the values that are drawn as their rank.
+    pub figure: Figure,
+}
+
+impl Drawing {
+    /// Draws the selected operations, with clients, objects, times and values renamed to small
+    /// equivalents. Returns `None` if there are too many of any.
+    pub fn of(
+        record: &RecordedHistory,
+        all: &[ImportedOperation],
+        indices: &BTreeSet<usize>,
+    ) -> Option<Self> {
+        if indices.is_empty() || indices.len() > MAX_OPERATIONS {
+            return None;
+        }
+        let some: Vec<&ImportedOperation> = indices.iter().map(|index| &all[*index]).collect();
+        let clients = ranks(some.iter().map(|one| one.client));
+        let objects = ranks(some.iter().map(|one| one.object));
+        if clients.len() > MAX_CLIENTS as usize || objects.len() > MAX_OBJECTS as usize {
+            return None;
+        }
+
+        let times = ranks(some.iter().flat_map(|one| [Some(one.start), one.end]).flatten());
+        let initial = initial_value(record);
+        let mapping = ValueMapping::of(&some, &initial)?;
+        let view = |one: &&ImportedOperation| {
+            let view = OperationView {
+                client: clients[&one.client],
+                start: times[&one.start] * 4,
+                end: one.end.map(|end| times[&end] * 4),
+                of: objects[&one.object],
+                deed: one.kind,
+                value: mapping.item(&one.value)?,
+                expected: mapping.item(&one.expected)?,
+                ..OperationView::default()
+            };
+            OperationView::read(&view.text())
+        };
+        let operations: Option<Vec<_>> = some.iter().map(view).collect();
+        let mut history = DrawnHistory::of(operations?, mapping.item(&initial)?);
+
+        let keys = Vec::from_iter(objects.keys().map(|it| record.keys[*it as usize].clone()));
+        if keys.iter().all(|key| !key.is_empty()) {
+            history.objects = short_names(keys);
+        }
+        let mut figure = Figure::default();
+        if let ValueMapping::Ranks(values) = &mapping {
+            figure.values = (1..).zip(short_names(values.iter().map(text).collect())).collect();
+        }
+        Some(Self { history, figure })
+    }
+}
+
+/// Returns the value with which the drawn registers start.
+fn initial_value(record: &RecordedHistory) -> Value {
+    let TypedHistory::Register(history) = &record.operations else { return Value::default() };
+
+    // The editor has no counters, but it can add to an empty register.
+    let reads_nil = |one: &Operation<_>| one.action == RegisterAction::Read(Some(Value::default()));
+    if history.object.is_counter() && history.operations.iter().any(reads_nil) {
+        return Value::default();
+    }
+    history.object.initial_value().clone()
+}
+
+/// Shortens distinct names to what a link can hold, and keeps them distinct.
+pub fn short_names(names: Vec<String>) -> Vec<String> {
+    let mut short: Vec<String> = Vec::new();
+    for (number, name) in (1_u32..).zip(names) {
+        let mut name = visible(&name);
+        if name.chars().count() > MAX_NAME_CHARS {
+            name = without_middle(&name, (MAX_NAME_CHARS - 1) / 2);
+        }
+        if short.contains(&name) {
+            let suffix = format!("…#{number}");
+            let kept = name.chars().take(MAX_NAME_CHARS - suffix.chars().count());
+            name = kept.chain(suffix.chars()).collect();
+        }
+        short.push(name);
+    }
+    short
+}
+
+/// Maps each distinct item to its rank in increasing order.
+fn ranks<T: Ord>(all: impl Iterator<Item = T>) -> BTreeMap<T, u32> {
+    let all: BTreeSet<T> = all.collect();
+    all.into_iter().zip(0..).collect()
+}
+
+/// The mapping from a file's values to drawn values.
+enum ValueMapping {
+    /// Small numbers and short words are drawn unchanged.
+    Unchanged,
+    /// Other values are drawn as their rank.
+    Ranks(Vec<Value>),
+    /// Strings built by appends are drawn with one letter per written or appended part.
+    Parts(Vec<Value>),
+}
+
+impl ValueMapping {
+    fn of(operations: &[&ImportedOperation], initial: &Value) -> Option<Self> {
+        let has = |kind| operations.iter().any(|one| one.kind == kind);
+        let has_appends = has(OperationKind::Append);
+        let values = operations.iter().flat_map(|one| [&one.value, &one.expected]).chain([initial]);
+        let values: BTreeSet<&Value> = values.filter(|it| **it != Value::default()).collect();
+
+        // The editor appends only to letters.
+        let fits = |value: &&Value| {
+            unchanged(value).is_some_and(|it| !has_appends || it.number().is_none())
+        };
+        if values.iter().all(fits) {
+            return Some(Self::Unchanged);
+        }
+        // Additions are correct only if numbers keep their values.
+        if has(OperationKind::Add) {
+            return None;
+        }
+        if !has_appends {
+            return (values.len() <= MAX_ENTRIES)
+                .then(|| Self::Ranks(values.into_iter().cloned().collect()));
+        }
+
+        let updates = operations.iter().filter(|one| !one.kind.asks());
+        let parts = updates.map(|one| &one.value).filter(|it| **it != Value::default());
+        let parts: BTreeSet<&Value> = parts.collect();
+        (parts.len() <= 26).then(|| Self::Parts(parts.into_iter().cloned().collect()))
+    }
+
+    fn item(&self, value: &Value) -> Option<HistoryValue> {
+        if *value == Value::default() {
+            return Some(HistoryValue::Nothing);
+        }
+        match self {
+            Self::Unchanged => unchanged(value),
+            Self::Ranks(all) => {
+                all.iter().position(|it| it == value).map(|at| HistoryValue::Number(at as u32 + 1))
+            }
+            Self::Parts(parts) => {
+                let Value::Text(text) = value else { return None };
+                let mut rest = &**text;
+                let mut letters = String::new();
+                while !rest.is_empty() {
+                    let starts = |part: &Value| matches!(part, Value::Text(part) if rest.starts_with(&**part));
+                    // The parts are sorted, so the last match is the longest.
+                    let at = parts.iter().rposition(starts)?;
+                    let Value::Text(part) = &parts[at] else { return None };
+                    letters.push(char::from(b'a' + at as u8));
+                    rest = &rest[part.len()..];
+                }
+                Some(HistoryValue::Text(letters))
+            }
+        }
+    }
+}
+
+/// Converts a value for the editor if it can be drawn unchanged.
+fn unchanged(value: &Value) -> Option<HistoryValue> {
+    let text = text(value);
+    HistoryValue::read(&text).filter(|it| it.to_string() == text)
+}
+
+fn text(value: &Value) -> String {
+    match value {
+        Value::Number(number) => number.to_string(),
+        Value::Text(text) => text.to_string(),
+    }
+}
