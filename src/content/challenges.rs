@@ -8,7 +8,7 @@
 //!
 //! A challenge about a *history* needs a `budget`, and its `moves` are edits such as
 //! `set.2.2.r0.4-14`. Each operation that differs from `start` is one move, and is judged at once.
-//! The picture explains the first consistency model that the goal or the `unmet` names. `plays`,
+//! The picture explains the first consistency model that the goal or the `unmet` names.
 //! `pictures`, `then`, `stop`, `ring`, `repair`, `guided` and `callout` do not apply.
 
 use crate::file::{Content, Error, LinkText, Text, check_names, read};
@@ -53,10 +53,6 @@ struct Challenge {
     program: Option<String>,
     /// The link at whose `at` time stands still. The picture shows no earlier fault.
     start: LinkText,
-    /// True if `start` is the algorithm's opening, which plays until the visitor acts. As in free
-    /// play, a move may rewind the run, and a service gets a test request after each move.
-    #[serde(default)]
-    plays: bool,
     /// True if the visitor runs the algorithm by hand; see the module's comment.
     #[serde(default)]
     guided: bool,
@@ -226,11 +222,8 @@ impl Challenge {
         if self.guided == self.hint.is_some() {
             return Err("needs either `guided` or a `hint`");
         }
-        if self.guided && (self.plays || self.budget.is_some()) {
-            return Err("is `guided`, which excludes `plays` and `budget`");
-        }
-        if self.plays && self.budget.is_some() {
-            return Err("has both `plays` and a `budget`");
+        if self.guided && self.budget.is_some() {
+            return Err("is `guided`, which excludes a `budget`");
         }
         if self.budget.is_none() && !self.then.is_empty() {
             return Err("has `then`, which needs a `budget`");
@@ -242,7 +235,7 @@ impl Challenge {
     }
 
     fn to_rust(&self) -> String {
-        let Self { name, replaces, title, plays, guided, budget, then, moves, .. } = self;
+        let Self { name, replaces, title, guided, budget, then, moves, .. } = self;
         let Self { condition, stop, hint, solved: Solved { headline, text, callout }, .. } = self;
 
         let (premise, lead) = (option(self.text.as_ref()), option(self.lead.as_ref()));
@@ -262,7 +255,7 @@ impl Challenge {
         format!(
             "ChallengeSpec {{ name: {name:?}, replaces: &{replaces:?}, rung: {rung}, \
              premise: {premise}, title: {title}, lead: {lead}, program: {program}, \
-             start: {start:?}, plays: {plays}, guided: {guided}, pictures: {pictures}, \
+             start: {start:?}, guided: {guided}, pictures: {pictures}, \
              result_pictures: {result_pictures}, sketch: {sketch}, gestures: {gestures}, \
              click: {click}, budget: {budget:?}, then: &{then:?}, condition: {condition:?}, \
              stop: {stop:?}, moves: &{moves:?}, hint: {hint}, ring: {ring}, \

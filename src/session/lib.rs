@@ -36,7 +36,7 @@ mod view;
 pub use file::{RunFileError, export_run_json, import_run, recent_events};
 pub use link::{Link, LinkError, built_in_link, built_in_link_at};
 pub use outcome::blocked_reason;
-pub use perform::{PerformError, Timing};
+pub use perform::{PerformError, Timing, timed_gesture};
 pub use rounds::fair_rounds;
 pub use run::OpenRun;
 pub use salvage::open_readable_part;

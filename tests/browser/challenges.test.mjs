@@ -51,7 +51,7 @@ test("the home page's four challenges lead to Paxos, and its tile then shows a s
   await title(page, "Five processes must choose one value.");
   for (const id of [4, 3, 2]) {
     await click(handle(page, id));
-    await page.locator(`.card:has([data-process="${id}"].status-crashed) .sentence:not(.is-watching)`).waitFor();
+    await page.locator(`[data-process="${id}"].status-crashed`).waitFor();
   }
   await hasStars(page, 1);
 

@@ -268,7 +268,7 @@ fn the_solution_wins_but_not_in_its_replay_and_doing_nothing_loses() {
         // The goal of a guided challenge is what the algorithm would do by itself, given time.
         player.send(Command::Step { steps: if spec.guided { 0 } else { IDLE_STEPS } });
         assert!(!player.meets(spec.condition), "{name} is met by doing nothing");
-        if !spec.plays && player.view.step > player.challenge().start {
+        if player.view.step > player.challenge().start {
             let is_stepped = player.challenge().is_stepped();
             let reason =
                 if is_stepped { "Only your own moves count here." } else { "You made no move." };
@@ -679,59 +679,46 @@ fn the_ring_with_three_privileges_returns_to_one() {
 }
 
 #[test]
-fn a_challenge_that_plays_can_be_begun_at_any_moment() {
-    for entry in sample(all().into_iter().filter(|entry| entry.spec.plays)) {
-        let protocol = AnyProtocol::from_name(&Player::at_start(entry).view.protocol);
-        let end = protocol.and_then(AnyProtocol::screen).expect("a first screen").opening.until;
-
-        for step in [0, end / 3, 2 * end / 3] {
+fn no_move_takes_a_challenge_back_in_time() {
+    for entry in sample(all()) {
+        for wait in [0, 3, 12] {
             let mut player = Player::at_start(entry);
-            player.send(Command::Seek { step });
-            entry.spec.moves.iter().for_each(|next| player.gesture(next));
-            assert!(player.has_won(), "{} from {step}: {:?}", entry.spec.name, player.verdict());
+            player.send(Command::Step { steps: wait });
+
+            let before = player.view.step;
+            for next in sample(player.possible_moves()) {
+                let action = Move::Gesture(next.clone());
+                if let Answer::View(view) = player.ask(Command::Perform { action, rewinds: true }) {
+                    assert!(view.step > before, "{next} at step {before} of {}", entry.spec.name);
+                    player.send(Command::Undo);
+                }
+            }
         }
     }
 }
 
-/// Makes the moves of the solution. Between them, the run plays for some thirds of the way to the
-/// step at which the page halts.
-fn solve_at_pace(entry @ Entry { spec, .. }: Entry, thirds: u32) -> Player {
+#[test]
+fn exactly_the_third_crash_stops_paxos_and_a_late_one_is_refused() {
+    let entry = named("paxos-no-majority");
     let mut player = Player::at_start(entry);
-    for next in spec.moves {
-        let now = player.view.step;
-        if !spec.plays {
-            assert_eq!(player.challenge().moment, Some(now), "time passes in {}", spec.name);
-        } else if let Some(halt) = player.verdict().map(|verdict| verdict.step) {
-            player.send(Command::Seek { step: now + (halt - now) * thirds / 3 });
-        }
-        player.send(Command::Perform { action: Move::Gesture((*next).into()), rewinds: true });
+    for (crash, wins) in [("crash.1", false), ("crash.3", false), ("crash.2", true)] {
+        player.gesture(crash);
+        assert_eq!(player.has_won(), wins, "{}", player.view.link);
     }
-    player
-}
 
-#[test]
-#[ignore = "more"]
-fn a_solution_of_several_moves_wins_at_any_pace() {
-    for entry @ Entry { spec, .. } in all().into_iter().filter(|it| it.spec.moves.len() > 1) {
-        // Where time stands still, all paces give the same run.
-        let paces = if spec.plays { 0..=3 } else { 3..=3 };
-        for thirds in paces {
-            let mut player = solve_at_pace(entry, thirds);
-            assert!(player.finish().is_solved, "{} in {}", spec.name, player.view.link);
-        }
-    }
-}
+    let published =
+        "#v1/paxos?proposers=1&backoff=on&name=opening&do=3:crash.1;crash.3;crash.2&at=5";
+    assert!(Player::with_link(entry, Some(published.to_owned())).has_won());
 
-#[test]
-fn exactly_the_third_crash_stops_paxos_however_many_steps_lie_between() {
-    for steps in (0..=16).step_by(2) {
-        let mut player = Player::at_start(named("paxos-no-majority"));
-        for (crash, wins) in [("crash.1", false), ("crash.3", false), ("crash.2", true)] {
-            player.send(Command::Seek { step: player.view.step + steps });
-            player.send(Command::Perform { action: Move::Gesture(crash.into()), rewinds: true });
-            assert_eq!(player.has_won(), wins, "{steps} steps: {}", player.view.link);
-        }
-    }
+    let mut player = Player::at_start(entry);
+    player.gesture("crash.1");
+    player.gesture("crash.2");
+    let miss = player.finish();
+    assert_eq!(miss.headline, "A majority is still running, so X is chosen.");
+
+    player.send(Command::Seek { step: miss.step });
+    let action = Move::Gesture("crash.3".into());
+    assert!(player.refuses(Command::Perform { action, rewinds: true }));
 }
 
 #[test]
@@ -757,8 +744,8 @@ fn every_challenge_is_in_a_ladder_and_has_its_own_names_and_valid_conditions() {
 }
 
 #[test]
-fn every_puzzle_that_waits_has_a_short_lead() {
-    for Entry { spec, .. } in all().into_iter().filter(|it| !it.spec.plays && !it.spec.guided) {
+fn every_puzzle_has_a_short_lead() {
+    for Entry { spec, .. } in all().into_iter().filter(|it| !it.spec.guided) {
         let lead = spec.lead.expect(spec.name).say(Language::English);
         assert!(lead.chars().count() <= MAX_LEAD_LENGTH, "{}: {lead}", spec.name);
     }

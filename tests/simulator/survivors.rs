@@ -111,8 +111,8 @@ fn old_link_that_chooses_without_the_request_has_its_own_result() {
 fn challenge_and_paused_workbench_get_no_request() {
     let mut challenge =
         Challenge::find("paxos", 0).expect("it exists").open(None).expect("it opens");
-    challenge.seek(2);
     challenge.perform(&gesture("crash.0"), true, English).expect("it is possible");
+    challenge.step(1);
     let view = challenge.view(English);
     let verdict = view.challenge.and_then(|it| it.verdict).expect("a verdict");
     assert!(verdict.text.starts_with("No process has a value"), "{verdict:?}");

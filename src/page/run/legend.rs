@@ -87,11 +87,6 @@ pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -
         return guided_legend(challenge, language);
     }
 
-    // The sentence of a run that plays has its captions, and no room to say how to act.
-    if let (false, [_]) = (challenge.waits, &challenge.gestures[..]) {
-        let text = instructions(challenge, browser::has_coarse_pointer(), language);
-        return html! { <p class="allowed">{ text }</p> };
-    }
     let gestures = alternatives(challenge, is_overlay, language);
 
     // Lies are sent together, so counting them would only distract.

@@ -25,7 +25,7 @@ use crate::state::PageState;
 use crate::state::narration::{Buttons, Place};
 use crate::state::remark::stop_captions;
 use crate::texts;
-use bivalent_wire::figure::{CaptionPause, Figure};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{InputView, RunView, ShownClocks, phrase};
@@ -40,8 +40,7 @@ const IDEAL_CLOCKS: Phrase = phrase!(
 
 /// Returns how an unchanged run plays, with time to read: an opening in a loop, and a scenario once.
 fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
-    if state.open_challenge().is_some_and(|challenge| challenge.waits) || state.awaits_difference()
-    {
+    if state.open_challenge().is_some() || state.awaits_difference() {
         return None;
     }
     let view = state.run_view().filter(|view| view.outcome.is_none() && !view.script.is_changed)?;
@@ -52,12 +51,7 @@ fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
     }
 
     let looping = view.screen.is_opening && to.is_some() && !browser::prefers_reduced_motion();
-    let mut figure = Figure { to, looping, ..Figure::default() };
-    // The first challenge has shown the same captions.
-    if state.open_challenge().is_some_and(|challenge| challenge.index > 0) {
-        figure.pause = CaptionPause::Seconds(0);
-    }
-    Some(Rc::new(figure))
+    Some(Rc::new(Figure { to, looping, ..Figure::default() }))
 }
 
 #[component]

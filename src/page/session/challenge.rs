@@ -241,7 +241,7 @@ impl SessionHandle {
         let can_play = !browser::prefers_reduced_motion();
         let introduces = ladder.name == HOME_LADDER && *entry == Entry::Arrival && can_play;
         open(if introduces { ChallengeStage::Introduction } else { ChallengeStage::Attempt });
-        if introduces || !challenge.waits && can_play {
+        if introduces {
             // Playback needs the view, which is shown after this returns.
             let (session, history_entry) = (self.clone(), self.screen_entry());
             self.send_request_then(Command::Seek { step: 0 }, move |_| {

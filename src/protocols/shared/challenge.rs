@@ -44,15 +44,13 @@ pub struct ChallengeSpec {
     /// The first half of the title, in place of the algorithm's promise.
     pub premise: Option<Phrase>,
     pub title: Phrase,
-    /// The fact that the challenge rests on. Every challenge that waits has one.
+    /// The fact that the challenge rests on. Only a guided challenge has none.
     pub lead: Option<Phrase>,
 
     /// The source of the program that `start` runs.
     pub program: Option<&'static str>,
     /// The link of the start, without the program. See [`Self::start_link`].
     pub start: &'static str,
-    /// True if the run plays until the visitor acts, and is rewound for an action that comes late.
-    pub plays: bool,
     /// True if the visitor runs the algorithm by hand, and every click gets its reason.
     pub guided: bool,
     /// The pictures, if they are not the algorithm's usual ones.
@@ -169,7 +167,7 @@ impl ChallengeSpec {
             lead: say(self.lead),
             hint: say(self.hint),
             is_guided: self.guided,
-            waits: !self.plays,
+            waits: true,
             gestures: self.gestures.to_vec(),
             click,
             budget: self.budget,

@@ -1,6 +1,5 @@
 //! Presses a named button: finds its moment, and applies its actions there.
 
-use super::challenge::Harm;
 use super::draft::Draft;
 use super::new_run::{Faults, is_lasting_fault};
 use super::{PerformError, Timing, is_request, unlisted};
@@ -12,7 +11,7 @@ use bivalent_protocols::shared::screen::{ButtonSpec, Moment};
 use bivalent_wire::identifiers::ADD_NODE;
 use bivalent_wire::property::ONE_CHOSEN;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ActionKind, CLIENTS, VerdictStatus};
+use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, VerdictStatus};
 
 /// The number of steps for which a button waits for its moment, per process.
 const WAITING_STEPS: u32 = 200;
@@ -64,7 +63,9 @@ impl OpenRun {
 
         // The step that exposes the missing rule has passed, and a new run may not have it either.
         let again = self.button_in_new_run(button, timing)?;
-        Ok(if again.run.harm() == Harm::Violation { again } else { draft })
+        let outcome = again.run.outcome(Language::English);
+        let is_violated = outcome.is_some_and(|outcome| outcome.kind == OutcomeKind::Violated);
+        Ok(if is_violated { again } else { draft })
     }
 
     /// True if it is clear without looking ahead that the run has no room for the button.
@@ -151,7 +152,7 @@ impl OpenRun {
     }
 
     /// True if the protocol decides once, and its value is chosen.
-    pub(super) fn has_chosen(&self) -> bool {
+    fn has_chosen(&self) -> bool {
         self.decides_once() && (self.has_quorum_voted() || self.has_decision() || self.is_settled())
     }
 

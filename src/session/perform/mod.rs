@@ -15,13 +15,12 @@
 //! - In free play, a fault in a run that has finished starts a `new_run`. So does a fault or a repair
 //!   after a violation.
 //! - A named `button` waits for its moment. If that has passed, it starts a new run.
-//! - In a `challenge` that plays, the user's pace must not decide the result.
+//! - In free play, a gesture on a message that has already arrived starts a new run there.
 //!
 //! A paused workbench adds only the action's own interventions, so that a scenario can be built
 //! step by step. It does not count as paused if the action's own menu or drag has stopped playback.
 
 mod button;
-mod challenge;
 mod draft;
 mod drawing;
 mod new_run;
@@ -68,8 +67,6 @@ pub enum PerformError {
 pub enum Timing {
     /// A gesture applies at the current step, or starts a new run if this one is over.
     FreePlay,
-    /// A gesture may go back to the first messages, so that its harm is the same at every step.
-    Challenge,
     /// A gesture applies at the current step, and the user's own run keeps its later interventions.
     Insert,
     /// Like `Insert`, but the run takes no step before the gesture, and gets no request after it.
@@ -79,7 +76,7 @@ pub enum Timing {
 impl Timing {
     /// True if a process that has nothing to propose gets no value.
     fn withholds_values(self) -> bool {
-        matches!(self, Self::Challenge | Self::Exact)
+        self == Self::Exact
     }
 }
 
@@ -131,6 +128,13 @@ impl OpenRun {
                     && self.keeps_drawing() =>
             {
                 return Ok(self.edit_drawing(|tree| tree.drop_message(id).map(|()| Some(id)))?);
+            }
+            Move::Gesture(_)
+                if let Some(gesture) = timed_gesture(action)
+                    && timing == Timing::FreePlay
+                    && gesture.step <= self.current_step() =>
+            {
+                self.draft_past_gesture(gesture)?
             }
             Move::Gesture(text) => {
                 let mut draft = self.draft_gesture(&parse_actions(text)?, timing)?;
@@ -196,10 +200,20 @@ impl OpenRun {
         }
 
         draft.apply(actions)?;
-        if timing == Timing::Challenge {
-            return draft.independent_of_pace(self.is_late_for_challenge());
-        }
         Ok(draft)
+    }
+
+    /// Starts a new run that repeats this one up to an earlier step, and has the gesture after it.
+    fn draft_past_gesture(&mut self, gesture: Intervention) -> Result<Draft, RunError> {
+        let now = self.current_step();
+        self.seek(gesture.step.saturating_sub(1));
+        let draft = self.draft_gesture(&[gesture.action], Timing::FreePlay);
+        // *Undo* returns to the step that was on the screen.
+        self.seek(now);
+
+        let draft = draft?;
+        let began_at = draft.began_at.unwrap_or(draft.run.current_step() - 1);
+        Ok(Draft { began_at: Some(began_at), ..draft })
     }
 
     fn draft_remedy(&self) -> Result<Draft, PerformError> {
@@ -256,8 +270,7 @@ impl OpenRun {
 
     /// Makes a draft the current branch, with the requests that its outcome needs and `timing` allows.
     fn adopt(&mut self, draft: Draft, timing: Timing) -> Result<(), RunError> {
-        // A challenge is one attempt, however often it is replayed.
-        let new_run = draft.new_run_after(self).filter(|_| timing != Timing::Challenge);
+        let new_run = draft.new_run_after(self);
         let Draft { mut run, mut performed, cause, is_replayed, applied, .. } = draft;
         let mut scenario = run.scenario().clone();
         // Whoever builds a network of their own wants to see its tables, and no lookup that tests them.
@@ -350,6 +363,13 @@ impl OpenRun {
         performed.is_some_and(|performed| !performed.is_clean_run)
             && !self.tree.current_run().state().monitors().is_empty()
     }
+}
+
+/// Parses a gesture of the form `STEP:ACTION`, which names the step that its action takes.
+pub fn timed_gesture(gesture: &Move) -> Option<Intervention> {
+    let Move::Gesture(text) = gesture else { return None };
+    let (step, action) = text.split_once(':')?;
+    Some(Intervention { step: step.parse().ok()?, action: action.parse().ok()? })
 }
 
 pub(crate) fn is_request(action: &Action) -> bool {

@@ -99,7 +99,7 @@ impl OpenRun {
     }
 
     /// Returns the actions up to the current step that still affect the processes or the network.
-    pub(super) fn standing_actions(&self) -> Vec<Action> {
+    fn standing_actions(&self) -> Vec<Action> {
         let machine = self.tree.current_run();
         let has_happened = |done: &&Intervention| {
             done.step <= self.current_step() && !is_refused(machine, done.step)
@@ -230,7 +230,7 @@ impl OpenRun {
 impl Draft {
     /// Starts `scenario` with the opening requests of `run` and a further `request`, and applies the
     /// `standing` actions as its first messages leave.
-    pub(super) fn restarted(
+    fn restarted(
         run: &OpenRun,
         mut scenario: Scenario,
         request: Option<Action>,

@@ -4,11 +4,11 @@ use super::describe;
 use crate::script::is_refused;
 use crate::{OpenRun, built_in_link_at};
 use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, Scenario, describe_action};
-use bivalent_engine::sim::{Action, ProcessId};
+use bivalent_engine::sim::{Action, LossReason, ProcessId};
 use bivalent_protocols::shared::challenge::LadderSpec;
 use bivalent_protocols::shared::screen::{ButtonSpec, OPENING};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::words::{Language, Phrase, capitalize, sentence_case};
+use bivalent_wire::words::{Language, Phrase, capitalize, sentence_case, spell_count};
 use bivalent_wire::{
     ActionButton, ActionKind, Announcement, CLIENTS, FLP_LINK, FLP_NAME, RunView, ScreenView,
     UserAction, has_graph, phrase, say,
@@ -168,7 +168,9 @@ impl OpenRun {
             let key = self.id_space().and_then(|ids| self.requested_key(&ids, action));
             let typed = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
             let named = |id| describe::message_text_from_id(id, language);
-            let text = capitalize(&describe_action(protocol, &typed, &named, language));
+            let text = self.crash_with_losses(done, language).unwrap_or_else(|| {
+                capitalize(&describe_action(protocol, &typed, &named, language))
+            });
             Some(UserAction {
                 step: *step,
                 kind: if key.is_some() { ActionKind::Lookup } else { kind },
@@ -203,6 +205,26 @@ impl OpenRun {
             gestures.rev().take(MAX_ACTIONS).filter_map(describe_gesture).collect();
         actions.reverse();
         actions
+    }
+
+    /// Describes a crash that has destroyed messages in flight. Most crash models keep them.
+    fn crash_with_losses(&self, done: &Intervention, language: Language) -> Option<String> {
+        let Action::Crash(p) = done.action else { return None };
+        if done.step > self.current_step() {
+            return None;
+        }
+
+        let is_lost = |effect: &&LoggedEffect<_>| matches!(effect, LoggedEffect::Lost { to, why: LossReason::SenderCrashed, .. } if *to != p);
+        let lost = self.tree.current_run().log().effects(done.step).iter().filter(is_lost).count();
+        let count = spell_count(lost as u32, language);
+        let get = if lost == 1 { "gets" } else { "get" };
+        (lost > 0).then(|| {
+            say!(
+                language,
+                "{p} crashes before {count} of its messages {get} out",
+                "{p} 崩溃，它有 {count} 条消息没能发出"
+            )
+        })
     }
 
     /// Names the processes, the link or the message that an action affects.

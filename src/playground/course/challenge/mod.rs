@@ -212,8 +212,6 @@ impl Challenge {
 
         if attempt.is_repaired || !can_go_on {
             (None, judge())
-        } else if self.spec.plays {
-            (None, None)
         } else if self.is_stepped() && judge().is_some_and(is_final) {
             (None, judge())
         } else if step <= last {

@@ -5,8 +5,7 @@ use super::{Challenge, parse_move};
 use crate::Session;
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId};
-use bivalent_protocols::AnyProtocol;
-use bivalent_session::{OpenRun, PerformError, Timing, open_at_link_step};
+use bivalent_session::{OpenRun, PerformError, open_at_link_step, timed_gesture};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Gesture, Move, phrase};
 use std::cmp::Ordering;
@@ -32,20 +31,11 @@ const NO_MOVES_LEFT: Phrase = phrase!(
 );
 
 impl Challenge {
-    /// Checks a move of the visitor in a run that is an attempt, and returns its actions. There are
-    /// none if the challenge plays, where a move finds its own step.
-    fn admit(&self, run: &OpenRun, next: &Move) -> Result<Option<Vec<Action>>, Phrase> {
-        let text = match next {
-            Move::Gesture(text) => text,
-            // Scripts may press the buttons that a challenge hides.
-            _ if self.spec.plays => return Ok(None),
-            _ => return Err(NOT_ALLOWED),
-        };
+    /// Checks a move of the visitor in a run that is an attempt, and returns its actions.
+    fn admit(&self, run: &OpenRun, next: &Move) -> Result<Vec<Action>, Phrase> {
+        let Move::Gesture(text) = next else { return Err(NOT_ALLOWED) };
         let actions = parse_move(text).ok_or(NOT_ALLOWED)?;
         let count = self.count_moves(&actions).ok_or(NOT_ALLOWED)?;
-        if self.spec.plays {
-            return Ok(None);
-        }
 
         let attempt = Attempt::read(self, run.scenario());
         let attempt = attempt.filter(|attempt| !attempt.is_repaired).ok_or(NOT_ALLOWED)?;
@@ -59,7 +49,7 @@ impl Challenge {
                 return Err(NO_MOVES_LEFT);
             }
         }
-        Ok(Some(actions))
+        Ok(actions)
     }
 
     /// Makes a move of the visitor in a run that is an attempt.
@@ -68,13 +58,11 @@ impl Challenge {
             return self.replay_with_repair(run);
         }
 
-        if let Some(send) = timed_move(next) {
+        if let Some(send) = timed_gesture(next) {
             return self.send_early(run, send);
         }
 
-        let Some(mut actions) = self.admit(run, next).map_err(PerformError::Unavailable)? else {
-            return run.perform(next, Timing::Challenge);
-        };
+        let mut actions = self.admit(run, next).map_err(PerformError::Unavailable)?;
 
         // The home page's loop begins before the start, and accepts a move there too.
         run.seek(run.current_step().max(self.start.at));
@@ -113,11 +101,7 @@ impl Challenge {
     /// If a move is not possible, with the reason.
     pub fn solved(self, language: Language) -> Result<Box<Session>, String> {
         let spec = self.spec;
-        let screen = AnyProtocol::from_name(self.start.protocol).and_then(AnyProtocol::screen);
         let mut session = self.open(None).map_err(|error| error.to_string())?;
-        if let Some(screen) = screen.filter(|_| spec.plays) {
-            session.seek(screen.opening.until);
-        }
 
         for next in spec.moves {
             session.perform(&Move::Gesture((*next).to_owned()), true, language)?;
@@ -147,11 +131,11 @@ impl Challenge {
             return open.into_iter().find(is_possible).map(|next| Move::Gesture(next.to_owned()));
         }
 
-        // Without a rewind, the solution is out of reach after any other move. Where each move takes
+        // The solution is out of reach after any other move. Where each move takes
         // a step, it is also after a move out of turn.
         let is_in_turn = self.spec.moves[..made.len()].iter().all(is_made);
         let has_strayed = attempt.spent as usize > made.len() || self.is_stepped() && !is_in_turn;
-        if has_strayed && !self.spec.plays {
+        if has_strayed {
             return None;
         }
 
@@ -170,13 +154,6 @@ impl Session {
             self.seek(verdict.step);
         }
     }
-}
-
-/// Parses a move of the form `STEP:ACTION`.
-fn timed_move(next: &Move) -> Option<Intervention> {
-    let Move::Gesture(text) = next else { return None };
-    let (step, action) = text.split_once(':')?;
-    Some(Intervention { step: step.parse().ok()?, action: action.parse().ok()? })
 }
 
 /// Delivers the messages that processes have sent to themselves, and returns those actions.
