@@ -507,6 +507,18 @@ fn result_answers_the_latest_move_before_an_older_fault() {
 }
 
 #[test]
+fn blocked_run_names_the_value_that_is_already_chosen() {
+    let text = sentence_after("paxos", 14, &[gesture("crash.0;split.2-3")]);
+    assert!(text.starts_with("Blocked") && text.contains("already settled on X"), "{text}");
+}
+
+#[test]
+fn crash_in_a_blocked_run_is_mentioned() {
+    let text = sentence_after("mutex", 2, &["crash.0", "crash.2"].map(gesture));
+    assert!(text.contains("The wait began before p2 crashed."), "{text}");
+}
+
+#[test]
 fn healing_says_that_the_term_of_a_follower_has_deposed_the_leader() {
     let mut session = opening("raft");
     session.seek(31);
@@ -570,6 +582,48 @@ fn number_of_a_run_belongs_to_its_branch() {
     assert_eq!(number(&mut open(&session.link().write()).expect("it opens")), 1);
     session.set(CLEAN_RUN, "n=3").expect("a good value");
     assert_eq!(number(&mut session), 1);
+}
+
+#[test]
+fn drop_of_a_delivered_message_announces_a_new_run_and_is_undone_to_the_same_step() {
+    let mut drops = 0;
+    for protocol in DECIDING.into_iter().chain(["raft", "register", "pastry"]) {
+        let screen = AnyProtocol::from_name(protocol).and_then(AnyProtocol::screen);
+        let end = screen.expect("a screen").opening.until;
+        let mut session = opening(protocol);
+        session.seek(end);
+
+        let events = session.events(1, end + 1, English).events;
+        let arrivals = events.into_iter().filter_map(|it| Some((it.step, it.received?)));
+        let remote = arrivals.filter(|(_, message)| message.from != message.to);
+        for (step, message) in remote.step_by(sample_size(SECOND_STRIDE, 1)) {
+            let drop = format!("{step}:drop.{}", message.id);
+            session.perform(&gesture(&drop), true, English).expect(&drop);
+
+            let view = session.view_without_outcome(English);
+            let announcement = view.screen.announcement.expect(&drop);
+            assert_eq!(announcement.step, view.step, "{protocol} {drop}");
+            assert_eq!(announcement.text, "Run 2: a message is lost.", "{protocol} {drop}");
+
+            session.undo();
+            assert_eq!(session.at(), end, "{protocol} {drop}");
+            drops += 1;
+        }
+    }
+    assert!(drops >= DECIDING.len());
+}
+
+#[test]
+fn crash_says_how_many_messages_it_destroys() {
+    for (protocol, step, text) in [
+        ("initially-dead", 0, "p0 crashes before two of its messages get out."),
+        ("paxos", 2, "p0 crashes."),
+    ] {
+        let mut session = opening(protocol);
+        session.seek(step);
+        play(&mut session, &gesture("crash.0"));
+        assert_eq!(session.view(English).screen.acted[0].text, text);
+    }
 }
 
 #[test]

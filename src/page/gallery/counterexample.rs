@@ -106,8 +106,8 @@ pub fn breaking_run_offer(page: &PageContext, view: &RunView, run: &BreakingRun<
         ),
         None if run.is_pending => say!(
             language,
-            "With other faults or settings, a run can get stuck.",
-            "换一些故障或设置，运行就可能卡住。"
+            "With other faults or settings, a run can get stuck. The property then stays pending, because no wait is long enough to disprove it.",
+            "换一些故障或设置，运行就可能卡住。这时性质会一直待定，因为等得再久也不能证明它不成立。"
         ),
         None if run.scenario.broken.is_empty() => say!(
             language,

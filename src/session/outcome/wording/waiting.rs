@@ -1,13 +1,14 @@
 //! The sentences for runs in which processes keep waiting.
 
 use super::{Scope, Sentence, Wording};
+use crate::outcome::cursor::Cursor;
 use crate::outcome::obstacle::{Obstacle, connected_groups};
 use crate::outcome::remedy::network_repairs;
 use crate::outcome::request::RequestStatus;
 use crate::perform::is_request;
 use bivalent_engine::check::{VerdictStatus, link_works};
 use bivalent_engine::run::{Epoch, ProtocolText, Purpose, Quorum};
-use bivalent_engine::sim::{Process, ProcessId, ProcessSet};
+use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, agreeing, capitalize, duration};
 use bivalent_wire::{RoleKind, phrase, say};
 
@@ -28,8 +29,44 @@ impl Wording<'_> {
             }
             _ => say!(language, "blocked", "陷入阻塞"),
         };
-        let reason = self.join([self.obstacle(), self.uncertainty()]);
+        let knowledge = self.settled_value().or_else(|| self.uncertainty());
+        let reason = self.join([self.obstacle(), knowledge, self.earlier_wait()]);
         Sentence { headline: Clause::new(headline), reason }
+    }
+
+    /// Says that the latest crash has met a run that was blocked already. The protocol's own
+    /// explanation may name only the older fault.
+    fn earlier_wait(&self) -> Option<String> {
+        let Action::Crash(p) = *self.analysis.action()? else { return None };
+        if self.scope != Scope::LastAction || self.analysis.obstacle != Some(Obstacle::OfProtocol) {
+            return None;
+        }
+
+        let before = Cursor::at(self.run, self.analysis.start.step() - 1);
+        let waiting = before.waiting().intersection(self.analysis.trial.waiting());
+        let was_blocked =
+            !waiting.is_empty() && Obstacle::find(&before, waiting) == Some(Obstacle::OfProtocol);
+        was_blocked.then(|| {
+            say!(
+                self.language,
+                "The wait began before {p} crashed.",
+                "{p} 崩溃之前，等待就已经开始了。"
+            )
+        })
+    }
+
+    /// Says that the votes have fixed the decision, although no quorum is left to announce it.
+    fn settled_value(&self) -> Option<String> {
+        let lacks_quorum =
+            matches!(self.analysis.obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented));
+        let value = self.now.state.locked_value().filter(|_| lacks_quorum)?;
+
+        let name = self.decision(value).name;
+        Some(say!(
+            self.language,
+            "The votes have already settled on {name}.",
+            "已有的投票已经确定了 {name}。"
+        ))
     }
 
     /// Says what the processes that are left without a quorum cannot know about the others.
