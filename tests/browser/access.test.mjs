@@ -37,7 +37,7 @@ for (const [nth, screen] of sample([...SCREENS.entries()], 5)) {
 for (const [width, height] of sample([[720, 450], [320, 256], [844, 340]], 3)) {
   test(`at ${width} × ${height}, no control is covered and no sentence is squeezed`, async (t) => {
     const { open } = await chromium(t);
-    const page = await opened(open, "#v1/raft?name=opening&at=14", { simple: true, reducedMotion: "reduce", viewport: { width, height } });
+    const page = await opened(open, "#v1/raft?name=opening&at=15", { simple: true, reducedMotion: "reduce", viewport: { width, height } });
     await page.locator(".rule-chip").waitFor();
     for (const control of await page.locator(":is(.top, .screen-head, .card-head, .sentence) :is(a, button):visible").all()) {
       await control.click({ trial: true });

@@ -7,6 +7,7 @@ use bivalent::run::Protocol;
 use bivalent::session::{Condition, ConditionFacts, Session, gallery, open};
 use bivalent::wire::{RunView, ScenarioView, StopKind, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
+use bivalent_content::scenarios::Stop;
 use bivalent_content::screen::Screen;
 use bivalent_testing::sample;
 use std::error::Error;
@@ -128,6 +129,58 @@ fn every_caption_of_an_opening_is_true_and_its_run_has_no_fault() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// True if a caption describes a state that may end, and not an event.
+fn may_expire(caption: &str) -> bool {
+    let caption = caption.to_lowercase();
+    let mut words = caption.split(|letter: char| !letter.is_alphabetic());
+    let is_temporary = |word| ["yet", "still", "wait", "waits", "alone", "neither"].contains(&word);
+    words.any(is_temporary) || caption.contains("nothing is")
+}
+
+/// Returns the clauses of such captions that become false before the next caption, or the `end`.
+fn expired_claims(session: &mut Session, stops: &[Stop], end: u32) -> Vec<String> {
+    let mut expired = Vec::new();
+    for (index, stop) in stops.iter().enumerate().filter(|(_, stop)| may_expire(&stop.text.en.0)) {
+        let next = stops.get(index + 1).map_or(end + 1, |next| next.step);
+        let is_about_event =
+            |clause: &str| clause.starts_with("at ") || clause.starts_with("says ");
+
+        for clause in stop.check.0.split(" and ").filter(|clause| !is_about_event(clause)) {
+            let false_from = (stop.step..next).find(|step| {
+                session.seek(*step);
+                !holds(clause, session).expect(clause)
+            });
+            if let Some(step) = false_from {
+                expired.push(format!("“{}”: `{clause}` is false at step {step}", stop.text.en.0));
+            }
+        }
+    }
+    expired
+}
+
+#[test]
+fn no_caption_becomes_false_while_it_is_shown() {
+    let mut expired = Vec::new();
+    for (_, protocol, screen) in protocol_files::<Screen>("screen.toml") {
+        let mut session = opening(protocol.info().name);
+        expired.extend(expired_claims(&mut session, &screen.opening.stops, screen.opening.until));
+    }
+
+    let links = scenarios();
+    for ScenarioFile { protocol, scenarios, .. } in scenario_files() {
+        let at_risk =
+            scenarios.all.iter().filter(|it| it.stops.iter().any(|it| may_expire(&it.text.en.0)));
+        for scenario in at_risk {
+            let name = format!("{}/{}", protocol.info().name, scenario.name);
+            let (_, view) = links.iter().find(|(it, _)| *it == name).expect(&name);
+            let mut session = open(&view.link).expect(&name);
+            let end = session.view(English).script.length;
+            expired.extend(expired_claims(&mut session, &scenario.stops, end));
+        }
+    }
+    assert!(expired.is_empty(), "{}", expired.join("\n"));
 }
 
 #[test]
@@ -406,6 +459,9 @@ fn the_workbench_marks_chapters_without_pausing_at_them() {
 fn chosen_value_is_a_stop_before_any_process_decides() {
     let mut session = open("#v1/paxos?n=3&proposers=1").expect("it opens");
     let stops = session.view(English).script.stops;
-    session.seek(stops.iter().find(|it| it.title.ends_with(" is chosen")).expect("a stop").step);
+    let chosen = stops.iter().find(|it| it.title.ends_with(" is chosen")).expect("a stop");
+    assert!(!may_expire(&chosen.caption), "{}", chosen.caption);
+
+    session.seek(chosen.step);
     assert!(session.view(English).processes.iter().all(|process| process.decided.is_none()));
 }

@@ -10,6 +10,7 @@ use crate::run::narration::wording;
 use crate::search::SearchResult;
 use crate::session::SessionHandle;
 use crate::state::narration::{Button, Line, Place, narrate};
+use crate::state::remark::{Remark, RemarkKind};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{RunView, phrase};
 use yew::prelude::*;
@@ -35,11 +36,13 @@ pub(super) fn sentence(session: &SessionHandle, view: &RunView, place: Place<'_>
     }
 
     let is_plain = sentence.tone == Tone::Watching && sentence.headline.is_empty();
+    // A caption sums up several steps, so the rule of the last one may be another.
+    let is_caption = matches!(line, Line::Remark(Remark { kind: RemarkKind::Caption(_), .. }, _));
     if let Line::Remark(remark, _) = &line
         && let Some((_, chapter)) = remark.explained_chapter(view)
     {
         sentence.chip = chapter_chip(session, state, chapter);
-    } else if is_plain && button != Some(Button::Skip) {
+    } else if is_plain && !is_caption && button != Some(Button::Skip) {
         sentence.chip = rule_chip(session, state, view);
     }
     let is_passing = state.playback.is_passing() && !state.is_exercise();

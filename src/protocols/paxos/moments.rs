@@ -276,7 +276,9 @@ impl Transition<'_> {
         let language = self.language;
         let remark = match counted + 1 >= need {
             true => say!(language, "which is enough", "票数已经够了"),
-            false => say!(language, "although no process knows that yet", "只是还没有进程知道"),
+            false => {
+                say!(language, "before any process could know that", "最后一票投出时还没有进程知道")
+            }
         };
 
         let have = if need == 1 { "has" } else { "have" };
