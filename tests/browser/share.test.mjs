@@ -333,6 +333,31 @@ test("a prepared run that is still playing is shared to its end", async (t) => {
   assert.match(await sharedText(page), new RegExp(`&at=${script.length}\\b`));
 });
 
+test("Share says that it has gone to the end, and closing it returns to the step that was shown", async (t) => {
+  const { open } = await chromium(t);
+  for (const [link, plays] of [
+    ["#v1/paxos?proposers=1&backoff=on&name=opening&at=2", true],
+    ["?tab=play#v1/paxos?name=two-proposers&at=2", true],
+    ["#v1/raft?name=opening&do=32:crash.3&at=80", false],
+  ]) {
+    const page = await opened(open, link, { simple: true, reducedMotion: "reduce" });
+    await page.evaluate(() => bivalent.seek(2));
+    // One task starts playback and opens the dialog, so the run cannot end between them.
+    await page.evaluate((plays) => {
+      if (plays) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: " ", bubbles: true }));
+      document.querySelector("#app .top-share").click();
+    }, plays);
+
+    await page.locator("dialog .share").waitFor();
+    const end = Number(/&at=(\d+)/.exec(await sharedText(page))[1]);
+    if (plays) await page.locator("dialog", { hasText: "It opens at the end of this run." }).waitFor();
+    await closeShare(page);
+    const { step } = await runView(page);
+    assert.ok(step >= 2 && step < end / 2, `${link}: step ${step} of ${end}`);
+    await page.release();
+  }
+});
+
 test("the sentence of a story with two pictures covers no part of the network", async (t) => {
   const { open } = await chromium(t);
   const link = "#v1/pbft?n=6&clients=2&name=opening&do=turn.0.equivocate;turn.0-1.collude";

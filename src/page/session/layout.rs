@@ -14,12 +14,21 @@ pub fn show_menu(session: &SessionHandle, menu: Menu, is_open: bool) {
     }
 }
 
+/// Closes the dialog. After *Share*, the run returns to the step that was on the screen.
+pub fn close_dialog(session: &SessionHandle) {
+    let step = session.state().layout.step_before_share;
+    session.dispatch(LayoutAction::Close);
+    if let Some(step) = step {
+        session.seek(step);
+    }
+}
+
 /// Closes the topmost dialog, menu, panel or maximized view. Returns false if none is open.
 pub fn close_topmost_view(session: &SessionHandle) -> bool {
     let state = session.state();
     let has_dialog = state.layout.dialog.is_some();
     if has_dialog {
-        session.dispatch(LayoutAction::Close);
+        close_dialog(session);
     }
     has_dialog || handle_escape(session, &state)
 }

@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::state::outcome::halting_step;
-use crate::state::{Dialog, LayoutAction, PageState};
+use crate::state::{LayoutAction, PageState};
 use bivalent_wire::Command;
 
 /// Returns the end of a story, or the step for which the run is playing: the end of a prepared run,
@@ -39,19 +39,22 @@ impl SessionHandle {
         let stays = !state.is_simple() && destination(&state).is_none();
         if stays || state.run_view().is_none() {
             self.pause();
-            return self.dispatch(LayoutAction::OpenDialog(Dialog::Share));
+            return self.dispatch(LayoutAction::OpenShare(None));
         }
 
         // The worker answers in order, so an action that is on its way has its outcome by then.
         let session = self.clone();
         self.send_request_then(Command::Look, move |_| {
-            let end = destination(&session.state());
+            let state = session.state();
+            let end = destination(&state);
+            let shown = state.run_view().map(|view| view.step);
+            let left = shown.filter(|shown| end.is_some_and(|end| end != *shown));
             session.pause();
 
             let command = end.map_or(Command::Look, |step| Command::Seek { step });
             let stopped = session.clone();
             session.send_request_then(command, move |_| {
-                stopped.dispatch(LayoutAction::OpenDialog(Dialog::Share));
+                stopped.dispatch(LayoutAction::OpenShare(left));
             });
         });
     }

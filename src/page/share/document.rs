@@ -25,6 +25,10 @@ use yew::prelude::*;
 
 const ABOUT_VIEW: Phrase =
     phrase!("It opens exactly what you see now.", "对方看到的内容和你现在看到的完全相同。");
+const ABOUT_END: Phrase = phrase!(
+    "It opens at the end of this run. Pause first to share one moment.",
+    "对方会看到这次运行的结尾。想分享某个时刻，请先暂停。"
+);
 const ABOUT_STORY: Phrase = phrase!(
     "It replays your run, and its reader can take over.",
     "对方可以重放你的运行，也可以接着操作。"
@@ -231,6 +235,9 @@ fn run_link(state: &PageState, title: AttrValue, fragment: &str, is_story: bool)
             (SessionHandle::challenge_address(&challenge.name, fragment), ABOUT_WIN)
         }
         _ if is_story => (browser::page_url() + fragment, ABOUT_STORY),
+        _ if state.layout.step_before_share.is_some() => {
+            (browser::page_url() + fragment, ABOUT_END)
+        }
         _ => (browser::page_url() + fragment, ABOUT_VIEW),
     };
     OfferedLink { title, address: address.into(), about }

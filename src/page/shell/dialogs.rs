@@ -21,8 +21,9 @@ use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
 use crate::run::until::UntilForm;
 use crate::session::SessionHandle;
+use crate::session::layout::close_dialog;
 use crate::share::{DocumentShare, ShareTarget};
-use crate::state::{Dialog, Document, LayoutAction, PageState, Screen};
+use crate::state::{Dialog, Document, PageState, Screen};
 use crate::{components, texts};
 use bivalent_draw::id_space_of;
 use bivalent_wire::catalog::PAPERS_TITLE;
@@ -51,7 +52,7 @@ pub fn ActiveDialog(props: &LayoutProps) -> Html {
         return render_error_toast(state);
     };
     let closing = session.clone();
-    let onclose = Callback::from(move |()| closing.dispatch(LayoutAction::Close));
+    let onclose = Callback::from(move |()| close_dialog(&closing));
     let wide = matches!(
         dialog,
         Dialog::Branches

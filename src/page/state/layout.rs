@@ -74,6 +74,8 @@ const SIDE_BY_SIDE: &str = "diagram";
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutState {
     pub dialog: Option<Dialog>,
+    /// The step that was on the screen, if the open *Share* has gone to the end of the run.
+    pub step_before_share: Option<u32>,
     /// True if the side panel covers the panes as a bottom sheet. Only the narrow layout uses it.
     pub is_side_expanded: bool,
     /// The panels that the user has opened, the latest last.
@@ -93,6 +95,8 @@ pub struct LayoutState {
 /// A change of the [`LayoutState`].
 pub enum LayoutAction {
     OpenDialog(Dialog),
+    /// Opens *Share*, for which the run may have left this step.
+    OpenShare(Option<u32>),
     /// Closes the dialog and the bottom sheet.
     Close,
     /// Closes them too, and restores both panes.
@@ -164,8 +168,15 @@ impl LayoutState {
 
     pub(super) fn apply(&mut self, action: LayoutAction) {
         match action {
-            LayoutAction::OpenDialog(dialog) => self.dialog = Some(dialog),
-            LayoutAction::Close => (self.dialog, self.is_side_expanded) = (None, false),
+            LayoutAction::OpenDialog(dialog) => {
+                (self.dialog, self.step_before_share) = (Some(dialog), None);
+            }
+            LayoutAction::OpenShare(step) => {
+                (self.dialog, self.step_before_share) = (Some(Dialog::Share), step);
+            }
+            LayoutAction::Close => {
+                (self.dialog, self.step_before_share, self.is_side_expanded) = (None, None, false);
+            }
             LayoutAction::Uncover => {
                 self.apply(LayoutAction::Close);
                 self.apply(LayoutAction::Maximize(None));
