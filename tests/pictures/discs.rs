@@ -191,6 +191,13 @@ fn a_request_that_a_liar_repeats_is_not_shown_under_its_second_number() {
 }
 
 #[test]
+fn a_replica_whose_requests_are_all_in_a_checkpoint_shows_their_numbers() {
+    let view = view_at("#v1/pbft?interval=2&requests=2", 200);
+    let label = text(&process(&lay_out(&view, DESK, None), 1));
+    assert!(label.contains("#1–2"), "{label}");
+}
+
+#[test]
 fn three_servers_name_their_commands_and_fill_the_committed_ones() {
     let link = "#v1/raft?n=3&schedule=async&commands=0&no-op=off&do=fire.0-1;next.0-1;next.1-1;\
         next.0-2;next.0-3;next.0-4;next.2-1;next.1-2;next.2-2;ask.0.command.7;next.0-5;next.1-3";

@@ -119,7 +119,12 @@ impl LogStrip {
         };
         let first = shown.rows.iter().rposition(is_discarded).map_or(0, |last| last + 1);
         let cells: Vec<Cell> = shown.rows[first..].iter().map(cell).collect();
-        (!cells.is_empty()).then_some(Self { is_cut: shown.is_cut || first > 0, cells })
+        if !cells.is_empty() {
+            return Some(Self { is_cut: shown.is_cut || first > 0, cells });
+        }
+
+        let executed = log.holders[replica].commit_index;
+        (executed > 0).then(|| Self { is_cut: false, cells: vec![Cell::of_checkpoint(executed)] })
     }
 
     pub fn size(&self) -> Size {
@@ -148,6 +153,18 @@ impl LogStrip {
 }
 
 impl Cell {
+    /// Returns the cell for the requests up to `last`, which a checkpoint has replaced.
+    fn of_checkpoint(last: u32) -> Self {
+        let text = if last == 1 { "#1".to_owned() } else { format!("#1–{last}") };
+        Self {
+            width: text_width(&text, FONT_SIZE) + PADDING,
+            text,
+            colour: Some(term_class(0).to_owned()),
+            is_committed: true,
+            is_conflict: false,
+        }
+    }
+
     fn draw(&self, centre: Point) -> SvgElement {
         let area = Rect::from_centre(centre, self.width / 2.0, CELL_HEIGHT / 2.0);
         let Some(colour) = &self.colour else { return rect_element("strip-gap", area, 2.5) };
