@@ -57,8 +57,8 @@ export async function mouseStroke(page, [first, ...rest]) {
   await page.mouse.up();
 }
 
-/** Puts a finger down at the first point, and lifts it at the last. */
-export async function fingerStroke(page, [first, ...rest]) {
+/** Puts a finger down at the first point, and lifts it at the last. It rests for `restMs` before it moves. */
+export async function fingerStroke(page, [first, ...rest], restMs = 0) {
   const screen = await page.context().newCDPSession(page);
   const send = (type, touchPoints, timestamp) => screen.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp });
 
@@ -72,7 +72,10 @@ export async function fingerStroke(page, [first, ...rest]) {
 
   // The finger rests before it is lifted. After a fling, Chromium would take the next tap for stopping it.
   const timestamp = rest.length > 1 ? Date.now() / 1000 - 0.2 : undefined;
-  await send("touchStart", [first], timestamp);
+  await send("touchStart", [first], restMs > 0 ? (timestamp ?? Date.now() / 1000) - restMs / 1000 : timestamp);
+  // Android sends this while the finger rests.
+  const askForMenu = ({ x, y }) => document.elementFromPoint(x, y).dispatchEvent(new MouseEvent("contextmenu", { bubbles: true, clientX: x, clientY: y }));
+  if (restMs > 0) await page.evaluate(askForMenu, first);
   for (const at of rest) await send("touchMove", [at], timestamp);
   await send("touchEnd", []);
   await screen.detach();
@@ -99,3 +102,17 @@ export async function tap(target) {
   await target.click({ trial: true });
   await tapAt(target.page(), await centreOf(target));
 }
+
+/** Imitates Safari, where a pressed button takes no focus, and its nearest focusable ancestor does. */
+export const focusAsSafari = (page) =>
+  page.addInitScript(() => {
+    addEventListener("mousedown", (event) => {
+      const control = event.target.closest?.("button, input[type=checkbox]");
+      if (!control || control.hasAttribute("tabindex") || event.defaultPrevented) return;
+
+      event.preventDefault();
+      const ancestor = control.parentElement.closest("[tabindex]");
+      if (ancestor) ancestor.focus({ preventScroll: true });
+      else document.activeElement?.blur();
+    });
+  });

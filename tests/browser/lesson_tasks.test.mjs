@@ -2,13 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { focusAsSafari } from "./hand.mjs";
 import { beat, beats, idle, nextPart, openTab, playPart } from "./lesson.mjs";
 import { MOUSE, win } from "./moves.mjs";
-import { act, handle } from "./story.mjs";
+import { act, handle, runView } from "./story.mjs";
 import { chromium, sample, until } from "./support.mjs";
 
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
-const PHONE = { viewport: { width: 390, height: 664 }, touch: true };
+const PHONE = { viewport: { width: 390, height: 664 }, touch: true, before: focusAsSafari };
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).last().click();
 const isSolved = async (page) => (await page.locator(".met", { hasText: "Done!" }).count()) > 0;
@@ -55,3 +56,11 @@ for (const [lesson, tasks, device] of sample([["failures", {}, PHONE], ["adversa
     assert.equal(await page.locator(".lesson-turn option", { hasText: "✓" }).count(), parts.filter(({ role }) => !role).length);
   });
 }
+
+test("on a phone, the menu of a task stays open until its button is clicked", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=dht&beat=kademlia", { ...PHONE, reducedMotion: "reduce" });
+  await page.getByRole("button", { name: "Crash", exact: true }).tap();
+  await page.locator(".popover").getByRole("button", { name: "1110" }).tap();
+  await until(async () => /crash\.3\b/.test((await runView(page)).link), "the crash");
+});

@@ -79,7 +79,8 @@ pub fn Popover(props: &PopoverProps) -> Html {
             </button>
             if is_open {
                 <div class="popover-backdrop" onclick={toggle} />
-                <div class="menu popover" role="dialog" aria-label={props.label.clone()}>
+                // Safari gives the focus of a pressed button to its nearest focusable ancestor.
+                <div class="menu popover" role="dialog" tabindex="-1" aria-label={props.label.clone()}>
                     { props.children.clone() }
                 </div>
             }

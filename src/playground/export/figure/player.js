@@ -30,8 +30,6 @@ function createPlayer(main, figure, tell) {
   const WIDEST_NARROW = 529;
   /** The least distance between the centres of two letters on the timeline, in pixels. */
   const STOP_PITCH = 21;
-  /** The distance in pixels up to which a press on the timeline is a click, and not a drag. */
-  const CLICK_SLACK = 4;
   /** The fraction of a step at which the stage rests. At 0, a message would cover its sender. */
   const REST = tracks[0].layouts[0].class ? 0.5 : 0;
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
@@ -106,7 +104,7 @@ function createPlayer(main, figure, tell) {
   const tabs = [RUN, CODE].map((label) => html("button", {}, [label]));
   const playButton = html("button", { class: "play" });
   const slider = fill(document.createElement("input"), { type: "range", "aria-label": TIMELINE });
-  const timeline = html("div", { class: "timeline" });
+  const timeline = html("div", { class: "timeline is-last" });
   const tryButton = html("button", { class: "try", hidden: "" }, [TRY]);
   const homeLink = html("a", { class: "home", target: "_blank", rel: "noopener", hidden: "" }, [OPEN]);
   /** @type {HTMLElement[]} */
@@ -361,8 +359,8 @@ function createPlayer(main, figure, tell) {
   timeline.addEventListener("pointerdown", ({ clientX }) => (pressedX = clientX));
   // A letter may have moved aside, so the slider under it can be at another step.
   timeline.addEventListener("click", ({ clientX }) => {
-    const number = stops.map((element) => element.getBoundingClientRect()).findIndex(({ left, right }) => left <= clientX && clientX <= right);
-    if (number < 0 || Math.abs(clientX - pressedX) > CLICK_SLACK) return;
+    const number = stops.map((element) => element.getBoundingClientRect()).findIndex(({ left, right }) => left <= pressedX && pressedX <= right);
+    if (number < 0 || isDrag(Math.abs(clientX - pressedX))) return;
     showCode(false);
     seek(stopFrame(number));
     tell("watch");
@@ -402,6 +400,8 @@ function createPlayer(main, figure, tell) {
       tryButton.hidden = Boolean(readonly);
       // The button leads to the engine too, so the link takes its place only where that is missing.
       homeLink.hidden = !track.address || !readonly || controls === "none";
+      // In a shadow root, WebKit does not update a `:has()` rule when `hidden` changes.
+      timeline.classList.toggle("is-last", Boolean(tryButton.hidden && homeLink.hidden));
       for (const search of results.querySelectorAll("button")) search.hidden = Boolean(readonly);
       layOut();
     },

@@ -7,6 +7,14 @@
  */
 
 /**
+ * True if a pointer that is this far from its press drags instead of clicking, as in src/page/platform/press.rs.
+ * @param {number} pixels
+ */
+function isDrag(pixels) {
+  return pixels > 12;
+}
+
+/**
  * @param {HTMLElement} picture
  * @param {() => { targets: Target[], step: number }} shown returns the diagram's targets and the current step
  * @param {(gesture: Gesture) => void} onGesture
@@ -15,8 +23,6 @@
 function createTouch(picture, shown, onGesture) {
   /** The distance by which a pointer may miss, in pixels. */
   const REACH = 14;
-  /** The distance from which a press of a mouse or a pen is a drag, in pixels. */
-  const DRAG = 6;
   const outline = svgElement("polyline", { class: "aimed" });
   /** @type {Gesture | undefined} Messages move on between a press and its click. */
   let pressed;
@@ -82,7 +88,7 @@ function createTouch(picture, shown, onGesture) {
    */
   function noticeDrag({ buttons, clientX, clientY }) {
     if (buttons !== 1) press = undefined;
-    if (!press || Math.hypot(clientX - press.clientX, clientY - press.clientY) < DRAG) return;
+    if (!press || !isDrag(Math.hypot(clientX - press.clientX, clientY - press.clientY))) return;
     press = pressed = undefined;
     onGesture({ item: "", step: shown().step });
   }
