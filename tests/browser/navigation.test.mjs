@@ -113,6 +113,7 @@ test("an underlined term is explained by click and by keyboard", async (t) => {
   await accessible(page);
   await page.keyboard.press("Escape");
   await definition.waitFor({ state: "detached" });
+  await page.keyboard.press("Tab");
   await term.press("Space");
   await definition.waitFor();
   assert.equal(await page.locator(".card-play").getAttribute("aria-label"), "Play");

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { MAX_SLIP, centreOf, click, drag, fingerStroke, mouseStroke, random, towards } from "./hand.mjs";
 import { LESSONS, beat, beats, part } from "./lesson.mjs";
 import { FINGER, MOUSE, challengeOf, settle, win } from "./moves.mjs";
+import { closeShare, sharedText } from "./sharing.mjs";
 import { handle, menu, opened, outcomeReached, runView } from "./story.mjs";
 import { chromium, isDraft, ready, sample, until } from "./support.mjs";
 
@@ -129,6 +130,33 @@ for (const hand of HANDS) {
       const at = await centreOf(handle(page, 2));
       await hand.stroke(page, [at, towards(at, 11, (eighth * Math.PI) / 4)]);
       await hasMoves(page, ["crash"]);
+      await hand.input.press(button(page, "Undo"));
+      await hasMoves(page, []);
+      await settle(page);
+    }
+  });
+
+  test(`a ${hand.name} that drags a message makes no partition, and is told how to delay it`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, PAXOS, hand.device);
+    await settle(page);
+    const at = await centreOf(page.locator("[data-message] .body-of").last());
+    for (let eighth = 0; eighth < 8; eighth++) {
+      await hand.stroke(page, [at, ...[20, 70].map((far) => towards(at, far, (eighth * Math.PI) / 4))]);
+      await toast(page, "To delay it");
+      assert.deepEqual(await moves(page), []);
+    }
+  });
+
+  test(`a ${hand.name} that draws a line from a node's name moves no node`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, "?algorithm=pastry", hand.device);
+    await settle(page);
+    const middle = await centreOf(page.locator(".stage-drawing"));
+    for (const id of [0, 3, 6, 9]) {
+      const at = await centreOf(page.locator(`[data-process="${id}"] .id-name`));
+      await hand.stroke(page, [at, { x: (at.x + middle.x) / 2, y: (at.y + middle.y) / 2 }, middle]);
+      await hasMoves(page, ["partition"]);
       await hand.input.press(button(page, "Undo"));
       await hasMoves(page, []);
       await settle(page);
@@ -304,6 +332,79 @@ test("after a move with the mouse, Space and the arrow keys control playback", a
       await page.release();
     }
   }
+});
+
+test("Space plays after a click on any kind of control, and does not press it again", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, PAXOS, DESK);
+  const controls = {
+    Undo: async () => {
+      for (const id of [1, 2]) await page.evaluate((act) => globalThis.bivalent.command({ act: { act } }), `crash.${id}`);
+      await button(page, "Undo").click();
+    },
+    "Start over": () => button(page, "Start over").click(),
+    "the size": () => page.locator(".card-size button").last().click(),
+    "the speed": async () => {
+      await page.locator(".card-speed select").click();
+      await page.keyboard.press("Escape");
+    },
+    "a property": () => page.locator(".card .lane-head").first().click(),
+    Share: async () => {
+      await sharedText(page);
+      await closeShare(page);
+    },
+    Rules: () => page.locator(".rules-button").click(),
+    "a clause": () => page.locator("[data-switch]").first().click(),
+  };
+  await page.evaluate(() => addEventListener("click", () => globalThis.clicks++, true));
+
+  for (const [what, press] of Object.entries(controls)) {
+    await press();
+    await settle(page);
+    await page.evaluate(() => ((globalThis.clicks = 0), globalThis.bivalent.seek(1)));
+    await page.keyboard.press("Space");
+    await until(async () => (await runView(page)).step > 1, `Space after ${what}`);
+    assert.equal(await page.evaluate(() => globalThis.clicks), 0, what);
+    await page.evaluate(() => globalThis.bivalent.seek(1));
+  }
+});
+
+test("a finger that rests still drags, and opens the menu only if it is lifted in place", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, PAXOS, PHONE);
+  await settle(page);
+  const [at, stage] = [await centreOf(handle(page, 0)), await page.locator(".stage-drawing").boundingBox()];
+  const line = [stage.y + 10, stage.y + stage.height / 2, stage.y + stage.height - 10].map((y) => ({ x: at.x - 60, y }));
+
+  for (const [points, kind] of [[line, "partition"], [[at, towards(at, 20, 0), towards(at, 70, 0)], "move"]]) {
+    await fingerStroke(page, points, 650);
+    await hasMoves(page, [kind]);
+    assert.equal(await menu(page).count(), 0);
+    await FINGER.press(button(page, "Undo"));
+    await hasMoves(page, []);
+    await settle(page);
+  }
+
+  await fingerStroke(page, [at], 650);
+  await menu(page).getByRole("button", { name: "Slow down" }).waitFor();
+  assert.deepEqual(await moves(page), []);
+});
+
+test("a click on a delivered arrow announces its new run", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/commit?n=3&name=opening&at=6", DESK);
+  await settle(page);
+  const canvas = page.locator(".diagram-drawing");
+  const [box, nodes] = [await canvas.boundingBox(), await canvas.getAttribute("data-nodes")];
+  const events = nodes.split(" ").map((node) => node.split(":").map(Number));
+  // The vote that is sent in step 1 arrives in step 3.
+  const [from, to] = [1, 3].map((step) => events.find(([own]) => own === step));
+  await page.mouse.click(box.x + (from[1] + to[1]) / 2, box.y + (from[2] + to[2]) / 2);
+
+  await page.locator(".sentence", { hasText: "Run 2:" }).waitFor();
+  await button(page, "Undo").click();
+  await hasMoves(page, []);
+  assert.equal((await runView(page)).step, 6);
 });
 
 test("a keyboard's focus keeps its keys after a click elsewhere", async (t) => {

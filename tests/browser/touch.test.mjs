@@ -58,14 +58,13 @@ for (const [direction, by] of Object.entries(DIRECTIONS)) {
   });
 }
 
-test("a vertical line from a message makes a partition, unless the screen can scroll", async (t) => {
+test("a vertical line makes a partition, unless the screen can scroll", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?proposers=1&at=0", { ...PHONE, simple: true });
   // The line passes to the left of p0, which is at the top.
   const [top, left] = [await centre(handle(page, 0)), await centre(handle(page, 4))];
-  const message = await centre(page.locator('[data-message="0-5"] .body-of'));
-  assert.ok(left.x < message.x && message.x < top.x);
-  await swipe(page, message, [0, 120]);
+  const stage = await page.locator(".stage-drawing").boundingBox();
+  await swipe(page, { x: (left.x + top.x) / 2, y: stage.y + 24 }, [0, 120]);
   await rewritten(page, /split\./);
   assert.doesNotMatch(await fragment(page), /drop/);
 
@@ -76,6 +75,21 @@ test("a vertical line from a message makes a partition, unless the screen can sc
   await swipe(page, { x: x + 6, y: y + height - 6 }, [0, -120]);
   await until(() => screen.evaluate((it) => it.scrollTop), "the screen to scroll");
   assert.equal((await runView(page)).link, link);
+});
+
+test("no field is so small that iOS would magnify the page for it", async (t) => {
+  const { open } = await chromium(t);
+  const fields = "input:not([type=range], [type=checkbox], [type=radio]), select, textarea, [contenteditable=true]";
+  for (const [address, key] of [["?algorithm=own"], ["?tab=play#v1/paxos", "u"], ["?algorithm=paxos", "s"]]) {
+    const page = await open(address, { ...PHONE, simple: true });
+    await (key ? handle(page, 0) : page.locator(".cm-content").first()).waitFor();
+    if (key) await page.keyboard.press(key);
+    if (key) await page.locator("dialog").locator(fields).first().waitFor();
+
+    const sizes = await page.locator(fields).evaluateAll((all) => all.map((it) => parseFloat(getComputedStyle(it).fontSize)));
+    assert.ok(sizes.length > 0 && Math.min(...sizes) >= 16, `${address}: ${sizes}`);
+    await page.release();
+  }
 });
 
 test("a tap on a process still opens its menu", async (t) => {

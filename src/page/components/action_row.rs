@@ -2,7 +2,7 @@
 
 use super::{IconButton, icons};
 use crate::context::PageContext;
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::state::PageState;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Command, InjectedBug, phrase};
@@ -32,7 +32,7 @@ pub fn bug_buttons(page: &PageContext, state: &PageState, bugs: &[InjectedBug]) 
         let onclick = Callback::from(move |()| {
             let (parameter, value) = (parameter.clone(), value.clone());
             session.execute_command(Command::Set { parameter, value });
-            browser::focus(".actions > :last-child");
+            focus::pass_to(".actions > :last-child");
         });
         html! {
             <p class="broken-rule" title={bug.title.clone()}>

@@ -3,7 +3,7 @@
 use super::verdict_chip;
 use crate::components::icons;
 use crate::components::sentence::{Sentence, Tone};
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::session::SessionHandle;
 use crate::state::{Document, PageState};
 use bivalent_wire::VerdictStatus;
@@ -45,7 +45,7 @@ pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Option<Htm
     };
     let closing = session.clone();
     let close = move |_| {
-        browser::focus(".what-if[aria-pressed=true]");
+        focus::pass_to(".what-if[aria-pressed=true]");
         closing.close_what_if();
     };
     Some(html! {

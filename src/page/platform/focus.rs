@@ -4,37 +4,64 @@
 use super::{browser, press};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
+use web_sys::{Element, Event, KeyboardEvent, MouseEvent};
 
 /// The regions whose controls are watched. Dialogs, menus and drawings move the focus themselves.
 const REGIONS: &str = ".top-tabs, .actions, .side, .status-line, .timeline, .hero-actions, \
     .card-foot, .rules, .lesson-screen";
 
+/// The elements that a press focuses, except the fields in which the user types.
+const PRESSABLE: &str = "a, button, select, summary, [type=checkbox], [type=radio], \
+    [tabindex]:not(input, textarea, [contenteditable])";
+
+/// The elements that borrow the focus from the control that opens them, and have keys of their own.
+const OVERLAYS: &str = "dialog, .menu, .arrow-menu";
+
 thread_local! {
     /// The control that the last key activated, and its ancestors.
     static ACTIVATED: RefCell<Vec<Element>> = const { RefCell::new(Vec::new()) };
 
-    /// The element that has the focus, or had it last, if a pointer's press has focused it.
+    /// The control that has the focus, or has lent it to a dialog or a menu, if a pointer has pressed it.
     static PRESSED: RefCell<Option<Element>> = const { RefCell::new(None) };
 }
 
 /// Starts to tell a pointer's focus from any other. `:focus-visible` cannot, since the first key
 /// turns it on.
 pub fn watch_presses() {
-    browser::add_capturing_listener("mousedown", |event: web_sys::Event| {
-        PRESSED.set(press::closest(&event, "button, [tabindex]"));
+    browser::add_capturing_listener("mousedown", |event: Event| {
+        let has_lent_focus = is_in_overlay(&event) && PRESSED.with_borrow(Option::is_some);
+        if !has_lent_focus {
+            PRESSED.set(press::closest(&event, PRESSABLE));
+        }
     });
-    browser::add_capturing_listener("focusin", |event: web_sys::Event| {
-        if !is_from_pointer(&event) {
+    // A label focuses its control only after the click.
+    browser::add_capturing_listener("click", |event: MouseEvent| {
+        let is_pressed = event.detail() > 0 && !is_in_overlay(&event);
+        if let Some(label) = press::closest(&event, "label").filter(|_| is_pressed) {
+            PRESSED.set(label.query_selector(PRESSABLE).ok().flatten());
+        }
+    });
+
+    browser::add_capturing_listener("focusin", |event: Event| {
+        if !is_from_pointer(&event) && !is_in_overlay(&event) {
+            PRESSED.set(None);
+        }
+    });
+    browser::add_capturing_listener("keydown", |event: KeyboardEvent| {
+        if event.key() == "Tab" {
             PRESSED.set(None);
         }
     });
 }
 
-/// True if a pointer's press has focused the target of an event.
-pub fn is_from_pointer(event: &web_sys::Event) -> bool {
+fn is_in_overlay(event: &Event) -> bool {
+    press::closest(event, OVERLAYS).is_some()
+}
+
+/// True if a pointer's press has focused the target of an event, outside any dialog or menu.
+pub fn is_from_pointer(event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    PRESSED.with_borrow(|pressed| pressed.is_some() && *pressed == target)
+    PRESSED.with_borrow(|pressed| pressed.is_some() && *pressed == target) && !is_in_overlay(event)
 }
 
 /// Focuses the successor of an element that goes away. A pointer's focus stays a pointer's.
@@ -57,7 +84,7 @@ pub fn watch_activations() {
         let ancestors = std::iter::successors(control.filter(is_watched), |it| it.parent_element());
         ACTIVATED.set(ancestors.collect());
     });
-    browser::add_permanent_listener("pointerdown", |_: web_sys::Event| ACTIVATED.set(Vec::new()));
+    browser::add_permanent_listener("pointerdown", |_: Event| ACTIVATED.set(Vec::new()));
 }
 
 /// Focuses the closest remaining ancestor of the activated control, if the focus was lost with it.

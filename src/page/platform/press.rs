@@ -2,6 +2,7 @@
 //!
 //! A press that stays near its start is a click on the item that was pressed. One gesture makes at
 //! most one move, so a drag causes no click, and the second click of a double click repeats no fault.
+//! A long press takes effect at its release, because a finger that rests may still begin a drag.
 
 use super::browser;
 use super::touch::is_second_finger;
@@ -15,6 +16,9 @@ const CLICK_RADIUS: f64 = 12.0;
 
 /// The longest pause between the two taps of a double tap, in milliseconds.
 const DOUBLE_TAP_MS: f64 = 300.0;
+
+/// The duration from which a touch is a long press, in milliseconds.
+const LONG_PRESS_MS: f64 = 500.0;
 
 /// The buttons for which a second click would be another move: a fault's button, a bit, a process's
 /// name, and the other buttons that are drawn in a picture.
@@ -31,7 +35,9 @@ thread_local! {
 #[derive(Default)]
 struct Press {
     at: (i32, i32),
-    is_mouse: bool,
+    is_touch: bool,
+    /// The time of the press, in milliseconds.
+    began: f64,
     /// The time of the release, in milliseconds.
     released: Option<f64>,
     is_dragged: bool,
@@ -56,7 +62,7 @@ impl Press {
         let is_soon = self.released.is_some_and(|it| next.time_stamp() - it < DOUBLE_TAP_MS);
         // Both taps may slip, in opposite directions.
         let is_near = self.distance_to(next) <= 2.0 * CLICK_RADIUS;
-        is_soon && is_near && !self.is_dragged && !self.is_mouse
+        is_soon && is_near && !self.is_dragged && self.is_touch
     }
 }
 
@@ -68,6 +74,19 @@ pub fn is_drag(screen_pixels: f64) -> bool {
 /// True if the latest press has become a drag. It stays one if the pointer returns.
 pub fn is_dragged() -> bool {
     LATEST.with_borrow(|press| press.is_dragged)
+}
+
+/// True if a finger or a pen has rested for a while, and was then lifted in the same place.
+pub fn is_long() -> bool {
+    LATEST.with_borrow(|press| {
+        let has_rested = press.released.is_some_and(|end| end - press.began >= LONG_PRESS_MS);
+        press.is_touch && has_rested && !press.is_dragged
+    })
+}
+
+/// True while a finger or a pen is down. Android then sends `contextmenu` before the release.
+pub fn is_touching() -> bool {
+    LATEST.with_borrow(|press| press.is_touch && press.released.is_none())
 }
 
 /// True if the latest press is the second of a double click or a double tap.
@@ -110,13 +129,14 @@ fn note_press(event: PointerEvent) {
     }
 
     let before = LATEST.take();
-    let is_mouse = event.pointer_type() == "mouse";
+    let is_touch = event.pointer_type() != "mouse";
     let label = closest(&event, "button").and_then(|button| button.text_content());
     LATEST.set(Press {
         at: (event.client_x(), event.client_y()),
-        is_mouse,
+        is_touch,
+        began: event.time_stamp(),
         // A browser counts a mouse's clicks by the system's settings, but taps too late or never.
-        is_repeated: !is_mouse && before.is_first_tap_of(&event),
+        is_repeated: is_touch && before.is_first_tap_of(&event),
         is_label_new: label.is_some() && label != before.label,
         holder,
         label,

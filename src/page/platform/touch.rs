@@ -5,9 +5,6 @@ use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{AddEventListenerOptions, Element};
 use yew::prelude::*;
 
-/// The duration from which a touch is a long press, in milliseconds.
-pub const LONG_PRESS_MS: i32 = 500;
-
 /// The overflow in pixels for which a swipe on a picture does not scroll. So little can be reached
 /// from beside the picture, and a vertical line for a partition is the likelier wish.
 const IGNORED_OVERFLOW: i32 = 48;

@@ -49,9 +49,8 @@ pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 18] = [
     ),
 ];
 
-/// The pictures of a run, and the buttons of moves.
-const MOVES: &str = ".stage-drawing, .diagram-drawing, .log-grid-room, .graph-room, [data-move], \
-    .button:is(.move, .what-if, .action:not(.primary))";
+/// The pictures whose items the arrow keys move or select.
+const PICTURES: &str = ".stage-drawing, .diagram-drawing, .log-grid-room, .graph-room";
 
 /// Installs all keyboard shortcuts for the lifetime of the page.
 pub fn install_shortcuts(session: &SessionHandle) {
@@ -83,14 +82,19 @@ fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent
     });
 }
 
-/// Takes Space and the arrow keys from an item or a move's button that a pointer has focused. No ring
-/// shows that focus, and the user wants to pause or to step, not to make another move.
+/// Takes Space from any control that a pointer has focused, and the arrow keys from a picture. No ring
+/// shows that focus, and the user wants to pause or to step, not to press the control again.
 fn take_playback_key(session: &SessionHandle, event: &KeyboardEvent) {
-    let is_playback_key = event.key() == " " || event.key().starts_with("Arrow");
+    let is_arrow_in_picture = event.key().starts_with("Arrow") && is_target_within(event, PICTURES);
+    let is_playback_key = event.key() == " " || is_arrow_in_picture;
     let is_bare = !event.alt_key() && !event.ctrl_key() && !event.meta_key();
-    let is_on_move = focus::is_from_pointer(event) && is_target_within(event, MOVES);
+    if !is_playback_key || !is_bare || !focus::is_from_pointer(event) {
+        return;
+    }
+
     let state = session.state();
-    if !is_playback_key || !is_bare || !is_on_move || state.has_no_timeline() {
+    let is_run_hidden = state.screen == Screen::Editor || state.layout.is_blacked_out;
+    if is_run_hidden || state.has_no_timeline() {
         return;
     }
 
@@ -110,7 +114,8 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
         return true;
     }
     if event.key() == "Escape" {
-        return handle_escape(session, &state);
+        // A modal dialog closes itself, and what lies behind it stays.
+        return !browser::has_element("dialog[open]") && handle_escape(session, &state);
     }
     if state.layout.dialog.is_some() || event.alt_key() || is_handled_by_target(event) {
         return false;

@@ -4,7 +4,7 @@
 use super::link::LinkQualityForm;
 use crate::components::{CheckedProcesses, process_checkbox, use_field_value};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::run::shortcuts::partition_action;
 use crate::state::{IdentityRc, Selection, SelectionAction};
 use bivalent_draw::describe_link_quality;
@@ -78,7 +78,7 @@ fn intervene_and_close(page: &PageContext) -> Callback<Action> {
     Callback::from(move |act: Action| {
         session.apply_actions(&[act]);
         session.dispatch(SelectionAction::Deselect);
-        browser::focus(&Selection::Network.focus_selector());
+        focus::pass_to(&Selection::Network.focus_selector());
     })
 }
 
@@ -301,7 +301,7 @@ fn processes(page: &PageContext, props: &NetworkFormProps) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| {
             session
                 .execute_command(Command::Set { parameter: "n".to_owned(), value: to.to_string() });
-            browser::focus(&Selection::Network.focus_selector());
+            focus::pass_to(&Selection::Network.focus_selector());
         });
         html! {
             <button type="button" class="chip" disabled={!possible} {onclick}>

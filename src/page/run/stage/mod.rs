@@ -50,7 +50,6 @@ use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{phrase, say};
-use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -139,7 +138,6 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let roving_link = use_state_eq(|| None);
     let aimed = use_aimed_message(&props.view);
     let attention = use_state_eq(|| None);
-    let presses = use_memo((), |()| Cell::new(0));
     let frame = StageViewport::new(size, &props.view.processes, props.look, props.max_zoom);
     let picture = use_network_layout(props, &panel, frame, *pull, &drawn);
     let count = props.view.processes.len();
@@ -169,7 +167,6 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         preview: pull.setter(),
         aimed: aimed.clone(),
         attention: attention.clone(),
-        presses,
         roving: RovingFocus { message: roving.setter(), takes_focus, link: roving_link.setter() },
     };
     let pinched = controller.clone();

@@ -95,8 +95,6 @@ struct CanvasState {
     has_click_acted: bool,
     pointers: Vec<(i32, Point)>,
     gesture: PointerMode,
-    /// The time of the latest press, in milliseconds.
-    pressed_at: f64,
     ghost: Option<DragPreview>,
     is_frame_requested: bool,
     /// The start time of the reordering animation, in milliseconds.
@@ -137,7 +135,6 @@ impl DiagramCanvas {
             has_click_acted: false,
             pointers: Vec::new(),
             gesture: PointerMode::None,
-            pressed_at: 0.0,
             ghost: None,
             is_frame_requested: false,
             slides_since: None,

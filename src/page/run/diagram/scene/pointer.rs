@@ -120,7 +120,7 @@ impl DiagramCanvas {
         // A finger's `click` event would close the menu that its tap opens.
         press::consume();
         match gesture {
-            PointerMode::Press(press) if press.is_touch && self.is_long_press() => {
+            PointerMode::Press(press) if self.is_direct() && press::is_long() => {
                 self.open_menu(press.grip.start, event)
             }
             PointerMode::Press(press) => self.click(press, event),
@@ -266,7 +266,6 @@ impl CanvasState {
         let begun =
             self.ghost.take().filter(|ghost| ghost.from == ghost.to && ghost.message.is_empty());
         self.clicked_sender = begun.map(|ghost| (ghost.from, ghost.tail));
-        self.pressed_at = browser::now_ms();
         self.hold_clock(true);
         self.pointers.push((event.pointer_id(), at));
         self.gesture = match self.pointers[..] {

@@ -3,8 +3,7 @@
 
 use super::pointer::{HIT_RADIUS, PointerMode};
 use super::{CanvasState, DiagramCanvas};
-use crate::platform::browser;
-use crate::platform::touch::LONG_PRESS_MS;
+use crate::platform::press;
 use crate::run::diagram::arrow::act_in_flight;
 use crate::run::menu::floating::open_menu_at;
 use crate::state::Selection;
@@ -56,10 +55,6 @@ impl DiagramCanvas {
         self.0.borrow().is_direct()
     }
 
-    pub(super) fn is_long_press(&self) -> bool {
-        self.is_direct() && browser::now_ms() - self.0.borrow().pressed_at >= LONG_PRESS_MS.into()
-    }
-
     /// Drops a message. Returns false if it has no arrow that could be dropped.
     pub(super) fn drop_message(&self, message: &str) -> bool {
         let session = self.0.borrow().session.clone();
@@ -94,8 +89,12 @@ impl DiagramCanvas {
     pub fn on_context_menu(&self) -> Callback<MouseEvent> {
         let scene = self.clone();
         Callback::from(move |event: MouseEvent| {
-            if scene.is_direct() {
-                event.prevent_default();
+            if !scene.is_direct() {
+                return;
+            }
+
+            event.prevent_default();
+            if !press::is_touching() {
                 scene.0.borrow_mut().gesture = PointerMode::None;
                 let at = scene.0.borrow().point(&event);
                 scene.open_menu(at, &event);

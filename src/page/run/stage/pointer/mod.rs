@@ -27,6 +27,10 @@ const WITHIN_CIRCLE: Phrase =
     phrase!("Drag further, out of the circle.", "再拖远一些，拖到圆圈之外。");
 const UNMOVED: Phrase =
     phrase!("The process has not moved. Drag it further.", "进程没有移动，请再拖远一些。");
+const FIXED_MESSAGE: Phrase = phrase!(
+    "A message cannot be dragged here. To delay it, right-click it, or press and hold.",
+    "这里不能拖动消息。要延迟它，请右键点击或长按。"
+);
 const NO_ROOM: Phrase = phrase!("There is no room for the process there.", "那里放不下这个进程。");
 
 /// The distance from a process's centre, in multiples of its radius, within which a dragged process
@@ -68,6 +72,8 @@ pub enum Attention {
 #[derive(Clone, Copy, Debug)]
 enum DragSource {
     Process(u32),
+    /// A message in free play, which a short drag still clicks.
+    Message,
     /// An item that cannot be dragged, and from which no line starts.
     Fixed,
     Background,
@@ -130,8 +136,6 @@ pub struct PointerController {
     /// The message near the pointer, for which the clock stands still.
     pub aimed: UseStateHandle<Option<String>>,
     pub attention: UseStateHandle<Option<Attention>>,
-    /// The number of presses so far, by which a long press recognizes its own.
-    pub presses: Rc<Cell<u32>>,
 }
 
 impl PointerController {
@@ -157,6 +161,9 @@ impl PointerController {
         let pressed = self.target(event, start);
         let source = match &pressed {
             _ if self.is_cut_mode => DragSource::Background,
+            Some(StageTarget::Thing(Selection::Process(id))) if !self.grips(*id, start) => {
+                DragSource::Background
+            }
             Some(StageTarget::Thing(Selection::Process(id))) => {
                 self.attention.set(Some(Attention::Press(*id)));
                 self.session.pause_for_gesture();
@@ -197,7 +204,7 @@ impl PointerController {
             };
             let preview = match source {
                 DragSource::Process(id) => controller.process_preview(id, at),
-                DragSource::Fixed => DragPreview::Nothing,
+                DragSource::Message | DragSource::Fixed => DragPreview::Nothing,
                 DragSource::Background => DragPreview::Line(start, at),
             };
             if latest.replace(Some(preview)).is_none() {
@@ -232,10 +239,11 @@ impl PointerController {
         let mut drag = self.drag.borrow_mut();
         let drag = drag.as_mut()?;
 
-        // A hand that follows a moving message must not partition the network.
-        let is_line = self.is_simple() && matches!(drag.source, DragSource::Background);
-        let is_short_line = is_line && distance(drag.start, at) < simple::LINE_THRESHOLD;
-        if !drag.is_dragging && press::is_dragged() && !is_short_line {
+        // A hand that follows a moving message means to click it, even if it has missed.
+        let may_follow = matches!(drag.source, DragSource::Message | DragSource::Background);
+        let is_short = distance(drag.start, at) < simple::LINE_THRESHOLD;
+        let is_following = self.is_simple() && may_follow && is_short;
+        if !drag.is_dragging && press::is_dragged() && !is_following {
             drag.is_dragging = true;
             if !self.is_simple() {
                 self.session.pause_for_gesture();
@@ -264,6 +272,8 @@ impl PointerController {
             press::consume();
             if drag.is_dragging {
                 controller.finish_drag(&drag, controller.point_of(&event));
+            } else if controller.is_simple() {
+                controller.release_simple(drag);
             } else {
                 controller.click(drag.pressed);
             }
@@ -276,6 +286,7 @@ impl PointerController {
         self.preview.set(DragPreview::Nothing);
         match drag.source {
             DragSource::Process(id) => self.drop_process(id, drag.start, end),
+            DragSource::Message => self.advise(FIXED_MESSAGE),
             DragSource::Fixed => refuse_drag(&self.session),
             DragSource::Background => {
                 let (off, _) = split_processes_by_line(&self.picture, drag.start, end);
@@ -358,7 +369,6 @@ impl PointerController {
 
     fn click(&self, pressed: Option<StageTarget>) {
         match pressed {
-            Some(StageTarget::Thing(thing)) if self.is_simple() => self.click_simple(thing),
             Some(StageTarget::Thing(thing)) if self.inspects_first(&thing) => {
                 self.session.dispatch(SelectionAction::Inspect(thing));
             }

@@ -1,8 +1,8 @@
 //! The gestures of the simple screen. A click acts at once, a right click or a long press opens a
 //! menu, and the clock stands still while the user aims.
 
-use super::{Attention, DragSource, PointerController, StageTarget, is_dragging};
-use crate::platform::touch::{LONG_PRESS_MS, is_second_finger};
+use super::{Attention, DragSource, DragState, PointerController, StageTarget, is_dragging};
+use crate::platform::touch::is_second_finger;
 use crate::platform::{browser, press};
 use crate::run::stage::offer::{Click, Offer};
 use crate::state::{PageAction, Selection, SelectionAction};
@@ -88,30 +88,32 @@ impl PointerController {
         let item = self.aimed_item(event, start);
         let source = match item {
             _ if self.is_cut_mode => DragSource::Background,
+            Selection::Process(id) if !self.is_in_challenge() && !self.grips(id, start) => {
+                DragSource::Background
+            }
             Selection::Process(id) if self.offer(&item).drag.is_some() => DragSource::Process(id),
             Selection::Process(_) => DragSource::Fixed,
             // No challenge has a partition among its gestures.
             _ if self.is_in_challenge() => DragSource::Fixed,
+            Selection::Message(_) => DragSource::Message,
             _ => DragSource::Background,
         };
         if let Selection::Process(id) = item {
             self.attention.set(Some(Attention::Press(id)));
         }
-        self.begin(event, source, Some(StageTarget::Thing(item.clone())));
+        self.begin(event, source, Some(StageTarget::Thing(item)));
         self.session.hold_clock(true);
+    }
 
-        let number = self.presses.get() + 1;
-        self.presses.set(number);
-        // Safari on phones sends no `contextmenu` event.
-        if event.pointer_type() != "mouse" {
-            let controller = self.clone();
-            browser::set_timeout(LONG_PRESS_MS, move || {
-                let is_down =
-                    controller.presses.get() == number && controller.drag.borrow().is_some();
-                if is_down && !press::is_dragged() {
-                    controller.open_menu(item);
-                }
-            });
+    /// Completes a press that has not become a drag.
+    pub(super) fn release_simple(&self, drag: DragState) {
+        let Some(StageTarget::Thing(item)) = drag.pressed else { return };
+        if press::is_long() && self.has_menu(&item) {
+            self.open_menu(item);
+        } else if press::is_dragged() && matches!(drag.source, DragSource::Background) {
+            self.advise(SHORT_LINE);
+        } else {
+            self.click_simple(item);
         }
     }
 
@@ -135,7 +137,6 @@ impl PointerController {
                 }
                 self.carry_out(click, item);
             }
-            None if press::is_dragged() && !self.is_in_challenge() => self.advise(SHORT_LINE),
             None => self.session.dispatch(SelectionAction::Deselect),
         }
     }
@@ -165,9 +166,11 @@ impl PointerController {
         let controller = self.clone();
         Callback::from(move |event: MouseEvent| {
             event.prevent_default();
-            // The timer of a long press may have come first.
-            if !press::is_consumed() && !is_dragging(&controller.drag) {
-                controller.open_menu(controller.aimed_item(&event, controller.point_of(&event)));
+            // A long press opens the menu at its release, before or after this event.
+            let is_long_press = press::is_touching() || press::is_consumed();
+            let item = controller.aimed_item(&event, controller.point_of(&event));
+            if !is_long_press && !is_dragging(&controller.drag) && controller.has_menu(&item) {
+                controller.open_menu(item);
             }
         })
     }
@@ -177,20 +180,19 @@ impl PointerController {
         self.session.state().open_challenge().is_some()
     }
 
-    /// Opens the menu of an item. A challenge has no menus, but where a click crashes a process, this
-    /// is the way to slow it without a drag.
-    fn open_menu(&self, item: Selection) {
-        let is_in_challenge = self.is_in_challenge();
-        if is_in_challenge && self.offer(&item).drag.is_none() {
-            return;
-        }
+    /// True if a right click or a long press acts on an item. A challenge has no menus, but where a
+    /// click crashes a process, this is the way to slow it without a drag.
+    fn has_menu(&self, item: &Selection) -> bool {
+        !self.is_in_challenge() || self.offer(item).drag.is_some()
+    }
 
+    fn open_menu(&self, item: Selection) {
         if self.drag.take().is_some() {
             press::consume();
         }
         self.let_go();
         match item {
-            Selection::Process(id) if is_in_challenge => self.slow(id),
+            Selection::Process(id) if self.is_in_challenge() => self.slow(id),
             _ => self.session.select_and_pause(item),
         }
     }

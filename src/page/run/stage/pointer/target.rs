@@ -11,6 +11,12 @@ use yew::prelude::*;
 /// The distance within which the pointer aims at a message on the simple screen.
 const AIM_RADIUS: f64 = 24.0;
 
+/// The distance beyond its disc within which a drag takes hold of a process, as far as its halo.
+const GRIP_MARGIN: f64 = 13.0;
+
+/// The same distance for the nodes of an overlay, which are small and have lines drawn between them.
+const NODE_GRIP_MARGIN: f64 = 6.0;
+
 /// The elements that stand for an item.
 const ITEMS: &str =
     "[data-process], [data-invited], [data-message], [data-link], [data-timer], [data-key]";
@@ -37,6 +43,14 @@ impl PointerController {
             None => Selection::Network,
         };
         self.message_within(AIM_RADIUS, at).map_or(below, Selection::Message)
+    }
+
+    /// True if a drag from a point moves a process. A name beside it takes only clicks.
+    pub(super) fn grips(&self, id: u32, at: Point) -> bool {
+        let is_node = self.picture.id_layout().is_some();
+        let margin = if is_node { NODE_GRIP_MARGIN } else { GRIP_MARGIN };
+        let reach = self.picture.viewport.radius + margin;
+        self.picture.position_of_process(id).is_some_and(|centre| distance(centre, at) <= reach)
     }
 
     /// Returns the message at a point, but only if there are too many messages to give each a DOM
