@@ -520,7 +520,7 @@ export interface Challenge {
   hint: string;
   /** True if the user runs the algorithm by hand, and every click gets its reason. */
   is_guided: boolean;
-  /** True if the run stands still until the user acts, and is never rewound. */
+  /** Always true: every challenge stands still until the user acts. */
   waits: boolean;
   /** The step at which the challenge begins. */
   start: number;
@@ -3665,7 +3665,7 @@ export interface UserAction {
   target: string;
   /** A sentence: `p3 crashes.` */
   text: string;
-  /** True if this action is the latest, and a challenge or `earlier` has replayed the run for it. */
+  /** True if this action is the latest, and `earlier` has replayed the run for it. */
   is_replayed: boolean;
 }
 

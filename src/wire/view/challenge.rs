@@ -106,7 +106,7 @@ pub struct ChallengeView {
     /// True if the user runs the algorithm by hand, and every click gets its reason.
     #[serde(default)]
     pub is_guided: bool,
-    /// True if the run stands still until the user acts, and is never rewound.
+    /// Always true: every challenge stands still until the user acts.
     pub waits: bool,
     /// The step at which the challenge begins.
     pub start: u32,

@@ -86,7 +86,7 @@ pub struct UserAction {
     pub target: String,
     /// A sentence: `p3 crashes.`
     pub text: String,
-    /// True if this action is the latest, and a challenge or `earlier` has replayed the run for it.
+    /// True if this action is the latest, and `earlier` has replayed the run for it.
     pub is_replayed: bool,
 }
 
@@ -114,6 +114,7 @@ pub enum ActionKind {
 #[serde(rename_all = "camelCase")]
 pub enum Move {
     /// Actions at the current step, in the syntax of `act`, or `add-node=ID` in a small overlay.
+    /// In free play, `STEP:ACTION` starts a new run that has the action at an earlier step.
     Gesture(String),
     /// The named action with this name.
     Button(String),
