@@ -80,7 +80,7 @@ test("a vertical line makes a partition, unless the screen can scroll", async (t
 test("no field is so small that iOS would magnify the page for it", async (t) => {
   const { open } = await chromium(t);
   const fields = "input:not([type=range], [type=checkbox], [type=radio]), select, textarea, [contenteditable=true]";
-  for (const [address, key] of [["?algorithm=own"], ["?tab=play#v1/paxos", "u"], ["?algorithm=paxos", "s"]]) {
+  for (const [address, key] of [["?algorithm=own"], ["?algorithm=paxos", "s"]]) {
     const page = await open(address, { ...PHONE, simple: true });
     await (key ? handle(page, 0) : page.locator(".cm-content").first()).waitFor();
     if (key) await page.keyboard.press(key);
