@@ -88,6 +88,8 @@ struct Program {
     crashes: u8,
     #[serde(default)]
     duplicates: u8,
+    /// The worlds in which a solution is also run, named as in links: `"down.0 down.1"`.
+    worlds: String,
     hint: Text,
     /// The name of a scenario of `own`.
     solution: String,
@@ -113,7 +115,8 @@ impl Task {
         let solution = &self.solution.0;
         let allowed = format!(
             "TaskRestrictions {{ only_timing: {only_timing}, crashes: {max_crashes:?}, \
-             acts: {max_interventions:?}, setup: {setup}, search: false, program: None }}"
+             acts: {max_interventions:?}, setup: {setup}, search: false, program: None, \
+             worlds: bivalent_wire::TaskWorlds::NONE }}"
         );
         format!(
             "ExerciseKind::Task {{ condition: {condition:?}, hint: {hint}, \
@@ -124,9 +127,9 @@ impl Task {
 
 impl Program {
     fn to_rust(&self) -> String {
-        let Self { condition, timeouts, crashes, duplicates, hint, solution } = self;
+        let Self { condition, timeouts, crashes, duplicates, worlds, hint, solution } = self;
         format!(
-            "ExerciseKind::Program {{ condition: {condition:?}, hint: {hint}, \
+            "ExerciseKind::Program {{ condition: {condition:?}, hint: {hint}, worlds: {worlds:?}, \
              solution: {solution:?}, faults: FaultBudget {{ timeouts: {timeouts}, \
              crashes: {crashes}, duplicates: {duplicates}, lies: 0 }} }}"
         )

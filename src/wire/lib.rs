@@ -25,7 +25,7 @@ pub use course::lesson::{
 };
 pub use course::question::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
-    Submission, TaskRestrictions, TaskSpec, without_question,
+    Submission, TaskRestrictions, TaskSpec, TaskWorlds, World, WorldKind, without_question,
 };
 pub use course::task::{
     ChecklistItem, GoalCandidate, RunOutcomeView, SearchBounds, TaskAttempt, TaskChecklist,

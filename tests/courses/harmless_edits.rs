@@ -9,11 +9,11 @@ use bivalent::words::Language;
 use bivalent_testing::sample;
 
 /// A programming task, with the folder of its shipped solution.
-type Task = (&'static str, &'static str);
+pub type Task = (&'static str, &'static str);
 
-const FAST_TASKS: [Task; 2] =
+pub const FAST_TASKS: [Task; 2] =
     [("all-have-to-agree", "two-phase-commit"), ("follow-the-message", "lamport-clocks")];
-const SLOW_TASKS: [Task; 3] = [
+pub const SLOW_TASKS: [Task; 3] = [
     ("one-leader-a-term", "raft-election"),
     ("write-the-acceptor", "paxos"),
     ("same-order-for-everybody", "lamport-order"),
@@ -92,11 +92,21 @@ fn replace_word(text: &str, old: &str, new: &str) -> String {
     text.split_inclusive(is_separator).map(replace).collect()
 }
 
+/// Returns the starter (`exercise`) or the solution (`program`) in a folder of shipped programs.
+pub fn shipped_program(folder: &str, file: &str) -> String {
+    let path = format!("{}/src/protocols/programs/{folder}/{file}.py", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(&path).expect(&path)
+}
+
+/// Splits a program before its first property.
+pub fn split_properties(source: &str) -> (&str, &str) {
+    let starts = ["def never_", "def eventually_"].map(|prefix| source.find(prefix));
+    source.split_at(starts.into_iter().flatten().min().unwrap_or(source.len()))
+}
+
 /// Returns a program after each of the edits. Its properties stay as they are, as a task requires.
 fn edited(source: &str) -> Vec<String> {
-    let starts = ["def never_", "def eventually_"].map(|prefix| source.find(prefix));
-    let (code, properties) =
-        source.split_at(starts.into_iter().flatten().min().unwrap_or(source.len()));
+    let (code, properties) = split_properties(source);
 
     let apply = |edit: &fn(&str) -> String| {
         let changed = edit(code);
@@ -109,9 +119,7 @@ fn edited(source: &str) -> Vec<String> {
 fn assert_edited_solutions_count(tasks: &[Task]) {
     let mut all = Vec::new();
     for (exercise, folder) in tasks {
-        let root = env!("CARGO_MANIFEST_DIR");
-        let file = format!("{root}/src/protocols/programs/{folder}/program.py");
-        let source = std::fs::read_to_string(&file).expect(&file);
+        let source = shipped_program(folder, "program");
         all.extend(edited(&source).into_iter().map(|source| (exercise, source)));
     }
     for (exercise, source) in sample(all) {

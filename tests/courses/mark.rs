@@ -179,6 +179,46 @@ fn totals_count_each_task_once_per_student() {
 }
 
 #[test]
+fn csv_carries_the_other_columns_and_totals_show_equal_sheets() {
+    let file = with_solutions(
+        "Timestamp,Name,Link,Why\n9:00,Ann,<Ann>,\"=one\ntwo\"\n9:05,Bo,<!Bo>,guess\n\
+         9:10,Cy,<Cy>,\n9:15,Bo,,later\n9:20,,,nobody\nTotal,,2,\n",
+    );
+    let expected = "\u{feff}name,id,solved,of,solved tasks,same as line,Timestamp,Why\n\
+        Ann,,1,1,1,5,9:00,'=one two\nBo,,0,1,,,9:05 | 9:15,guess | later\nCy,,1,1,1,2,9:10,\n";
+    assert_eq!(mark(&file, &["--totals", "--csv"]).1, expected);
+
+    let csv = mark(&file, &["--csv"]).1;
+    let lines: Vec<&str> = csv.lines().collect();
+    assert!(lines[0].ends_with(",remark,link,Timestamp,Why"), "{csv}");
+    assert!(
+        lines[2].starts_with("4,Bo,1,not solved") && lines[2].ends_with(",9:05,guess"),
+        "{csv}"
+    );
+}
+
+#[test]
+fn row_of_totals_is_no_student() {
+    for label in ["Total", "TOTAL:", "合计"] {
+        let file = with_solutions(&format!("Name,Answer\nAnn,<Ann>\nTotal Lee,\n{label},1\n"));
+        assert_eq!(totals(file, &[]).0, "Ann//1; Total Lee//0");
+    }
+}
+
+#[test]
+fn totals_refuse_different_tasks_with_the_same_text() {
+    let easier = Question::task("Count at p1", "step >= 0").in_link(START).expect("it is complete");
+    let easier = Question::solution(&easier, START, "", "").expect("it is a task");
+    let honest = solution(1, 2, "");
+    let file = format!("Name,Answer\nAnn,{honest}\nBo,{easier}\n");
+
+    let (found, err) = totals(&file, &[]);
+    assert!(found == "refused" && err.contains("--task"), "{found}\n{err}");
+    let task = Question::unsolved_link(&honest).expect("it is a task");
+    assert_eq!(totals(&file, &["--task", &task]).0, "Ann//1; Bo//0");
+}
+
+#[test]
 fn output_grows_linearly_with_identical_solutions() {
     let row = format!("Ann,{}\n", solution(1, 2, ""));
     let [few, many] = [300, 900].map(|rows| mark(row.repeat(rows), &["--json"]).1);

@@ -7,4 +7,5 @@ mod harmless_edits;
 mod history_challenges;
 mod lessons;
 mod mark;
+mod non_solutions;
 mod rules;

@@ -25,7 +25,7 @@ pub struct ChosenColumns<'a> {
 #[derive(Debug, Default)]
 pub struct Layout {
     header_lines: Vec<usize>,
-    titles: Vec<String>,
+    pub titles: Vec<String>,
     names: Vec<usize>,
     ids: Vec<(usize, IdKind)>,
     answers: Vec<usize>,
@@ -53,6 +53,12 @@ impl Layout {
             [] => say!(language, "none", "无"),
             _ => list(language, columns.iter().map(label)),
         }
+    }
+
+    /// True if a column holds the solutions, or if the output repeats it as the name or the id.
+    pub fn is_in_output(&self, column: usize, has_ids: bool) -> bool {
+        let is_only_id = matches!(self.ids[..], [(only, _)] if only == column);
+        self.answers.contains(&column) || self.names == [column] || has_ids && is_only_id
     }
 
     /// Reports the header and the columns that were chosen, in a few lines.
@@ -433,6 +439,7 @@ impl Columns {
         let has_solution = row.cells.iter().any(|cell| cell.has(LinkKind::Solution));
         for (column, Cell { text, links }) in row.cells.into_iter().enumerate() {
             let is_answer = answers.binary_search(&column).is_ok();
+            entry.texts.extend((!text.is_empty()).then(|| (column, text.clone())));
             if links.is_empty() {
                 entry.has_text |= is_answer && !is_placeholder(&text);
                 entry.other_cells.extend((!text.is_empty()).then_some(text));

@@ -6,7 +6,7 @@ use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
 /// The maximum number of identical solutions that one row of the printed table refers to.
-const MAX_NAMED: usize = 8;
+pub const MAX_NAMED: usize = 8;
 
 /// The maximum length of the `sameAs` list in JSON. Without it, the output grows quadratically with
 /// the number of identical solutions.

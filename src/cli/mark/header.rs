@@ -20,6 +20,22 @@ const FILLERS: [&str; 5] = [
     "overall average",
 ];
 
+/// The labels of a row that sums up the others.
+const SUMMARIES: [&str; 12] = [
+    "total",
+    "totals",
+    "grand total",
+    "average",
+    "合计",
+    "总计",
+    "总分",
+    "平均",
+    "平均分",
+    "合計",
+    "總計",
+    "總分",
+];
+
 /// The header of a table. It has no lines if the table starts with a student.
 #[derive(Default)]
 pub struct Header {
@@ -59,7 +75,7 @@ impl Header {
             roles.find(|role| *role != ColumnRole::Unknown).unwrap_or(ColumnRole::Unknown)
         };
         header.roles = header.titles.iter().map(role).collect();
-        rows.retain(|row| !header.is_repeated_by(row));
+        rows.retain(|row| !header.is_repeated_by(row) && !is_summary(row));
         for (cell, role) in rows.iter_mut().flat_map(|row| row.cells.iter_mut().zip(&header.roles))
         {
             if *role == ColumnRole::RightAnswer {
@@ -100,7 +116,7 @@ impl Header {
         self.has_solutions = counts.iter().map(|(solutions, _)| *solutions > 0).collect();
     }
 
-    /// True for a row of totals, and for the titles of a second export that was appended.
+    /// True for a row that a platform adds, and for the titles of a second export that was appended.
     fn is_repeated_by(&self, row: &Row) -> bool {
         let mut filled = row.cells.iter().zip(&self.titles).filter(|(cell, _)| cell.is_filled());
         let is_title = |(cell, titles): (&Cell, &Vec<String>)| titles.contains(&cell.title());
@@ -108,6 +124,12 @@ impl Header {
             && has_no_submission(row)
             && (has_filler(row) || filled.all(is_title))
     }
+}
+
+fn is_summary(row: &Row) -> bool {
+    let first = row.cells.iter().find(|cell| cell.is_filled());
+    let label = first.map_or("", |cell| cell.text.trim_end_matches([':', '：']));
+    has_no_submission(row) && SUMMARIES.iter().any(|it| it.eq_ignore_ascii_case(label))
 }
 
 fn is_filler(text: &str) -> bool {

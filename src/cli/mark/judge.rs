@@ -1,7 +1,8 @@
 //! Grades one solution, submitted as a URL, against its task.
 
+use super::tasks::Task;
 use bivalent_playground::task::{LinkInterventions, grade};
-use bivalent_playground::{Document, Link, exercises};
+use bivalent_playground::{Document, Link};
 use bivalent_protocols::own;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -34,9 +35,9 @@ const TOO_LONG: Phrase = phrase!(
     "The run exceeds the grading limit of 20,000 steps.",
     "这次运行超过了可评判的长度：20000 步。"
 );
-const EARLIER_EDITION: Phrase = phrase!(
-    "The link is for an earlier edition of the exercise, and was graded by that edition.",
-    "这个链接对应这道题的旧版本，已按旧版本评判。"
+const OTHER_EDITION: Phrase = phrase!(
+    "The link is for another edition of the exercise, and was graded by the assigned one.",
+    "这个链接对应这道题的另一个版本，已按布置的版本评判。"
 );
 const NOT_MET: Phrase =
     phrase!("The run ends before the task is solved.", "运行结束时任务尚未完成。");
@@ -65,8 +66,8 @@ impl Grade {
 #[derive(Clone, Debug)]
 pub struct GradedSolution {
     pub result: Grade,
-    /// The task that the solution answers, and the URL of the task's starting scenario.
-    pub task: Option<(Question, String)>,
+    /// The task that the solution's link names.
+    pub task: Option<Task>,
     pub steps: u32,
     pub interventions: u32,
     pub means: Vec<(String, u32)>,
@@ -108,8 +109,9 @@ pub fn signature_and_hash(link: &str) -> (String, [u8; 32]) {
     (signed, Sha256::digest(format!("{question:?} {}", without_question(link))).into())
 }
 
-/// Grades a solution URL against the task that it contains.
-pub fn grade_solution(link: &str, language: Language) -> GradedSolution {
+/// Grades a solution URL against the `assigned` edition of the task that it contains, or else
+/// against that task itself.
+pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> GradedSolution {
     let unread = |why: Phrase| GradedSolution::from_parse_error(why.say(language).to_owned());
     let question = match Question::of_link(link) {
         Err(_) => return unread(TRUNCATED),
@@ -119,15 +121,20 @@ pub fn grade_solution(link: &str, language: Language) -> GradedSolution {
     let Some(Submission { start, answer, .. }) = question.solution.clone() else {
         return unread(ONLY_TASK);
     };
-    let asked = Question { solution: None, ..question };
     let way = without_question(link);
     let parsed = match LinkInterventions::from_link(way) {
         Ok(parsed) => parsed,
         Err(error) => return GradedSolution::from_parse_error(error.explain(language)),
     };
     let mut judged = GradedSolution::from_parse_error(String::new());
-    judged.task = Some((asked.clone(), start.clone()));
-    match &asked.asks {
+
+    // The answer to a question refers to the options that the student saw.
+    let named = Task::new(question, &start);
+    let is_task = matches!(named.question.asks, QuestionKind::Task(_));
+    let edition = named.position_in(assigned).filter(|_| is_task).map(|index| &assigned[index]);
+    let Task { question, start, key, .. } = edition.unwrap_or(&named);
+
+    match &question.asks {
         QuestionKind::Answers(answers) => {
             let given = answers.given(&answer);
             let is_right = answers.is_right(&given);
@@ -144,7 +151,7 @@ pub fn grade_solution(link: &str, language: Language) -> GradedSolution {
             // Grading a program would run it to the limit a second time.
             let mut attempt = match limit.is_some() && task.means.program.is_some() {
                 true => TaskAttempt::default(),
-                false => grade(task, &start, &mut opened, language)?,
+                false => grade(task, start, &mut opened, language)?,
             };
             attempt.refused = attempt.refused.or(limit.filter(|_| !attempt.solved));
             let warning = opened.facts(language).warning().map(str::to_owned);
@@ -172,10 +179,11 @@ pub fn grade_solution(link: &str, language: Language) -> GradedSolution {
         },
     }
 
-    if exercises::is_earlier_edition(&asked, &start) {
+    if *key != named.key {
         let why = judged.why.unwrap_or_default();
-        judged.why = Some(join_sentences(&[&why, EARLIER_EDITION.say(language)], language));
+        judged.why = Some(join_sentences(&[&why, OTHER_EDITION.say(language)], language));
     }
+    judged.task = Some(named);
     judged
 }
 

@@ -1,5 +1,6 @@
 //! `mark`: grades submitted solutions by replaying each one.
 
+mod carried;
 mod columns;
 mod duplicates;
 mod folding;
@@ -11,23 +12,23 @@ mod links;
 mod names;
 mod students;
 mod table;
+mod tasks;
 mod titles;
 mod totals;
 mod workbook;
 
+use self::carried::CarriedColumns;
 use self::columns::ChosenColumns;
 use self::duplicates::flag_duplicates;
 use self::judge::{Grade, GradedSolution};
 use self::names::{Roster, SignatureOwner};
 use self::students::{Claim, Class};
 use self::table::{StudentRow, Table};
+use self::tasks::{Task, assigned_tasks, find_lookalike};
 use self::totals::{StudentTotal, count_solved_tasks};
 use super::{CommandResult, OutputFormat, Report, text};
-use bivalent_playground::exercises;
-use bivalent_playground::task::LinkInterventions;
-use bivalent_wire::words::{Language, Phrase, clip, list};
-use bivalent_wire::{Question, Worksheet, without_question};
-use bivalent_wire::{phrase, say};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{Worksheet, phrase, say};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde::Serialize;
@@ -44,7 +45,7 @@ pub struct Arguments {
     /// platform; - for standard input
     #[arg(value_name = "FILE", required = true)]
     files: Vec<PathBuf>,
-    /// The link of the assigned task or sheet; solutions to other tasks do not count
+    /// The link of the assigned task or sheet, by which all solutions are graded
     #[arg(long, value_name = "LINK")]
     task: Option<String>,
     /// The column with student names, by title or number [default: inferred]
@@ -54,7 +55,7 @@ pub struct Arguments {
     /// number [default: inferred]
     #[arg(long, value_name = "COLUMN")]
     id: Option<String>,
-    /// Prints CSV, for spreadsheets
+    /// Prints CSV, for spreadsheets, with the input's other columns appended
     #[arg(long, conflicts_with = "json")]
     csv: bool,
     /// Prints the number of solved tasks per student, instead of a row per solution; JSON has both
@@ -152,14 +153,28 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
         )
     });
     let ambiguous = tables.iter().filter_map(|(file, table)| table.layout.refusal(file, language));
-    let refusals: Vec<String> = ambiguous.chain(overused).collect();
-    if let Some(why) = refusals.first().filter(|_| arguments.totals) {
-        return Err(say!(language, "cannot total: {why}", "无法统计：{why}").into());
-    }
-    notices.extend(refusals.into_iter().chain(class.doubts(&claims, language)));
-    let notices = notices.iter().map(|notice| text::replace_controls(notice)).collect();
+    let mut refuse_totals = |why: String| match arguments.totals {
+        true => Err(say!(language, "cannot total: {why}", "无法统计：{why}")),
+        false => {
+            notices.push(why);
+            Ok(())
+        }
+    };
+    ambiguous.chain(overused).try_for_each(&mut refuse_totals)?;
+
     let marks = grade_all(&submissions, &class, &mut tasks, is_assigned, language);
-    let task = |(number, (_, text))| TaskSummary { number, text, solved: 0, of: 0 };
+    if !is_assigned && let Some(why) = find_lookalike(&tasks, language) {
+        refuse_totals(why)?;
+    }
+    notices.extend(class.doubts(&claims, language));
+    let notices = notices.iter().map(|notice| text::replace_controls(notice)).collect();
+
+    let task = |(number, task): (usize, Task)| TaskSummary {
+        number,
+        text: task.question.text,
+        solved: 0,
+        of: 0,
+    };
     let mut tasks: Vec<TaskSummary> = (1..).zip(tasks).map(task).collect();
     for mark in &marks {
         let Some(number) = mark.task else { continue };
@@ -176,7 +191,13 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
     } else {
         let rows = table_rows(&marks, totals.as_deref(), arguments.csv, language);
         match (arguments.csv, arguments.totals) {
-            (true, _) => spreadsheet(rows)?,
+            (true, _) => {
+                let carried = CarriedColumns::new(&tables, arguments.totals, language);
+                let sources = source_rows(&submissions, &class, totals.as_deref());
+                let cells = sources.iter().map(|rows| carried.cells(rows));
+                let appended = [carried.titles.clone()].into_iter().chain(cells);
+                spreadsheet(rows.zip(appended).map(|(own, more)| [own, more].concat()))?
+            }
             (false, true) => format_table(&tasks, rows, language),
             (false, false) => {
                 format_table(&tasks, rows, language) + &failing_runs(&marks, language)
@@ -184,51 +205,6 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
         }
     };
     Ok(Report { text, notices, ..Report::default() })
-}
-
-/// Returns a key that identifies a task by its question and the URL of its starting scenario.
-fn task_key(question: &Question, start: &str) -> String {
-    // A built-in exercise is the same task in both languages and in its earlier versions.
-    if let Some(name) = exercises::name_of(question, start) {
-        return name.to_owned();
-    }
-    let start = LinkInterventions::from_link(start)
-        .map_or_else(|_| start.to_owned(), |parsed| format!("{parsed:?}"));
-    format!("{question:?} {start}")
-}
-
-/// Returns the key and text of each assigned task.
-fn assigned_tasks(
-    link: Option<&str>,
-    language: Language,
-) -> std::result::Result<Vec<(String, String)>, String> {
-    let Some(link) = link else { return Ok(Vec::new()) };
-    if let Some(name) = exercises::unknown_name_in(link) {
-        let name = text::replace_controls(&clip(&name));
-        return Err(say!(
-            language,
-            "--task: there is no exercise `{name}`; `bivalent list exercises` prints their names",
-            "--task：没有名为 `{name}` 的练习；`bivalent list exercises` 可以列出全部名称"
-        ));
-    }
-
-    let sheet = exercises::sheet_of_address(link, language);
-    let links = match Worksheet::of_link(sheet.as_deref().unwrap_or(link)) {
-        Ok(Some(sheet)) => sheet.tasks,
-        _ => vec![bivalent_wire::fragment::unseal(link)],
-    };
-    let read = |link: &String| {
-        let question = Question::of_link(link).ok()??;
-        let question = Question { solution: None, ..question };
-        Some((task_key(&question, without_question(link)), question.text))
-    };
-    links.iter().map(read).collect::<Option<Vec<_>>>().ok_or_else(|| {
-        say!(
-            language,
-            "--task: this link contains no task, or is truncated",
-            "--task：这个链接没有布置任务，或者被截断了"
-        )
-    })
 }
 
 /// Returns the rows of all named tables.
@@ -286,31 +262,28 @@ fn claims<'a>(submissions: &'a [Submission<'a>]) -> Vec<Claim<'a>> {
 fn grade_all(
     submissions: &[Submission],
     class: &Class,
-    tasks: &mut Vec<(String, String)>,
+    tasks: &mut Vec<Task>,
     is_assigned: bool,
     language: Language,
 ) -> Vec<GradedSubmission> {
     let distinct: BTreeMap<[u8; 32], &str> =
         submissions.iter().map(|it| (it.hash, &*it.link)).collect();
     let bar = ProgressBar::new(distinct.len() as u64);
-    let judged: BTreeMap<[u8; 32], (GradedSolution, Option<String>)> = distinct
+    let judged: BTreeMap<[u8; 32], GradedSolution> = distinct
         .into_par_iter()
         .map(|(hash, link)| {
-            let judged = judge::grade_solution(link, language);
-            let key = judged.task.as_ref().map(|(question, start)| task_key(question, start));
+            let judged = judge::grade_solution(link, tasks, language);
             bar.inc(1);
-            (hash, (judged, key))
+            (hash, judged)
         })
         .collect();
     bar.finish_and_clear();
     let mut marks: Vec<GradedSubmission> = Vec::with_capacity(submissions.len());
     let roster = Roster::new(&class.students);
-    let numbered = tasks.iter().enumerate().rev();
-    let mut numbers: BTreeMap<String, usize> =
-        numbered.map(|(at, (key, _))| (key.clone(), at + 1)).collect();
+    let mut numbers: BTreeMap<&str, Option<usize>> = BTreeMap::new();
     for (Submission { row, link, signed, hash }, &owner) in submissions.iter().zip(&class.owners) {
         let Row { file, ref location, entry } = **row;
-        let (judged, key) = &judged[hash];
+        let judged = &judged[hash];
         let student = &class.students[owner];
         let name = [entry.name.as_str(), student.name].into_iter().find(|name| !name.is_empty());
         let name = name.filter(|_| student.is_listed()).map_or_else(|| student.id(), str::to_owned);
@@ -340,14 +313,16 @@ fn grade_all(
             link: link.clone(),
             failing_run: judged.failing_run.clone(),
         };
-        if let (Some((question, _)), Some(key)) = (&judged.task, key) {
-            if !is_assigned && !numbers.contains_key(key) {
-                tasks.push((key.clone(), question.text.clone()));
-                numbers.insert(key.clone(), tasks.len());
-            }
-            mark.task = numbers.get(key).copied();
+        if let Some(task) = &judged.task {
+            mark.task = *numbers.entry(&task.key).or_insert_with(|| {
+                if is_assigned {
+                    return task.position_in(tasks).map(|index| index + 1);
+                }
+                tasks.push(task.clone());
+                Some(tasks.len())
+            });
             if mark.task.is_none() {
-                let text = &question.text;
+                let text = &task.question.text;
                 mark.result = Grade::Unread;
                 mark.why = Some(say!(
                     language,
@@ -392,6 +367,7 @@ fn task_links(link: &Arc<str>) -> Vec<Arc<str>> {
     }
 }
 
+const SAME_AS: Phrase = phrase!("same as line", "与哪行相同");
 const TITLES: [Phrase; 9] = [
     phrase!("line", "行"),
     phrase!("name", "姓名"),
@@ -400,7 +376,7 @@ const TITLES: [Phrase; 9] = [
     phrase!("steps", "步数"),
     phrase!("interventions", "干预"),
     phrase!("means or answer", "干预类型或答案"),
-    phrase!("same as line", "与哪行相同"),
+    SAME_AS,
     phrase!("remark", "说明"),
 ];
 
@@ -431,8 +407,13 @@ fn table_rows<'a>(
 ) -> Box<dyn Iterator<Item = Vec<String>> + 'a> {
     let title = move |title: Phrase| title.say(language).to_owned();
     if let Some(all) = totals {
-        let titles = totals::COLUMN_TITLES.map(title).to_vec();
-        return Box::new([titles].into_iter().chain(all.iter().map(StudentTotal::to_table_row)));
+        let has_copies = all.iter().any(|total| !total.same_as.is_empty());
+        let titles = totals::COLUMN_TITLES.into_iter().chain(has_copies.then_some(SAME_AS));
+        let row = move |total: &StudentTotal| {
+            let same = has_copies.then(|| total.same_as.join(" "));
+            total.to_table_row().into_iter().chain(same).collect()
+        };
+        return Box::new([titles.map(title).collect()].into_iter().chain(all.iter().map(row)));
     }
 
     let has_runs = with_links && marks.iter().any(|mark| mark.failing_run.is_some());
@@ -448,6 +429,22 @@ fn table_rows<'a>(
         cells(mark, language).into_iter().chain(link).chain(run).collect()
     };
     Box::new([titles].into_iter().chain(marks.iter().map(row)))
+}
+
+/// Returns the input rows, with their files, behind each of the [`table_rows`] below the header.
+fn source_rows<'a>(
+    submissions: &[Submission<'a>],
+    class: &Class,
+    totals: Option<&[StudentTotal]>,
+) -> Vec<Vec<(&'a str, &'a StudentRow)>> {
+    let rows = submissions.iter().map(|it| (it.row.file, it.row.entry));
+    let Some(totals) = totals else { return rows.map(|row| vec![row]).collect() };
+
+    let mut of_student = vec![Vec::new(); class.students.len()];
+    for (row, &owner) in rows.zip(&class.owners) {
+        of_student[owner].push(row);
+    }
+    totals.iter().map(|total| std::mem::take(&mut of_student[total.owner])).collect()
 }
 
 fn format_table(
@@ -507,11 +504,9 @@ fn spreadsheet(
 mod tests {
     use super::ids::{Id, IdKind};
     use super::*;
+    use bivalent_wire::Question;
 
-    fn grade(
-        tables: &[(String, Table)],
-        tasks: &mut Vec<(String, String)>,
-    ) -> Vec<GradedSubmission> {
+    fn grade(tables: &[(String, Table)], tasks: &mut Vec<Task>) -> Vec<GradedSubmission> {
         let rows = rows(tables);
         let submissions = submissions(&rows);
         grade_all(&submissions, &Class::new(&claims(&submissions)), tasks, true, Language::English)

@@ -27,6 +27,8 @@ pub struct StudentRow {
     pub aliases: Vec<Id>,
     /// The text of all cells that contain no URL.
     pub other_cells: Vec<String>,
+    /// The text of each filled cell without a solution, with its column.
+    pub texts: Vec<(usize, String)>,
     /// The URLs that the student submitted.
     pub links: Vec<Arc<str>>,
     /// True if the cell for the solution has text, but no URL.

@@ -74,7 +74,10 @@ pub use late_start::LATE_START;
 pub use observations::{has_read_clock, observe, run_warning, scripts, warning_line};
 pub use program::is_changeable_setting;
 pub use programs::{exercise_on, in_language, with_equivalent_program};
-pub use task_inputs::{RACING_CLOCK, STOPPED_CLOCK, TASK_CLOCK, TASK_PROPOSALS, format_proposals};
+pub use task_inputs::{
+    FAST_CLOCK, RACING_CLOCK, STOPPED_CLOCK, TASK_ABSENT, TASK_CLOCK, TASK_PROPOSALS,
+    format_proposals,
+};
 pub use waits::deadlocked_waits;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -109,7 +112,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         "编写进程的事件处理函数，并检查它的性质。",
     ),
     paper: "",
-    parameters: &[LANGUAGE, CODE, LATE_START, TASK_PROPOSALS, TASK_CLOCK],
+    parameters: &[LANGUAGE, CODE, LATE_START, TASK_PROPOSALS, TASK_CLOCK, TASK_ABSENT],
     inputs: &[],
     kinds: &[],
     is_store: false,

@@ -2,6 +2,7 @@
 
 use super::messages::{Message, Output, Reason, ScriptInput, Timer};
 use super::program::LoadedProgram;
+use super::task_inputs::Circumstances;
 use super::{LATE_START, assumptions, forgery, invention, message_syntax, task_inputs};
 use bivalent_engine::check::{
     Ballot, ClockEventKind, Consensus, ConsensusEvent, DecisionProspect, LogicalClock,
@@ -58,6 +59,7 @@ pub struct ScriptProcess {
     pub has_restarted: bool,
     /// True if [`LATE_START`] postpones the first `on_start`. It is constant in a run.
     pub starts_late: bool,
+    pub(super) circumstances: Circumstances,
     /// The range of source lines that the last step ran. Not part of the state for comparison or
     /// hashing.
     pub last_lines: Option<(u32, u32)>,
@@ -104,7 +106,7 @@ impl ScriptProcess {
             Self::from(language::Process::with_inputs(&program, p.0, n, &values, supplied));
         let starts_late =
             settings.is_on(&LATE_START) && script.may_fail() && script.has_lasting_start();
-        Self { starts_late, ..script }
+        Self { starts_late, circumstances: Circumstances::of(settings, p), ..script }
     }
 
     pub fn program(&self) -> &Arc<Program> {
@@ -115,7 +117,7 @@ impl ScriptProcess {
         if self.inner.failure().is_some() {
             return fx.ignored(Reason::Stopped);
         }
-        self.inner.clock = (cx.clock.0 / Time::millis(1).0) as i64;
+        self.inner.clock = self.circumstances.millis(cx.clock);
         let is_receipt = matches!(stimulus, Stimulus::Receive(..));
         let Reaction { effects, effect_lines, lines } = self.inner.react(stimulus);
         self.last_lines = lines;
@@ -277,6 +279,7 @@ impl From<language::Process> for ScriptProcess {
             model,
             has_restarted: false,
             starts_late: false,
+            circumstances: Circumstances::default(),
             last_lines: None,
         }
     }
@@ -310,6 +313,9 @@ impl Process for ScriptProcess {
     }
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        if self.circumstances.is_absent {
+            return;
+        }
         if self.starts_late {
             self.inner.postpone_start();
             return fx.choose(1);
@@ -365,7 +371,11 @@ impl Process for ScriptProcess {
     }
 
     fn rebooted(&self) -> Self {
-        Self { starts_late: self.starts_late, ..self.inner.after_crash(&[]).into() }
+        Self {
+            starts_late: self.starts_late,
+            circumstances: self.circumstances,
+            ..self.inner.after_crash(&[]).into()
+        }
     }
 
     fn empty_storage(&self) -> Disk {

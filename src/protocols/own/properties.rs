@@ -52,7 +52,7 @@ type Views = Vec<(u32, Value)>;
 pub struct UserProperty {
     pub program: Arc<Program>,
     pub property: Arc<ProgramProperty>,
-    /// The variables of each process that the property reads.
+    /// The variables of each process that the property reads; `None` for one that is left out.
     seen: Vec<Value>,
     /// The faulty processes that the property reaches but does not test for with `p.crashed` or
     /// `p.byzantine`. Always empty in a program without declarations.
@@ -123,9 +123,7 @@ impl UserProperty {
     }
 
     fn views(&self) -> impl Iterator<Item = (u32, Value)> {
-        (0..)
-            .zip(self.seen.iter().cloned())
-            .filter(|(p, _)| !self.unhandled.contains(ProcessId(*p)))
+        (0..).zip(self.seen.iter().cloned()).filter(|(_, view)| !matches!(view, Value::None))
     }
 
     /// Names the values on which the property's result for `views` depends, as a clause.
@@ -203,7 +201,13 @@ impl Monitor<ScriptProcess> for UserProperty {
         self.seen.resize(self.seen.len().max(index + 1), Value::None);
         let process = &local_state.process.inner;
         let (faults, is_unhandled) = self.faults(local_state);
-        if is_unhandled && self.property.scope.covers(p.0, process) {
+        // A task's goal must not hold by the initial values of a process that never ran.
+        let is_left_out = local_state.process.circumstances.is_absent
+            && self.is_eventual()
+            && !self.property.scope.is_positional;
+        if is_left_out {
+            self.seen[index] = Value::None;
+        } else if is_unhandled && self.property.scope.covers(p.0, process) {
             self.unhandled.insert(p);
             self.seen[index] = Value::None;
         } else if process.has_view(&self.property, faults, &self.seen[index]) {

@@ -7,7 +7,7 @@ use bivalent_engine::run::{
     EnumOption, Parameter, ProtocolSettings, Scenario, SettingError, TextError, TextSyntax,
     option_names,
 };
-use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{ProcessId, Time};
 use bivalent_language::{Clock, SuppliedInputs};
 use bivalent_wire::phrase;
 
@@ -28,21 +28,44 @@ pub const TASK_PROPOSALS: Parameter = Parameter::new_text(
     },
 );
 
+pub const TASK_ABSENT: Parameter = Parameter::new_text(
+    "task-absent",
+    phrase!("absent process of a task", "题目中缺席的进程"),
+    phrase!(
+        "This process never runs `on_start`, and the program's goals do not see it.",
+        "这个进程不执行 `on_start`，程序的目标也不考虑它。"
+    ),
+    TextSyntax {
+        expected: phrase!("the number of a process", "进程的编号"),
+        parse: |text| match text.is_empty() || text.parse::<u32>().is_ok() {
+            true => Ok(text.to_owned()),
+            false => Err(TextError::Syntax),
+        },
+        program: None,
+    },
+);
+
 pub const STOPPED_CLOCK: &str = "stopped";
 pub const RACING_CLOCK: &str = "racing";
+pub const FAST_CLOCK: &str = "fast";
 
-const CLOCKS: [EnumOption<Clock>; 3] = [
-    (Clock::Real, "real", phrase!("real", "真实")),
-    (Clock::Stopped, STOPPED_CLOCK, phrase!("stopped", "停止")),
-    (Clock::Racing, RACING_CLOCK, phrase!("racing", "跳跃")),
+/// The milliseconds that a fast clock counts in each microsecond, which makes 115 days of a millisecond.
+const FAST_MILLIS_PER_MICRO: u64 = 10_000_000;
+
+/// The interpreter's clock for each option, and whether the time that it is given is sped up.
+const CLOCKS: [EnumOption<(Clock, bool)>; 4] = [
+    ((Clock::Real, false), "real", phrase!("real", "真实")),
+    ((Clock::Stopped, false), STOPPED_CLOCK, phrase!("stopped", "停止")),
+    ((Clock::Racing, false), RACING_CLOCK, phrase!("racing", "跳跃")),
+    ((Clock::Real, true), FAST_CLOCK, phrase!("fast", "飞快")),
 ];
 
 pub const TASK_CLOCK: Parameter = Parameter::new_choice(
     "task-clock",
     phrase!("clock of a task", "题目的时钟"),
     phrase!(
-        "The clock of `now()`. A racing one jumps by 1,000 s before each step that reads it.",
-        "`now()` 读取的时钟。跳跃的时钟在每个读取它的步骤之前前进 1,000 秒。"
+        "The clock of `now()`. A racing one jumps by 1,000 s before each step that reads it, and a fast one counts months in a millisecond.",
+        "`now()` 读取的时钟。跳跃的时钟在每个读取它的步骤之前前进 1,000 秒；飞快的时钟每毫秒走过几个月。"
     ),
     &option_names(CLOCKS),
 );
@@ -65,14 +88,39 @@ pub fn supplied_inputs(settings: &ProtocolSettings, p: ProcessId) -> SuppliedInp
     let all = parse_proposals(settings.text_value(&TASK_PROPOSALS)).unwrap_or_default();
     SuppliedInputs {
         proposals: all.into_iter().nth(p.0 as usize).unwrap_or_default(),
-        clock: settings.selected_option(&TASK_CLOCK, &CLOCKS),
+        clock: settings.selected_option(&TASK_CLOCK, &CLOCKS).0,
+    }
+}
+
+/// The part of a task's world that the interpreter does not see. It is constant in a run.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Circumstances {
+    pub is_absent: bool,
+    has_fast_clock: bool,
+}
+
+impl Circumstances {
+    pub fn of(settings: &ProtocolSettings, p: ProcessId) -> Self {
+        Self {
+            is_absent: settings.text_value(&TASK_ABSENT).parse() == Ok(p.0),
+            has_fast_clock: settings.selected_option(&TASK_CLOCK, &CLOCKS).1,
+        }
+    }
+
+    /// Converts a reading of the local clock to the milliseconds that the program sees.
+    pub fn millis(self, clock: Time) -> i64 {
+        let millis = match self.has_fast_clock {
+            true => clock.0.saturating_mul(FAST_MILLIS_PER_MICRO),
+            false => clock.0 / Time::millis(1).0,
+        };
+        i64::try_from(millis).unwrap_or(i64::MAX)
     }
 }
 
 /// Removes the supplied inputs if the `given` parameters are a new program without them. They would
 /// otherwise override the student's next attempt.
 pub fn reset_after_edit(scenario: &mut Scenario, given: &[&str]) -> Result<(), SettingError> {
-    for parameter in [TASK_PROPOSALS, TASK_CLOCK] {
+    for parameter in [TASK_PROPOSALS, TASK_CLOCK, TASK_ABSENT] {
         if given.contains(&CODE.name) && !given.contains(&parameter.name) {
             scenario.settings.set(parameter.name, &parameter.format(parameter.default))?;
         }

@@ -114,7 +114,13 @@ pub enum ExerciseKind {
         solution: &'static str,
     },
     /// A programming exercise. `solution` names a built-in program.
-    Program { condition: &'static str, faults: FaultBudget, hint: Phrase, solution: &'static str },
+    Program {
+        condition: &'static str,
+        faults: FaultBudget,
+        worlds: &'static str,
+        hint: Phrase,
+        solution: &'static str,
+    },
 }
 
 /// A possible answer, with the feedback shown to those who choose it.

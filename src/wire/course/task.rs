@@ -1,7 +1,7 @@
 //! Results of grading a run against a task, and suggestions for task authors.
 
-use crate::VerdictStatus;
 use crate::search::series::ShownFinding;
+use crate::{TaskWorlds, VerdictStatus};
 use serde::{Deserialize, Serialize};
 
 /// The conditions that a task checks, each with its current state.
@@ -52,6 +52,11 @@ pub struct TaskAttempt {
     /// For a program that is refused because of a run: that run.
     #[serde(default)]
     pub failure: Option<Box<ShownFinding>>,
+    /// For a program that solves a task without worlds: those that it passes. The task's author
+    /// adds them to the task.
+    #[serde(default)]
+    #[cfg_attr(test, ts(skip))]
+    pub worlds: TaskWorlds,
 }
 
 /// The bounds of a search that found no counterexample.

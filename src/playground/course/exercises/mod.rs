@@ -10,7 +10,7 @@ mod versions;
 
 #[cfg(feature = "cli")]
 pub use check::check;
-pub use versions::{is_earlier_edition, name_of, sheet_of_address, unknown_name_in};
+pub use versions::{edition_of, name_of, sheet_of_address, unknown_name_in};
 
 use crate::Link;
 use crate::gallery::algorithms::algorithms;
@@ -20,7 +20,7 @@ use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     AnswerKey, AnswerOption, ExerciseList, ExerciseTopic, ExerciseView, Question, QuestionKind,
-    TaskRestrictions, TaskSpec,
+    TaskRestrictions, TaskSpec, World,
 };
 
 /// The groups of `groups.toml`: (name, title).
@@ -99,11 +99,17 @@ fn question(exercise: &Exercise, language: Language) -> Question {
             means: allowed,
             hint: Some(owned(&hint)),
         }),
-        ExerciseKind::Program { condition, faults, hint, .. } => QuestionKind::Task(TaskSpec {
-            condition: condition.to_owned(),
-            means: TaskRestrictions { program: Some(faults), ..TaskRestrictions::default() },
-            hint: Some(owned(&hint)),
-        }),
+        ExerciseKind::Program { condition, faults, worlds, hint, .. } => {
+            let mut means =
+                TaskRestrictions { program: Some(faults), ..TaskRestrictions::default() };
+            for name in worlds.split_whitespace() {
+                let world = World::from_name(name);
+                debug_assert!(world.is_some(), "{}: there is no world `{name}`", exercise.name);
+                world.into_iter().for_each(|world| means.worlds.insert(world));
+            }
+            let (condition, hint) = (condition.to_owned(), Some(owned(&hint)));
+            QuestionKind::Task(TaskSpec { condition, means, hint })
+        }
     };
     Question::new(exercise.text.say(language), asks)
 }

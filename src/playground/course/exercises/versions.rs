@@ -12,12 +12,13 @@ use std::sync::LazyLock;
 /// browsers stored progress under hashes of these links, and three of them have other conditions.
 const FIRST_EDITION: &str = include_str!("first_edition.tsv");
 
-/// Later editions that a stricter one has replaced, in the same format, the newest first.
+/// Later editions that a stricter one has replaced, in the same format, the newest last.
 const SUPERSEDED: &str = include_str!("superseded.tsv");
 
-/// Returns the links that a table of editions has for an exercise.
+/// Returns the links that a table of editions has for an exercise, the newest first.
 fn links_in(table: &'static str, name: &str) -> impl Iterator<Item = &'static str> {
-    let rows = table.lines().filter_map(move |line| line.strip_prefix(name)?.strip_prefix('\t'));
+    let rows =
+        table.lines().rev().filter_map(move |line| line.strip_prefix(name)?.strip_prefix('\t'));
     rows.flat_map(|links| links.split('\t'))
 }
 
@@ -44,14 +45,18 @@ pub fn name_of(question: &Question, start: &str) -> Option<&'static str> {
     ALL.iter().find_map(|all| all.with_link(&link)).map(|exercise| exercise.name.as_str())
 }
 
-/// True if `question` at the link `start` is a built-in exercise that has been replaced since.
-pub fn is_earlier_edition(question: &Question, start: &str) -> bool {
-    let Some(name) = name_of(question, start) else { return false };
-    let identity = |link: &str| Question::of_link(link).ok()??.identity(link);
-    let mut current = ALL.iter().filter_map(|all| identity(&all.named(name)?.link));
+/// Returns the edition of the exercise `name` that asks `question` at the link `start`. The current
+/// one is 0, and earlier ones have greater numbers. Rewording or translating makes no new edition.
+pub fn edition_of(name: &str, question: &Question, start: &str) -> Option<usize> {
+    let asked = question.clone().identity(start)?;
+    let is_asked = |link: &str| {
+        let question = Question::of_link(link).ok().flatten();
+        question.and_then(|it| it.identity(link)).is_some_and(|it| it == asked)
+    };
 
-    let asked = question.clone().in_link(start).and_then(|link| identity(&link));
-    current.all(|it| Some(it) != asked)
+    let current = ALL.iter().filter_map(|all| Some(all.named(name)?.link.as_str()));
+    let mut links = current.chain(links_in(SUPERSEDED, name)).chain(links_in(FIRST_EDITION, name));
+    Some(links.position(is_asked)? / ALL.len())
 }
 
 /// Returns a name in an address with `?exercise=a,b` that no built-in exercise has.

@@ -1,15 +1,16 @@
 //! Every condition that a task checks, and whether each holds now.
 
 use super::interventions::{self, LinkInterventions};
-use super::{assignment, grade_run, program};
-use crate::{Condition, ConditionError, Document, Link};
+use super::{assignment, grade_run, parse_condition, program};
+use crate::{Document, Link};
 use bivalent_engine::run::Parameter;
 use bivalent_history::lab;
 use bivalent_protocols::own;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{
-    ChecklistItem, FaultBudget, TaskAttempt, TaskChecklist, TaskRestrictions, VerdictStatus,
+    ChecklistItem, FaultBudget, TaskAttempt, TaskChecklist, TaskRestrictions, TaskWorlds,
+    VerdictStatus, WorldKind,
 };
 use bivalent_wire::{phrase, say};
 
@@ -35,11 +36,11 @@ pub fn checklist(
     language: Language,
 ) -> Result<TaskChecklist, String> {
     let (set, start) = assignment(task, language)?;
-    let condition: Condition =
-        set.condition.parse().map_err(|error: ConditionError| error.explain(language))?;
+    let condition = parse_condition(&set, language)?;
     let link = opened.link(LinkEncoding::Readable);
     if let Some(faults) = set.means.program {
-        let rules = program_rules(faults, &start, &link, language)?;
+        let mut rules = program_rules(faults, &start, &link, language)?;
+        rules.extend(world_rule(set.means.worlds, language));
 
         // The goals are about a whole run, whichever step is open.
         let links = Link::read(&start).ok().zip(Link::read(&link).ok());
@@ -111,6 +112,26 @@ fn run_rules(
         rules.push(rule(SAME_SETTINGS.say(language), has_same_settings));
     }
     rules
+}
+
+/// Tells students what the grader changes, if anything.
+fn world_rule(worlds: TaskWorlds, language: Language) -> Option<ChecklistItem> {
+    let change = |kind| match kind {
+        WorldKind::Inputs => phrase!("other inputs", "其他输入"),
+        WorldKind::Down => phrase!("a process down", "一个进程崩溃"),
+        WorldKind::Skew => phrase!("clocks that disagree", "时钟不一致"),
+        WorldKind::Slow => phrase!("a very slow process", "一个进程极慢"),
+    };
+    let mut changes: Vec<_> = worlds.iter().map(|it| change(it.kind).say(language)).collect();
+    changes.dedup();
+
+    let all = list(language, &changes);
+    let text = say!(language, "it also works with {all}", "在这些情况下同样正确：{all}");
+    (!changes.is_empty()).then_some(ChecklistItem {
+        text,
+        status: VerdictStatus::Pending,
+        current: None,
+    })
 }
 
 fn program_rules(

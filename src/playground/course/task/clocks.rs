@@ -1,48 +1,34 @@
-//! Keeps a solution from escaping the model checker by calling `now()`.
+//! Searches a solution that calls `now()` with a racing clock.
 //!
-//! Clocks stand still in a search. It therefore checks no goal of a program that reads one, and never
-//! sees a deadline pass. Such a solution gets the thorough simulation, and is then searched again with
-//! two supplied clocks:
-//!
-//! * With a stopped clock, every check applies. A right solution may wait for that clock forever, so
-//!   a failure counts only if the clock has no part in it.
-//! * With a racing clock, every deadline passes at once, and only safety is checked. This needs a
-//!   task in which timers may fire early too.
+//! Clocks stand still in a search, so it never sees a deadline pass. With a racing clock, every
+//! deadline passes at once. Only safety is checked, because no goal is owed under such a clock.
 
 use super::program::ProgramTask;
 use super::refusal::Refusal;
-use crate::{Link, Session, open_at_link_step, recent_events};
-use bivalent_protocols::own::{self, RACING_CLOCK, STOPPED_CLOCK};
-use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
-use bivalent_wire::words::Language;
-use bivalent_wire::{Counterexample, EventKind, VerdictStatus, say};
+use crate::Link;
+use bivalent_protocols::own;
+use bivalent_wire::{WorldKind, say};
 
 impl ProgramTask<'_> {
-    /// Returns the refusal that a search with another clock leads to, if the program in `run` reads
-    /// its clock. `link` is the link of `run`, at the step where the task begins.
-    pub(super) fn check_clocks(
-        &self,
-        link: &Link,
-        run: &Session,
-    ) -> Result<Option<Refusal>, String> {
+    /// Searches the program in `link`, if it reads its clock and the task lets waits be outlasted.
+    pub(super) fn check_racing_clock(&self, link: &Link) -> Result<Option<Refusal>, String> {
         let language = self.language;
-        if !run.search_scope(language).reads_clocks {
+        let has_timeouts = self.faults.timeouts > 0;
+        let has_pauses = self.worlds.iter().any(|world| world.kind == WorldKind::Slow);
+
+        let mut link = link.clone();
+        link.scenario.set(own::TASK_CLOCK.name, own::RACING_CLOCK).map_err(|it| it.to_string())?;
+        let mut run = self.open(&link)?;
+        if !(has_timeouts || has_pauses) || !run.search_scope(language).reads_clocks {
             return Ok(None);
         }
-        let (stopped, racing) = (with_clock(link, STOPPED_CLOCK)?, with_clock(link, RACING_CLOCK)?);
 
-        if let Some(finding) = self.find_counterexample(&mut *self.open(&stopped)?)?
-            && let Some(expected) = Behaviour::of(&stopped, &finding)
-            && [link, &racing]
-                .iter()
-                .all(|it| Behaviour::of(it, &finding).as_ref() == Some(&expected))
-        {
-            return Ok(Some(Refusal::of_finding(run, &finding, language)));
-        }
+        // The simulated runs have had the real clock already.
+        let search = self.run_rounds(&mut run, None)?;
+        // A task without timeouts lets a solution give up at a deadline, which may violate validity.
+        let finding = search.counterexample().filter(|it| it.is_conclusive());
+        let finding = finding.filter(|it| has_timeouts || self.requires(&it.property));
 
-        if self.faults.timeouts == 0 {
-            return Ok(None);
-        }
         let with = |text: String| {
             say!(
                 language,
@@ -50,52 +36,13 @@ impl ProgramTask<'_> {
                 "如果 `now()` 在两步之间大幅前跳：{text}"
             )
         };
-        let mut run = self.open(&racing)?;
-        let finding = self.find_counterexample(&mut run)?;
-        Ok(finding.map(|it| Refusal::of_finding(&run, &it, language).with_context(with)))
-    }
-
-    fn find_counterexample(&self, run: &mut Session) -> Result<Option<Counterexample>, String> {
-        // The simulated runs have had the real clock already.
-        let search = self.run_rounds(run, None)?;
-        Ok(search.counterexample().filter(|it| it.is_conclusive()).cloned())
-    }
-}
-
-fn with_clock(link: &Link, clock: &str) -> Result<Link, String> {
-    let mut link = link.clone();
-    link.scenario.set(own::TASK_CLOCK.name, clock).map_err(|error| error.to_string())?;
-    Ok(link)
-}
-
-/// The parts of a run that stay the same if a program only records the time.
-#[derive(PartialEq)]
-struct Behaviour {
-    /// The process, the kind and the number of messages of each step.
-    steps: Vec<(Option<u32>, EventKind, usize)>,
-    /// The verdicts at the end of the counterexample.
-    verdicts: Vec<VerdictStatus>,
-}
-
-impl Behaviour {
-    /// Replays a counterexample, and lets the run continue, because a deadline may take effect later.
-    fn of(link: &Link, finding: &Counterexample) -> Option<Self> {
-        let mut run = open_at_link_step(link.clone()).ok()?;
-        if !finding.way.is_empty() {
-            run.act(&finding.way).ok()?;
-        }
-        let verdicts = run.verdicts(Language::English).iter().map(|(_, it)| it.status).collect();
-
-        run.seek(run.at() + ORDINARY_RUN_STEPS);
-        let events = recent_events(&run, u32::MAX, Language::English);
-        let steps = events.iter().map(|it| (it.process, it.kind, it.sends.len())).collect();
-        Some(Self { steps, verdicts })
+        Ok(finding.map(|it| Refusal::of_finding(&run, it, language).with_context(with)))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::task::program::grade_program;
+    use crate::task::program::tests::grade_program;
     use crate::{Link, open_at_link_step};
     use bivalent_wire::fragment::pack;
     use bivalent_wire::words::Language::English;

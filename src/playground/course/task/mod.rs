@@ -10,17 +10,19 @@ mod outcome;
 mod program;
 mod refusal;
 mod rules;
+mod worlds;
 
 pub use authoring::propose_tasks;
 pub use checklist::checklist;
 pub use interventions::{LinkInterventions, count_by_category};
 pub use outcome::outcome;
 
+use self::program::ProgramTask;
 use crate::{Condition, Document, OpenError, Session};
 use bivalent_wire::fragment::{LinkEncoding, unseal};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
-    ConditionResult, Question, QuestionKind, TaskAttempt, TaskRestrictions, TaskSpec,
+    ConditionResult, Question, QuestionKind, TaskAttempt, TaskRestrictions, TaskSpec, TaskWorlds,
     without_question,
 };
 use bivalent_wire::{phrase, say};
@@ -33,7 +35,8 @@ const SETTINGS_CHANGED: Phrase = phrase!(
 const PREFIX_CHANGED: Phrase =
     phrase!("The interventions given with the task were changed.", "题目已有的干预被改动了。");
 
-/// Grades the open document as a solution of the task embedded in the URL `task`.
+/// Grades the open document as a solution of the task embedded in the URL `task`. If that is a
+/// programming task without worlds, a solution also gets the worlds that it passes.
 ///
 /// # Errors
 /// Returns an error if the URL has no task or its task cannot be parsed.
@@ -43,7 +46,18 @@ pub fn attempt(
     language: Language,
 ) -> Result<TaskAttempt, String> {
     let (set, start) = assignment(task, language)?;
-    grade(&set, &start, opened, language)
+    let mut attempt = grade(&set, &start, opened, language)?;
+
+    if attempt.solved && set.means.program.is_some() && set.means.worlds == TaskWorlds::NONE {
+        let condition = parse_condition(&set, language)?;
+        let task = ProgramTask::new(&condition, set.means, &start, language)?;
+        attempt.worlds = task.worlds_for(&opened.link(LinkEncoding::Readable))?;
+    }
+    Ok(attempt)
+}
+
+fn parse_condition(task: &TaskSpec, language: Language) -> Result<Condition, String> {
+    task.condition.parse().map_err(|error: crate::ConditionError| error.explain(language))
 }
 
 /// Parses the task embedded in a task or solution URL, and returns it with the URL of its starting
@@ -70,18 +84,10 @@ pub fn grade(
     opened: &mut Document,
     language: Language,
 ) -> Result<TaskAttempt, String> {
-    let condition: Condition = assignment
-        .condition
-        .parse()
-        .map_err(|error: crate::ConditionError| error.explain(language))?;
-    if let Some(faults) = assignment.means.program {
-        return program::grade_program(
-            &condition,
-            faults,
-            start,
-            &opened.link(LinkEncoding::Readable),
-            language,
-        );
+    let condition = parse_condition(assignment, language)?;
+    if assignment.means.program.is_some() {
+        let task = ProgramTask::new(&condition, assignment.means, start, language)?;
+        return task.grade(&opened.link(LinkEncoding::Readable));
     }
     let read = |link: &str| {
         LinkInterventions::from_link(link).map_err(|error: OpenError| error.explain(language))
@@ -120,6 +126,7 @@ pub(super) fn grade_run(
         means: count_by_category(&own, language),
         bounds: None,
         failure: None,
+        worlds: TaskWorlds::NONE,
     }
 }
 

@@ -1,12 +1,13 @@
-//! Grades programming tasks. An ordinary run of the program must reach the goal. Then the judge of
-//! all programs must find no counterexample, among runs with slow messages and those of the model
-//! checker with the allowed faults. All this is checked with the task's settings and with the
-//! defaults of its starter program.
+//! Grades programming tasks. An ordinary run of the program must reach the goal, also in each of the
+//! task's worlds. Then the judge of all programs must find no counterexample, among runs with slow
+//! messages and those of the model checker with the allowed faults. All this is checked with the
+//! task's settings and with the defaults of its starter program.
 
 use super::NO_TASK;
 use super::inputs::{self, Proposals};
 use super::refusal::Refusal;
 use super::rules::broken_rule;
+use super::worlds::Programs;
 use crate::{Condition, ConditionFacts, Link, Session, open_at_link_step, recent_events};
 use bivalent_engine::run::Parameter;
 use bivalent_protocols::own;
@@ -15,7 +16,7 @@ use bivalent_wire::search::schedule::{DELAY_ROUND, SEARCHES_PER_TASK_CHECK, Sear
 use bivalent_wire::words::{Language, LocalizedError, Phrase, join_sentences, list};
 use bivalent_wire::{
     EventKind, EventView, FaultBudget, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt,
-    Verdict,
+    TaskRestrictions, TaskWorlds, Verdict, VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 
@@ -33,31 +34,6 @@ const STAMPS_MISSING: Phrase = phrase!(
     "The clock condition needs timestamps: the program must send messages, and call `stamp` for every send and every receive.",
     "检查时钟条件需要时间戳：程序必须发送消息，并且在每次发送和接收时都调用 `stamp`。"
 );
-
-/// Grades the program in the URL `solution` against the task whose starting scenario is the URL
-/// `start`.
-pub fn grade_program(
-    condition: &Condition,
-    faults: FaultBudget,
-    start: &str,
-    solution: &str,
-    language: Language,
-) -> Result<TaskAttempt, String> {
-    let read = |link: &str| Link::read(link).map_err(|error| error.explain(language));
-    let (start, solution) = (read(start)?, read(solution)?);
-    if !own::is_user_program(&start.scenario) {
-        return Err(NO_TASK.say(language).to_owned());
-    }
-    if let Some(why) = broken_rule(&start, &solution, language) {
-        return Ok(Refusal::without_run(why).into());
-    }
-
-    let task = ProgramTask { start, condition, faults, language };
-    Ok(match task.check(code_of(&solution))? {
-        Ok(bounds) => TaskAttempt { solved: true, bounds: Some(bounds), ..TaskAttempt::default() },
-        Err(refusal) => refusal.into(),
-    })
-}
 
 /// Returns the ordinary run of the program in `solution` at its last step, as the task that begins
 /// at `start` runs it.
@@ -94,23 +70,77 @@ fn with_program(start: &Link, code: &str, settings: &Settings) -> Option<Link> {
 }
 
 pub(super) struct ProgramTask<'a> {
-    start: Link,
-    condition: &'a Condition,
+    pub start: Link,
+    pub condition: &'a Condition,
     pub faults: FaultBudget,
+    pub worlds: TaskWorlds,
     pub language: Language,
 }
 
-impl ProgramTask<'_> {
+impl<'a> ProgramTask<'a> {
+    /// Reads the task whose starting scenario is the URL `start`.
+    pub fn new(
+        condition: &'a Condition,
+        means: TaskRestrictions,
+        start: &str,
+        language: Language,
+    ) -> Result<Self, String> {
+        let start = Link::read(start).map_err(|error| error.explain(language))?;
+        let faults = means.program.filter(|_| own::is_user_program(&start.scenario));
+        let faults = faults.ok_or(NO_TASK.say(language))?;
+        Ok(Self { start, condition, faults, worlds: means.worlds, language })
+    }
+
+    /// Grades the program in the URL `solution`.
+    pub fn grade(&self, solution: &str) -> Result<TaskAttempt, String> {
+        let solution = Link::read(solution).map_err(|error| error.explain(self.language))?;
+        if let Some(why) = broken_rule(&self.start, &solution, self.language) {
+            return Ok(Refusal::without_run(why).into());
+        }
+
+        Ok(match self.check(code_of(&solution))? {
+            Ok(bounds) => {
+                TaskAttempt { solved: true, bounds: Some(bounds), ..TaskAttempt::default() }
+            }
+            Err(refusal) => refusal.into(),
+        })
+    }
+
+    /// Returns the worlds that the program in the URL `solution` passes with all settings.
+    pub fn worlds_for(&self, solution: &str) -> Result<TaskWorlds, String> {
+        let solution = Link::read(solution).map_err(|error| error.explain(self.language))?;
+        let mut all_settings = self.settings().to_vec();
+        all_settings.dedup();
+
+        let mut worlds = TaskWorlds::ALL;
+        for settings in &all_settings {
+            worlds = self.passed_worlds(&self.programs(code_of(&solution), settings)?, worlds)?;
+        }
+        Ok(worlds)
+    }
+
+    /// Returns the task's settings, and the defaults of its starter program.
+    fn settings(&self) -> [Settings; 2] {
+        let given = settings_of(&self.start, |_, value| value);
+        [given, settings_of(&self.start, |parameter, _| parameter.format(parameter.default))]
+    }
+
+    fn programs(&self, code: &str, settings: &Settings) -> Result<Programs, String> {
+        let link_of = |code: &str| {
+            with_program(&self.start, code, settings).ok_or(NO_TASK.say(self.language))
+        };
+        Ok(Programs { starter: link_of(code_of(&self.start))?, solution: link_of(code)? })
+    }
+
     /// Checks a program with the task's settings, and with the defaults of its starter program.
     fn check(&self, code: &str) -> Result<Checked, String> {
         let language = self.language;
-        let given = settings_of(&self.start, |_, value| value);
+        let [given, defaults] = self.settings();
         let bounds = match self.check_with_inputs(code, &given)? {
             Ok(bounds) => bounds,
             refused => return Ok(refused),
         };
 
-        let defaults = settings_of(&self.start, |parameter, _| parameter.format(parameter.default));
         if defaults == given {
             return Ok(Ok(bounds));
         }
@@ -130,20 +160,17 @@ impl ProgramTask<'_> {
     /// again with those in place of its own.
     fn check_with_inputs(&self, code: &str, settings: &Settings) -> Result<Checked, String> {
         let language = self.language;
-        let link_of = |code: &str| with_program(&self.start, code, settings);
-        let no_task = || NO_TASK.say(language).to_owned();
-        let (starter, link) =
-            link_of(code_of(&self.start)).zip(link_of(code)).ok_or_else(no_task)?;
-        if let Some(refusal) = self.check_ordinary_run(&link, &starter)? {
+        let programs = self.programs(code, settings)?;
+        if let Some(refusal) = self.check_ordinary_run(&programs)? {
             return Ok(Err(refusal));
         }
 
-        let wanted = Proposals::of_task(&starter);
-        if wanted.are_made_by(&link) {
-            return self.check_other_runs(&link);
+        let wanted = Proposals::of_task(&programs.starter);
+        if wanted.are_made_by(&programs.solution) {
+            return self.check_other_runs(&programs);
         }
 
-        let supplied = wanted.supplied_to(&link).ok_or_else(no_task)?;
+        let supplied = wanted.supplied_to(&programs.solution).ok_or(NO_TASK.say(language))?;
         if let Some((p, value)) = wanted.silent_process(&supplied) {
             return Ok(Err(Refusal::without_run(say!(
                 language,
@@ -153,10 +180,11 @@ impl ProgramTask<'_> {
         }
 
         // A failure with the program's own proposals is easier to understand.
-        if let Err(refusal) = self.check_other_runs(&link)? {
+        if let Err(refusal) = self.check_other_runs(&programs)? {
             return Ok(Err(refusal));
         }
-        let checked = match self.check_ordinary_run(&supplied, &starter)? {
+        let supplied = Programs { solution: supplied, ..programs };
+        let checked = match self.check_ordinary_run(&supplied)? {
             Some(refusal) => Err(refusal),
             None => self.check_other_runs(&supplied)?,
         };
@@ -174,9 +202,9 @@ impl ProgramTask<'_> {
         open_at_link_step(link.clone()).map_err(|error| error.explain(self.language))
     }
 
-    /// Checks that the ordinary run of the program in `link` reaches the goal.
-    fn check_ordinary_run(&self, link: &Link, starter: &Link) -> Result<Option<Refusal>, String> {
-        let language = self.language;
+    /// Checks that the ordinary run of the solution reaches the goal.
+    fn check_ordinary_run(&self, programs: &Programs) -> Result<Option<Refusal>, String> {
+        let (Programs { starter, solution: link }, language) = (programs, self.language);
         let end = link.scenario.at + ORDINARY_RUN_STEPS;
 
         let mut run = self.open(link)?;
@@ -185,7 +213,13 @@ impl ProgramTask<'_> {
             return Ok(Some(Refusal::without_run(why)));
         }
         if !self.condition.holds(&ConditionFacts::of(&mut run)) {
-            return Ok(Some(Refusal::of_ordinary_run(&mut run, self.condition, language)));
+            let violated = run.first(VerdictStatus::Violated).map(|(name, _)| name);
+            return Ok(Some(Refusal::of_ordinary_run(
+                &mut run,
+                self.condition,
+                violated,
+                language,
+            )));
         }
 
         let mut starter = self.open(starter)?;
@@ -193,24 +227,29 @@ impl ProgramTask<'_> {
         Ok(self.omission(&run, &starter))
     }
 
-    /// Checks that the program in `link` has no counterexample.
-    fn check_other_runs(&self, link: &Link) -> Result<Checked, String> {
+    /// Checks that the solution passes the task's worlds, and has no counterexample.
+    fn check_other_runs(&self, programs: &Programs) -> Result<Checked, String> {
+        let link = &programs.solution;
         let mut run = self.open(link)?;
         if let Some(why) = run.already_violated(self.language) {
             let property = crate::what_if::failure::violated(&run).unwrap_or_default();
             return Ok(Err(Refusal::of_run(&run, property, why)));
         }
 
+        if let Some(refusal) = self.check_worlds(programs)? {
+            return Ok(Err(refusal));
+        }
+
         let checked = self.search(&mut run)?;
         if checked.is_err() {
             return Ok(checked);
         }
-        Ok(self.check_clocks(link, &run)?.map_or(checked, Err))
+        Ok(self.check_racing_clock(link)?.map_or(checked, Err))
     }
 
     /// Refuses an ordinary `run` that leaves out events of the `starter`'s. The clock condition and
     /// total order compare only the events that happen, so it could otherwise satisfy them.
-    fn omission(&self, run: &Session, starter: &Session) -> Option<Refusal> {
+    pub(super) fn omission(&self, run: &Session, starter: &Session) -> Option<Refusal> {
         let language = self.language;
         if !stamps_all_messages(run) && stamps_all_messages(starter) {
             let why = STAMPS_MISSING.say(language).to_owned();
@@ -292,7 +331,7 @@ fn stamps_all_messages(run: &Session) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
     use bivalent_engine::run::Scenario;
     use bivalent_wire::fragment::{pack, unpack};
@@ -300,6 +339,17 @@ mod tests {
     const START: &str = "def on_start():\n    if me == 0:\n        propose(1)\n        send(everyone, \"tell\", 1)\n\n\
         def on_tell(sender, value):\n    pass\n\n\
         def eventually_done(processes):\n    return all(p.decided == 1 for p in processes)\n";
+
+    pub fn grade_program(
+        condition: &Condition,
+        faults: FaultBudget,
+        start: &str,
+        solution: &str,
+        language: Language,
+    ) -> Result<TaskAttempt, String> {
+        let means = TaskRestrictions { program: Some(faults), ..TaskRestrictions::default() };
+        ProgramTask::new(condition, means, start, language)?.grade(solution)
+    }
 
     fn tried(source: &str) -> TaskAttempt {
         let link = |source: &str| format!("#v1/own?n=3&code={}", pack(source));

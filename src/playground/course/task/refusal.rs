@@ -34,7 +34,10 @@ impl Refusal {
 
     /// Refuses a program because of `run` up to its current step, which fails `property`.
     pub fn of_run(run: &Session, property: &str, why: String) -> Self {
-        let is_violated = run.first(VerdictStatus::Violated).is_some_and(|it| it.0 == property);
+        let is_violated = run
+            .verdicts(Language::English)
+            .iter()
+            .any(|(name, verdict)| *name == property && verdict.status == VerdictStatus::Violated);
         let finding = Counterexample {
             headline: why.clone(),
             told: why.clone(),
@@ -49,18 +52,24 @@ impl Refusal {
         Self { why, failure: Some(Box::new(ShownFinding { finding, link: run.link().text() })) }
     }
 
-    /// Explains an ordinary run that has not met `condition` by its current step. A violation ends
-    /// the run at its step.
-    pub fn of_ordinary_run(run: &mut Session, condition: &Condition, language: Language) -> Self {
-        let violation = run.first(VerdictStatus::Violated);
-        if let Some((_, step)) = violation {
+    /// Explains an ordinary run that has not met `condition` by its current step. If a property is
+    /// `violated`, that is the reason, and the run ends at its violation unless another came earlier.
+    pub fn of_ordinary_run(
+        run: &mut Session,
+        condition: &Condition,
+        violated: Option<&str>,
+        language: Language,
+    ) -> Self {
+        if let Some((name, step)) = run.first(VerdictStatus::Violated)
+            && violated == Some(name)
+        {
             run.seek(step);
         }
 
         let step = run.at();
         let properties = run.view_without_outcome(language).lanes;
-        let failed = properties.iter().find(|property| match violation {
-            Some((name, _)) => property.name == name,
+        let failed = properties.iter().find(|property| match violated {
+            Some(name) => property.name == name,
             None => {
                 property.verdict != VerdictStatus::Holds
                     && condition.properties().any(|name| name == property.name)
@@ -80,7 +89,7 @@ impl Refusal {
         };
 
         let title = as_noun(&failed.name, &failed.title, language);
-        let headline = match violation {
+        let headline = match violated {
             Some(_) => {
                 say!(language, "An ordinary run violates {title}.", "普通的运行就违反了{title}。")
             }

@@ -17,7 +17,7 @@
 
 use super::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
-    Submission, TaskRestrictions, TaskSpec,
+    Submission, TaskRestrictions, TaskSpec, World,
 };
 use crate::fragment::{as_written, unseal};
 use crate::{AnswerOption, FaultBudget};
@@ -62,7 +62,8 @@ impl TaskRestrictions {
             let FaultBudget { timeouts, crashes, duplicates, .. } = faults;
             format!("program.{timeouts}.{crashes}.{duplicates}")
         });
-        flags.chain(most).chain(program).collect::<Vec<_>>().join(" ")
+        let worlds = self.worlds.iter().map(World::name);
+        flags.chain(most).chain(program).chain(worlds).collect::<Vec<_>>().join(" ")
     }
 
     fn read(text: &str) -> Option<Self> {
@@ -80,9 +81,9 @@ impl TaskRestrictions {
                     let [timeouts, crashes, duplicates] = counts[..] else { return None };
                     means.program = Some(FaultBudget { timeouts, crashes, duplicates, lies: 0 });
                 }
-                // A restriction from a newer version. The task cannot be graded without
-                // understanding it.
-                _ => return None,
+                // Any other word is a restriction from a newer version. The task cannot be graded
+                // without understanding it.
+                _ => means.worlds.insert(World::from_name(word)?),
             }
         }
         Some(means)

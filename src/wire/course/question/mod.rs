@@ -4,8 +4,10 @@ mod encoding;
 mod marking;
 #[cfg(test)]
 mod tests;
+mod worlds;
 
 pub use encoding::without_question;
+pub use worlds::{TaskWorlds, World, WorldKind};
 
 use crate::words::LocalizedError;
 use crate::{AnswerOption, FaultBudget};
@@ -83,6 +85,8 @@ pub struct TaskRestrictions {
     /// For a programming task: the fault budget within which the model checker must find no
     /// violation.
     pub program: Option<FaultBudget>,
+    /// For a programming task: the worlds in which a solution is also run.
+    pub worlds: TaskWorlds,
 }
 
 impl TaskRestrictions {

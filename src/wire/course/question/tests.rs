@@ -77,6 +77,7 @@ fn all_question_fields_round_trip() {
         setup: true,
         search: true,
         program: Some(FaultBudget { timeouts: 2, crashes: 1, ..FaultBudget::default() }),
+        worlds: TaskWorlds::ALL,
     };
     let hint = Some("Wait.".to_owned());
     let task = TaskSpec { condition: "decided = 0".to_owned(), means, hint };
