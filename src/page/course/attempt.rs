@@ -2,18 +2,18 @@
 
 use crate::platform::client::WorkerConnection;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, Command, TaskAttempt};
+use bivalent_wire::{Answer, Command, TaskAttempt, TaskWorlds};
 use yew::prelude::*;
 
-/// Checks whether the program encoded in the URL `program` solves a task. Returns `None` until the
-/// result is known.
+/// Checks whether the program encoded in the URL `program` solves a task, and gives the `worlds` of
+/// its [`TaskAttempt`] if so. Returns `None` until the result is known.
 #[hook]
 pub fn use_attempt_result(
     program: Option<String>,
     task: Option<String>,
     language: Language,
-) -> Option<Result<(), String>> {
-    let judged = use_state_eq(|| None::<Result<(), String>>);
+) -> Option<Result<TaskWorlds, String>> {
+    let judged = use_state_eq(|| None::<Result<TaskWorlds, String>>);
     let work = use_mut_ref(|| None::<WorkerConnection>);
     use_effect_with((program.zip(task), language), {
         let judged = judged.setter();
@@ -23,7 +23,9 @@ pub fn use_attempt_result(
                 let commands = vec![Command::Open { link }, Command::Attempt { task }];
                 WorkerConnection::for_commands(*language, commands, move |answer| {
                     judged.set(match answer {
-                        Ok(Answer::Attempted(TaskAttempt { solved: true, .. })) => Some(Ok(())),
+                        Ok(Answer::Attempted(TaskAttempt { solved: true, worlds, .. })) => {
+                            Some(Ok(worlds))
+                        }
                         Ok(Answer::Attempted(attempt)) => {
                             Some(Err(attempt.refused.unwrap_or_default()))
                         }

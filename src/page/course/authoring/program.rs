@@ -136,10 +136,11 @@ pub fn ProgramForm(props: &ProgramFormProps) -> Html {
                 _ if program.solution.trim().is_empty() => status_line(INCOMPLETE.say(language)),
                 _ if refused.is_some() => html! { <p class="warning" role="status">{ refused }</p> },
                 (Some(_), Some(Err(why)), _) => html! { <p class="warning" role="status">{ why }</p> },
-                (Some(_), Some(Ok(())), Some(Ok(()))) => {
+                (Some(_), Some(Ok(_)), Some(Ok(_))) => {
                     html! { <p class="warning" role="status">{ ALREADY_SOLVED.say(language) }</p> }
                 }
-                (Some((goal, _)), Some(Ok(())), Some(Err(_))) => {
+                (Some((goal, _)), Some(Ok(worlds)), Some(Err(_))) => {
+                    let means = TaskRestrictions { worlds, ..means };
                     render_question_url(given, draft.question(goal.clone(), means), &given.link, INCOMPLETE.say(language))
                 }
                 _ => status_line(TRYING.say(language)),

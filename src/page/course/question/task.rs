@@ -88,7 +88,7 @@ pub fn HandedInResult(TaskSectionProps { asked, link, is_solved, .. }: &TaskSect
     let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.opened, subject);
 
     let why = match graded {
-        Some(Ok(())) => return render_success_status(language, true),
+        Some(Ok(_)) => return render_success_status(language, true),
         Some(Err(why)) => Some(why),
         None if is_program => {
             return html! { <p class="quiet" role="status">{ GRADING.say(language) }</p> };
