@@ -8,8 +8,7 @@ use bivalent_playground::export::{
     ExportWarning, Film, export, export_figure, export_history, export_overlay, figure_warnings,
     rasterize, run_warnings,
 };
-use bivalent_playground::{Document, Link, redact};
-use bivalent_wire::block::Block;
+use bivalent_playground::{Document, Link, without_hidden_events};
 use bivalent_wire::figure::GifSummary;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::say;
@@ -153,19 +152,6 @@ pub fn open_document(
         Document::Lab(_) => {}
     }
     Ok(document)
-}
-
-/// Returns a link without the events of its trace that the figure or `--to` hides, because most
-/// formats quote their link.
-fn without_hidden_events(
-    link: &str,
-    to: Option<u32>,
-    language: Language,
-) -> Result<String, String> {
-    let Ok(mut block) = Block::of_link(link, language) else { return Ok(link.to_owned()) };
-    let (source, last) = (block.trace.clone(), to.max(block.figure.to));
-    redact(&mut block, last, language)?;
-    Ok(if block.trace == source { link.to_owned() } else { block.link() })
 }
 
 fn make_file(

@@ -37,7 +37,7 @@ pub use gallery::failure_tables;
 pub use gallery::{
     catalog, failure_table_row, first_link, gallery, plain_link, read_glossary, search_indexes,
 };
-pub use notation::block::{main_blocks, redact, to_block};
+pub use notation::block::{main_blocks, to_block, without_hidden_events};
 pub use opened::Document;
 pub use session::{
     Session, import, json, open, open_at_link_step, open_at_start, recent_events, restore, salvage,

@@ -445,3 +445,20 @@ fn history_round_trips_through_jepsen_edn_with_the_same_verdicts() {
         error(&mut worker, Command::Export { format, figure }).contains("no operation history")
     );
 }
+
+#[test]
+fn export_of_a_trace_up_to_a_step_has_none_of_its_later_text() {
+    let mut worker = Worker::default();
+    let text = "sequenceDiagram\nA->>B: login\nB->>C: secret\n".to_owned();
+    view(&mut worker, Command::Import { text });
+
+    for (step, is_whole) in [(2, false), (4, true)] {
+        view(&mut worker, Command::Seek { step });
+        let export =
+            Command::Export { format: ExportFormat::Mermaid, figure: FigureOptions::default() };
+        let Answer::File(file) = ask(&mut worker, export) else { panic!("no file") };
+        let FileContent::Text(text) = file.content else { panic!("Mermaid is text") };
+        assert!(text.contains("login"), "{text}");
+        assert_eq!(text.contains("secret"), is_whole, "{text}");
+    }
+}

@@ -17,7 +17,7 @@ pub use convert::to_block;
 pub use locate::{locate_figure_error, located_figure_warnings};
 pub use pasted::main_blocks;
 pub(super) use pasted::read_pasted;
-pub use redact::redact;
+pub use redact::without_hidden_events;
 pub(crate) use resolver::has_property;
 
 use self::resolver::{Finding, ReadFile, Resolver};

@@ -8,7 +8,11 @@ use bivalent_wire::words::Language;
 ///
 /// # Errors
 /// Returns the reason why the rest would be no diagram.
-pub fn redact(block: &mut Block, last: Option<u32>, language: Language) -> Result<(), String> {
+pub(super) fn redact(
+    block: &mut Block,
+    last: Option<u32>,
+    language: Language,
+) -> Result<(), String> {
     let hidden = &block.figure.hidden;
     if last.is_none() && hidden.is_empty() {
         return Ok(());
@@ -22,4 +26,20 @@ pub fn redact(block: &mut Block, last: Option<u32>, language: Language) -> Resul
         block.set_link_field("at", &at.min(last).to_string());
     }
     Ok(())
+}
+
+/// Returns a link without the events of its trace that its figure hides, or that follow the step `to`.
+/// Most formats of export quote their link.
+///
+/// # Errors
+/// Returns the reason why the rest would be no diagram.
+pub fn without_hidden_events(
+    link: &str,
+    to: Option<u32>,
+    language: Language,
+) -> Result<String, String> {
+    let Ok(mut block) = Block::of_link(link, language) else { return Ok(link.to_owned()) };
+    let (source, last) = (block.trace.clone(), to.max(block.figure.to));
+    redact(&mut block, last, language)?;
+    Ok(if block.trace == source { link.to_owned() } else { block.link() })
 }

@@ -2,7 +2,7 @@
 
 use super::captions::Steps;
 use super::program::{Program, link_warnings};
-use super::redact;
+use super::redact::redact;
 use super::source::Source;
 use crate::parts::HISTORIES;
 use crate::what_if::{FailureSearch, FixError, OnProgress, SearchEnd, failure, search_for_failure};
