@@ -210,9 +210,8 @@ impl Challenge {
         let last = attempt.last_step(self.start.at);
         let is_final = |verdict: ChallengeVerdict| verdict.step <= last;
 
-        if attempt.is_repaired || !can_go_on {
-            (None, judge())
-        } else if self.is_stepped() && judge().is_some_and(is_final) {
+        let is_over = attempt.is_repaired || !can_go_on;
+        if is_over || self.is_stepped() && judge().is_some_and(is_final) {
             (None, judge())
         } else if step <= last {
             (Some(last), None)

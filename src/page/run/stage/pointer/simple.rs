@@ -4,6 +4,7 @@
 use super::{Attention, DragSource, DragState, PointerController, StageTarget, is_dragging};
 use crate::platform::touch::is_second_finger;
 use crate::platform::{browser, press};
+use crate::run::menu::floating::refuse_click;
 use crate::run::stage::offer::{Click, Offer};
 use crate::state::{PageAction, Selection, SelectionAction};
 use bivalent_draw::Point;
@@ -137,7 +138,12 @@ impl PointerController {
                 }
                 self.carry_out(click, item);
             }
-            None => self.session.dispatch(SelectionAction::Deselect),
+            None => {
+                self.session.dispatch(SelectionAction::Deselect);
+                if matches!(item, Selection::Process(_) | Selection::Message(_)) {
+                    refuse_click(&self.session);
+                }
+            }
         }
     }
 
