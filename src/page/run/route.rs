@@ -43,13 +43,14 @@ pub fn route_panel(
         (Some(join), _) => Some(panel.join(join)),
         (_, lookup) => lookup.map(|lookup| panel.lookup(lookup)),
     };
+    // Below a route, the tables of a crashed node would seem to explain it.
+    let is_up = |p: &u32| view.process(*p).is_some_and(|node| !node.status.is_down());
+    let shows_cited = space.cited.iter().any(|p| route.is_none() || is_up(p));
     let rest = match &route {
         _ if space.spread.is_some() => spread_by_unit(view, space, page.language),
         None if has_slices => spread_by_unit(view, space, page.language),
         _ if let Some(repair) = &space.repair => panel.repair(repair),
-        _ if !space.cited.is_empty() && !has_slices && !space.is_tree => {
-            panel.cited_tables(route.is_some())
-        }
+        _ if shows_cited && !has_slices && !space.is_tree => panel.cited_tables(route.is_some()),
         None => panel.node_tables(),
         Some(_) => Html::default(),
     };
