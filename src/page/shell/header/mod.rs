@@ -175,6 +175,9 @@ fn more_menu(page: &PageContext, props: &HeaderProps, is_narrow: bool, has_tabs:
                     if has_tabs {
                         <nav aria-label={SECTIONS.say(language)}>{ for tabs.map(tab_row) }</nav>
                     }
+                    if is_narrow && is_open {
+                        { tools::playback_rows(page, toggle(page, Menu::More).reform(|()| false)) }
+                    }
                     if is_narrow && props.can_search {
                         { session_button(&page.session, "tool", search, find_counterexample) }
                     }

@@ -1,6 +1,6 @@
 //! The header's tools: the language, *Share*, and those in its menu.
 
-use crate::components::{icons, labelled, session_button};
+use crate::components::{icons, labelled, session_button, speed_select};
 use crate::context::PageContext;
 use crate::manual::ManualPage;
 use crate::platform::browser;
@@ -41,6 +41,26 @@ pub fn dialog_row(page: &PageContext, icon: Html, label: Phrase, dialog: Dialog)
         session.dispatch(LayoutAction::OpenDialog(dialog));
     };
     session_button(&page.session, "tool", labelled(icon, label.say(page.language)), open)
+}
+
+/// Renders the controls of playback for which a short phone has no room beside the timeline. The
+/// style sheet decides where they appear.
+pub fn playback_rows(page: &PageContext, close: Callback<()>) -> Html {
+    let (state, language) = (page.session.state(), page.language);
+    let Some(view) = state.run_view() else { return Html::default() };
+
+    let opening = view.screen.opening.clone();
+    let start_over = move |session: &SessionHandle| {
+        close.emit(());
+        session.navigate_to(&opening, true);
+    };
+    let label = labelled(icons::skip_to_start(), texts::START_OVER_LABEL.say(language));
+    html! {
+        <div class="playback-rows">
+            { session_button(&page.session, "tool", label, start_over) }
+            { speed_select(&page.session, language, state.playback.speed) }
+        </div>
+    }
 }
 
 /// Renders the rows that the menu has on every screen.
