@@ -139,8 +139,8 @@ test("a phone's pictures show what the text names", async (t) => {
   for (const [address, selector, hasText] of [
     ["log&beat=behind", ".lesson-log", "cmd 7"],
     ["log&beat=overwrite", ".lesson-log", "cmd 8"],
-    ["log&beat=catch-up", ".token .said", "cmd 9"],
-    ["paxos&beat=rival", ".token .said", "6"],
+    ["log&beat=catch-up", ".token .name-tag:visible", "cmd 9"],
+    ["paxos&beat=rival", ".token .name-tag:visible", "6"],
     ["liars&beat=confirm", ".glance", "prepared"],
     ["failures&beat=failure", ".stage", "p2"],
   ]) {

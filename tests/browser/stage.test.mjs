@@ -83,7 +83,7 @@ test("messages on one way lie beside each other, and many are one with their num
       return link.split(`dup.${name}`).length - 1 >= copies || /v1z/.test(link);
     }, "a copy");
   }
-  await until(async () => (await page.locator(".token .count").allTextContents()).join() === "×5", "a bundle");
+  await until(async () => (await page.locator(".token .count").allTextContents()).join() === "(+4)", "a bundle");
   await page.locator(`[data-message^="${name}"] [role=button]`).first().focus();
   await page.keyboard.press("Enter");
   await until(async () => (await menu(page).locator(".beside .row").count()) === 4, "the others");
@@ -98,7 +98,7 @@ test("no message hides a process, and words cover neither tokens nor processes",
     const covered = await page.evaluate(() => {
       const box = (element) => element.getBoundingClientRect();
       const shown = (element) => getComputedStyle(element).visibility === "visible";
-      const said = [...document.querySelectorAll(".token .said")].filter(shown).map(box);
+      const said = [...document.querySelectorAll(".token .marker, .token .name-tag")].filter(shown).map(box);
       const labels = [...document.querySelectorAll(".glance")].filter(shown).map(box);
       const bodies = [...document.querySelectorAll(".process .body")].map(box);
       const meets = (a, b) =>
@@ -130,7 +130,7 @@ test("the words of messages, of links and of parts cover each other nowhere, als
       await until(async () => (await step(page)) === taken + 1, "a step");
       const covered = await page.evaluate(() => {
         const shown = (element) => getComputedStyle(element).visibility === "visible";
-        const words = [...document.querySelectorAll(".said, .link-label, .region-name")]
+        const words = [...document.querySelectorAll(".marker, .name-tag, .link-label, .region-name")]
           .filter(shown)
           .map((element) => [element.textContent, element.getBoundingClientRect()]);
         const meets = (a, b) =>

@@ -3,7 +3,7 @@
 use bivalent::draw::{
     Look, Point, PreviousFrame, ProcessDrag, Selection, Size, StageHighlights, StageLayout,
     StageScene, StageViewport, Surface, SvgElement, draw_drag_callout, draw_drag_marks, draw_links,
-    draw_process, draw_still_timers, draw_tracks,
+    draw_process, draw_still_timers, draw_tail,
 };
 use bivalent::session::{gallery, open};
 use bivalent::wire::presentation::ViewKind;
@@ -241,8 +241,8 @@ fn violation_rings_its_processes_and_fades_all_but_delayed_messages() {
         let rings = (0..picture.points.len()).map(|id| count(&process(&picture, id), "proves"));
         assert!(rings.sum::<usize>() >= 2, "{name}");
 
-        let tracks = draw_tracks(&picture);
-        assert_eq!(tracks.iter().all(|it| count(it, "faded") == 1), fades, "{name}");
+        let mut tails = picture.drawn_tokens().filter_map(|token| draw_tail(&picture, token));
+        assert_eq!(tails.all(|it| count(&it, "faded") == 1), fades, "{name}");
     }
 }
 

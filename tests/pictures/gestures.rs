@@ -109,12 +109,12 @@ fn dropped_message_leaves_its_value_and_a_label() {
 }
 
 #[test]
-fn crash_leaves_one_cross_on_each_link() {
+fn crash_leaves_one_cross_and_one_for_each_message_that_it_destroys() {
     let link = "#v1/attempts?n=3&crashes=stop.lost.lost.lost&rule=all-but-one&do=4:crash.2";
     let picture = &lay_out(&mut run_at(link, 8), DESK);
     let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
     assert_eq!(picture.view.losses.len(), 4);
-    assert_eq!(texts(&draw_links(&scene).labels), ["2 messages lost"; 2]);
+    assert_eq!(texts(&draw_links(&scene).labels), ["2 lost", "Z", "lost", "Z", "lost"]);
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn slow_leader_has_one_marker_on_each_link() {
 }
 
 #[test]
-fn heartbeat_has_no_words_unless_it_is_delayed() {
+fn heartbeat_is_named_as_delayed_once_it_is() {
     let words = |run: &mut Session| -> Vec<String> {
         let picture = &lay_out(run, DESK);
         let scene =
@@ -143,11 +143,11 @@ fn heartbeat_has_no_words_unless_it_is_delayed() {
             .collect()
     };
     let mut run = run_at("#v1/raft", 200);
-    assert_eq!(words(&mut run), [""; 0]);
+    assert!(!words(&mut run).contains(&"delayed".to_owned()));
     let id = run.view(English).messages[0].id.clone();
     run.act(&format!("delay.{id}.100")).expect("it is in flight");
     assert!(run.view(English).message(&id).is_some_and(|message| message.is_delayed));
-    assert!(!words(&mut run).is_empty());
+    assert!(words(&mut run).contains(&"delayed".to_owned()));
 }
 
 #[test]

@@ -55,7 +55,9 @@ fn no_label_is_in_the_layer_below_the_arrows() {
 #[test]
 fn exported_arrows_pass_behind_labels() {
     let svg = figure("#v1/paxos?at=2&fig-from=1&fig-view=stage");
-    let last_arrow = svg.rfind("stroke-width=\"1.1\"").expect("a message is in flight");
+    let last_arrow = svg
+        .rfind("fill=\"none\" stroke=\"#1b1b1a\" stroke-width=\"1.5\"")
+        .expect("a message is in flight");
     let first_name = svg.find(">p0<").expect("p0 is drawn");
     assert!(last_arrow < first_name, "{svg}");
 }
@@ -97,6 +99,6 @@ fn prepares_and_commits_differ_without_their_names() {
         let kind = &picture.view.messages[token.message_index].kind;
         colours.entry(kind).or_default().extend(classes);
     }
-    assert_eq!(Vec::from_iter(&colours["prepare"]), ["said phase-2"]);
-    assert_eq!(Vec::from_iter(&colours["commit"]), ["said phase-3"]);
+    assert_eq!(Vec::from_iter(&colours["prepare"]), ["token phase-2"]);
+    assert_eq!(Vec::from_iter(&colours["commit"]), ["token phase-3"]);
 }

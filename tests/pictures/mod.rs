@@ -10,6 +10,7 @@ mod labelled_diagram;
 mod legibility;
 mod network;
 mod results;
+mod tokens;
 mod trace_marks;
 mod value_bands;
 mod whole_diagram;

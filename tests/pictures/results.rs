@@ -3,8 +3,8 @@
 use crate::simulator::actions::{button, gesture, opening, play};
 use bivalent::draw::{
     DiagramPlan, EventCache, GridOptions, Look, PictureOptions, Point, PreviousFrame, Size,
-    StageHighlights, StageLayout, StageScene, StageViewport, Surface, SvgElement, draw_grid,
-    draw_links, draw_log_grid, draw_message, draw_process, draw_route, draw_run, draw_tracks,
+    StageHighlights, StageLayout, StageScene, StageViewport, Surface, SvgElement, draw_arrows,
+    draw_grid, draw_links, draw_log_grid, draw_message, draw_process, draw_route, draw_run,
 };
 use bivalent::session::{Session, gallery, open};
 use bivalent::wire::figure::Figure;
@@ -65,7 +65,7 @@ impl Frame {
         let drawing = SvgElement::new("g", "")
             .with_children(processes)
             .with_children(tokens.map(|token| draw_message(&scene, token, Point::ZERO, false, "")))
-            .with_children(draw_tracks(&layout))
+            .with_children(draw_arrows(&layout))
             .with_children([links.lines, links.labels]);
         Self { layout, drawing, language }
     }

@@ -14,8 +14,9 @@ const SLOW_LINE_SHARE: f64 = 0.09;
 /// The distance of the slow line from the top and from the bottom.
 const SLOW_LINE_MARGIN: f64 = 22.0;
 
-/// The least distance between a process's outline and the edge of the stage.
-const EDGE_GAP: f64 = 12.0;
+/// The least distance between a process's outline and the edge of the stage. A partition's outline
+/// fits into it.
+const EDGE_GAP: f64 = 16.0;
 
 /// The distance of a challenge's slow line from the process, in radii and at least in pixels.
 const NEAR_LINE_RADII: f64 = 2.0;

@@ -5,10 +5,12 @@ use super::drag::ProcessDrag;
 use super::executed::{Executed, ExecutedRows};
 use super::links::{link_label_areas, process_areas};
 use super::losses::LossMark;
+use super::marker::{is_routine, is_tampered_with};
 use super::motion::{Origin, Playhead, PreviousFrame, StageMotion, Trajectory};
+use super::name_tag::{Side, words_of};
+use super::naming::ShownName;
 use super::omissions::Omissions;
-use super::pill::{Pill, PillForm, is_routine, is_tampered_with};
-use super::placement::Spot;
+use super::placement::{Bundle, Spot};
 use super::process_label::ProcessLabel;
 use super::scale::link_legend_area;
 use super::small_overlay::IdLayout;
@@ -56,19 +58,15 @@ pub struct MessageToken {
     /// stack.
     pub count: usize,
     /// The index, within the channel, of the marker that is drawn for this message.
-    representative: usize,
+    pub(super) representative: usize,
     /// The message's waiting position.
     pub(super) rest: Spot,
-    /// The content of the marker; `None` in a crowd and for a hidden message.
-    pub(super) pill: Option<Pill>,
+    /// The side on which its name has stood in an earlier frame.
+    pub(super) side: Option<Side>,
+    /// The side on which its name has room while it waits.
+    pub(super) reserved: Option<Side>,
+    pub(super) name: Option<ShownName>,
     pub(super) trajectory: Trajectory,
-}
-
-impl MessageToken {
-    /// True if the marker is at its waiting position, and stays there during this step.
-    pub(super) fn is_waiting(&self, playhead: Playhead) -> bool {
-        self.trajectory.rests_at(self.rest.part, playhead)
-    }
 }
 
 /// The messages in transit from one process to another.
@@ -202,7 +200,9 @@ impl StageLayout {
         picture.process_areas = process_areas(&picture);
         picture.taken.extend(link_label_areas(&picture));
         picture.place_losses(before);
-        picture.channels = picture.build_channels(&links, before);
+        let origins = picture.origins(before);
+        picture.channels = picture.build_channels(&links, &origins, before.leads_to(view));
+        picture.place_names(&origins);
         picture
     }
 
@@ -216,18 +216,30 @@ impl StageLayout {
         self.labels.get(id as usize).is_some_and(Option::is_some)
     }
 
-    /// Returns the areas of the message markers at their waiting positions.
+    /// Returns the areas of the tokens and their names at their waiting positions.
     pub(super) fn message_areas(&self) -> Vec<Rect> {
         let mut areas = Vec::new();
+        if self.is_crowded {
+            return areas;
+        }
+
         for ChannelLayout { track, tokens, .. } in &self.channels {
             let waits =
                 |it: &&MessageToken| !self.moves_on_clock(&self.view.messages[it.message_index]);
-            for MessageToken { pill, rest, .. } in tokens.iter().filter(waits) {
-                let at = track.point_at(rest.part);
-                areas.extend(pill.as_ref().map(|pill| pill.bounds(at).translated_by(rest.offset)));
+            for token in tokens.iter().filter(|it| it.count > 0).filter(waits) {
+                let at = token.rest.on(track);
+                // A name may reach into the corners of the square around a round token.
+                let half = 0.85 * self.token_radius(&self.view.messages[token.message_index]);
+                areas.push(Rect::from_centre(at, half, half));
+                areas.extend(token.name.as_ref().map(|name| words_of(name.area).translated_by(at)));
             }
         }
         areas
+    }
+
+    /// Returns the tokens that are drawn: all but those behind the first of a queue.
+    pub fn drawn_tokens(&self) -> impl Iterator<Item = &MessageToken> {
+        self.channels.iter().flat_map(|channel| &channel.tokens).filter(|token| token.count > 0)
     }
 
     /// Returns the playback position at which this layout starts.
@@ -254,6 +266,11 @@ impl StageLayout {
     /// workbench.
     pub(super) fn is_plain_card(&self) -> bool {
         self.viewport.look.surface == Surface::Card && self.view.challenge.is_none()
+    }
+
+    /// True if the user delivers each message.
+    pub(super) fn is_delivered_by_hand(&self) -> bool {
+        self.view.challenge.as_ref().is_some_and(|it| it.is_stepped())
     }
 
     /// True if the picture shows only what its result is about.
@@ -349,9 +366,8 @@ impl StageLayout {
     ) {
         if !self.is_crowded {
             for token in &channel.tokens {
-                let Point { x, y } = channel.track.point_at(token.trajectory.at(playhead));
-                positions[token.message_index] =
-                    Point::new(x + token.rest.offset.x, y + token.rest.offset.y);
+                let spot = Spot { part: token.trajectory.at(playhead), ..token.rest };
+                positions[token.message_index] = spot.on(&channel.track);
             }
             return;
         }
@@ -379,18 +395,22 @@ impl StageLayout {
         }
     }
 
-    fn build_channels(&self, links: &[Vec<usize>], before: &PreviousFrame) -> Vec<ChannelLayout> {
+    /// Returns the tokens of each link. `follows` is true if the previous frame leads to this one.
+    fn build_channels(
+        &self,
+        links: &[Vec<usize>],
+        origins: &[Origin],
+        follows: bool,
+    ) -> Vec<ChannelLayout> {
         let messages = &self.view.messages;
-        let origins = self.origins(before);
-        let follows = before.leads_to(&self.view);
         let bundles =
-            if self.is_crowded { Vec::new() } else { self.place_messages(links, &origins) };
+            if self.is_crowded { Vec::new() } else { self.place_messages(links, origins) };
         let in_crowd = |(message, origin): (&MessageView, &Origin)| {
             let spread = message.sent_step.wrapping_mul(7).wrapping_add(message.to * 3) as usize;
             let part = REST_POSITIONS[spread % REST_POSITIONS.len()];
             origin.rest.unwrap_or(Spot { part, ..Spot::default() })
         };
-        let mut rests: Vec<Spot> = messages.iter().zip(&origins).map(in_crowd).collect();
+        let mut rests: Vec<Spot> = messages.iter().zip(origins).map(in_crowd).collect();
         for bundle in &bundles {
             bundle.members.iter().for_each(|index| rests[*index] = bundle.spot);
         }
@@ -402,7 +422,9 @@ impl StageLayout {
                 count: 1,
                 representative: nth,
                 rest: rests[index],
-                pill: None,
+                side: origins[index].side,
+                reserved: None,
+                name: None,
                 trajectory: self.trajectory(
                     &messages[index],
                     origins[index],
@@ -416,13 +438,7 @@ impl StageLayout {
                 self.stack(&mut channel);
             }
             for bundle in bundles.iter().filter(|bundle| link.contains(&bundle.members[0])) {
-                self.bundle(&mut channel, &bundle.members, bundle.form);
-            }
-            for token in channel.tokens.iter_mut().filter(|_| !self.is_crowded) {
-                let index = token.message_index;
-                if self.moves_on_clock(&messages[index]) {
-                    token.pill = Some(self.pill(&[index], self.moving_form(origins[index].form)));
-                }
+                self.bundle(&mut channel, bundle);
             }
             Some(channel)
         };
@@ -431,18 +447,18 @@ impl StageLayout {
 
     /// Gives messages one marker. During playback by steps, the message that arrives next travels
     /// alone.
-    fn bundle(&self, channel: &mut ChannelLayout, members: &[usize], form: PillForm) {
+    fn bundle(&self, channel: &mut ChannelLayout, bundle: &Bundle) {
         let is_playing = self.motion.is_some_and(|motion| motion.playing && !motion.on_clock);
         let coming = self.view.coming.as_ref().and_then(|coming| coming.message.as_ref());
         let leaves = |index: &usize| is_playing && coming == Some(&self.view.messages[*index].id);
         let (leaving, staying): (Vec<usize>, Vec<usize>) =
-            members.iter().copied().partition(leaves);
+            bundle.members.iter().copied().partition(leaves);
         for group in [leaving, staying] {
             let mut first = None;
             for (nth, token) in channel.tokens.iter_mut().enumerate() {
                 if group.contains(&token.message_index) {
                     token.count = if first.is_none() { group.len() } else { 0 };
-                    token.pill = first.is_none().then(|| self.pill(&group, form));
+                    token.reserved = bundle.side;
                     token.representative = *first.get_or_insert(nth);
                 }
             }
@@ -689,7 +705,7 @@ mod tests {
         let picture = playing(&view(1, all, Some("0-0")), &played(&first), false);
         let labels_at = |step: f64| -> Vec<Rect> {
             let playhead = at_step(step);
-            picture.shown_labels(&picture.message_positions(playhead), playhead)
+            picture.shown_names(&picture.message_positions(playhead), playhead)
         };
         for tick in 0..=20 {
             let labels = labels_at(1.0 + f64::from(tick) / 20.0);

@@ -1,23 +1,21 @@
-//! Draws the network links, showing which are lossy, slow or cut, and the regions of a partition.
+//! Draws the network links, showing which are lossy, slow or cut.
 
 use super::StageScene;
 use super::band::{draw_band_captions, draw_bands};
 use super::layout::{StageLayout, is_partitioned, partition_groups};
+use super::regions::{draw_regions, place_region_names};
 use super::selection::Selection;
 use super::small_overlay::draw_id_space;
 use super::track::Track;
 use super::traffic::draw_traffic_count;
 use super::viewport::StageViewport;
 use crate::scene::element::{SvgElement, group_element, path_element, text_element};
-use crate::scene::geometry::{
-    Point, Rect, convex_hull, distance_to_segment, hull_contains, point_at_turn, spanning_tree,
-    vector_length,
-};
+use crate::scene::geometry::{Point, Rect, vector_length};
 use crate::scene::id_spaces::id_space_of;
-use crate::scene::path::{line_path, primitive_path, round_to_tenths};
+use crate::scene::path::{line_path, primitive_path};
 use crate::scene::shape::end_bar_shape;
 use crate::scene::text::text_width;
-use bivalent_wire::words::{Language, Phrase, list, percent};
+use bivalent_wire::words::{Language, Phrase, percent};
 use bivalent_wire::{LinkQualityView, NetworkLinkView, RunView};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
@@ -35,29 +33,12 @@ const MAX_LABELLED_LINKS: usize = 12;
 /// A topology with at most this many links per process is drawn for any number of processes.
 const MAX_SPARSE_DEGREE: usize = 2;
 
-/// The largest partition group whose members are named in its label.
-const MAX_NAMED_MEMBERS: usize = 6;
-
 /// The font size of link labels.
 const LABEL_SIZE: f64 = 11.0;
 
 /// The candidate positions of a network link's label, as fractions of its length, in order of
 /// preference.
 const LABEL_POSITIONS: [f64; 7] = [0.3, 0.4, 0.22, 0.5, 0.6, 0.7, 0.8];
-
-/// The font size of the label of a partition's region.
-const NAME_SIZE: f64 = 12.0;
-
-/// The search for a position of a region's label around its centre: (rings, their spacing, points
-/// per ring).
-const NAME_RINGS: (u32, f64, u32) = (20, 8.0, 16);
-
-/// The padding of a partition's region around its processes. It encloses their quorum rings but not
-/// their labels.
-const MARGIN: f64 = 15.0;
-
-/// The distance to which messages extend sideways from a link.
-const MESSAGE_CLEARANCE: f64 = 18.0;
 
 /// One direction of a link.
 #[derive(Clone, Copy)]
@@ -109,15 +90,13 @@ pub fn draw_links(scene: &StageScene<'_>) -> LinkLayers {
     };
     let links = group_element("links").with_children(pairs.iter().filter_map(pair));
 
-    // An overlay marks the sides at its nodes.
-    let sides = if view.overlay.is_none() { &drawing.groups[..] } else { &[] };
-    let regions = sides.iter().map(|side| drawing.region(side));
-    let regions = (!sides.is_empty()).then(|| group_element("regions").with_children(regions));
-    let region_names = sides.iter().filter_map(|side| drawing.region_name(side, &mut taken));
+    let regions = draw_regions(picture);
+    let region_names = place_region_names(picture, &mut taken);
     let (ring, ring_labels) = id_space_of(view).and_then(|it| draw_id_space(scene, it)).unzip();
 
     let lines = regions.into_iter().chain(draw_bands(picture)).chain(ring).chain([links]);
     let labels = region_names
+        .into_iter()
         .chain(draw_band_captions(picture))
         .chain(draw_traffic_count(picture))
         .chain(ring_labels)
@@ -193,34 +172,6 @@ impl LinkPainter<'_> {
         let said = used.map(one).collect::<Vec<_>>().join(say!(language, "; ", "；").as_str());
         let stop = say!(language, ". ", "。");
         format!("{said}{stop}{}", LINK_HINT.say(language))
-    }
-
-    /// Draws a rounded region around a group of processes that can still communicate.
-    fn region(&self, ids: &[u32]) -> SvgElement {
-        let picture = self.scene.picture;
-        let points = members(&picture.points, ids);
-        let wide = 2.0 * (picture.viewport.radius + MARGIN);
-        let shape = outline(&picture.points, ids, &points, wide / 2.0);
-        group_element("region").with_children([
-            path_element("region-edge", &shape)
-                .with_attribute("stroke-width", round_to_tenths(wide + 2.5)),
-            path_element("region-inside", &shape)
-                .with_attribute("stroke-width", round_to_tenths(wide)),
-        ])
-    }
-
-    /// Draws the name of a region if it has room, and adds its area to `taken`.
-    fn region_name(&self, ids: &[u32], taken: &mut Vec<Rect>) -> Option<SvgElement> {
-        let picture = self.scene.picture;
-        if picture.viewport.is_simple {
-            return None;
-        }
-
-        let points = members(&picture.points, ids);
-        let name = region_label(self.view, self.scene.language, ids);
-        let position = name_position(&picture.viewport, &points, &name, taken)?;
-        taken.push(name_bounds(position, &name));
-        Some(text_element("region-name", position, name))
     }
 }
 
@@ -362,10 +313,6 @@ pub fn describe_link_quality(language: Language, quality: &LinkQualityView) -> S
     })
 }
 
-fn members(points: &[Point], group: &[u32]) -> Vec<Point> {
-    group.iter().filter_map(|id| points.get(*id as usize).copied()).collect()
-}
-
 /// Returns the areas of the processes and their labels.
 pub fn process_areas(picture: &StageLayout) -> Vec<Rect> {
     let radius = picture.viewport.radius + 6.0;
@@ -379,92 +326,6 @@ pub fn link_label_areas(picture: &StageLayout) -> Vec<Rect> {
     let mut taken = picture.process_areas.clone();
     let labels = labels((view, *language), (viewport, points), &taken);
     taken.extend(labels.iter().map(|label| label.bounds));
-    let has_names = view.overlay.is_none() && !viewport.is_simple;
-    for group in partition_groups(view).into_iter().filter(|_| has_names) {
-        let words = region_label(view, *language, &group);
-        let position = name_position(viewport, &members(points, &group), &words, &taken);
-        taken.extend(position.map(|position| name_bounds(position, &words)));
-    }
+    place_region_names(picture, &mut taken);
     taken.split_off(picture.process_areas.len())
-}
-
-fn name_bounds(Point { x, y }: Point, words: &str) -> Rect {
-    Rect::from_centre(Point::new(x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
-}
-
-/// Finds a free position for a region's name: below its lowest process, near its centre or above
-/// its highest process, preferably where none of its messages pass. Returns `None` if there is
-/// none; the region's shape still shows its members.
-fn name_position(
-    frame: &StageViewport,
-    points: &[Point],
-    words: &str,
-    taken: &[Rect],
-) -> Option<Point> {
-    let reach = frame.radius + MARGIN;
-    let low = points.iter().copied().max_by(|a, b| a.y.total_cmp(&b.y))?;
-    let high = points.iter().copied().min_by(|a, b| a.y.total_cmp(&b.y))?;
-    let count = points.len() as f64;
-    let sum =
-        points.iter().fold(Point::ZERO, |sum, point| Point::new(sum.x + point.x, sum.y + point.y));
-    let middle = Point::new(sum.x / count, sum.y / count + 4.0);
-    let around = [0.0, -20.0, 20.0, -40.0, 40.0].map(|by| Point::new(middle.x, middle.y + by));
-    let between = points.iter().enumerate().flat_map(|(nth, a)| {
-        let half = move |b: &Point| Point::new(f64::midpoint(a.x, b.x), f64::midpoint(a.y, b.y));
-        points[nth + 1..].iter().map(half)
-    });
-    let below = Point::new(low.x, low.y + reach + 15.0);
-    let above = Point::new(high.x, high.y - reach - 7.0);
-    let positions = [below].into_iter().chain(around).chain([above]).chain(between);
-    let bounds = Rect { min: Point::ZERO, max: Point::new(frame.width, frame.content_height()) };
-    let is_free = |position: &Point| {
-        let name = name_bounds(*position, words);
-        bounds.contains(&name) && !taken.iter().any(|other| other.intersects(&name))
-    };
-    let free: Vec<Point> = positions.filter(is_free).collect();
-    let is_passed = |&&Point { x, y }: &&Point| {
-        let part = text_width(words, NAME_SIZE) * 0.35;
-        let name = [x - part, x, x + part].map(|x| Point::new(x, y - 4.0));
-        let mut ways = points
-            .iter()
-            .enumerate()
-            .flat_map(|(nth, a)| points[nth + 1..].iter().map(move |b| (*a, *b)));
-        ways.any(|(a, b)| name.iter().any(|at| distance_to_segment(*at, a, b) < MESSAGE_CLEARANCE))
-    };
-    let (rings, spacing, count) = NAME_RINGS;
-    let on_ring = |nth: u32| {
-        let radius = f64::from(1 + nth / count) * spacing;
-        let Point { x, y } = point_at_turn(f64::from(nth % count) / f64::from(count));
-        Point::new(middle.x + x * radius, middle.y + y * radius)
-    };
-    let preferred = free.iter().find(|position| !is_passed(position)).or(free.first());
-    preferred.copied().or_else(|| (0..rings * count).map(on_ring).find(is_free))
-}
-
-/// Returns the path of a group's region, to be drawn with a wide round stroke: the convex hull if
-/// it encloses no other process, otherwise a spanning tree.
-fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String {
-    let corners = convex_hull(points);
-    let mut others = (0..).zip(all).filter(|(id, _)| !group.contains(id));
-    if others.any(|(_, at)| hull_contains(&corners, *at, near)) {
-        let joined =
-            spanning_tree(points).into_iter().map(|(a, b)| line_path(points[a], points[b]));
-        return joined.collect();
-    }
-    let corner =
-        |point: &Point| format!("{} {}", round_to_tenths(point.x), round_to_tenths(point.y));
-    // A single point is drawn only if the path is closed to a zero-length line.
-    format!("M{}z", corners.iter().map(corner).collect::<Vec<_>>().join("L"))
-}
-
-fn region_label(view: &RunView, language: Language, group: &[u32]) -> String {
-    if group.len() > MAX_NAMED_MEMBERS {
-        let count = group.len();
-        return say!(language, "partition of {count}", "分区：{count} 个进程");
-    }
-    let who = list(language, group.iter().map(|id| view.name(*id)));
-    match group.len() {
-        1 => say!(language, "{who} isolated", "{who} 被隔离"),
-        _ => say!(language, "partition: {who}", "分区：{who}"),
-    }
 }

@@ -1,8 +1,9 @@
-//! The crosses at which messages were dropped or lost: one per link, with a count.
+//! The crosses at which messages were dropped or lost: one for each cause, with a count.
 
 use super::layout::{StageLayout, is_partitioned, partition_groups};
+use super::marker::is_named_after_value;
 use super::motion::PreviousFrame;
-use super::pill::is_named_after_value;
+use super::regions::Lines;
 use super::track::Track;
 use crate::scene::element::{
     SvgElement, circle_element, draw_value_badge, group_element, path_element, text_element,
@@ -36,11 +37,11 @@ const BORDER_DISTANCE: f64 = 10.0;
 /// The maximum number of crosses with a label. The others have only a tooltip.
 const MAX_LABELS: usize = 6;
 
-/// This many crosses at one crashed receiver share a label with their total.
-const MIN_SHARING: usize = 3;
-
 /// Higher counts are not exact, because a view counts only recent losses.
 const MAX_COUNT: u32 = 99;
+
+/// The most links whose losses a view lists.
+const MAX_LISTED_LINKS: usize = 24;
 
 /// The widest name of a message that a label repeats.
 const MAX_NAME_WIDTH: f64 = 56.0;
@@ -48,9 +49,26 @@ const MAX_NAME_WIDTH: f64 = 56.0;
 /// The directions from a cross to its label in order of preference, in turns from the top.
 const LABEL_TURNS: [f64; 8] = [0.25, 0.75, 0.0, 0.5, 0.125, 0.875, 0.375, 0.625];
 
-/// The cross of one link.
+/// The reason for a loss. Losses with the same reason share a cross.
+#[derive(Clone, Copy, PartialEq)]
+enum Cause {
+    /// The user dropped messages on the link from the first process to the second.
+    Drop(u32, u32),
+    /// This receiver was down.
+    Crash(u32),
+    /// The side of a partition with this index is cut off.
+    Partition(usize),
+    /// The whole network loses messages.
+    Network,
+    /// The link between two processes lost them, or their sender crashed before they got out.
+    Link(u32, u32),
+}
+
+/// The cross of one cause.
 #[derive(Clone, PartialEq)]
 pub(super) struct LossMark {
+    cause: Cause,
+    /// The losses on the link of the cross, with the count of all links.
     loss: LossView,
     track: Track,
     /// The fraction of the track at which the cross stands.
@@ -76,6 +94,11 @@ impl LossMark {
         self.track.point_at(self.part)
     }
 
+    /// Returns the area of the cross.
+    pub(super) fn area(&self) -> Rect {
+        Rect::from_centre(self.cross(), MARK_RADIUS, MARK_RADIUS)
+    }
+
     /// Returns the areas of the cross, and of the value or the trail before it.
     fn areas(&self) -> [Rect; 2] {
         [self.cross(), self.point_before(VALUE_DISTANCE)]
@@ -89,11 +112,12 @@ impl LossMark {
         }
     }
 
-    fn text(&self, count: u32, language: Language) -> String {
-        let (title, verb) = (&self.loss.title, self.verb(language));
+    fn text(&self, view: &RunView, language: Language) -> String {
+        let (title, count, verb) = (&self.loss.title, self.loss.count, self.verb(language));
         if count > 1 {
-            let count = if count > MAX_COUNT { format!("{MAX_COUNT}+") } else { count.to_string() };
-            say!(language, "{count} messages {verb}", "{verb} {count} 条消息")
+            let is_partial = count > MAX_COUNT || view.losses.len() >= MAX_LISTED_LINKS;
+            let count = format!("{}{}", count.min(MAX_COUNT), if is_partial { "+" } else { "" });
+            say!(language, "{count} {verb}", "{verb} {count} 条")
         } else if self.value.is_none() && bold_width(title, FONT_SIZE) <= MAX_NAME_WIDTH {
             let name = capitalized(title);
             say!(language, "{name} {verb}", "“{name}”{verb}")
@@ -105,13 +129,20 @@ impl LossMark {
     pub(super) fn draw(&self, picture: &StageLayout) -> SvgElement {
         let StageLayout { view, language, .. } = picture;
         let LossView { from, to, title, .. } = &self.loss;
-        let text = self.text(self.loss.count, *language);
+        let text = self.text(view, *language);
         let (from, to) = (view.name(*from), view.name(*to));
-        let about = say!(
-            *language,
-            "{text} between {from} and {to} ({title})",
-            "{from} 与 {to} 之间：{text}（{title}）"
-        );
+        let about = match self.loss.count {
+            1 => say!(
+                *language,
+                "{text} between {from} and {to} ({title})",
+                "{from} 与 {to} 之间：{text}（{title}）"
+            ),
+            _ => say!(
+                *language,
+                "{text}, among them {title} from {from} to {to}",
+                "{text}，其中有 {from} 发给 {to} 的“{title}”"
+            ),
+        };
         let trail = line_path(self.point_before(TRAIL_LENGTH), self.point_before(MARK_RADIUS));
         let value = self.value.map(|value| {
             draw_value_badge(
@@ -125,13 +156,15 @@ impl LossMark {
         let label = self.label.as_ref().map(|LossLabel { area, text }| {
             text_element("loss-label", Point::new(area.centre().x, area.centre().y + 4.2), text)
         });
+        // A partition stops messages in many directions.
+        let has_direction = !matches!(self.cause, Cause::Partition(_)) || self.loss.count == 1;
         group_element("loss")
             .with_class_if(picture.omissions.fades_loss(&self.loss), "faded")
             .with_attribute("role", "img")
             .with_attribute("aria-label", &about)
+            .with_children([tooltip_element(about)])
+            .with_children(has_direction.then(|| path_element("loss-trail", trail)))
             .with_children([
-                tooltip_element(about),
-                path_element("loss-trail", trail),
                 circle_element("loss-reach", MARK_RADIUS).translated_to(self.cross()),
                 path_element("loss-cross", CROSS_PATH).translated_to(self.cross()),
             ])
@@ -156,30 +189,26 @@ fn last_seen(loss: &LossView, before: &PreviousFrame) -> Option<f64> {
     Some(token.trajectory.at(before.playhead))
 }
 
-/// Returns the number of messages lost at the receiver of `loss`, if its crosses share a label.
-fn total_at_receiver(losses: &[LossView], loss: &LossView) -> Option<u32> {
-    let around = losses.iter().filter(|other| other.is_at_receiver && other.to == loss.to);
-    let shares = loss.is_at_receiver && around.clone().count() >= MIN_SHARING;
-    shares.then(|| around.map(|other| other.count).sum())
+/// Returns the index of the smaller of the two sides of a partition between which a message was lost.
+fn smaller_side(groups: &[Vec<u32>], loss: &LossView) -> Option<usize> {
+    let ends = [loss.from, loss.to].map(|id| groups.iter().position(|side| side.contains(&id)));
+    ends.into_iter().flatten().min_by_key(|side| (groups[*side].len(), *side))
 }
 
-/// Merges the losses of both directions of each link. What the user dropped keeps its own cross.
-fn merge_directions(losses: &[LossView]) -> Vec<LossView> {
-    // The cross stands at a crashed receiver. Otherwise it must not change sides with each loss.
-    let rank = |loss: &LossView| (loss.is_at_receiver, loss.from < loss.to);
-
-    let mut merged: Vec<LossView> = Vec::new();
-    for loss in losses {
-        let opposite = merged.iter_mut().find(|it| (it.from, it.to) == (loss.to, loss.from));
-        match opposite {
-            Some(other) if !loss.is_dropped && !other.is_dropped => {
-                let kept = if rank(loss) > rank(other) { loss } else { &*other };
-                *other = LossView { count: loss.count + other.count, ..kept.clone() };
-            }
-            _ => merged.push(loss.clone()),
-        }
+fn cause_of(view: &RunView, groups: &[Vec<u32>], loss: &LossView) -> Cause {
+    let LossView { from, to, .. } = *loss;
+    let is_sender_down = view.process(from).is_some_and(|sender| sender.status.is_down());
+    if loss.is_dropped {
+        Cause::Drop(from, to)
+    } else if loss.is_at_receiver {
+        Cause::Crash(to)
+    } else if is_partitioned(groups, from, to) {
+        Cause::Partition(smaller_side(groups, loss).unwrap_or_default())
+    } else if view.quality.loss > 0 && !is_sender_down {
+        Cause::Network
+    } else {
+        Cause::Link(from.min(to), from.max(to))
     }
-    merged
 }
 
 /// True if the route of an overlay already has a cross at the end of this link.
@@ -190,72 +219,80 @@ fn is_lost_hop(view: &RunView, loss: &LossView) -> bool {
 }
 
 impl StageLayout {
-    /// Puts a cross where the latest lost message of each link ended, and labels those with room.
+    /// Puts a cross where the latest loss of each cause ended, and labels those with room.
     pub(super) fn place_losses(&mut self, before: &PreviousFrame) {
         let view = self.view.clone();
         let groups = partition_groups(&view);
-        let is_cut_off = |loss: &LossView| {
-            !loss.is_dropped && !loss.is_at_receiver && is_partitioned(&groups, loss.from, loss.to)
-        };
-        let side_size = |id: u32| groups.iter().find(|group| group.contains(&id)).map(Vec::len);
-        let mark = |loss: &LossView| {
-            let track = self.track_between(loss.from, loss.to)?.shortened(self.radius);
-            let border = (BORDER_DISTANCE / track.length().max(1.0)).min(0.5);
-            let part = match loss.is_at_receiver {
-                _ if is_cut_off(loss) => {
-                    if side_size(loss.from) <= side_size(loss.to) {
-                        border
-                    } else {
-                        1.0 - border
-                    }
-                }
-                true => (1.0 - MARK_RADIUS / track.length().max(1.0)).max(0.5),
-                false => last_seen(loss, before).unwrap_or(DEFAULT_PART),
-            };
-            // With a replicated log, the numbers of values mean nothing.
-            let shows_value = loss.count == 1
-                && self.view.ledger.is_none()
-                && part * track.length() >= VALUE_DISTANCE;
-            let value = loss
-                .mark
-                .filter(|value| shows_value && !is_named_after_value(&view, &loss.title, *value));
-            Some(LossMark { loss: loss.clone(), track, part, value, label: None })
-        };
-        let losses = merge_directions(&view.losses);
-        let mut marks: Vec<LossMark> = losses
-            .iter()
-            .filter(|loss| !is_lost_hop(&view, loss) && !self.omissions.hides_loss(loss))
-            // An overlay has one sentence for its partition.
-            .filter(|loss| view.overlay.is_none() || !is_cut_off(loss))
-            .filter_map(mark)
-            .collect();
-        let crosses: Vec<Rect> = marks.iter().flat_map(LossMark::areas).collect();
-        let is_simple = self.viewport.is_simple;
-        let mut summed_receivers = Vec::new();
-        // The crosses in an overlay or along a partition are too close together for labels.
-        let is_labelled = |mark: &&mut LossMark| {
-            mark.loss.is_dropped || view.overlay.is_none() && !(is_simple && is_cut_off(&mark.loss))
-        };
-        for mark in marks.iter_mut().filter(is_labelled).take(MAX_LABELS) {
-            let total = total_at_receiver(&losses, &mark.loss);
-            if total.is_some() && summed_receivers.contains(&mark.loss.to) {
-                continue;
-            }
 
-            let texts = [
-                mark.text(total.unwrap_or(mark.loss.count), self.language),
-                mark.verb(self.language),
-            ];
-            mark.label = texts.into_iter().find_map(|text| self.loss_label(mark, text, &crosses));
-            if let Some(label) = &mark.label {
-                self.taken.push(label.area);
-                summed_receivers.extend(total.map(|_| mark.loss.to));
+        // The view lists the latest loss first.
+        let mut marks: Vec<LossMark> = Vec::new();
+        for loss in &view.losses {
+            let Some(mark) = self.loss_mark(loss, &groups, before) else { continue };
+            let Some(kept) = marks.iter_mut().find(|it| it.cause == mark.cause) else {
+                marks.push(mark);
+                continue;
+            };
+
+            // Messages that a partition stops are never seen, so its cross need not jump to each.
+            let rank = |it: &LossMark| {
+                let is_covered = self.taken.iter().any(|other| other.intersects(&it.area()));
+                let LossView { from, to, .. } = it.loss;
+                (is_covered, it.track.length() as u32, from, to)
+            };
+            let count = kept.loss.count + loss.count;
+            if matches!(mark.cause, Cause::Partition(_)) && rank(&mark) < rank(kept) {
+                *kept = mark;
             }
+            (kept.loss.count, kept.value) = (count, None);
+        }
+
+        let crosses: Vec<Rect> = marks.iter().flat_map(LossMark::areas).collect();
+        // The crosses in an overlay are too close to its nodes for labels.
+        let is_labelled = |mark: &&mut LossMark| mark.loss.is_dropped || view.overlay.is_none();
+        for mark in marks.iter_mut().filter(is_labelled).take(MAX_LABELS) {
+            let texts = [mark.text(&view, self.language), mark.verb(self.language)];
+            mark.label = texts.into_iter().find_map(|text| self.loss_label(mark, text, &crosses));
+            self.taken.extend(mark.label.as_ref().map(|label| label.area));
         }
         self.losses = marks;
     }
 
-    /// Places a text beside a cross, if there is room that is clear of all `crosses`.
+    /// Returns the cross for the losses on one link, unless the picture omits them.
+    fn loss_mark(
+        &self,
+        loss: &LossView,
+        groups: &[Vec<u32>],
+        before: &PreviousFrame,
+    ) -> Option<LossMark> {
+        let view = &self.view;
+        let cause = cause_of(view, groups, loss);
+        // An overlay has one sentence for its partition.
+        let is_explained = view.overlay.is_some() && matches!(cause, Cause::Partition(_));
+        if is_explained || is_lost_hop(view, loss) || self.omissions.hides_loss(loss) {
+            return None;
+        }
+
+        let track = self.track_between(loss.from, loss.to)?.shortened(self.radius);
+        let length = track.length().max(1.0);
+        let border = (BORDER_DISTANCE / length).min(0.5);
+        let part = match cause {
+            Cause::Partition(side) if groups[side].contains(&loss.from) => border,
+            Cause::Partition(_) => 1.0 - border,
+            _ if loss.is_at_receiver => (1.0 - MARK_RADIUS / length).max(0.5),
+            _ => last_seen(loss, before).unwrap_or(DEFAULT_PART),
+        };
+
+        // With a replicated log, the numbers of values mean nothing.
+        let shows_value =
+            loss.count == 1 && view.ledger.is_none() && part * length >= VALUE_DISTANCE;
+        let value = loss
+            .mark
+            .filter(|value| shows_value && !is_named_after_value(view, &loss.title, *value));
+        Some(LossMark { cause, loss: loss.clone(), track, part, value, label: None })
+    }
+
+    /// Places a text beside a cross, if there is room that is clear of all `crosses`. It avoids links
+    /// and outlines if it can.
     fn loss_label(&self, mark: &LossMark, text: String, crosses: &[Rect]) -> Option<LossLabel> {
         let half_width = bold_width(&text, FONT_SIZE) / 2.0;
         let beside = |turn: f64| {
@@ -264,7 +301,10 @@ impl StageLayout {
             let y = cross.y + direction.y.round() * 2.0 * MARK_RADIUS;
             Rect::from_centre(Point::new(x, y), half_width, FONT_SIZE / 2.0 + 1.0)
         };
-        let area = LABEL_TURNS.map(beside).into_iter().find(|area| self.is_free(area, crosses))?;
+
+        let lines = Lines::new(self);
+        let free = LABEL_TURNS.map(beside).into_iter().filter(|area| self.is_free(area, crosses));
+        let area = free.min_by_key(|area| lines.interference(area))?;
         Some(LossLabel { area, text })
     }
 }

@@ -5,7 +5,7 @@
 //! during the step that delivers it.
 
 use super::layout::{MessageToken, StageLayout};
-use super::pill::PillForm;
+use super::name_tag::Side;
 use super::placement::Spot;
 use crate::scene::geometry::Point;
 use bivalent_wire::{IdentityRc, MessageView, ProcessStatus, RunView};
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The fraction of a step in which a new message moves to its waiting position.
-const DEPARTURE_DURATION: f64 = 0.5;
+pub(super) const DEPARTURE_DURATION: f64 = 0.5;
 
 /// The stretch of a track onto which a still picture maps a flight, so that labels have room.
 const STILL_RANGE: (f64, f64) = (0.25, 0.75);
@@ -71,14 +71,28 @@ impl PreviousFrame {
         self.layout.as_ref().is_some_and(follows)
     }
 
-    fn tokens(&self) -> BTreeMap<&str, &MessageToken> {
+    /// Returns the token of each message, and the token that is drawn for it.
+    fn tokens(&self) -> BTreeMap<&str, (&MessageToken, &MessageToken)> {
         let mut tokens = BTreeMap::new();
-        if let Some(picture) = &self.layout {
-            for token in picture.channels.iter().flat_map(|channel| &channel.tokens) {
-                tokens.insert(picture.view.messages[token.message_index].id.as_str(), token);
+        let Some(picture) = &self.layout else { return tokens };
+        for channel in &picture.channels {
+            for token in &channel.tokens {
+                let id = picture.view.messages[token.message_index].id.as_str();
+                tokens.insert(id, (token, &channel.tokens[token.representative]));
             }
         }
         tokens
+    }
+
+    /// Returns the side on which a token's name has stood, and true if it still stands there.
+    fn name_of(&self, token: &MessageToken) -> (Option<Side>, bool) {
+        let moment = self.layout.as_ref().map_or(0.0, |picture| picture.moment(self.playhead));
+        match &token.name {
+            Some(name) if *name.moments.start() <= moment => {
+                (Some(name.side), name.moments.contains(&moment))
+            }
+            _ => (token.side, false),
+        }
     }
 }
 
@@ -91,7 +105,10 @@ pub(super) struct Origin {
     since: Option<f64>,
     /// The position at or near which it should wait.
     pub rest: Option<Spot>,
-    pub form: Option<PillForm>,
+    /// The side on which its name has stood.
+    pub side: Option<Side>,
+    /// True if its name was shown.
+    pub is_named: bool,
 }
 
 /// A message's linear movement. Each end pairs a playback position with a fraction of the way.
@@ -112,18 +129,16 @@ impl Trajectory {
         }
         from + (to - from) * ((now - start) / (end - start)).max(0.0)
     }
-
-    /// True if the message is at `part` and stays there.
-    pub(super) fn rests_at(&self, part: f64, playhead: Playhead) -> bool {
-        !self.on_clock && self.end.1 == part && self.at(playhead) == part
-    }
 }
 
 impl StageLayout {
+    pub(super) fn runs_on_clock(&self) -> bool {
+        self.motion.is_some_and(|it| it.playing && it.on_clock)
+    }
+
     /// True if a message moves with the clock, and therefore needs no waiting position.
     pub(super) fn moves_on_clock(&self, message: &MessageView) -> bool {
-        let is_running = self.motion.is_some_and(|it| it.playing && it.on_clock);
-        is_running && is_under_way(&self.view, message) && !self.is_queued(message)
+        self.runs_on_clock() && is_under_way(&self.view, message) && !self.is_queued(message)
     }
 
     /// Returns the origin of each message, in the order of `RunView::messages`.
@@ -134,12 +149,12 @@ impl StageLayout {
         let is_same_view = before.layout.as_ref().is_some_and(|picture| picture.view == self.view);
         let motion = self.motion.unwrap_or_default();
         let origin = |message: &MessageView| {
-            let token = tokens.get(message.id.as_str());
+            let (token, drawn) = tokens.get(message.id.as_str()).copied().unzip();
             let part = token.filter(|_| follows).map(|it| it.trajectory.at(before.playhead));
             let rest = token.map(|token| token.rest);
             let at = |part| Some(Spot { part, ..rest.unwrap_or_default() });
             let rest = match part {
-                // A message that stops moving stays where it is, if its label has room there.
+                // A message that stops moving stays where it is, if it has room there.
                 Some(part) if earlier.playing && (earlier.on_clock || !motion.playing) => at(part),
                 Some(_) if is_same_view => rest,
                 _ if motion.on_clock && is_under_way(&self.view, message) => {
@@ -151,7 +166,8 @@ impl StageLayout {
                 _ => rest,
             };
             let since = (earlier.playing && earlier.on_clock).then_some(before.playhead.time);
-            Origin { part, since, rest, form: token.and_then(|it| Some(it.pill.as_ref()?.form)) }
+            let (side, is_named) = drawn.map(|it| before.name_of(it)).unwrap_or_default();
+            Origin { part, since, rest, side, is_named }
         };
         self.view.messages.iter().map(origin).collect()
     }

@@ -1,5 +1,6 @@
 //! The processes and messages that the network of a card hides or fades.
 
+use super::marker::is_tampered_with;
 use crate::scene::look::Surface;
 use bivalent_wire::{LossView, MessageView, RunView};
 use std::collections::BTreeSet;
@@ -15,6 +16,8 @@ pub(super) struct Omissions {
     aside: Option<BTreeSet<String>>,
     /// True for an overlay, whose ring needs every node.
     keeps_discs: bool,
+    /// True unless a task or a program may depend on the messages that a process sends to itself.
+    hides_messages_to_self: bool,
 }
 
 impl Omissions {
@@ -36,6 +39,7 @@ impl Omissions {
             undelivered: view.undelivered.iter().cloned().collect(),
             aside: view.script.faded.as_ref().map(|ids| ids.iter().cloned().collect()),
             keeps_discs: view.overlay.is_some(),
+            hides_messages_to_self: view.challenge.is_none() && view.program.is_none(),
         }
     }
 
@@ -48,6 +52,11 @@ impl Omissions {
     }
 
     pub fn hides_message(&self, message: &MessageView) -> bool {
+        let is_local = message.from == message.to && !is_tampered_with(message);
+        is_local && self.hides_messages_to_self || self.is_hidden_by_author(message)
+    }
+
+    pub fn is_hidden_by_author(&self, message: &MessageView) -> bool {
         self.hides_link(message.from, message.to)
             || self.kinds.iter().any(|(kind, _)| *kind == message.kind)
     }

@@ -1,25 +1,22 @@
 //! Finds a free spot for each message in flight.
 //!
-//! A named marker slides along its link until it covers nothing. If some marker finds no spot,
-//! messages of one kind on one link are bundled. If that is not enough, the markers shrink to
-//! tokens, then each link gets a single bundle, and finally a bundle shows only its size. A slow
-//! link has a single bundle in any case. Messages that are never delivered, or that a chapter is
-//! not about, give way to the others.
+//! A token slides along its link until it covers nothing, and further if its name needs the room. If
+//! some token finds no spot, messages of one kind on one link are bundled, and then all on that link.
+//! A slow link has a single bundle in any case. Messages that are never delivered, or that a chapter
+//! is not about, give way to the others.
 
 use super::layout::StageLayout;
+use super::marker::{is_routine, is_tampered_with};
 use super::motion::Origin;
-use super::pill::{Pill, PillForm, is_named_after_value, is_routine, is_tampered_with};
+use super::name_tag::{NameTag, Side};
 use super::small_overlay::has_arrow;
 use super::track::Track;
 use crate::scene::geometry::{Point, Rect, point_at_turn};
 use bivalent_wire::MessageView;
 use bivalent_wire::compact::CompactSort;
 
-/// With more messages than this, their content is omitted.
-const MAX_DETAILED_MESSAGES: usize = 8;
-
-/// The area of the panel that each moving message needs for its name to be readable most of the time.
-const AREA_PER_NAME: f64 = 24_000.0;
+/// With more messages than this, those that are never delivered share a token.
+const MAX_UNDELIVERED_APART: usize = 8;
 
 /// This many messages of one kind on one link are bundled even if there is room.
 const MIN_FORCED_BUNDLE: usize = 4;
@@ -38,8 +35,11 @@ const RINGS: (f64, u32) = (8.0, 16);
 /// On a shorter link of an overlay, a message may wait beside the ring.
 const MAX_NEIGHBOUR_LINK: f64 = 60.0;
 
-/// The minimum gap between two markers.
-const GAP: f64 = 2.0;
+/// The minimum gap between two tokens.
+const GAP: f64 = 1.0;
+
+/// The least distance from a token's area to the edge of the panel, which leaves room for its tip.
+const EDGE_GAP: f64 = 6.5;
 
 /// The waiting position of a marker.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -50,12 +50,21 @@ pub struct Spot {
     pub offset: Point,
 }
 
+impl Spot {
+    pub(super) fn on(self, track: &Track) -> Point {
+        let Point { x, y } = track.point_at(self.part);
+        Point::new(x + self.offset.x, y + self.offset.y)
+    }
+}
+
 /// Messages on one link that share a marker.
 pub struct Bundle {
     /// Indexes in `RunView::messages`, in order of arrival.
     pub members: Vec<usize>,
-    pub form: PillForm,
     pub spot: Spot,
+    /// The side on which its name has room, if it needs one.
+    pub side: Option<Side>,
+    track: Track,
 }
 
 /// The rule by which messages on one link are bundled.
@@ -77,70 +86,42 @@ impl StageLayout {
     /// Bundles and places the messages that wait. `links` lists the messages of each link in order
     /// of arrival.
     pub(super) fn place_messages(&self, links: &[Vec<usize>], known: &[Origin]) -> Vec<Bundle> {
-        use PillForm::{Count, Detailed, Named, Token};
         let waits = |index: &usize| !self.moves_on_clock(&self.view.messages[*index]);
         let waiting = |link: &Vec<usize>| link.iter().copied().filter(waits).collect();
         let links: &[Vec<usize>] = &links.iter().map(waiting).collect::<Vec<_>>();
-        let named: [(Grouping, &[PillForm]); 3] = [
-            (Grouping::Separate, &[Detailed, Named]),
-            (Grouping::Separate, &[Named]),
-            (Grouping::ByKind, &[Named]),
-        ];
-        for (grouping, forms) in named.into_iter().skip(usize::from(!self.has_room_for_details())) {
-            if let Ok(bundles) = self.try_placing(links, &vec![grouping; links.len()], forms, known)
-            {
-                return bundles;
-            }
-        }
-        // Only the links without room for their tokens get a single bundle.
-        let mut groupings = vec![Grouping::ByKind; links.len()];
+
+        let mut bundles = self.place_tokens(links, known);
+        self.make_room_for_names(&mut bundles, known);
+        bundles
+    }
+
+    fn place_tokens(&self, links: &[Vec<usize>], known: &[Origin]) -> Vec<Bundle> {
+        let mut groupings = vec![Grouping::Separate; links.len()];
         loop {
-            let full = match self.try_placing(links, &groupings, &[Token], known) {
+            let full = match self.try_placing(links, &groupings, false, known) {
                 Ok(bundles) => return bundles,
                 Err(message) => links.iter().position(|link| link.contains(&message)),
             };
-            match full.filter(|link| groupings[*link] == Grouping::ByKind) {
-                Some(link) => groupings[link] = Grouping::ByLink,
-                None => break,
+            match full.map(|link| &mut groupings[link]) {
+                Some(grouping @ Grouping::Separate) => *grouping = Grouping::ByKind,
+                Some(grouping @ Grouping::ByKind) => *grouping = Grouping::ByLink,
+                _ => break,
             }
         }
+
         groupings.fill(Grouping::ByLink);
-        let attempt = |form| self.try_placing(links, &groupings, &[form], known);
-        attempt(Token).or_else(|_| attempt(Count)).unwrap_or_default()
+        self.try_placing(links, &groupings, true, known).unwrap_or_default()
     }
 
-    fn labelled_count(&self) -> usize {
-        let shown = self.view.messages.iter().filter(|it| !self.omissions.hides_message(it));
-        shown.filter(|message| !is_routine(message) && !self.gives_way(message)).count()
-    }
-
-    /// True if a message shrinks to a dot, which it shares with the others on its link.
+    /// True if a message has a small token, which it shares with the others on its link.
     pub(super) fn gives_way(&self, message: &MessageView) -> bool {
-        let is_needless = self.view.messages.len() > MAX_DETAILED_MESSAGES
+        let is_needless = self.view.messages.len() > MAX_UNDELIVERED_APART
             && self.omissions.is_undelivered(message)
             && !is_tampered_with(message);
         is_needless || self.omissions.is_aside(message)
     }
 
-    fn has_room_for_details(&self) -> bool {
-        // A visitor who delivers messages by hand chooses by their ballots or terms.
-        let is_needed = self.view.challenge.as_ref().is_some_and(|it| it.is_stepped());
-        self.labelled_count() <= MAX_DETAILED_MESSAGES
-            && (self.viewport.has_side_space || is_needed)
-    }
-
-    /// Returns the form of a marker that moves on the clock. It keeps its `previous` one.
-    pub(super) fn moving_form(&self, previous: Option<PillForm>) -> PillForm {
-        let room = self.viewport.width * self.viewport.height / AREA_PER_NAME;
-        match previous {
-            Some(form) if form != PillForm::Count => form,
-            _ if self.labelled_count() as f64 > room => PillForm::Token,
-            _ if self.has_room_for_details() => PillForm::Detailed,
-            _ => PillForm::Named,
-        }
-    }
-
-    /// True if a message in an overlay is a dot without an arrow, because it would cover what the
+    /// True if a message in an overlay has neither an arrow nor a name, because it would cover what the
     /// picture is about.
     pub(super) fn recedes(&self, message: &MessageView) -> bool {
         self.view.overlay.as_ref().is_some_and(|space| {
@@ -151,108 +132,124 @@ impl StageLayout {
         })
     }
 
-    /// Returns the marker for messages on one link.
-    pub(super) fn pill(&self, members: &[usize], form: PillForm) -> Pill {
-        let first = &self.view.messages[members[0]];
-        // All links of a slow process have a queue, and they meet there, so words have no room.
-        let is_queue = members.len() > 1 && self.is_queued(first);
-        let form = if is_queue && form != PillForm::Count { PillForm::Token } else { form };
-
-        let is_uniform = members.iter().all(|index| look_alike(first, &self.view.messages[*index]));
-        let has_value =
-            first.mark.is_some_and(|value| !is_named_after_value(&self.view, &first.title, value))
-                || !first.label.terms.is_empty();
-        // A challenge's texts refer to the messages by name.
-        let needs_name = self.view.challenge.as_ref().is_some_and(|it| it.awaits_counted_move());
-        let is_nameless =
-            is_routine(first) || self.viewport.is_narrow() && has_value && !needs_name;
-        let recedes = members.iter().all(|index| self.recedes(&self.view.messages[*index]));
-        let is_small = members.len() == 1 && (is_routine(first) || form == PillForm::Count);
-        if recedes || is_small || self.gives_way(first) {
-            return Pill::dot(first, form);
-        }
-        match is_uniform && form != PillForm::Count {
-            true if is_nameless => {
-                Pill::new(&self.view, first, members.len(), PillForm::Token, self.language)
-            }
-            true => Pill::new(&self.view, first, members.len(), form, self.language),
-            false => Pill::mixed(members.len(), first.held, form, self.language),
-        }
-    }
-
-    /// Places each bundle in the first of `forms` that fits. Fails with the index of a message that
-    /// finds no spot, but never for [`PillForm::Count`].
+    /// Finds a spot for each bundle. Fails with the index of a message that has none, unless the
+    /// tokens `may_leave` their links.
     fn try_placing(
         &self,
         links: &[Vec<usize>],
         groupings: &[Grouping],
-        forms: &[PillForm],
+        may_leave: bool,
         known: &[Origin],
     ) -> Result<Vec<Bundle>, usize> {
         let previous = |members: &[usize]| members.iter().find_map(|it| known[*it].rest);
-        let mut groups = Vec::new();
-        let mut new = Vec::new();
-        for members in links.iter().zip(groupings).flat_map(|(link, it)| self.group(link, *it)) {
-            // Messages that are already waiting choose first, so that they stay where they are.
-            if previous(&members).is_some() { &mut groups } else { &mut new }.push(members);
-        }
-        groups.append(&mut new);
-        let is_last_resort = forms == [PillForm::Count];
+        let groups = links.iter().zip(groupings).flat_map(|(link, it)| self.group(link, *it));
+        // Messages that are already waiting choose first, so that they stay where they are.
+        let (old, new): (Vec<_>, Vec<_>) = groups.partition(|members| previous(members).is_some());
+
         let mut bundles = Vec::new();
-        let mut areas = Vec::new();
-        for members in groups {
-            let find = |&form: &PillForm| {
-                let found =
-                    self.find_spot(&members, form, previous(&members), is_last_resort, &areas)?;
-                Some((form, found))
+        let mut tokens = Vec::new();
+        let mut names: Vec<Rect> = Vec::new();
+        for members in old.into_iter().chain(new) {
+            let message = &self.view.messages[members[0]];
+            let Some(line) = self.track_between(message.from, message.to) else { continue };
+            let track = line.shortened(self.radius);
+            let previous = previous(&members);
+
+            // A new token spares the names that are being read, if it can.
+            let area = |spot: &Spot| self.token_area(message, spot.on(&track));
+            let is_free = |spot: &Spot| self.has_room_for_token(&area(spot), &tokens);
+            let spares_names = |spot: &Spot| {
+                previous.is_some() || !names.iter().any(|name| name.intersects(&area(spot)))
             };
-            let anywhere = (Spot { part: REST_POSITIONS[0], ..Spot::default() }, Rect::default());
-            let found = forms.iter().find_map(find);
-            let (form, (spot, area)) = found
-                .or(is_last_resort.then_some((PillForm::Count, anywhere)))
-                .ok_or(members[0])?;
-            areas.push(area);
-            bundles.push(Bundle { members, form, spot });
+            let spots = || self.spots(message, &track, previous, may_leave).filter(is_free);
+            let spot = match spots().find(spares_names).or_else(|| spots().next()) {
+                Some(spot) => spot,
+                None if may_leave => Spot { part: REST_POSITIONS[0], ..Spot::default() },
+                None => return Err(members[0]),
+            };
+
+            tokens.push(area(&spot));
+            let Origin { side, is_named, .. } = known[members[0]];
+            if is_named && let Some(tag) = self.wanted_name(message, members.len()) {
+                let kept = self.name_areas(message, &tag).into_iter().find(|it| Some(it.0) == side);
+                names.extend(kept.map(|(_, name)| name.translated_by(spot.on(&track))));
+            }
+            bundles.push(Bundle { members, spot, side: None, track });
         }
-        // A small marker grows if there is room after all.
-        for (nth, bundle) in bundles.iter_mut().enumerate() {
-            let larger: &[PillForm] = match bundle.form {
-                PillForm::Count => &[PillForm::Named, PillForm::Token],
-                PillForm::Token => &[PillForm::Named],
-                _ => continue,
-            };
-            let own = std::mem::take(&mut areas[nth]);
-            let find = |&form: &PillForm| {
-                Some((
-                    form,
-                    self.find_spot(&bundle.members, form, Some(bundle.spot), false, &areas)?,
-                ))
-            };
-            let (form, (spot, area)) =
-                larger.iter().find_map(find).unwrap_or((bundle.form, (bundle.spot, own)));
-            (bundle.form, bundle.spot, areas[nth]) = (form, spot, area);
-        }
-        self.name_all_or_none(&mut bundles);
         Ok(bundles)
     }
 
-    /// Removes the names of a ring's messages if another of their kind has no room for its own. In
-    /// a challenge, the only named message would look like the answer.
-    fn name_all_or_none(&self, bundles: &mut [Bundle]) {
-        let puzzle = self.view.challenge.as_ref().filter(|it| !it.is_guided);
-        let awaits_move = puzzle.is_some_and(|it| it.awaits_counted_move());
-        if !awaits_move || self.view.overlay.is_none() {
-            return;
-        }
+    /// Chooses a side for each name. A token moves only if no token with its name has room.
+    fn make_room_for_names(&self, bundles: &mut [Bundle], known: &[Origin]) {
+        let first = |bundle: &Bundle| &self.view.messages[bundle.members[0]];
+        bundles.compact_sort_by_key(|it| (is_routine(first(it)), !known[it.members[0]].is_named));
 
-        let kind = |bundle: &Bundle| &self.view.messages[bundle.members[0]].kind;
-        let is_small = |bundle: &&Bundle| matches!(bundle.form, PillForm::Token | PillForm::Count);
-        let nameless: Vec<_> = bundles.iter().filter(is_small).map(kind).collect();
-        for bundle in bundles {
-            if bundle.form == PillForm::Named && nameless.contains(&kind(bundle)) {
-                bundle.form = PillForm::Token;
+        // The areas of the tokens come first, in the order of the bundles, and those of the names follow.
+        let token_area = |it: &Bundle| self.token_area(first(it), it.spot.on(&it.track));
+        let mut areas: Vec<Rect> = bundles.iter().map(token_area).collect();
+        let mut written: Vec<NameTag> = Vec::new();
+        for (is_minor, may_move) in [(false, false), (false, true), (true, false)] {
+            for (nth, bundle) in bundles.iter_mut().enumerate() {
+                let (message, origin) = (first(bundle), known[bundle.members[0]]);
+                if bundle.side.is_some() || is_minor != is_routine(message) {
+                    continue;
+                }
+                let Some(tag) = self.wanted_name(message, bundle.members.len()) else { continue };
+                if !origin.is_named && written.contains(&tag) && self.shares_name(message) {
+                    continue;
+                }
+
+                let mut sides = self.name_areas(message, &tag);
+                sides.compact_sort_by_key(|(side, _)| Some(*side) != origin.side);
+                if self.runs_on_clock() && origin.side.is_some() {
+                    sides.truncate(1);
+                }
+                let own = std::mem::take(&mut areas[nth]);
+                let fit = |spot: Spot| {
+                    let at = spot.on(&bundle.track);
+                    let is_free = self.has_room_for_token(&self.token_area(message, at), &areas);
+                    let side = self.free_side(&sides, spot, &bundle.track, &areas, origin.side);
+                    Some((spot, side.filter(|_| is_free)?))
+                };
+                let spots = self.spots(message, &bundle.track, Some(bundle.spot), false);
+                let found = spots.take(if may_move { usize::MAX } else { 1 }).find_map(fit);
+
+                let Some((spot, (side, name))) = found else {
+                    areas[nth] = own;
+                    continue;
+                };
+                (bundle.spot, bundle.side) = (spot, Some(side));
+                areas[nth] = token_area(bundle);
+                areas.push(name);
+                written.push(tag);
             }
         }
+    }
+
+    /// Returns one of `sides` on which a name has room at `spot`, and the area that it has there.
+    /// After the side that it `had`, one that stays free on the way to the receiver is best.
+    fn free_side(
+        &self,
+        sides: &[(Side, Rect)],
+        spot: Spot,
+        track: &Track,
+        others: &[Rect],
+        had: Option<Side>,
+    ) -> Option<(Side, Rect)> {
+        let halfway = Spot { part: f64::midpoint(spot.part, 1.0), ..spot }.on(track);
+
+        let mut found = None;
+        for &(side, beside) in sides {
+            let area = beside.translated_by(spot.on(track));
+            if !self.has_room_for_name(&area) || others.iter().any(|it| it.intersects(&area)) {
+                continue;
+            }
+            if Some(side) == had || self.has_room_for_name(&beside.translated_by(halfway)) {
+                return Some((side, area));
+            }
+            found = found.or(Some((side, area)));
+        }
+        found
     }
 
     fn group(&self, link: &[usize], grouping: Grouping) -> Vec<Vec<usize>> {
@@ -290,34 +287,28 @@ impl StageLayout {
         groups
     }
 
-    /// Returns a free spot for a marker, and the area that it covers there. The spot is on the
-    /// link, unless the marker `may_leave` it, and as near to the `previous` one as possible.
-    fn find_spot(
+    /// Lists the spots for a token, as near to the `previous` one as possible. They are on its link,
+    /// unless it `may_leave` that.
+    fn spots(
         &self,
-        members: &[usize],
-        form: PillForm,
+        message: &MessageView,
+        track: &Track,
         previous: Option<Spot>,
         may_leave: bool,
-        others: &[Rect],
-    ) -> Option<(Spot, Rect)> {
-        let message = &self.view.messages[members[0]];
-        let track = self.track_between(message.from, message.to)?.shortened(self.radius);
-        let bounds = self.pill(members, form).bounds(Point::ZERO).grown_by(GAP / 2.0);
-        let fit = |spot: Spot| {
-            let area = bounds.translated_by(track.point_at(spot.part)).translated_by(spot.offset);
-            self.is_free(&area, others).then_some((spot, area))
-        };
+    ) -> impl Iterator<Item = Spot> + use<> {
         // A message to oneself has no line, so it may wait anywhere near its process.
         let rings = match (may_leave, message.from == message.to) {
             (true, _) => 40,
             (false, true) => 7,
             (false, false) => 0,
         };
-        let is_near =
-            |spot: &Spot| rings > 0 || spot.offset.x.abs().max(spot.offset.y.abs()) <= SIDESTEPS[1];
-        if let Some(found) = previous.filter(is_near).and_then(fit) {
-            return Some(found);
-        }
+        let beside_ring = self.spots_beside_ring(track);
+        let is_near = |spot: &Spot| {
+            let is_on_link = spot.offset.x.abs().max(spot.offset.y.abs()) <= SIDESTEPS[1];
+            rings > 0 || is_on_link || beside_ring.contains(spot)
+        };
+        let mut spots = Vec::from_iter(previous.filter(is_near));
+
         let mut parts = REST_POSITIONS;
         if let Some(Spot { part: wanted, .. }) = previous {
             parts.compact_sort_by(|a, b| (a - wanted).abs().total_cmp(&(b - wanted).abs()));
@@ -325,36 +316,33 @@ impl StageLayout {
         for aside in SIDESTEPS {
             let Point { x, y } = track.point_beside(0.0, aside);
             let offset = Point::new(x - track.from.x, y - track.from.y);
-            let found = parts.iter().find_map(|&part| fit(Spot { part, offset }));
-            if found.is_some() {
-                return found;
-            }
+            spots.extend(parts.map(|part| Spot { part, offset }));
         }
-        if let Some(found) = self.spots_beside_ring(&track, form).into_iter().find_map(fit) {
-            return Some(found);
-        }
+        spots.extend(beside_ring);
+
         let (spacing, points) = RINGS;
-        (0..rings * points).find_map(|nth| {
+        let around = (0..rings * points).map(move |nth| {
             let radius = f64::from(1 + nth / points) * spacing;
             let Point { x, y } = point_at_turn(f64::from(nth % points) / f64::from(points));
-            fit(Spot { part: REST_POSITIONS[0], offset: Point::new(x * radius, y * radius) })
-        })
+            Spot { part: REST_POSITIONS[0], offset: Point::new(x * radius, y * radius) }
+        });
+        spots.into_iter().chain(around)
     }
 
     /// Returns spots for a message between neighbours of an overlay, whose link has no room for it.
-    fn spots_beside_ring(&self, track: &Track, form: PillForm) -> Vec<Spot> {
+    fn spots_beside_ring(&self, track: &Track) -> Vec<Spot> {
         let Some(layout) = self.id_layout().filter(|_| track.length() < MAX_NEIGHBOUR_LINK) else {
             return Vec::new();
         };
-        // In a hierarchy, many such messages travel at once, along arrows inside the ring.
-        let has_slices = self.view.overlay.as_ref().is_some_and(|space| !space.regions.is_empty());
-        let distances: &[f64] = match form {
-            PillForm::Token if has_slices => &[20.0, 28.0, 36.0, 44.0],
-            PillForm::Named | PillForm::Token if !has_slices => &[32.0, 44.0, 56.0, 68.0],
-            _ => &[],
-        };
         let Point { x, y } = layout.inward(track.point_at(0.5));
-        distances.iter().map(|it| Spot { part: 0.5, offset: Point::new(x * it, y * it) }).collect()
+        let spot =
+            |distance: f64| Spot { part: 0.5, offset: Point::new(x * distance, y * distance) };
+        [20.0, 28.0, 36.0, 44.0, 56.0].map(spot).into()
+    }
+
+    fn has_room_for_token(&self, area: &Rect, others: &[Rect]) -> bool {
+        self.viewport.bounds().contains(&area.grown_by(EDGE_GAP))
+            && self.is_free(&area.grown_by(GAP), others)
     }
 
     /// True if an area is inside the panel and covers no process, no label and none of `others`.

@@ -6,6 +6,7 @@ use super::disc::Disc;
 use super::executed::byzantine_log;
 use super::layout::StageLayout;
 use super::log_strip::LogStrip;
+use super::regions::Lines;
 use crate::scene::element::{
     SvgElement, badge_with_text, group_element, name_size, rect_element, term_class, text_element,
 };
@@ -31,8 +32,9 @@ const CHIP_HEIGHT: f64 = 18.0;
 /// The width of a value's badge, including the gap before it.
 const BADGE_WIDTH: f64 = 21.0;
 
-/// The directions in which a label can lie from its process.
-const DIRECTIONS: [Point; 8] = [
+/// The directions in which a label can lie from its process. The last four are beside it, but raised
+/// or lowered.
+const DIRECTIONS: [Point; 12] = [
     Point::new(1.0, 0.0),
     Point::new(-1.0, 0.0),
     Point::new(0.0, -1.0),
@@ -41,6 +43,10 @@ const DIRECTIONS: [Point; 8] = [
     Point::new(-0.7, -0.7),
     Point::new(0.7, 0.7),
     Point::new(-0.7, 0.7),
+    Point::new(1.0, -0.4),
+    Point::new(-1.0, -0.4),
+    Point::new(1.0, 0.4),
+    Point::new(-1.0, 0.4),
 ];
 
 /// The amount of detail in a label, from most to least.
@@ -173,6 +179,7 @@ impl StageLayout {
         if view.processes.len() > MAX_LABELLED {
             return;
         }
+        let obstacles = Lines::new(self);
         // If the first labels leave no room for a later one, all become shorter.
         let fixed = self.taken.len();
         for most in usize::from(!self.viewport.has_side_space)..DETAILS.len() {
@@ -181,7 +188,7 @@ impl StageLayout {
             let mut is_complete = true;
             for (nth, process) in view.processes.iter().enumerate() {
                 let at = self.points[nth];
-                let label = self.find_label(process, at, &DETAILS[most..]);
+                let label = self.find_label(process, at, &DETAILS[most..], &obstacles);
                 is_complete &=
                     label.is_some() || self.label_lines(process, Detail::Minimal).is_empty();
                 self.taken.extend(label.as_ref().map(|label| label.bounds.translated_by(at)));
@@ -198,6 +205,7 @@ impl StageLayout {
         process: &ProcessView,
         at: Point,
         details: &[Detail],
+        obstacles: &Lines,
     ) -> Option<ProcessLabel> {
         let count = self.points.len() as f64;
         let sum =
@@ -214,12 +222,16 @@ impl StageLayout {
                 }
                 let mut best: Option<(f64, ProcessLabel)> = None;
                 for direction in DIRECTIONS.into_iter().filter(|it| alignment(*it) > least) {
-                    let score = alignment(direction) + if direction.y == 0.0 { 1.1 } else { 0.0 };
-                    if best.as_ref().is_some_and(|(best, _)| *best + 0.01 >= score) {
+                    let beats = |score| best.as_ref().is_none_or(|(best, _)| best + 0.01 < score);
+                    let score = alignment(direction) + legibility(direction);
+                    if !beats(score) {
                         continue;
                     }
+
                     let label = self.label_towards(lines.clone(), at, direction);
-                    if self.is_free(&label.bounds.translated_by(at), &[]) {
+                    let area = label.bounds.translated_by(at);
+                    let score = score - 1.5 * f64::from(obstacles.interference(&area));
+                    if beats(score) && self.is_free(&area, &[]) {
                         best = Some((score, label));
                     }
                 }
@@ -249,7 +261,7 @@ impl StageLayout {
         let Size { width, height } = sizes
             .fold(Size::ZERO, |all, it| Size::new(all.width.max(it.width), all.height + it.height));
         let reach = self.viewport.radius + 15.0;
-        let side = |it: f64| if it == 0.0 { 0.0 } else { it.signum() };
+        let side = |it: f64| if it.abs() < 0.5 { 0.0 } else { it.signum() };
         let centre = |at: f64, direction: f64, size: f64, limit: f64| {
             let wanted = at + direction * reach + side(direction) * size / 2.0;
             wanted.min(limit - size / 2.0 - 3.0).max(size / 2.0 + 3.0) - at
@@ -408,6 +420,15 @@ impl StageLayout {
             Some(rest) => Line::Joined(Box::new([line, Line::plain(rest.to_owned(), class)])),
             None => line,
         }
+    }
+}
+
+/// Returns a bonus for the directions beside a process, where its label is easiest to read.
+fn legibility(direction: Point) -> f64 {
+    match direction.y.abs() {
+        0.0 => 1.1,
+        ..0.5 => 0.6,
+        _ => 0.0,
     }
 }
 

@@ -2,17 +2,16 @@
 //! processes and buttons.
 
 use super::layout::{MessageToken, StageLayout};
-use super::motion::Playhead;
-use super::pill::is_routine;
 use super::track::Track;
-use crate::scene::geometry::{Point, Rect, Size, point_at_turn, vector_length};
+use crate::scene::geometry::{Point, Rect, point_at_turn, vector_length};
 use bivalent_wire::compact::CompactSort;
 
 /// The radius of a message's click target.
 pub const HIT_RADIUS: f64 = 15.0;
 
-/// The minimum distance from the centre of a message to the edge of the panel or to a button.
-const MARGIN: f64 = 5.0;
+/// The minimum distance from the centre of a message to a button, and to the edge of the panel.
+const BUTTON_MARGIN: f64 = 5.0;
+const EDGE_MARGIN: f64 = 14.0;
 
 /// The farthest a message moves perpendicular to its link, in pixels.
 const MAX_SIDESTEP: u32 = 40;
@@ -32,71 +31,33 @@ impl StageLayout {
             let drawn = channel.tokens.iter().filter(|token| token.count > 0);
             tokens.extend(drawn.map(|token| (&channel.line, token)));
         }
-        // Circles that must not contain the centre of a message.
-        let mut taken: Vec<(Point, f64)> = Vec::new();
-        if !self.is_crowded() {
+        let is_spaced = !self.is_crowded();
+        if is_spaced {
             tokens.compact_sort_by_key(|(_, it)| {
                 (self.view.messages[it.message_index].sent_step, it.message_index)
             });
-            taken.extend(self.points.iter().map(|at| (*at, self.viewport.radius + 1.0)));
         }
-        let gap = HIT_RADIUS + 1.0;
-        let panel =
-            Rect { min: Point::ZERO, max: Point::new(self.viewport.width, self.viewport.height) };
+
+        let panel = self.viewport.bounds().grown_by(-EDGE_MARGIN);
+        let discs = if is_spaced { &self.points[..] } else { &[] };
+        // The centre and the reach of each token that has its place.
+        let mut taken: Vec<(Point, f64)> = Vec::new();
         for (track, token) in tokens {
+            let reach = self.token_reach(&self.view.messages[token.message_index]);
             let is_free = |at: &Point| {
-                let core = Rect::from_centre(*at, MARGIN, MARGIN);
-                panel.contains(&core)
+                let core = Rect::from_centre(*at, BUTTON_MARGIN, BUTTON_MARGIN);
+                panel.contains(&Rect { min: *at, max: *at })
                     && !self.buttons.iter().any(|button| button.intersects(&core))
-                    && taken.iter().all(|(centre, radius)| distance(*at, *centre) >= *radius)
+                    && discs.iter().all(|disc| distance(*at, *disc) > self.viewport.radius + 1.0)
+                    && taken.iter().all(|(centre, other)| distance(*at, *centre) >= reach + other)
             };
             let wanted = positions[token.message_index];
             let at = candidates(track, wanted).find(is_free).unwrap_or(wanted);
             positions[token.message_index] = at;
-            if !self.is_crowded() {
-                taken.push((at, gap));
+            if is_spaced {
+                taken.push((at, reach));
             }
         }
-    }
-
-    /// Returns, for each message, true if its label has no room at its position. Such a marker
-    /// shows only its value until it has passed the obstacle.
-    ///
-    /// Waiting messages keep their labels, so that only moving ones change.
-    pub fn shrunken_messages(&self, positions: &[Point], playhead: Playhead) -> Vec<bool> {
-        let mut shrunken = vec![false; positions.len()];
-        let mut areas = Vec::new();
-        for is_waiting in [true, false] {
-            for token in self.channels.iter().flat_map(|channel| &channel.tokens) {
-                let (Some(pill), true) = (&token.pill, token.is_waiting(playhead) == is_waiting)
-                else {
-                    continue;
-                };
-                // A label may cover a routine message, or one that a chapter is not about.
-                let message = &self.view.messages[token.message_index];
-                if token.count == 1 && is_routine(message) || self.omissions.is_aside(message) {
-                    shrunken[token.message_index] = true;
-                    continue;
-                }
-                let area = pill.bounds(positions[token.message_index]);
-                let mut others = areas.iter().chain(&self.taken);
-                let covers = others.any(|other| area.intersects(other))
-                    || self.points.iter().any(|at| area.distance_to(*at) < self.viewport.radius);
-                match covers && !is_waiting {
-                    true => shrunken[token.message_index] = true,
-                    false => areas.push(area),
-                }
-            }
-        }
-        shrunken
-    }
-
-    /// Returns the areas of the message labels that are drawn at full size.
-    pub fn shown_labels(&self, positions: &[Point], playhead: Playhead) -> Vec<Rect> {
-        let shrunken = self.shrunken_messages(positions, playhead);
-        let tokens = self.channels.iter().flat_map(|channel| &channel.tokens);
-        let shown = tokens.filter(|token| !shrunken[token.message_index]);
-        shown.filter_map(|it| Some(it.pill.as_ref()?.bounds(positions[it.message_index]))).collect()
     }
 
     /// Returns the index of the drawn message nearest to `at`, if `at` is within its click target.
@@ -106,18 +67,8 @@ impl StageLayout {
 
     /// Returns the index of the drawn message nearest to `at`, if it is at most `reach` away.
     pub fn message_within(&self, reach: f64, positions: &[Point], at: Point) -> Option<usize> {
-        let drawn = self
-            .channels
-            .iter()
-            .flat_map(|channel| &channel.tokens)
-            .filter(|token| token.count > 0);
-        let distances = drawn.filter_map(|it| {
-            let centre = *positions.get(it.message_index)?;
-            let Size { width, height } =
-                self.shown_pill(it).map_or(Size::ZERO, |pill| pill.bounds(centre).size());
-            let spine = Rect::from_centre(centre, (width - height).max(0.0) / 2.0, 0.0);
-            // Where markers overlap, the nearer centre wins.
-            Some((it.message_index, spine.distance_to(at) + distance(at, centre) / 1000.0))
+        let distances = self.drawn_tokens().filter_map(|token| {
+            Some((token.message_index, distance(at, *positions.get(token.message_index)?)))
         });
         let (index, nearest) = distances.min_by(|a, b| a.1.total_cmp(&b.1))?;
         (nearest <= reach).then_some(index)

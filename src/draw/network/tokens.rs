@@ -1,75 +1,88 @@
-//! Draws messages in transit and the arrows along which they travel.
+//! Draws messages in transit, and the lines along which they travel.
 
 use super::StageScene;
 use super::batch::{draw_single_marker, draw_single_track};
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
 use super::losses::draw_drop_cross;
-use super::pill::{Pill, PillForm, is_routine};
+use super::marker::{is_routine, phase_class};
 use super::selection::{LieChoice, Selection};
 use super::small_overlay::has_arrow;
 use super::spacing::HIT_RADIUS;
 use crate::scene::element::{
-    SvgElement, group_element, mark_class, path_element, rect_element, tooltip_element,
+    SvgElement, circle_element, group_element, path_element, tooltip_element,
 };
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::Point;
 use crate::scene::labels::{describe_sender_and_receiver, message_kind_label};
 use crate::scene::path::line_path;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{MessageView, RunView};
 
-/// With more links in use than this, all arrows are drawn lightly.
-const MAX_BOLD_TRACKS: usize = 8;
+impl StageLayout {
+    /// True if an arrow shows the whole way of each message, because no link does, or because the
+    /// user chooses messages by their receivers.
+    fn has_whole_arrows(&self) -> bool {
+        !self.shows_all_links() || self.is_delivered_by_hand()
+    }
 
-/// Draws the lines along which messages travel.
-pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
-    let first_labelled = |channel: &ChannelLayout| {
-        let mut messages =
-            channel.tokens.iter().map(|token| &picture.view.messages[token.message_index]);
-        messages.find(|message| !is_routine(message) && !picture.gives_way(message))
-    };
-    let labelled_tracks = picture.channels.iter().filter_map(first_labelled).count();
-    let track = |channel: &ChannelLayout| {
-        let is_idle = |it: &MessageToken| picture.is_idle(&picture.view.messages[it.message_index]);
-        if channel.tokens.iter().all(is_idle) {
-            return None;
-        }
-
-        let first = &picture.view.messages[channel.tokens.first()?.message_index];
-        let message = first_labelled(channel).unwrap_or(first);
-        let key = format!("{}>{}", message.from, message.to);
-        let fades = |it: &MessageToken| picture.is_faded(&picture.view.messages[it.message_index]);
-        let group = group_element("").with_class_if(channel.tokens.iter().all(fades), "faded");
-        if picture.is_crowded() {
-            return Some(group.with_key(key).with_children([draw_single_track(picture, channel)]));
-        }
-        let from = channel.line.from;
-        let to = channel.line.to;
-        let way = [
-            path_element("track-line", line_path(from, to)),
-            path_element("track-head", channel.line.arrowhead_path(8.0)),
-        ];
-        let space = picture.view.overlay.as_ref();
-        let is_seen = message.from != message.to
-            && !space.is_some_and(|space| {
-                picture.recedes(message) || has_arrow(space, message.from, message.to)
-            });
+    /// Gives the line of a message its colour and weight.
+    fn styled_line(&self, line: SvgElement, message: &MessageView) -> SvgElement {
         let is_light = message.label.accepts.is_some()
             || message.label.name.as_deref() == Some("")
-            || picture.is_queued(message)
-            || labelled_tracks > MAX_BOLD_TRACKS;
-        let track = group
-            .with_class("track")
-            .with_class_if(is_light, "light")
-            .with_class_if(is_routine(message), "routine")
+            || !self.shows_all_links();
+        line.with_class("message-line")
+            .with_class(&phase_class(&self.view, message))
+            .with_class_if(is_light, "is-light")
+            .with_class_if(is_routine(message), "is-routine")
+            .with_class_if(self.is_faded(message), "faded")
             .aria_hidden()
-            .with_key(key);
-        Some(track.with_children(way.into_iter().filter(|_| is_seen)))
-    };
-    picture.channels.iter().filter_map(track).collect()
+    }
 }
 
-/// Draws a message with its label. `entry` is true if it is in the keyboard's tab order, and `keys`
+/// Draws the line from a message's sender to its token, if it has one. The line has no path data:
+/// whoever moves the token draws it from the start of the channel's line.
+pub fn draw_tail(picture: &StageLayout, token: &MessageToken) -> Option<SvgElement> {
+    let message = &picture.view.messages[token.message_index];
+    let has_line = token.count > 0 && message.from != message.to && !picture.is_idle(message);
+    if !has_line || picture.has_whole_arrows() || picture.is_crowded() {
+        return None;
+    }
+
+    let line = picture.styled_line(SvgElement::new("path", "track-line"), message);
+    Some(line.with_key(&message.id).with_attribute("data-tail", &message.id))
+}
+
+/// Draws the arrows of the links that carry messages, unless the tokens have tails.
+pub fn draw_arrows(picture: &StageLayout) -> Vec<SvgElement> {
+    if !picture.has_whole_arrows() && !picture.is_crowded() {
+        return Vec::new();
+    }
+    picture.channels.iter().filter_map(|channel| draw_arrow(picture, channel)).collect()
+}
+
+fn draw_arrow(picture: &StageLayout, channel: &ChannelLayout) -> Option<SvgElement> {
+    let messages = channel.tokens.iter().map(|token| &picture.view.messages[token.message_index]);
+    let message = messages
+        .filter(|message| !picture.is_idle(message))
+        .min_by_key(|message| (picture.is_faded(message), picture.is_minor(message)))?;
+    let arrow = group_element("").with_key(format!("{}>{}", message.from, message.to));
+    if picture.is_crowded() {
+        let arrow = arrow.with_class_if(picture.is_faded(message), "faded");
+        return Some(arrow.with_children([draw_single_track(picture, channel)]));
+    }
+
+    let overlay = picture.view.overlay.as_ref();
+    let is_on_route = overlay.is_some_and(|space| has_arrow(space, message.from, message.to));
+    if message.from == message.to || is_on_route || picture.recedes(message) {
+        return None;
+    }
+    Some(picture.styled_line(arrow, message).with_children([
+        path_element("track-line", line_path(channel.line.from, channel.line.to)),
+        path_element("track-head", channel.line.arrowhead_path(8.0)),
+    ]))
+}
+
+/// Draws a message with its name. `entry` is true if it is in the keyboard's tab order, and `keys`
 /// ends its accessible name.
 pub fn draw_message(
     scene: &StageScene<'_>,
@@ -98,28 +111,24 @@ pub fn draw_message(
     };
     let label = say!(language, "{description}. {keys}", "{description}。{keys}");
 
-    let pill = match picture.shown_pill(token) {
-        Some(pill) if other.is_some() => Pill::new(view, message, 1, pill.form, language),
-        Some(pill) => pill,
-        None => Pill::new(view, message, 1, PillForm::Named, language),
-    };
-    let half_width = pill.bounds(Point::ZERO).max.x.max(HIT_RADIUS);
-    let reach =
-        rect_element("body-of", Rect::from_centre(Point::ZERO, half_width, HIT_RADIUS), HIT_RADIUS)
-            .with_attribute("role", "button")
-            .with_attribute("aria-haspopup", "dialog")
-            .with_attribute("aria-label", label)
-            .with_attribute("tabindex", if entry { 0 } else { -1 });
-    let mut marker = pill.draw();
-    if picture.is_idle(message) || view.overlay.is_some() && pill.is_minimal() {
-        // At its full size, the dot would draw the eye, or pass for a node.
-        marker = marker.with_attribute("transform", "scale(0.6)");
-    }
-    // In a crowd, the batch already shows the message, and its name appears on hover.
+    let reach = circle_element("body-of", HIT_RADIUS)
+        .with_attribute("role", "button")
+        .with_attribute("aria-haspopup", "dialog")
+        .with_attribute("aria-label", label)
+        .with_attribute("tabindex", if entry { 0 } else { -1 });
+
+    // A lie has other words, so its name is measured again.
+    let shown = token.name.as_ref().filter(|_| !picture.is_faded(message));
+    let name = shown.zip(picture.name_tag(message, token.count)).and_then(|(shown, tag)| {
+        let areas = picture.name_areas(message, &tag);
+        areas.into_iter().find(|(side, _)| *side == shown.side).map(|(_, area)| tag.draw(area))
+    });
+    // In a crowd, the batch already shows the message, and its token appears on hover.
     let around = group_element("around")
-        .with_class_if(token.pill.is_none(), "on-demand")
+        .with_class_if(picture.is_crowded(), "on-demand")
         .aria_hidden()
-        .with_children([marker]);
+        .with_children(name)
+        .with_children([picture.draw_marker(message, token.count)]);
 
     let is_withheld = choice == Some(LieChoice::Withheld);
     token_group(scene, message, at)
@@ -138,19 +147,24 @@ fn other_version(message: &MessageView, choice: Option<LieChoice>) -> Option<Mes
     Some(MessageView { text: lie.text, mark: lie.mark, label: lie.label, ..message.clone() })
 }
 
-/// Draws the form that a marker takes on demand: the value of a label that has no room, or the name
-/// of a small token under the pointer.
-pub fn draw_other_form(picture: &StageLayout, token: &MessageToken) -> Option<SvgElement> {
-    let pill = picture.shown_pill(token)?;
+/// Draws the name that a token without one shows under the pointer. The token is at `at`.
+pub fn draw_hover_name(
+    picture: &StageLayout,
+    token: &MessageToken,
+    at: Point,
+) -> Option<SvgElement> {
     let message = &picture.view.messages[token.message_index];
-    let (class, other) = match pill.is_minimal() {
-        true => {
-            let named = Pill::new(&picture.view, message, 1, PillForm::Named, picture.language);
-            ("full-form", Some(named).filter(Pill::has_name)?)
-        }
-        false => ("small-form", pill.minimal()),
-    };
-    Some(group_element(class).aria_hidden().with_children([other.draw()]))
+    if token.name.is_some() && !picture.is_faded(message) {
+        return None;
+    }
+
+    let tag = picture.name_tag(message, token.count)?;
+    let areas = picture.name_areas(message, &tag);
+    let (_, area) = areas.into_iter().min_by_key(|(_, area)| {
+        let area = area.translated_by(at);
+        (!picture.viewport.bounds().contains(&area), !picture.has_room_for_name(&area))
+    })?;
+    Some(tag.draw(area).with_class("hover-name").aria_hidden())
 }
 
 /// Draws a message as a bare marker without symbol or label, as a separate element that can move on
@@ -191,7 +205,7 @@ fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgE
             scene.highlights.selected == Some(Selection::Message(message.id.clone())),
             "chosen",
         )
-        .with_class(&mark_class(&scene.picture.view.values, message.mark))
+        .with_class(&phase_class(&scene.picture.view, message))
         .with_attribute("data-message", &message.id)
         .translated_to(at)
 }

@@ -1,7 +1,7 @@
-//! The messages that are in flight at a result: small dots, with their number in a corner.
+//! The messages that are in flight at a result: small tokens, with their number in a corner.
 
-use super::layout::{MessageToken, StageLayout};
-use super::pill::{Pill, is_tampered_with};
+use super::layout::StageLayout;
+use super::marker::is_tampered_with;
 use crate::scene::element::{SvgElement, circle_element, group_element, text_element};
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::text::text_width;
@@ -20,21 +20,14 @@ const INDENT: f64 = 12.0;
 const SEARCH_PARTS: u32 = 16;
 
 impl StageLayout {
-    /// True if a message is drawn as a small dot, because the result does not depend on it.
+    /// True if a message is drawn as a small token, because the result does not depend on it.
     pub(super) fn is_idle(&self, message: &MessageView) -> bool {
         self.shows_result() && !self.is_crowded() && !is_tampered_with(message)
     }
 
-    /// Returns the marker that is drawn for a token. An idle message keeps the place of its label,
-    /// so that it does not jump when the label returns.
-    pub(super) fn shown_pill(&self, token: &MessageToken) -> Option<Pill> {
-        let (pill, message) = (token.pill.as_ref()?, &self.view.messages[token.message_index]);
-        Some(if self.is_idle(message) { Pill::dot(message, pill.form) } else { pill.clone() })
-    }
-
     /// Finds room for the number of messages in flight, if a result fades some of them.
     pub(super) fn place_traffic_count(&self) -> Option<(Rect, String)> {
-        let shown = self.view.messages.iter().filter(|it| !self.omissions.hides_message(it));
+        let shown = self.view.messages.iter().filter(|it| !self.omissions.is_hidden_by_author(it));
         if !self.shows_result() || shown.clone().all(is_tampered_with) {
             return None;
         }

@@ -125,7 +125,7 @@ impl StageViewport {
         Rect::from_size(Size::new(self.width, self.height))
     }
 
-    /// True if messages show only their values.
+    /// True if there is room for only a few names of messages.
     pub(super) fn is_narrow(&self) -> bool {
         self.is_simple && self.width < NARROW_WIDTH
     }

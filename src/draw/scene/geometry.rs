@@ -163,6 +163,21 @@ impl Rect {
         vector_length(Point::new(dx, dy))
     }
 
+    /// Returns the distance to a line segment; 0 if the segment passes through.
+    pub fn distance_to_segment(&self, from: Point, to: Point) -> f64 {
+        let Self { min, max } = *self;
+        let corners = [min, Point::new(max.x, min.y), max, Point::new(min.x, max.y)];
+
+        let span = Self { min: from, max: from }.joined_with(&Self { min: to, max: to });
+        let sides = corners.map(|corner| side_of_line(from, to, corner) > 0.0);
+        if self.intersects(&span) && sides.contains(&true) && sides.contains(&false) {
+            return 0.0;
+        }
+
+        let to_corners = corners.map(|corner| distance_to_segment(corner, from, to));
+        to_corners.into_iter().fold(self.distance_to(from).min(self.distance_to(to)), f64::min)
+    }
+
     pub fn translated_by(&self, Point { x: dx, y: dy }: Point) -> Self {
         let Self { min, max } = *self;
         Self { min: Point::new(min.x + dx, min.y + dy), max: Point::new(max.x + dx, max.y + dy) }

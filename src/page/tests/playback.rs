@@ -111,7 +111,7 @@ fn still_fraction(link: &str) -> f64 {
             still += u32::from(places.insert(message.id.clone(), *at) == Some(*at));
             all += 1;
         }
-        let labels = picture.shown_labels(&positions, playhead);
+        let labels = picture.shown_names(&positions, playhead);
         for (nth, label) in labels.iter().enumerate() {
             let overlaps = labels[..nth].iter().any(|other| other.intersects(label));
             assert!(!overlaps, "{link}, step {}", view.step);

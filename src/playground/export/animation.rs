@@ -27,14 +27,11 @@ pub fn export_animation(
 }
 
 pub(super) fn animate(film: &Film, theme: ColourTheme) -> Result<ExportedFile, ExportError> {
-    let mut animation = Animation { stops: film.stops().collect(), ..Animation::default() };
-    for index in 0..film.frame_count() {
-        let frame = film.frame(index, theme);
-        animation.add_frame(&frame.svg, frame.duration);
-        if animation.bytes > MAX_BYTES {
-            return Err(ExportError::LongAnimation);
-        }
+    let animation = film.animation(theme);
+    if animation.is_too_large() {
+        return Err(ExportError::LongAnimation);
     }
+
     let format = ExportFormat::AnimatedSvg;
     Ok(ExportedFile {
         name: format!("{}.{}", film.name, format.extension()),
@@ -53,9 +50,11 @@ struct Part {
 }
 
 #[derive(Default)]
-struct Animation {
-    /// The opening tag of the first frame.
-    root: String,
+pub(super) struct Animation {
+    /// The opening tag, followed by the lines that begin every frame.
+    opening: String,
+    /// The parts that are painted before those of `parts`, in their order.
+    below: Vec<Part>,
     parts: Vec<Part>,
     /// The index of the part that is painted first.
     first: Option<usize>,
@@ -69,19 +68,26 @@ struct Animation {
 }
 
 impl Animation {
-    /// Adds a frame that has its opening tag, each top-level element and its closing tag on
-    /// separate lines.
-    fn add_frame(&mut self, svg: &str, duration: u32) {
-        let mut lines = svg.lines();
-        let root = lines.next().unwrap_or_default();
-        lines.next_back();
-        if self.durations.is_empty() {
-            root.clone_into(&mut self.root);
-        }
+    pub fn new(opening: String, stops: Vec<usize>) -> Self {
+        Self { opening, stops, ..Self::default() }
+    }
+
+    pub fn is_too_large(&self) -> bool {
+        self.bytes > MAX_BYTES
+    }
+
+    /// Adds an element to some frames, below all that [`Self::add_frame`] gives them.
+    pub fn add_below(&mut self, markup: String, frames: Range<usize>) {
+        self.bytes += markup.len();
+        self.below.push(Part { markup: markup.replace('\n', ""), frames, next: None });
+    }
+
+    /// Adds a frame with one top-level element on each line of `body`.
+    pub fn add_frame(&mut self, body: &str, duration: u32) {
         self.durations.push(duration);
         let before = std::mem::take(&mut self.latest);
         let mut unmatched = &before[..];
-        for line in lines {
+        for line in body.lines() {
             let part = match unmatched.iter().position(|&part| self.parts[part].markup == line) {
                 Some(position) => {
                     let part = unmatched[position];
@@ -120,7 +126,8 @@ impl Animation {
             format!("{}.{:04}%", millionths / 10_000, millionths % 10_000)
         };
         let order = std::iter::successors(self.first, |&part| self.parts[part].next);
-        let parts: Vec<&Part> = order.map(|part| &self.parts[part]).collect();
+        let parts: Vec<&Part> =
+            self.below.iter().chain(order.map(|part| &self.parts[part])).collect();
         let (mut style, mut body) = (String::new(), String::new());
         // The ends of the frame ranges that have a rule, by their first frame.
         let mut styled = vec![Vec::new(); self.durations.len()];
@@ -143,7 +150,7 @@ impl Animation {
                 );
             }
         }
-        let root = self.root.trim_end_matches('>');
+        let (root, backdrop) = self.opening.split_once(">\n").unwrap_or_default();
         let durations: Vec<String> = self.durations.iter().map(u32::to_string).collect();
         let durations = durations.join(" ");
         let stops: Vec<String> = self.stops.iter().map(usize::to_string).collect();
@@ -157,7 +164,7 @@ impl Animation {
             "{root} data-durations=\"{durations}\"{stops}{cover}>\n\
              <style>@media not (prefers-reduced-motion:reduce){{\
              :where(g[class]){{animation:{total}ms step-end infinite}}{style}}}</style>\n\
-             {body}</svg>\n"
+             {backdrop}{body}</svg>\n"
         )
     }
 }
@@ -168,11 +175,11 @@ mod tests {
 
     #[test]
     fn unchanged_elements_are_stored_once_and_keep_their_order() {
-        let mut animation = Animation::default();
+        let mut animation = Animation::new("<svg>\n".to_owned(), Vec::new());
         for (body, duration) in
             [("<a/>\n<b/>", 100), ("<a/>\n<c/>\n<b/>", 100), ("<a/>\n<c/>", 200)]
         {
-            animation.add_frame(&format!("<svg>\n{body}\n</svg>\n"), duration);
+            animation.add_frame(body, duration);
         }
         let svg = animation.svg(2);
         let lines: Vec<&str> = svg.lines().collect();

@@ -4,7 +4,8 @@
 
 /**
  * @typedef {[string, string[], string, number[]]} SvgNode
- * @typedef {{ parts: [number, string, number | null][], moves: [string, number[]][] }} Delta
+ * @typedef {[points: number[][], name: number[]]} Movement
+ * @typedef {{ parts: [number, string, number | null][], moves: [string, Movement][] }} Delta
  * @typedef {[item: string, first: number, last: number, corners: [number, number][]]} Target
  * @typedef {{ size: [number, number], class: string, views: string[], namesHeight: number, nodes: SvgNode[], deltas: Delta[], targets: Target[] }} Layout
  */
@@ -43,6 +44,7 @@ const withoutEvents = (layout) => ({
  */
 // oxlint-disable-next-line no-unused-vars
 function createStage({ size: [width, height], class: classes, nodes, deltas }) {
+  const TAIL_LAYER = 1;
   const ARROW_LAYER = 2;
   const MOVING_LAYER = 3;
   const createLayers = () => Array.from({ length: MOVING_LAYER + 1 }, () => svgElement("g", {}));
@@ -79,7 +81,7 @@ function createStage({ size: [width, height], class: classes, nodes, deltas }) {
 
   /** @type {Map<string, { layer: number, name: string, node: number, frame: number }>} */
   const parts = new Map();
-  /** @type {Map<string, { frame: number, way: number[] }>} */
+  /** @type {Map<string, Movement>} */
   const moves = new Map();
   /** @type {Map<string, { node: number, drawn: SVGElement }>} */
   const shown = new Map();
@@ -100,7 +102,7 @@ function createStage({ size: [width, height], class: classes, nodes, deltas }) {
         if (node === null) parts.delete(`${layer} ${name}`);
         else if (!isEvent(name)) parts.set(`${layer} ${name}`, { layer, name, node, frame: applied });
       }
-      for (const [name, way] of delta.moves) moves.set(name, { frame: applied, way });
+      for (const [name, way] of delta.moves) moves.set(name, way);
     }
     // The faint result of an operation would show through the label that it replaces.
     for (const { drawn, replaces } of events) drawn.toggleAttribute("hidden", replaces.some((key) => parts.has(key)));
@@ -119,12 +121,16 @@ function createStage({ size: [width, height], class: classes, nodes, deltas }) {
       const drawn = shown.get(key)?.drawn ?? layers[layer].insertBefore(draw(node), nextEvent());
       if (!shown.has(key)) drawn.dataset.part = name;
       shown.set(key, { node, drawn });
-      const move = layer === MOVING_LAYER && moves.get(name);
+      const move = (layer === MOVING_LAYER || layer === TAIL_LAYER) && moves.get(name);
       if (!move) continue;
-      const [x, y, toX, toY] = move.way;
-      const done = move.frame === frame ? fraction : 1;
-      const at = [x + (toX - x) * done, y + (toY - y) * done].map((tenths) => (tenths / 10).toFixed(1));
-      drawn.setAttribute("transform", `translate(${at.join(" ")})`);
+      const [[start, end, sender], [namedFrom, namedUntil]] = move;
+      const at = start.map((tenths, axis) => ((tenths + (end[axis] - tenths) * fraction) / 10).toFixed(1)).join(" ");
+      if (layer === TAIL_LAYER) {
+        drawn.setAttribute("d", `M${sender[0] / 10} ${sender[1] / 10}L${at}`);
+      } else {
+        drawn.setAttribute("transform", `translate(${at})`);
+        drawn.toggleAttribute("data-unnamed", 100 * fraction < namedFrom || 100 * fraction > namedUntil);
+      }
     }
   }
 

@@ -5,8 +5,8 @@
 
 use bivalent_draw::{
     Look, Playhead, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageMotion,
-    StageScene, StageViewport, SvgElement, draw_bare_message, draw_links, draw_message,
-    draw_process, draw_still_timers, draw_tracks, hatch_pattern, is_process_unchanged,
+    StageScene, StageViewport, SvgElement, draw_arrows, draw_bare_message, draw_links,
+    draw_message, draw_process, draw_still_timers, draw_tail, hatch_pattern, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, RunView};
@@ -15,7 +15,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const LINK_LAYER: usize = 0;
-const TRACK_LAYER: usize = 1;
+
+/// The layer of the lines from the senders to the tokens. Each has the name of its message.
+pub const TAIL_LAYER: usize = 1;
 
 /// The layer of the processes and of all labels that stand still.
 const LABEL_LAYER: usize = 2;
@@ -31,12 +33,20 @@ pub type SvgNode = (&'static str, Vec<String>, String, Vec<usize>);
 #[derive(Default, Serialize)]
 pub struct StageDelta {
     /// The redrawn parts: layer, name and SVG node index (`None` if the part was removed). The
-    /// layers are network links, message paths, processes and messages.
+    /// layers are network links, tails, processes and messages.
     pub parts: Vec<(usize, String, Option<usize>)>,
-    /// The messages that move before the next step or have moved: id, and start and end coordinates
-    /// in tenths of a unit.
-    pub moves: Vec<(String, [i64; 4])>,
+    /// The movements that differ from those of the previous step, by the ID of their message.
+    pub moves: Vec<(String, Movement)>,
 }
+
+/// The movement of a message during one step.
+#[derive(Clone, Copy, PartialEq, Serialize)]
+pub struct Movement(
+    /// The start and the end of the token, and the start of its tail, in tenths of a unit.
+    pub [[i64; 2]; 3],
+    /// The first and the last percent of the step in which its name is shown.
+    pub [u8; 2],
+);
 
 /// The drawing of the network at one step, with its highlights.
 struct StageSnapshot {
@@ -57,8 +67,8 @@ pub struct StageRecorder {
     nodes: BTreeMap<SvgNode, usize>,
     /// The index of the SVG node that draws each part, keyed by the part's layer and name.
     parts: BTreeMap<(usize, String), usize>,
-    /// The position of each message.
-    positions: BTreeMap<String, Point>,
+    /// The latest movement of each message.
+    movements: BTreeMap<String, Movement>,
     drawn: PreviousFrame,
     before: Option<StageSnapshot>,
 }
@@ -70,7 +80,7 @@ impl StageRecorder {
             size,
             nodes: BTreeMap::new(),
             parts: BTreeMap::new(),
-            positions: BTreeMap::new(),
+            movements: BTreeMap::new(),
             drawn: PreviousFrame::default(),
             before: None,
         }
@@ -118,19 +128,26 @@ impl StageRecorder {
         nodes.into_iter().map(|(_, node)| node).collect()
     }
 
-    fn moves(&mut self, picture: &StageLayout, span: [Playhead; 2]) -> Vec<(String, [i64; 4])> {
+    fn moves(&mut self, picture: &StageLayout, span: [Playhead; 2]) -> Vec<(String, Movement)> {
         let [starts, ends] = span.map(|at| picture.message_positions(at));
-        let before = std::mem::take(&mut self.positions);
+        let tenths = |Point { x, y }: Point| [x, y].map(|it| (it * 10.0).round() as i64);
+        let before = std::mem::take(&mut self.movements);
+
         let mut moves = Vec::new();
-        for (message, (start, end)) in
-            picture.view.messages.iter().zip(starts.into_iter().zip(ends))
-        {
-            let rests = start == end && before.get(&message.id) == Some(&start);
-            if !rests {
-                let path = [start.x, start.y, end.x, end.y].map(|at| (at * 10.0).round() as i64);
-                moves.push((message.id.clone(), path));
+        for channel in &picture.channels {
+            for token in channel.tokens.iter().filter(|token| token.count > 0) {
+                let index = token.message_index;
+                let points = [starts[index], ends[index], channel.line.from].map(tenths);
+                let name = token.name_moments().map_or([0.0; 2], |it| [*it.start(), *it.end()]);
+                let percent = |step: f64| ((step - span[0].step).clamp(0.0, 1.0) * 100.0) as u8;
+                let movement = Movement(points, name.map(percent));
+
+                let id = &picture.view.messages[index].id;
+                if points[0] != points[1] || before.get(id) != Some(&movement) {
+                    moves.push((id.clone(), movement));
+                }
+                self.movements.insert(id.clone(), movement);
             }
-            self.positions.insert(message.id.clone(), end);
         }
         moves
     }
@@ -156,9 +173,13 @@ impl StageRecorder {
                 now.insert((LABEL_LAYER, format!("t{}", one.id)), self.intern(timers));
             }
         }
-        for track in draw_tracks(&shot.picture) {
-            let name = track.key.clone().unwrap_or_default();
-            now.insert((TRACK_LAYER, name), self.intern(track));
+        for arrow in draw_arrows(&shot.picture) {
+            let name = format!("way {}", arrow.key.as_deref().unwrap_or_default());
+            now.insert((LINK_LAYER, name), self.intern(arrow));
+        }
+        for tail in shot.picture.drawn_tokens().filter_map(|it| draw_tail(&shot.picture, it)) {
+            let name = tail.key.clone().unwrap_or_default();
+            now.insert((TAIL_LAYER, name), self.intern(tail));
         }
         for (name, element) in self.tokens(&scene) {
             now.insert((MOVING_LAYER, name), self.intern(element));

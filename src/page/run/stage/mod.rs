@@ -41,10 +41,10 @@ use crate::state::{
 use crate::texts;
 use bivalent_draw::{
     EventCache, HIT_RADIUS, LieChoice, Look, Point, PreviousFrame, Size, StageHighlights,
-    StageLayout, StageScene, StageViewport, SvgElement, draw_callout, draw_drag_callout,
-    draw_drag_marks, draw_invitation, draw_link_legend, draw_links, draw_message_batch,
-    draw_scale_bar, draw_tracks, extend_line, hatch_pattern, invited_process, line_path,
-    partition_groups, round_to_tenths,
+    StageLayout, StageScene, StageViewport, SvgElement, draw_arrows, draw_callout,
+    draw_drag_callout, draw_drag_marks, draw_invitation, draw_link_legend, draw_links,
+    draw_message_batch, draw_scale_bar, draw_tail, extend_line, hatch_pattern, invited_process,
+    line_path, partition_groups, round_to_tenths,
 };
 use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
@@ -111,7 +111,7 @@ pub struct NetworkViewProps {
     pub menu: bool,
     /// For each user action checked: why it is currently impossible, if it is.
     pub refusals: ActionRejectionReasons,
-    /// True during playback. When it ends, messages glide to where their labels have room.
+    /// True during playback. When it ends, messages glide to where their names have room.
     pub playing: bool,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
@@ -256,10 +256,16 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     }
 }
 
-/// Draws the arrows of the messages in flight. A crowd has them in its own layer.
+/// Draws the lines of the messages in flight. A crowd has them in its own layer.
 fn tracks(picture: &StageLayout) -> SvgElement {
-    let tracks = if picture.is_crowded() { Vec::new() } else { draw_tracks(picture) };
-    SvgElement::new("g", "tracks").with_children(tracks)
+    let mut tracks = SvgElement::new("g", "tracks");
+    if picture.is_crowded() {
+        return tracks;
+    }
+
+    // The animation gives the tails their paths.
+    tracks.children.extend(picture.drawn_tokens().filter_map(|token| draw_tail(picture, token)));
+    tracks.with_children(draw_arrows(picture))
 }
 
 /// The buttons for the network menu and for an overlay's identifiers.

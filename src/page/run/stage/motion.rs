@@ -3,7 +3,8 @@
 
 use crate::session::PlayheadListener;
 use bivalent_draw::{
-    Point, PreviousFrame, StageLayout, batch_paths, round_to_tenths, timer_dashes,
+    MessageToken, Playhead, Point, PreviousFrame, StageLayout, batch_paths, line_path,
+    round_to_tenths, timer_dashes,
 };
 use bivalent_wire::TimerView;
 use std::cell::RefCell;
@@ -26,16 +27,8 @@ pub fn create_animation_callback(
     let paths = crowd.map_or_else(Vec::new, |crowd| query_selector_all(&crowd, ".points"));
     Rc::new(move |playhead| {
         let now = picture.message_positions(playhead);
-        let shrunken = picture.shrunken_messages(&now, playhead);
-        for (token, place) in &tokens {
-            if let Some(Point { x, y }) = now.get(*place) {
-                // Setting a valid attribute name cannot fail.
-                let _ = token.set_attribute(
-                    "transform",
-                    &format!("translate({} {})", round_to_tenths(*x), round_to_tenths(*y)),
-                );
-                let _ = token.toggle_attribute_with_force("data-shrunken", shrunken[*place]);
-            }
+        for token in &tokens {
+            token.show(&picture, &now, playhead);
         }
         for (arc, timer) in &arcs {
             let dashes = timer_dashes(timer, playhead.time);
@@ -51,20 +44,50 @@ pub fn create_animation_callback(
     })
 }
 
-/// Returns the messages' elements, each with its index in the view's message list.
-fn message_elements(drawing: &Element, picture: &StageLayout) -> Vec<(Element, usize)> {
-    let group = drawing.query_selector(".messages").ok().flatten();
-    let mut next = group.and_then(|group| group.first_element_child());
-    let messages = picture.view.messages.iter().enumerate();
-    let places: BTreeMap<&str, usize> = messages.map(|(at, m)| (m.id.as_str(), at)).collect();
-    let mut tokens = Vec::new();
-    while let Some(element) = next {
-        let id = element.get_attribute("data-message");
-        let place = id.and_then(|id| places.get(id.as_str()).copied());
-        next = element.next_element_sibling();
-        tokens.extend(place.map(|place| (element, place)));
+/// The elements that move with a message.
+struct TokenElements {
+    token: MessageToken,
+    group: Element,
+    /// The line from the sender, and its start.
+    tail: Option<(Element, Point)>,
+}
+
+impl TokenElements {
+    // Setting a valid attribute name cannot fail.
+    fn show(&self, picture: &StageLayout, positions: &[Point], playhead: Playhead) {
+        let at = positions[self.token.message_index];
+        let place = format!("translate({} {})", round_to_tenths(at.x), round_to_tenths(at.y));
+        let _ = self.group.set_attribute("transform", &place);
+
+        let is_unnamed = picture.shown_name(&self.token, playhead).is_none();
+        let _ = self.group.toggle_attribute_with_force("data-unnamed", is_unnamed);
+
+        if let Some((tail, start)) = &self.tail {
+            let _ = tail.set_attribute("d", &line_path(*start, at));
+        }
     }
-    tokens
+}
+
+/// Returns the elements of each drawn message.
+fn message_elements(drawing: &Element, picture: &StageLayout) -> Vec<TokenElements> {
+    let by_id = |selector: &str, attribute: &str| -> BTreeMap<String, Element> {
+        let elements = query_selector_all(drawing, selector).into_iter();
+        elements.filter_map(|it| Some((it.get_attribute(attribute)?, it))).collect()
+    };
+    let mut groups = by_id(".messages > .token", "data-message");
+    let mut tails = by_id(".tracks > .track-line", "data-tail");
+
+    let mut all = Vec::new();
+    for channel in &picture.channels {
+        for token in &channel.tokens {
+            let id = &picture.view.messages[token.message_index].id;
+            if let Some(group) = groups.remove(id) {
+                let tail = tails.remove(id).map(|tail| (tail, channel.line.from));
+                all.push(TokenElements { token: token.clone(), group, tail });
+            }
+        }
+    }
+    all
 }
 
 /// Returns the arc of each drawn timer.

@@ -5,7 +5,7 @@ use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use bivalent_draw::{
     LieChoice, MessageToken, Selection, StageHighlights, StageLayout, StageScene, draw_drop_cross,
-    draw_message, draw_other_form, draw_process, draw_timers, is_process_unchanged,
+    draw_hover_name, draw_message, draw_process, draw_timers, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeView, Gesture, MessageView};
@@ -91,18 +91,19 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
             true => picture.position_of_process(*to),
             false => places.get(one.message_index).copied(),
         };
-        let other_form = match highlights.lies.get(id) {
-            // The other form would show the message as it was sent.
+        let at = at.unwrap_or_default();
+        let addition = match highlights.lies.get(id) {
+            // The name would show the message as it was sent.
             Some(LieChoice::OtherVersion | LieChoice::Withheld) => None,
             _ if is_dropped => Some(draw_drop_cross()),
-            _ => draw_other_form(picture, one),
+            _ => draw_hover_name(picture, one, at),
         };
         let keys = key_hint(&state, picture, &item);
-        let token = draw_message(&scene, one, at.unwrap_or_default(), is_entry, &keys)
+        let token = draw_message(&scene, one, at, is_entry, &keys)
             .with_class_if(aimed.as_ref() == Some(id), "aimed")
             .with_class_if(is_dropped, "is-dropped")
             .with_class_if(is_delivered, "is-delivered")
-            .with_children(other_form);
+            .with_children(addition);
         render_svg_element(&token)
     };
     if picture.is_crowded() {

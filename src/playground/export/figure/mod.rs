@@ -8,6 +8,7 @@ mod cascade;
 mod code;
 mod page;
 mod pair;
+mod parts;
 mod pictures;
 mod record;
 mod report;
@@ -21,6 +22,7 @@ pub use report::render_report;
 pub use warnings::{ExportWarning, WarningSubject, figure_warnings, run_warnings};
 
 use super::ExportError;
+use super::animation::Animation;
 use super::film::{StageDelta, SvgNode};
 use bivalent_wire::figure::{CaptionPause, FigureFiles, FigureViews, LOOP_PAUSE_MS, TimeDirection};
 use bivalent_wire::presentation::ViewKind;
@@ -225,17 +227,25 @@ impl Film {
 
     /// Renders a frame. An index beyond the end gives the last frame.
     pub fn frame(&self, index: usize, theme: ColourTheme) -> FigureFrame {
-        let last = self.frame_count() - 1;
-        let index = index.min(last);
-        let caption = self.captions.iter().find(|(start, _)| *start == index);
-        let pause = caption.map_or(0, |(_, text)| self.pause.duration(text));
-        let least = if index == last { LOOP_PAUSE_MS } else { 0 };
+        let index = index.min(self.frame_count() - 1);
         FigureFrame {
             step: self.first + index as u32,
             svg: still::render(self, &self.layouts[0], index, StillKind::Frame, theme),
             caption: self.caption_at(index).1.to_owned(),
-            duration: (self.moments[index].duration + pause).max(least),
+            duration: self.duration(index),
         }
+    }
+
+    /// Returns the time to show a frame, in milliseconds, including any pause.
+    fn duration(&self, index: usize) -> u32 {
+        let caption = self.captions.iter().find(|(start, _)| *start == index);
+        let pause = caption.map_or(0, |(_, text)| self.pause.duration(text));
+        let least = if index + 1 == self.frame_count() { LOOP_PAUSE_MS } else { 0 };
+        (self.moments[index].duration + pause).max(least)
+    }
+
+    pub(super) fn animation(&self, theme: ColourTheme) -> Animation {
+        still::render_animation(self, &self.layouts[0], theme)
     }
 
     /// Returns the picture that is shown in print, in feeds and until the player has loaded.

@@ -1,6 +1,6 @@
 //! Arranges the two pictures of a figure, and merges them into one layout.
 
-use super::super::film::MOVING_LAYER;
+use super::super::film::{MOVING_LAYER, Movement, TAIL_LAYER};
 use super::{Layout, WIDTHS};
 use bivalent_wire::RunView;
 use bivalent_wire::figure::FigureViews;
@@ -48,15 +48,16 @@ impl Layout {
 
         let has_messages = !self.class.is_empty();
         for delta in &mut self.deltas {
-            for (_, way) in &mut delta.moves {
-                for (tenths, by) in way.iter_mut().zip([x, y, x, y]) {
+            for (_, Movement(points, ..)) in &mut delta.moves {
+                for (tenths, by) in points.iter_mut().flat_map(|point| point.iter_mut().zip([x, y]))
+                {
                     *tenths += 10 * i64::from(by);
                 }
             }
             let fixed = delta
                 .parts
                 .iter_mut()
-                .filter(|(layer, ..)| !has_messages || *layer != MOVING_LAYER);
+                .filter(|(layer, ..)| !has_messages || ![MOVING_LAYER, TAIL_LAYER].contains(layer));
             for node in fixed.filter_map(|(.., node)| node.as_mut()) {
                 let attributes = vec!["transform".to_owned(), format!("translate({x} {y})")];
                 self.nodes.push(("g", attributes, String::new(), vec![*node]));

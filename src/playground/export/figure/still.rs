@@ -1,7 +1,8 @@
 //! Renders one frame of a figure, or a strip of its stops, as a standalone SVG that needs no CSS.
 
-use super::super::film::MOVING_LAYER;
+use super::super::animation::Animation;
 use super::cascade::Cascade;
+use super::parts::parts;
 use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout};
 use bivalent_draw::{
@@ -9,7 +10,6 @@ use bivalent_draw::{
     wrap_text,
 };
 use bivalent_wire::{ColourTheme, Stop, VerdictStatus};
-use std::collections::BTreeMap;
 
 /// The part of the gap after a row's last verdict that may exceed the row.
 const OVERHANG: f64 = 12.0;
@@ -190,35 +190,32 @@ pub fn render(
     theme: ColourTheme,
 ) -> String {
     let frame = Frame::new(film, layout.size.0);
-    let Frame { width, padding, picture_top, .. } = frame;
-    let height = frame.height(layout, kind);
     let mut still = Still::new(film, index, theme);
-    still.picture(layout, Point::new(0.0, picture_top));
-    still.heading(&frame);
-    let beside =
-        Point::new(width - padding + 10.0 - verdicts_width(&film.moments[index].verdicts), 11.0);
-    still.verdicts(
-        frame.verdicts_top.map_or(beside, |top| Point::new(padding, top)),
-        width - 2.0 * padding,
-    );
-    let top = picture_top + f64::from(layout.size.1);
-    let number = film.caption_at(index).0;
-    if let Some(number) = number {
-        still.stop(Point::new(padding + 10.0, top + 15.0), number, true);
+    still.picture(layout, Point::new(0.0, frame.picture_top));
+    still.surround(&frame, layout, kind);
+    still.finish(Size::new(frame.width, frame.height(layout, kind)))
+}
+
+/// Renders all frames. Each part of the picture is drawn once, however many frames show it.
+pub fn render_animation(film: &Film, layout: &Layout, theme: ColourTheme) -> Animation {
+    let frame = Frame::new(film, layout.size.0);
+    let mut still = Still::new(film, 0, theme);
+    let size = Size::new(frame.width, frame.height(layout, StillKind::Frame));
+    let mut animation = Animation::new(still.opening(size), film.stops().collect());
+
+    let corner = Point::new(0.0, frame.picture_top);
+    for part in parts(layout, film.frame_count() - 1) {
+        animation.add_below(part.markup(layout, &still.cascade, corner), part.frames);
+        if animation.is_too_large() {
+            return animation;
+        }
     }
-    if frame.has_caption(kind) {
-        still.caption(&frame, Point::new(padding + number.map_or(0.0, |_| LETTER_WIDTH), top));
+    for index in 0..film.frame_count() {
+        still.index = index;
+        still.surround(&frame, layout, StillKind::Frame);
+        animation.add_frame(&std::mem::take(&mut still.svg), film.duration(index));
     }
-    let mut rules = format!("M.5 .5H{}.5V{}.5H.5z", width - 1.0, height - 1.0);
-    if kind == StillKind::Frame {
-        rules += &format!("M0 {}.5H{width}", height - BAR);
-        still.track(&frame, height - BAR / 2.0);
-    }
-    still.svg += &format!(
-        "<path fill=\"none\" stroke=\"{}\" d=\"{rules}\"/>\n",
-        still.cascade.colour("rule")
-    );
-    still.finish(Size::new(width, height))
+    animation
 }
 
 /// Renders only the picture of a frame.
@@ -273,53 +270,59 @@ impl<'a> Still<'a> {
         Self { film, index, cascade: Cascade::parse(&sheet), svg: String::new() }
     }
 
-    fn finish(self, Size { width, height }: Size) -> String {
+    fn finish(self, size: Size) -> String {
+        format!("{}{}</svg>\n", self.opening(size), self.svg)
+    }
+
+    /// Returns the opening tag, the title, the description and the background.
+    fn opening(&self, Size { width, height }: Size) -> String {
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
              height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, sans-serif\">\n\
-             <title>{}</title>\n<desc>{}</desc>\n<path fill=\"{}\" d=\"M0 0H{width}V{height}H0z\"/>\n{}</svg>\n",
+             <title>{}</title>\n<desc>{}</desc>\n<path fill=\"{}\" d=\"M0 0H{width}V{height}H0z\"/>\n",
             language_tag(self.film.language),
             escape(&self.film.title),
             escape(&self.film.description),
             self.cascade.colour("sheet"),
-            self.svg,
         )
     }
 
-    fn picture(&mut self, layout: &Layout, Point { x: left, y: top }: Point) {
-        let mut parts = BTreeMap::new();
-        let changes = layout.deltas[..=self.index].iter().flat_map(|delta| &delta.parts);
-        for (nth, (layer, name, _)) in changes.clone().enumerate() {
-            parts.insert((layer, name), nth);
-        }
-        let latest =
-            changes.enumerate().filter(|(nth, (layer, name, _))| parts[&(layer, name)] == *nth);
-        let latest: Vec<_> =
-            latest.filter_map(|(_, (layer, name, node))| Some((*layer, name, (*node)?))).collect();
-        for layer in 0..=MOVING_LAYER {
-            for (_, name, node) in latest.iter().filter(|part| part.0 == layer) {
-                let moves = layer == MOVING_LAYER && !layout.class.is_empty();
-                let (x, y) = if moves { self.position(layout, name) } else { (0, 0) };
-                let [x, y] = [left + x as f64 / 10.0, top + y as f64 / 10.0].map(round_to_tenths);
-                self.svg += &format!("<g transform=\"translate({x} {y})\">");
-                self.cascade.write(&layout.nodes, *node, layout.class, &mut self.svg);
-                self.svg += "</g>\n";
+    fn picture(&mut self, layout: &Layout, corner: Point) {
+        for part in parts(layout, self.index) {
+            if part.frames.contains(&self.index) {
+                self.svg += &part.markup(layout, &self.cascade, corner);
+                self.svg.push('\n');
             }
         }
     }
 
-    /// Returns the position of a moving part, in tenths of a pixel.
-    fn position(&self, layout: &Layout, name: &str) -> (i64, i64) {
-        let latest =
-            layout.deltas[..=self.index].iter().rev().enumerate().find_map(|(age, delta)| {
-                delta.moves.iter().find(|(moved, _)| moved == name).map(|(_, way)| (age, *way))
-            });
-        match latest {
-            None => (0, 0),
-            Some((1.., [_, _, x, y])) => (x, y),
-            // A message that was just sent would otherwise cover its sender.
-            Some((_, [x, y, to_x, to_y])) => ((x + to_x) / 2, (y + to_y) / 2),
+    /// Draws everything around the picture.
+    fn surround(&mut self, frame: &Frame, layout: &Layout, kind: StillKind) {
+        let Frame { width, padding, picture_top, .. } = *frame;
+        let height = frame.height(layout, kind);
+        self.heading(frame);
+
+        let verdicts = verdicts_width(&self.film.moments[self.index].verdicts);
+        let beside = Point::new(width - padding + 10.0 - verdicts, 11.0);
+        let corner = frame.verdicts_top.map_or(beside, |top| Point::new(padding, top));
+        self.verdicts(corner, width - 2.0 * padding);
+
+        let top = picture_top + f64::from(layout.size.1);
+        let number = self.film.caption_at(self.index).0;
+        if let Some(number) = number {
+            self.stop(Point::new(padding + 10.0, top + 15.0), number, true);
         }
+        if frame.has_caption(kind) {
+            self.caption(frame, Point::new(padding + number.map_or(0.0, |_| LETTER_WIDTH), top));
+        }
+
+        let mut rules = format!("M.5 .5H{}.5V{}.5H.5z", width - 1.0, height - 1.0);
+        if kind == StillKind::Frame {
+            rules += &format!("M0 {}.5H{width}", height - BAR);
+            self.track(frame, height - BAR / 2.0);
+        }
+        let colour = self.cascade.colour("rule");
+        self.svg += &format!("<path fill=\"none\" stroke=\"{colour}\" d=\"{rules}\"/>\n");
     }
 
     fn heading(&mut self, frame: &Frame) {

@@ -38,6 +38,9 @@ impl PointerController {
         }
         let below = match self.target(event, at) {
             Some(StageTarget::Thing(process @ Selection::Process(_))) => return process,
+            Some(StageTarget::Thing(thing)) if press::closest(event, ".name-tag").is_some() => {
+                return thing;
+            }
             Some(StageTarget::Timer(timer)) => return Selection::Process(timer.process.0),
             Some(StageTarget::Thing(thing)) => thing,
             None => Selection::Network,
@@ -71,8 +74,8 @@ impl PointerController {
     /// messages overlap, returns the nearest.
     pub(super) fn target(&self, event: &Event, at: Point) -> Option<StageTarget> {
         match target_of(event) {
-            // A name may stand nearer to another node than to its own.
-            named if press::closest(event, ".id-name, .invitation").is_some() => named,
+            // A name may stand nearer to another node or token than to its own.
+            named if press::closest(event, ".id-name, .invitation, .name-tag").is_some() => named,
             Some(StageTarget::Thing(Selection::Process(id))) => {
                 let nearest = nearest(&self.picture.points, at);
                 let id = nearest.map_or(id, |(place, _)| place as u32);
