@@ -30,12 +30,9 @@ impl Wording<'_> {
             self.unfinished_repair().unwrap_or_else(|| self.successful_repair(repair, upkeep));
         match (repair.result, self.analysis.kind) {
             // The failure's reason describes tables that have been repaired since.
-            (RepairResult::Repaired, OutcomeKind::Violated) => match self.past_wrong_leader() {
-                Some(Sentence { headline, reason }) => {
-                    Sentence { headline, reason: self.join([Some(reason), Some(news)]) }
-                }
-                None => Sentence { headline, reason: news },
-            },
+            (RepairResult::Repaired, OutcomeKind::Violated) => {
+                self.past_wrong_leader().unwrap_or(Sentence { headline, reason: news })
+            }
             (RepairResult::Repaired, OutcomeKind::Blocked) if self.states_assumption() => {
                 Sentence { headline, reason: news }
             }
@@ -65,7 +62,11 @@ impl Wording<'_> {
             "a slice had a wrong leader for a while",
             "有一个切片的领导者曾一度出错"
         );
-        let reason = say!(language, "At step {step}, {why}", "在第 {step} 步，{why}");
+        let reason = say!(
+            language,
+            "At step {step}, {why} The tables are right again.",
+            "在第 {step} 步，{why}各表现已恢复正确。"
+        );
         Some(Sentence { headline: Clause::new(headline), reason })
     }
 
