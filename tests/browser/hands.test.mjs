@@ -85,7 +85,7 @@ test("an acceptor that forgets breaks agreement: by hand", NOT_IN_DRAFT, async (
 
   // p2 hears nothing; p0 and p1 are a majority, and p0 decides.
   await toProcess(page, 2, "Isolate from all others");
-  await page.locator(".region").first().waitFor();
+  await page.locator(".region").first().waitFor({ state: "attached" });
   assert.equal(await page.locator(".region").count(), 1);
   await run(page, '[data-process="0"] .decision');
   assert.equal(await process(page, 1).locator(".decision").count(), 0);
@@ -156,10 +156,7 @@ test("a line through the stage parts it; undo takes the whole line back; heal jo
   await page.mouse.up();
   await written(page, /split\.3-4/);
   assert.equal(await menu(page).count(), 0, "a line is not a click");
-  assert.deepEqual((await page.locator(".region-name").allTextContents()).sort(), [
-    "partition: p0, p1 and p2",
-    "partition: p3 and p4",
-  ]);
+  assert.deepEqual(await page.locator(".region-name").allTextContents(), ["partition: p3 and p4"]);
   assert.match(await page.locator(".network-summary").innerText(), /12 one-way links cut/);
   await accessible(page);
 

@@ -67,8 +67,9 @@ function readWords() {
  * @param {boolean} isPoster a poster has no classes, so all its elements are returned
  */
 function readDrawing(isPoster) {
-  // Controls, the halo of the acting process, and the timers that only the page animates may differ. So may an overlay's table.
-  const EXCEPTIONS = "defs, .halo, .invitation, .clock-face, .timer-arc, .node-table";
+  // Controls, the halo of the acting process, and the timers that only the page animates may differ. So may an overlay's table,
+  // and the names of messages, which depend on the room around their tokens.
+  const EXCEPTIONS = "defs, .halo, .invitation, .clock-face, .timer-arc, .node-table, .name-tag";
   const canvas = /** @type {OffscreenCanvasRenderingContext2D} */ (new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true }));
   /** @type {(paint: string) => string} */
   const colour = (paint) => {
@@ -93,7 +94,7 @@ function readDrawing(isPoster) {
     // Messages are grouped by the room that they have.
     const strength = opacity(element).toFixed(2);
     const text = element.matches("text, tspan") ? element.textContent : "";
-    if (element.closest(".token")) messages.add(strength);
+    if (element.closest(".token, .track-line.message-line")) messages.add(strength);
     else shapes.push(`${element.localName} "${text}" fill ${colour(fill)} stroke ${colour(stroke)} opacity ${strength}`);
   }
   return { shapes: shapes.sort(), messages: [...messages].sort() };

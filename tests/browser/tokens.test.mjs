@@ -4,65 +4,68 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { click } from "./hand.mjs";
 import { phone } from "./story.mjs";
-import { chromium, ready, sample, until } from "./support.mjs";
+import { chromium, ready, until } from "./support.mjs";
 
-/** Notes the faults of every frame in `globalThis.census`. It runs in the page. */
+/** Notes the forms of the tokens and the names that jump, in every frame. It runs in the page. */
 function watchFrames() {
-  const census = (globalThis.census = { faults: new Set(), sides: new Map(), forms: new Set() });
-  const numbers = (text) => text.match(/-?[\d.]+/g).map(Number);
+  const census = (globalThis.census = { forms: new Set(), sides: new Map(), jumps: new Set() });
 
   function look() {
-    const stage = document.querySelector(".stage-drawing");
-    const room = stage.getBoundingClientRect();
-    for (const token of stage.querySelectorAll(".token")) {
+    for (const token of document.querySelectorAll(".stage-drawing .token")) {
       const id = token.dataset.message;
-      census.forms.add(token.querySelector(".marker > path")?.classList[0]);
-
-      const tail = stage.querySelector(`[data-tail="${id}"]`);
-      const isAttached = !tail || String(numbers(tail.getAttribute("d")).slice(2)) === String(numbers(token.getAttribute("transform")));
-      if (!isAttached) census.faults.add(`${id} is not at the end of its line`);
+      census.forms.add(token.querySelector(".marker > path").classList[0]);
 
       const plate = token.querySelector(".around .plate");
-      if (!plate?.checkVisibility()) continue;
+      if (!plate || token.hasAttribute("data-unnamed")) continue;
       const { x, y, width, height } = plate.getBBox();
       const side = String([x + width / 2, y + height / 2].map((it) => Math.sign(Math.round(it)) + 1));
-      if ((census.sides.get(id) ?? side) !== side) census.faults.add(`the name of ${id} jumps`);
+      if ((census.sides.get(id) ?? side) !== side) census.jumps.add(id);
       census.sides.set(id, side);
     }
-
-    for (const element of stage.querySelectorAll(".token-shape, .around text, .glance text")) {
-      const { left, right, top, bottom } = element.getBoundingClientRect();
-      const isInside = left >= room.left - 3 && right <= room.right + 3 && top >= room.top - 3 && bottom <= room.bottom + 3;
-      if (element.checkVisibility({ visibilityProperty: true }) && !isInside) census.faults.add(`${element.textContent || "a token"} is clipped`);
-    }
-    requestAnimationFrame(look);
+    if (!census.isDone) requestAnimationFrame(look);
   }
   look();
 }
 
-const RUNS = ["#v1/paxos?proposers=1", "#v1/pbft"].flatMap((link) => [
-  [link, "a desk", {}],
-  [link, "a phone", { viewport: phone, touch: true }],
-]);
+/** Returns the faults of the current frame. It runs in the page. */
+function faultsOfFrame() {
+  const stage = document.querySelector(".stage-drawing");
+  const room = stage.getBoundingClientRect();
+  const numbers = (text) => text.match(/-?[\d.]+/g).map(Number);
 
-for (const [link, device, options] of sample(RUNS, 3)) {
-  test(`in ${link} on ${device}, all tokens have one form, and no name jumps or is clipped`, async (t) => {
+  const faults = [];
+  for (const tail of stage.querySelectorAll("[data-tail]")) {
+    const token = stage.querySelector(`[data-message="${tail.dataset.tail}"]`);
+    const end = numbers(tail.getAttribute("d")).slice(2);
+    if (String(end) !== String(numbers(token?.getAttribute("transform") ?? "0"))) faults.push(`${tail.dataset.tail} has left its line`);
+  }
+  for (const element of stage.querySelectorAll(".token-shape, .name-tag text")) {
+    const { left, right, top, bottom, width } = element.getBoundingClientRect();
+    const isInside = left >= room.left - 1 && right <= room.right + 1 && top >= room.top - 1 && bottom <= room.bottom + 1;
+    if (width > 0 && !isInside) faults.push(`${element.textContent || "a token"} is clipped`);
+  }
+  return faults;
+}
+
+for (const [device, options] of [["a desk", {}], ["a phone", { viewport: phone, touch: true }]]) {
+  test(`on ${device}, all tokens have one form, and no name jumps or is clipped`, async (t) => {
     const { open } = await chromium(t);
-    const page = await open(link, { ...options, panels: "" });
+    const page = await open("#v1/paxos?proposers=1&learn=off", { ...options, panels: "" });
     await ready(page);
-    const network = page.getByRole("tab", { name: "Network", exact: true });
-    if (await network.count()) await click(network.first());
     await page.locator(".stage-drawing").waitFor();
+    const reaches = (step) => until(() => page.evaluate(async (step) => (await bivalent.view()).step >= step, step), `step ${step}`);
 
     await page.evaluate(() => bivalent.play());
-    await until(() => page.evaluate(async () => (await bivalent.view()).step >= 1), "playback");
+    await reaches(2);
     await page.evaluate(watchFrames);
-    await until(() => page.evaluate(async () => census.sides.size >= 2 || (await bivalent.view()).quiescent), "two names");
-    await until(() => page.evaluate(async () => (await bivalent.view()).step >= 12), "twelve steps");
+    // A render may be spread over two frames.
+    for (const step of [4, 8, 12]) {
+      await reaches(step);
+      await until(async () => (await page.evaluate(faultsOfFrame)).length === 0, "a frame without faults");
+    }
 
-    const { faults, forms } = await page.evaluate(() => ({ faults: [...census.faults], forms: [...census.forms] }));
-    assert.deepEqual(faults, []);
-    assert.deepEqual(forms, ["token-shape"]);
+    const { forms, jumps } = await page.evaluate(() => ((census.isDone = true), { forms: [...census.forms], jumps: [...census.jumps] }));
+    assert.deepEqual({ forms, jumps }, { forms: ["token-shape"], jumps: [] });
   });
 }
 

@@ -40,7 +40,7 @@ const MAX_LABELS: usize = 6;
 /// Higher counts are not exact, because a view counts only recent losses.
 const MAX_COUNT: u32 = 99;
 
-/// The most links whose losses a view lists.
+/// The most links whose losses a view lists: `MAX_LINKS` in `src/session/view/traffic.rs`.
 const MAX_LISTED_LINKS: usize = 24;
 
 /// The widest name of a message that a label repeats.

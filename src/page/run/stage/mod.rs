@@ -263,8 +263,16 @@ fn tracks(picture: &StageLayout) -> SvgElement {
         return tracks;
     }
 
-    // The animation gives the tails their paths.
-    tracks.children.extend(picture.drawn_tokens().filter_map(|token| draw_tail(picture, token)));
+    // A frame may be shown before playback moves the tails.
+    let positions = picture.message_positions(picture.start_playhead());
+    for channel in &picture.channels {
+        for token in &channel.tokens {
+            let path = line_path(channel.line.from, positions[token.message_index]);
+            tracks
+                .children
+                .extend(draw_tail(picture, token).map(|it| it.with_attribute("d", path)));
+        }
+    }
     tracks.with_children(draw_arrows(picture))
 }
 

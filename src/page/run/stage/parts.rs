@@ -99,11 +99,14 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
             _ => draw_hover_name(picture, one, at),
         };
         let keys = key_hint(&state, picture, &item);
-        let token = draw_message(&scene, one, at, is_entry, &keys)
+        let mut token = draw_message(&scene, one, at, is_entry, &keys)
             .with_class_if(aimed.as_ref() == Some(id), "aimed")
             .with_class_if(is_dropped, "is-dropped")
             .with_class_if(is_delivered, "is-delivered")
             .with_children(addition);
+        if picture.shown_name(one, picture.start_playhead()).is_none() {
+            token = token.with_attribute("data-unnamed", "");
+        }
         render_svg_element(&token)
     };
     if picture.is_crowded() {
