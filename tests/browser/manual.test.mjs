@@ -10,7 +10,7 @@ import { command } from "./command.mjs";
 import { useTool } from "./frame.mjs";
 import { click } from "./hand.mjs";
 import { closed, dialog, opened, phone, runView } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, dist, ready, sample, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, dist, ready, sample, unsealed, until } from "./support.mjs";
 
 const repository = new URL("../../", import.meta.url);
 const site = pathToFileURL(join(dist, "/"));
@@ -229,7 +229,7 @@ test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, asy
   const [promised] = matches(tutorial, /^ {4}(#v1\S+)/gm);
   await press(shared, "Share");
   const link = await dialog(shared).getByRole("textbox", { name: "Link" }).inputValue();
-  assert.ok(link.includes(`${promised}&`), link);
+  assert.ok(unsealed(link).includes(`${promised}&`), link);
 
   await press(shared, "Add captions or a question");
   await press(shared, "Open in the editor");
