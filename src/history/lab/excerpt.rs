@@ -17,7 +17,7 @@ pub(super) const TITLE: Phrase = phrase!("An excerpt of a history", "操作历�
 /// The suffix in a link of an excerpt that shows its file's violation.
 const VIOLATED: &str = ".violated";
 
-/// What an excerpt knows about its file.
+/// The facts that an excerpt keeps about its file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Excerpt {
     /// The number of operations in the file.

@@ -10,7 +10,7 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
-/// What a table says about the values.
+/// The conclusion of a table about its values.
 #[derive(PartialEq)]
 enum Answer {
     Chosen(BTreeSet<Value>),
