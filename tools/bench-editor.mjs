@@ -1,7 +1,7 @@
 // @ts-check
 // Measures the time from the end of the pause in typing until the editor shows the first example's figure with both verdicts.
 
-import { chromium } from "../tests/browser/support.mjs";
+import { chromium } from "../tests/browser/support/support.mjs";
 
 /** The pause of src/page/editor/check.rs, in milliseconds. */
 const PAUSE_MS = 400;

@@ -2,8 +2,8 @@
 // Measures how long the page's worker takes to compute the outcome of an action. Each time also
 // includes opening the run and building its view.
 
-import { request } from "../tests/browser/packets.mjs";
-import { chromium, ready } from "../tests/browser/support.mjs";
+import { request } from "../tests/browser/support/packets.mjs";
+import { chromium, ready } from "../tests/browser/support/support.mjs";
 
 const TARGET_MS = 50;
 const PROTOCOLS = `paxos raft multi-paxos pbft commit ben-or chandra-toueg dls initially-dead attempts ring register

@@ -2,7 +2,7 @@
 // look keys up, ten thousand to join by messages, and how smoothly one moves about among them, in a browser
 // without a graphics card and in one whose card is made of software.  Prints tables.
 
-import { chromium } from "../tests/browser/support.mjs";
+import { chromium } from "../tests/browser/support/support.mjs";
 import { quantile, trace } from "./trace.mjs";
 
 const NODES = 100_000;

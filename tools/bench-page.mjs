@@ -1,8 +1,8 @@
 // The engine's speeds in the page: a worker of the built page takes 100,000 steps of a run and is
 // then sought back and forth in it, as a person would, views and all.  Prints a table.
 
-import { head, request } from "../tests/browser/packets.mjs";
-import { chromium, ready } from "../tests/browser/support.mjs";
+import { head, request } from "../tests/browser/support/packets.mjs";
+import { chromium, ready } from "../tests/browser/support/support.mjs";
 
 const LINKS = {
   "ring of clocks": "#v1/lamport?pattern=ring",

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { chromium, ready } from "../tests/browser/support.mjs";
+import { chromium, ready } from "../tests/browser/support/support.mjs";
 
 const BIVALENT = process.env.BIVALENT ?? "target/release/bivalent";
 const LINKS = ["#v1/paxos?n=3", "#v1/raft?n=3", "#v1/pbft"];

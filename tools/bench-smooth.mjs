@@ -4,7 +4,7 @@
 
 import { readFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
-import { chromium, ready, until } from "../tests/browser/support.mjs";
+import { chromium, ready, until } from "../tests/browser/support/support.mjs";
 import { quantile, trace } from "./trace.mjs";
 
 /** About 200 messages are under way at any time of this run, which does not end. */

@@ -11,7 +11,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
-import { create, saveData } from "../tests/browser/profiles.mjs";
+import { create, saveData } from "../tests/browser/support/profiles.mjs";
 import { launch } from "./chromium.mjs";
 import { types } from "./serve.mjs";
 import { compress } from "./sizes.mjs";

@@ -11,7 +11,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } f
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { inWorkbench } from "../tests/browser/support.mjs";
+import { inWorkbench } from "../tests/browser/support/support.mjs";
 import { launch } from "./chromium.mjs";
 import { SCREENS, reach } from "./screens.mjs";
 import { serve } from "./serve.mjs";

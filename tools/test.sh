@@ -189,7 +189,7 @@ quick_lints() {
 node_test() {
     find_browsers main
     node --test --test-reporter=spec --test-reporter-destination=stdout \
-        --test-reporter=./tests/browser/slowest.mjs --test-reporter-destination=stdout "$@"
+        --test-reporter=./tests/browser/support/slowest.mjs --test-reporter-destination=stdout "$@"
 }
 
 shards() {

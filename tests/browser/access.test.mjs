@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SCREENS, reach } from "../../tools/screens.mjs";
-import { accessible } from "./axe.mjs";
-import { opened, phone } from "./story.mjs";
-import { chromium, sample } from "./support.mjs";
-import { largeEnough } from "./targets.mjs";
+import { accessible } from "./support/axe.mjs";
+import { opened, phone } from "./support/story.mjs";
+import { chromium, sample } from "./support/support.mjs";
+import { largeEnough } from "./support/targets.mjs";
 
 /** What a reader may have chosen. Each screen is seen in one way, and all ways are seen. */
 const WAYS = ["light", "dark"].flatMap((theme) =>

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { point } from "./diagram.mjs";
-import { COURSE, beat, beats, core, goToPart, part, step } from "./lesson.mjs";
-import { settle } from "./moves.mjs";
-import { chromium, patience, sample, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { point } from "./support/diagram.mjs";
+import { COURSE, beat, beats, core, goToPart, part, step } from "./support/lesson.mjs";
+import { settle } from "./support/moves.mjs";
+import { chromium, patience, sample, until } from "./support/support.mjs";
 
 /** A window of 1280 × 1024 at 400%. */
 const MAGNIFIED = { viewport: { width: 320, height: 256 }, reducedMotion: "reduce", simple: true };

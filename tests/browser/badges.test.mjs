@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { handle, opened, phone, runView } from "./story.mjs";
-import { chromium, ready, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { handle, opened, phone, runView } from "./support/story.mjs";
+import { chromium, ready, until } from "./support/support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 

@@ -7,10 +7,10 @@ import { test } from "node:test";
 import { buildSync } from "esbuild";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
-import { command } from "./command.mjs";
-import { Article } from "./react_article.mjs";
-import { until } from "./support.mjs";
-import { load, weblog } from "./weblog.mjs";
+import { command } from "./support/command.mjs";
+import { Article } from "./support/react_article.mjs";
+import { until } from "./support/support.mjs";
+import { load, weblog } from "./support/weblog.mjs";
 
 const BLOCK = `https://elsewhere.example/#v1/commit?n=3&at=6
 title: A <b> & 甲
@@ -102,7 +102,7 @@ for (const order of ["before", "after"]) {
     const [first, second] = ["#v1/commit?n=2", "#v1/commit?n=3"];
     const body = `<main>${renderToString(createElement(Article, { code: first }))}</main><script src="react.js"></script>`;
     const { open, home, folder } = await weblog(t, { body });
-    const entryPoints = [join(import.meta.dirname, "react_article.mjs")];
+    const entryPoints = [join(import.meta.dirname, "support/react_article.mjs")];
     buildSync({ entryPoints, bundle: true, minify: true, globalName: "site", outfile: join(folder, "react.js") });
     const page = await open("");
     if (order === "before") await load(page, home);

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { append } from "./editor.mjs";
-import { openShare, sharedText } from "./sharing.mjs";
-import { chromium, ready, sample, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { append } from "./support/editor.mjs";
+import { openShare, sharedText } from "./support/sharing.mjs";
+import { chromium, ready, sample, until } from "./support/support.mjs";
 
 const player = (page) => page.locator("bivalent-run").first().frameLocator(".plays .player");
 

@@ -2,12 +2,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { centreOf, click, drag, tap } from "./hand.mjs";
-import { chooseTab } from "./navigation.mjs";
-import { closeShare, openShare, sharedText } from "./sharing.mjs";
-import { handle, opened } from "./story.mjs";
-import { chromium, ready, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { centreOf, click, drag, tap } from "./support/hand.mjs";
+import { chooseTab } from "./support/navigation.mjs";
+import { closeShare, openShare, sharedText } from "./support/sharing.mjs";
+import { handle, opened } from "./support/story.mjs";
+import { chromium, ready, until } from "./support/support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 

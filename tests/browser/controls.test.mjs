@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { click } from "./hand.mjs";
-import { chooseTab } from "./navigation.mjs";
-import { openShare } from "./sharing.mjs";
-import { dialog, handle, opened, runView } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { click } from "./support/hand.mjs";
+import { chooseTab } from "./support/navigation.mjs";
+import { openShare } from "./support/sharing.mjs";
+import { dialog, handle, opened, runView } from "./support/story.mjs";
+import { chromium, until } from "./support/support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 

@@ -5,15 +5,15 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { command } from "./command.mjs";
-import { nodes, point } from "./diagram.mjs";
-import { click, mouseStroke } from "./hand.mjs";
-import { beat, part } from "./lesson.mjs";
-import { MOUSE, challengeOf, settle, win } from "./moves.mjs";
-import { openList } from "./navigation.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { phone } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { command } from "./support/command.mjs";
+import { nodes, point } from "./support/diagram.mjs";
+import { click, mouseStroke } from "./support/hand.mjs";
+import { beat, part } from "./support/lesson.mjs";
+import { MOUSE, challengeOf, settle, win } from "./support/moves.mjs";
+import { openList } from "./support/navigation.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { phone } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const EXERCISES = ["The timestamp of a receive event", "Always zero", "One late message"];
 

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { NOT_IN_DRAFT, chromium, engineTable, firefox, isDraft, until } from "./support.mjs";
+import { NOT_IN_DRAFT, chromium, engineTable, firefox, isDraft, until } from "./support/support.mjs";
 
 const golden = (name) =>
   readFileSync(new URL(`../${name}.golden`, import.meta.url), "utf8").trimEnd().split("\n");

@@ -3,13 +3,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { caption, events, fact, inView, isInView, labelled, nodes, opened, placeOf, point } from "./diagram.mjs";
-import { showView } from "./frame.mjs";
-import { clickAt, tapAt } from "./hand.mjs";
-import { openList } from "./navigation.mjs";
-import { phone } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { caption, events, fact, inView, isInView, labelled, nodes, opened, placeOf, point } from "./support/diagram.mjs";
+import { showView } from "./support/frame.mjs";
+import { clickAt, tapAt } from "./support/hand.mjs";
+import { openList } from "./support/navigation.mjs";
+import { phone } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 /** A run in which a proposer crashes at step 14 and comes back at step 30. */
 const crashed = "#v1/paxos?do=14:crash.0;30:recover.0&at=43";

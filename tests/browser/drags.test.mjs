@@ -3,10 +3,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nodes, point } from "./diagram.mjs";
-import { beat, part } from "./lesson.mjs";
-import { FINGER, MOUSE, challengeOf, settle, win } from "./moves.mjs";
-import { chromium, sample, until } from "./support.mjs";
+import { nodes, point } from "./support/diagram.mjs";
+import { beat, part } from "./support/lesson.mjs";
+import { FINGER, MOUSE, challengeOf, settle, win } from "./support/moves.mjs";
+import { chromium, sample, until } from "./support/support.mjs";
 
 const OPENING = "#v1/lamport?n=3&pattern=quiet&name=opening&do=ask.0.event;ask.0.send.1";
 const STILL = { simple: true, reducedMotion: "reduce" };

@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isWhole } from "../../www/editor/pasting.js";
-import { accessible } from "./axe.mjs";
-import { FIRST_EXAMPLE, append, editorText, paste, says, type } from "./editor.mjs";
-import { download, openShare } from "./sharing.mjs";
-import { opened, phone, runView } from "./story.mjs";
-import { chromium, slowly, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { FIRST_EXAMPLE, append, editorText, paste, says, type } from "./support/editor.mjs";
+import { download, openShare } from "./support/sharing.mjs";
+import { opened, phone, runView } from "./support/story.mjs";
+import { chromium, slowly, until } from "./support/support.mjs";
 
 const MAX_CONTROLS = 23;
 const DIAGRAM = "sequenceDiagram\n  App->>Primary: write\n  App->>Primary: read\n";

@@ -5,10 +5,10 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { command } from "./command.mjs";
-import { TWO_VALUES } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, inBrowser, isDraft, sample, until } from "./support.mjs";
-import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
+import { command } from "./support/command.mjs";
+import { TWO_VALUES } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, inBrowser, isDraft, sample, until } from "./support/support.mjs";
+import { frames, inFirefox, load, scrollTo, shown, weblog } from "./support/weblog.mjs";
 
 /** An article with five runs that have no light player. */
 const FIVE_RUNS = ["paxos?n=3", "paxos?n=3&at=9", "paxos?n=5", "paxos?n=3&do=6:crash.0&notes=4:Look", "paxos?n=3&seed=7"]

@@ -5,10 +5,10 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { smallEngineFor, unpacked } from "../../www/engines.js";
-import { accessible } from "./axe.mjs";
-import { nextPart } from "./lesson.mjs";
-import { openList } from "./navigation.mjs";
-import { chromium, engineTable, ready, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { nextPart } from "./support/lesson.mjs";
+import { openList } from "./support/navigation.mjs";
+import { chromium, engineTable, ready, until } from "./support/support.mjs";
 
 const FULL_ENGINE = /\/engine-[0-9A-Z]+\.(wasm|js)$/;
 

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const NAIVE = "#v1/attempts?n=3&rule=all-but-one&values=odd-one-out";
 

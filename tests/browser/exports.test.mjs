@@ -7,11 +7,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import puppeteer from "puppeteer-core";
-import { accessible } from "./axe.mjs";
-import { command } from "./command.mjs";
-import { useTool } from "./frame.mjs";
-import { download, openShare, sharedText } from "./sharing.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, sample, unsealed, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { command } from "./support/command.mjs";
+import { useTool } from "./support/frame.mjs";
+import { download, openShare, sharedText } from "./support/sharing.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, sample, unsealed, until } from "./support/support.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "bivalent-exports-"));
 

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openMore } from "./frame.mjs";
-import { runView } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { openMore } from "./support/frame.mjs";
+import { runView } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 test("a flipped bit is a fault, an error and a failure, one after the other", async (t) => {
   const { open } = await chromium(t);

@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync } from "node:zlib";
-import { accessible } from "./axe.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
-import { frames, inFirefox, weblog } from "./weblog.mjs";
+import { accessible } from "./support/axe.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
+import { frames, inFirefox, weblog } from "./support/weblog.mjs";
 
 const PAXOS = "#v1/paxos?n=3&do=6:crash.0&at=12&fig-names=Ann,Bo,Cy&fig-pause=0&notes=6:Ann%20crashes.";
 

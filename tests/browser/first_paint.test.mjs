@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { OPENING_LINK } from "../../tools/opening.mjs";
-import { accessible } from "./axe.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, ready, sample, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, ready, sample, until } from "./support/support.mjs";
 
 /** Opens the home page and holds back the files that match `held`. Returns the page and a function that lets them load. */
 async function openLoading(open, options = {}, held = "**/*.wasm") {

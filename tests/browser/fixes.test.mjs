@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { command } from "./command.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { chromium } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { command } from "./support/command.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { chromium } from "./support/support.mjs";
 
 const BLOCK = `title: A stale value
 run: counterexample

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { showView } from "./frame.mjs";
-import { headerTab } from "./navigation.mjs";
-import { goToPart, playPart } from "./lesson.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { showView } from "./support/frame.mjs";
+import { headerTab } from "./support/navigation.mjs";
+import { goToPart, playPart } from "./support/lesson.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const still = { reducedMotion: "reduce", panels: "" };
 const laptop = { ...still, viewport: { width: 1280, height: 720 } };

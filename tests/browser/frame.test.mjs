@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { showView } from "./frame.mjs";
-import { click } from "./hand.mjs";
-import { handle, menu, opened, rewritten } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { showView } from "./support/frame.mjs";
+import { click } from "./support/hand.mjs";
+import { handle, menu, opened, rewritten } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const FIRST_VISIT = { panels: "", reducedMotion: "reduce" };
 const action = (page, name) => page.locator(".actions").getByRole("button", { name, exact: true });

@@ -3,11 +3,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { openMore } from "./frame.mjs";
-import { click, tap } from "./hand.mjs";
-import { PAXOS, inPlace } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { openMore } from "./support/frame.mjs";
+import { click, tap } from "./support/hand.mjs";
+import { PAXOS, inPlace } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const phone = { reducedMotion: "reduce", viewport: { width: 390, height: 844 }, touch: true };

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { click } from "./hand.mjs";
-import { chooseTab, openList } from "./navigation.mjs";
-import { crashed, opened, phone, runView } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { click } from "./support/hand.mjs";
+import { chooseTab, openList } from "./support/navigation.mjs";
+import { crashed, opened, phone, runView } from "./support/story.mjs";
+import { chromium, until } from "./support/support.mjs";
 
 const link = (page) => page.evaluate(() => globalThis.bivalent.link());
 const isDown = (page) => page.locator('[data-process="1"].status-crashed');

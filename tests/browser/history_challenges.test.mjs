@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { centreOf, click, drag } from "./hand.mjs";
-import { chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { centreOf, click, drag } from "./support/hand.mjs";
+import { chromium, until } from "./support/support.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
 const bar = (page, index) => page.locator(`[data-place="${index}"]`);

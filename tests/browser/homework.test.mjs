@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { phone } from "./story.mjs";
-import { chromium } from "./support.mjs";
+import { phone } from "./support/story.mjs";
+import { chromium } from "./support/support.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 

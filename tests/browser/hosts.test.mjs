@@ -8,9 +8,9 @@ import { test } from "node:test";
 import { runInNewContext } from "node:vm";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { types } from "../../tools/serve.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { chromium, dist, ready, unsealed, until } from "./support.mjs";
-import { load, scrollTo, weblog } from "./weblog.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { chromium, dist, ready, unsealed, until } from "./support/support.mjs";
+import { load, scrollTo, weblog } from "./support/weblog.mjs";
 
 test("the page starts whatever type a host gives to its programs", async (t) => {
   for (const type of ["application/wasm; charset=utf-8", "application/octet-stream"]) {

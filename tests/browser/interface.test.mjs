@@ -3,8 +3,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { NOT_IN_DRAFT, chromium, inBrowser, until } from "./support.mjs";
-import { inFirefox, load, shown, weblog } from "./weblog.mjs";
+import { NOT_IN_DRAFT, chromium, inBrowser, until } from "./support/support.mjs";
+import { inFirefox, load, shown, weblog } from "./support/weblog.mjs";
 
 const one = `<bivalent-run src="#v1/paxos?n=3&amp;seed=7"></bivalent-run>`;
 

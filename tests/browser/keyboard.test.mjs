@@ -3,10 +3,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { click } from "./hand.mjs";
-import { headerTab, openScenario } from "./navigation.mjs";
-import { PAXOS, dialog, fragment, handle, inPlace, menu, opened, rewritten, step, stepIs, steppedTo } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support.mjs";
+import { click } from "./support/hand.mjs";
+import { headerTab, openScenario } from "./support/navigation.mjs";
+import { PAXOS, dialog, fragment, handle, inPlace, menu, opened, rewritten, step, stepIs, steppedTo } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support/support.mjs";
 
 /** Presses Tab until what has the focus fits a selector. */
 async function tabTo(page, selector, key = "Tab") {

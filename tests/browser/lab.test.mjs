@@ -2,12 +2,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { editorText, says as editorSays } from "./editor.mjs";
-import { centreOf, drag } from "./hand.mjs";
-import { chooseTab, openList } from "./navigation.mjs";
-import { openShare } from "./sharing.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { editorText, says as editorSays } from "./support/editor.mjs";
+import { centreOf, drag } from "./support/hand.mjs";
+import { chooseTab, openList } from "./support/navigation.mjs";
+import { openShare } from "./support/sharing.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const HISTORY = "#v1/history?name=new-then-old";
 

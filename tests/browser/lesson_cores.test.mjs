@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { COURSE, beat, core, goToPart, part, playPart } from "./lesson.mjs";
-import { FINGER, MOUSE, challengeOf, makeMove, settle, win } from "./moves.mjs";
-import { NOT_IN_DRAFT, chromium, sample, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { COURSE, beat, core, goToPart, part, playPart } from "./support/lesson.mjs";
+import { FINGER, MOUSE, challengeOf, makeMove, settle, win } from "./support/moves.mjs";
+import { NOT_IN_DRAFT, chromium, sample, until } from "./support/support.mjs";
 
 const DESK = { viewport: { width: 1440, height: 900 } };
 const PHONE = { viewport: { width: 390, height: 664 }, touch: true };

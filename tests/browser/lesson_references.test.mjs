@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LESSONS, beat, beats, nextPart, playPart } from "./lesson.mjs";
-import { chromium, sample } from "./support.mjs";
+import { LESSONS, beat, beats, nextPart, playPart } from "./support/lesson.mjs";
+import { chromium, sample } from "./support/support.mjs";
 
 /** Capitalized words in italics that name no control, or an item of a menu that the text names too. */
 const NOT_ON_SCREEN = [

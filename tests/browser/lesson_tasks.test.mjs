@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { focusAsSafari } from "./hand.mjs";
-import { beat, beats, idle, nextPart, openTab, playPart } from "./lesson.mjs";
-import { MOUSE, win } from "./moves.mjs";
-import { act, handle, runView } from "./story.mjs";
-import { chromium, sample, until } from "./support.mjs";
+import { focusAsSafari } from "./support/hand.mjs";
+import { beat, beats, idle, nextPart, openTab, playPart } from "./support/lesson.mjs";
+import { MOUSE, win } from "./support/moves.mjs";
+import { act, handle, runView } from "./support/story.mjs";
+import { chromium, sample, until } from "./support/support.mjs";
 
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
 const PHONE = { viewport: { width: 390, height: 664 }, touch: true, before: focusAsSafari };

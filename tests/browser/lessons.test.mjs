@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { click } from "./hand.mjs";
-import { beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./lesson.mjs";
-import { chooseTab, headerTab, openList } from "./navigation.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, patience, sample, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { click } from "./support/hand.mjs";
+import { beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./support/lesson.mjs";
+import { chooseTab, headerTab, openList } from "./support/navigation.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, patience, sample, until } from "./support/support.mjs";
 
 const completed = (page) => page.locator(".lesson-turn option", { hasText: "✓" });
 const lastStep = (lesson, name) => Number(/^until: (\d+)/m.exec(part(lesson, name).source)[1]);

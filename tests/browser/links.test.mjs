@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chooseTab } from "./navigation.mjs";
-import { sharedText } from "./sharing.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, until } from "./support.mjs";
+import { chooseTab } from "./support/navigation.mjs";
+import { sharedText } from "./support/sharing.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, until } from "./support/support.mjs";
 
 const where = (page) =>
   page.evaluate(() => Number(/\d+/.exec(document.querySelector(".where")?.textContent ?? "")?.[0]));

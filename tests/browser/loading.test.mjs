@@ -7,7 +7,7 @@ import { readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { test } from "node:test";
 import { KINDS } from "../../tools/loading.mjs";
-import { chromium, dist, firefox, until } from "./support.mjs";
+import { chromium, dist, firefox, until } from "./support/support.mjs";
 
 const isWhole = process.env.BIVALENT_MATRIX === "all";
 

@@ -5,12 +5,12 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { accessible } from "./axe.mjs";
-import { command } from "./command.mjs";
-import { useTool } from "./frame.mjs";
-import { click } from "./hand.mjs";
-import { closed, dialog, opened, phone, runView } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, dist, ready, sample, unsealed, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { command } from "./support/command.mjs";
+import { useTool } from "./support/frame.mjs";
+import { click } from "./support/hand.mjs";
+import { closed, dialog, opened, phone, runView } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, dist, ready, sample, unsealed, until } from "./support/support.mjs";
 
 const repository = new URL("../../", import.meta.url);
 const site = pathToFileURL(join(dist, "/"));

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { chooseTab, openScenario } from "./navigation.mjs";
-import { runView } from "./story.mjs";
-import { chromium, ready, slowly, unsealed, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { chooseTab, openScenario } from "./support/navigation.mjs";
+import { runView } from "./support/story.mjs";
+import { chromium, ready, slowly, unsealed, until } from "./support/support.mjs";
 
 const back = (page) => page.evaluate(() => history.back());
 const at = (page, pattern) => until(() => pattern.test(unsealed(page.url())), `the address ${pattern}`);

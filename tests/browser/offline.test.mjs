@@ -5,8 +5,8 @@ import { createHash } from "node:crypto";
 import { cpSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { scratchFolder } from "./scratch.mjs";
-import { chromium, dist, ready, until } from "./support.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { chromium, dist, ready, until } from "./support/support.mjs";
 
 const kept = (page) => page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
 const version = (page) => page.evaluate(() => globalThis.bivalentPage.version);

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clickAt } from "./hand.mjs";
-import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support.mjs";
+import { clickAt } from "./support/hand.mjs";
+import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support/support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const phone = { viewport: { width: 390, height: 844 }, touch: true };

@@ -7,8 +7,8 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { scratchFolder } from "./scratch.mjs";
-import { chromium } from "./support.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { chromium } from "./support/support.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 const folder = join(root, "embed");

@@ -3,13 +3,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { openMore, showView } from "./frame.mjs";
-import { centreOf, click, clickAt, drag, tapAt } from "./hand.mjs";
-import { openResult } from "./navigation.mjs";
-import { sharedDigest } from "./sharing.mjs";
-import { act, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, sample, slowly, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { openMore, showView } from "./support/frame.mjs";
+import { centreOf, click, clickAt, drag, tapAt } from "./support/hand.mjs";
+import { openResult } from "./support/navigation.mjs";
+import { sharedDigest } from "./support/sharing.mjs";
+import { act, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, sample, slowly, until } from "./support/support.mjs";
 
 /** Opens a run, plays it to a step and stops it there. */
 async function stoppedAt(open, least) {

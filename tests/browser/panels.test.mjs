@@ -3,13 +3,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { showView, useTool } from "./frame.mjs";
+import { showView, useTool } from "./support/frame.mjs";
 import {
   PAXOS, act, closed, crashed, dialog, fragment, handle, inPlace, menu, opened, phone, rewritten, step, stepIs,
   steppedTo,
-} from "./story.mjs";
-import { click, tap } from "./hand.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+} from "./support/story.mjs";
+import { click, tap } from "./support/hand.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const text = (locator) => locator.innerText();
 const says = (locator, pattern) =>

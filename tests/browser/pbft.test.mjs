@@ -3,11 +3,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { explain, showView } from "./frame.mjs";
-import { click, tap } from "./hand.mjs";
-import { fragment, handle, inPlace, menu, opened, phone, process, rewritten, stepIs } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, slowly, unsealed, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { explain, showView } from "./support/frame.mjs";
+import { click, tap } from "./support/hand.mjs";
+import { fragment, handle, inPlace, menu, opened, phone, process, rewritten, stepIs } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, slowly, unsealed, until } from "./support/support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const lane = (page, name) => page.locator(".lane", { hasText: name }).first();

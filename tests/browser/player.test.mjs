@@ -5,9 +5,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { command } from "./command.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { chromium, until } from "./support.mjs";
+import { command } from "./support/command.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { chromium, until } from "./support/support.mjs";
 
 const PHONE = { width: 390, height: 664 };
 

@@ -7,10 +7,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { accessible } from "./axe.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { NOT_IN_DRAFT, chromium, dist, sample, until } from "./support.mjs";
-import { weblog } from "./weblog.mjs";
+import { accessible } from "./support/axe.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { NOT_IN_DRAFT, chromium, dist, sample, until } from "./support/support.mjs";
+import { weblog } from "./support/weblog.mjs";
 
 const player = (figure) => figure.frameLocator(".plays .player");
 

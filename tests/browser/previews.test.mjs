@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { sharedText } from "./sharing.mjs";
-import { NOT_IN_DRAFT, chromium, dist, until } from "./support.mjs";
+import { sharedText } from "./support/sharing.mjs";
+import { NOT_IN_DRAFT, chromium, dist, until } from "./support/support.mjs";
 
 const folder = join(dist, "previews");
 /** The mean size of a preview, with both pages and its share of the cards, in bytes. */

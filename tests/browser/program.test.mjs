@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { command } from "./command.mjs";
-import { editorText as text, type } from "./editor.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { openQuestionForm } from "./sharing.mjs";
-import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support.mjs";
+import { command } from "./support/command.mjs";
+import { editorText as text, type } from "./support/editor.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { openQuestionForm } from "./support/sharing.mjs";
+import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support/support.mjs";
 
 const TWO_LEADERS = `leader = None
 

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { append, editorText as text } from "./editor.mjs";
-import { openList } from "./navigation.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { append, editorText as text } from "./support/editor.mjs";
+import { openList } from "./support/navigation.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const ACCEPTOR = "?exercise=write-the-acceptor";
 const SHEET = "?exercise=receipt-number,always-zero,one-late-message";

@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
-import { accessible } from "./axe.mjs";
-import { append, editorText, type } from "./editor.mjs";
-import { click } from "./hand.mjs";
-import { chooseTab } from "./navigation.mjs";
-import { openQuestionForm } from "./sharing.mjs";
-import { handle, menu, phone } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { append, editorText, type } from "./support/editor.mjs";
+import { click } from "./support/hand.mjs";
+import { chooseTab } from "./support/navigation.mjs";
+import { openQuestionForm } from "./support/sharing.mjs";
+import { handle, menu, phone } from "./support/story.mjs";
+import { chromium, until } from "./support/support.mjs";
 
 const where = (page) => page.evaluate(() => globalThis.bivalent.view().then(({ step, steps }) => [step, steps]));
 const command = (page, command) => page.evaluate((command) => globalThis.bivalent.command(command), command);

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clickAt } from "./hand.mjs";
-import { inPlace, outcomeReached, phone, playedOn } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium } from "./support.mjs";
+import { clickAt } from "./support/hand.mjs";
+import { inPlace, outcomeReached, phone, playedOn } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium } from "./support/support.mjs";
 
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const node = (page, name) => page.locator(".process").filter({ has: page.locator(".process-name", { hasText: new RegExp(`^${name}$`) }) });

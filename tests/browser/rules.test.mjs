@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { opened } from "./story.mjs";
-import { chromium, sample, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { opened } from "./support/story.mjs";
+import { chromium, sample, until } from "./support/support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 

@@ -6,11 +6,11 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { command } from "./command.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { closeShare, sharedText } from "./sharing.mjs";
-import { TWO_VALUES } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { command } from "./support/command.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { closeShare, sharedText } from "./support/sharing.mjs";
+import { TWO_VALUES } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { click } from "./hand.mjs";
-import { chooseTab } from "./navigation.mjs";
-import { handle, opened, runView } from "./story.mjs";
-import { chromium, sample, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { click } from "./support/hand.mjs";
+import { chooseTab } from "./support/navigation.mjs";
+import { handle, opened, runView } from "./support/story.mjs";
+import { chromium, sample, until } from "./support/support.mjs";
 
 const STILL = { simple: true, reducedMotion: "reduce" };
 const LAPTOP = { width: 1280, height: 720 };

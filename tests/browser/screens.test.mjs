@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { useTool } from "./frame.mjs";
-import { click } from "./hand.mjs";
-import { chooseTab, headerTab } from "./navigation.mjs";
-import { handle, opened, runView } from "./story.mjs";
-import { chromium, isDraft, sample, unsealed } from "./support.mjs";
-import { openTile, tileNames } from "./tiles.mjs";
+import { accessible } from "./support/axe.mjs";
+import { useTool } from "./support/frame.mjs";
+import { click } from "./support/hand.mjs";
+import { chooseTab, headerTab } from "./support/navigation.mjs";
+import { handle, opened, runView } from "./support/story.mjs";
+import { chromium, isDraft, sample, unsealed } from "./support/support.mjs";
+import { openTile, tileNames } from "./support/tiles.mjs";
 
 const story = (title) => `#v1/commit?n=3&bug=impatient&do=5:drop.0-4&at=8&fig-title=${title}`;
 const entering = (address) => (page, url) => page.goto(url + address);

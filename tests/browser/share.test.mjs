@@ -4,14 +4,14 @@ import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { append, editorText, paste, says, type } from "./editor.mjs";
-import { useTool } from "./frame.mjs";
-import { click } from "./hand.mjs";
-import { chooseTab } from "./navigation.mjs";
-import { closeShare, download, editFigure, openShare, sharedText } from "./sharing.mjs";
-import { TWO_VALUES, fragment, handle, opened, outcomeReached, runView, stepIs } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support.mjs";
-import { weblog } from "./weblog.mjs";
+import { append, editorText, paste, says, type } from "./support/editor.mjs";
+import { useTool } from "./support/frame.mjs";
+import { click } from "./support/hand.mjs";
+import { chooseTab } from "./support/navigation.mjs";
+import { closeShare, download, editFigure, openShare, sharedText } from "./support/sharing.mjs";
+import { TWO_VALUES, fragment, handle, opened, outcomeReached, runView, stepIs } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, unsealed, until } from "./support/support.mjs";
+import { weblog } from "./support/weblog.mjs";
 
 /** Opens step 2 of a built-in scenario. Returns the page and the scenario's length. */
 async function atStepTwo(t) {

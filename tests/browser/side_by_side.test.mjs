@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 test("figure 8 stands under Raft and Multi-Paxos side by side on a small phone, and leads into either run", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);

@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { closeShare, download, openShare, sharedDigest, sharedText } from "./sharing.mjs";
-import { chromium, dist, firefox, ready, until } from "./support.mjs";
+import { closeShare, download, openShare, sharedDigest, sharedText } from "./support/sharing.mjs";
+import { chromium, dist, firefox, ready, until } from "./support/support.mjs";
 
 /** The maximum size in bytes, so that the file can be attached to a mail. */
 const LIMIT = 10_000_000;

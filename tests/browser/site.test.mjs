@@ -3,8 +3,8 @@
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { chromium, dist, ready } from "./support.mjs";
-import { testEachTile } from "./tiles.mjs";
+import { chromium, dist, ready } from "./support/support.mjs";
+import { testEachTile } from "./support/tiles.mjs";
 
 const OPTIONS = { simple: true, reducedMotion: "reduce" };
 

@@ -10,8 +10,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { launch } from "../../tools/chromium.mjs";
 import { KINDS, load, packed } from "../../tools/loading.mjs";
-import { SHARE_PROCESS, borrow } from "./profiles.mjs";
-import { dist, engineTable, until } from "./support.mjs";
+import { SHARE_PROCESS, borrow } from "./support/profiles.mjs";
+import { dist, engineTable, until } from "./support/support.mjs";
 
 /**
  * The limits in bytes, with Brotli. They are an alarm: if a feature needs more, raise them. Do not add a variant of a

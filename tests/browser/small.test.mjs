@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { useTool } from "./frame.mjs";
-import { openScenario } from "./navigation.mjs";
-import { opened } from "./story.mjs";
-import { chromium, sample, until } from "./support.mjs";
+import { useTool } from "./support/frame.mjs";
+import { openScenario } from "./support/navigation.mjs";
+import { opened } from "./support/story.mjs";
+import { chromium, sample, until } from "./support/support.mjs";
 
 /** The least part of the screen's height that a text has. */
 const LEAST = 0.32;

@@ -3,9 +3,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { PAXOS, inPlace, phone } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { PAXOS, inPlace, phone } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const process = (page, id) => page.locator(`[data-process="${id}"]`);

@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { command } from "./command.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { chromium, dist } from "./support.mjs";
+import { command } from "./support/command.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { chromium, dist } from "./support/support.mjs";
 
 const BLOCK = "#v1/commit?n=3&at=8\nview: network\n2: Both vote yes.\nwhat if: What if p0 crashes?\n  after: 2\n  do: crash.0\n  at: 5";
 const STRICT = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self'; frame-src 'self'; img-src 'self'">`;

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { chromium, ready, sample } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { chromium, ready, sample } from "./support/support.mjs";
 
 /** Returns the text, icon, position and style of each visible control of the header, with its menu closed and open. */
 async function controls(page) {

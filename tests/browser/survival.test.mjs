@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { click } from "./hand.mjs";
-import { openScenario } from "./navigation.mjs";
-import { inPlace, rewritten } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, sample, slowly, unsealed, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { click } from "./support/hand.mjs";
+import { openScenario } from "./support/navigation.mjs";
+import { inPlace, rewritten } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, sample, slowly, unsealed, until } from "./support/support.mjs";
 
 const step = (page) =>
   page.locator(".where").innerText().then((text) => Number(/\d+/.exec(text)[0]));

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { NOT_IN_DRAFT, chromium } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { NOT_IN_DRAFT, chromium } from "./support/support.mjs";
 
 const LEADER_CRASH = "#v1/raft?name=leader-crashes&do=24:crash.3;71:recover.3";
 const LOST_DISK =

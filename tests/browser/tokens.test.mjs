@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { click } from "./hand.mjs";
-import { phone } from "./story.mjs";
-import { chromium, ready, until } from "./support.mjs";
+import { click } from "./support/hand.mjs";
+import { phone } from "./support/story.mjs";
+import { chromium, ready, until } from "./support/support.mjs";
 
 /** Notes the forms of the tokens and the names that jump, in every frame. It runs in the page. */
 function watchFrames() {

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { point } from "./diagram.mjs";
-import { tap } from "./hand.mjs";
-import { fragment, handle, menu, opened, phone, rewritten, runView } from "./story.mjs";
-import { NOT_IN_DRAFT, chromium, until } from "./support.mjs";
-import { shown, weblog } from "./weblog.mjs";
+import { point } from "./support/diagram.mjs";
+import { tap } from "./support/hand.mjs";
+import { fragment, handle, menu, opened, phone, rewritten, runView } from "./support/story.mjs";
+import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
+import { shown, weblog } from "./support/weblog.mjs";
 
 const PHONE = { viewport: phone, touch: true, reducedMotion: "reduce" };
 const DIRECTIONS = { up: [0, -60], down: [0, 60], sideways: [-60, 0], diagonally: [35, -50] };

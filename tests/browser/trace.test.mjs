@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { editorText, paste, says } from "./editor.mjs";
-import { opened, runView } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { editorText, paste, says } from "./support/editor.mjs";
+import { opened, runView } from "./support/story.mjs";
+import { chromium, until } from "./support/support.mjs";
 
 const DESIGN = readFileSync(new URL("../samples/05-design.md", import.meta.url), "utf8");
 

@@ -5,11 +5,11 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { command } from "./command.mjs";
-import { says, type } from "./editor.mjs";
-import { idle, nextPart, playPart } from "./lesson.mjs";
-import { scratchFolder } from "./scratch.mjs";
-import { chromium, until } from "./support.mjs";
+import { command } from "./support/command.mjs";
+import { says, type } from "./support/editor.mjs";
+import { idle, nextPart, playPart } from "./support/lesson.mjs";
+import { scratchFolder } from "./support/scratch.mjs";
+import { chromium, until } from "./support/support.mjs";
 
 const RAFT = "#v1/raft?name=opening&do=32:crash.3;81:ask.0.command.7&at=103";
 const TABLE = "title: A table\nview: grid\nA: p1 a1X\nB: p1 a1X\nC:\n";

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible } from "./axe.mjs";
-import { chromium } from "./support.mjs";
+import { accessible } from "./support/axe.mjs";
+import { chromium } from "./support/support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const move = (page, name) => page.locator('.graph-panel[aria-busy="false"]').getByRole("button", { name });

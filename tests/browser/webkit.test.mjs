@@ -8,8 +8,8 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { serve } from "../../tools/serve.mjs";
-import { dist, until } from "./support.mjs";
-import { inFirefox, weblog } from "./weblog.mjs";
+import { dist, until } from "./support/support.mjs";
+import { inFirefox, weblog } from "./support/weblog.mjs";
 
 async function freePort() {
   const server = createServer().listen(0, "127.0.0.1");

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { click } from "./hand.mjs";
-import { act, handle, inPlace, menu, opened, outcomeReached, playedOn, runView, stepIs } from "./story.mjs";
-import { chromium, until } from "./support.mjs";
+import { click } from "./support/hand.mjs";
+import { act, handle, inPlace, menu, opened, outcomeReached, playedOn, runView, stepIs } from "./support/story.mjs";
+import { chromium, until } from "./support/support.mjs";
 
 test("a teacher lets an accept reach one acceptor, and another value is chosen", async (t) => {
   const { open } = await chromium(t);

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { head, request } from "./packets.mjs";
-import { chromium, dist, ready } from "./support.mjs";
+import { head, request } from "./support/packets.mjs";
+import { chromium, dist, ready } from "./support/support.mjs";
 
 test("requests wait for the engine's program, and keep their order", async (t) => {
   const { open } = await chromium(t);

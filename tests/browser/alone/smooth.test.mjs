@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { caption, events, inView, opened, point } from "../diagram.mjs";
-import { chromium, until } from "../support.mjs";
-import { weblog } from "../weblog.mjs";
+import { caption, events, inView, opened, point } from "../support/diagram.mjs";
+import { chromium, until } from "../support/support.mjs";
+import { weblog } from "../support/weblog.mjs";
 
 test("ten thousand events are fetched in pieces and move smoothly", async (t) => {
   const { open } = await chromium(t, { fresh: true });

@@ -5,12 +5,12 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { servePlay } from "../../../tools/play-server.mjs";
-import { click } from "../hand.mjs";
-import { beat } from "../lesson.mjs";
-import { scratchFolder } from "../scratch.mjs";
-import { handle } from "../story.mjs";
-import { chromium, dist, ready, unsealed, until } from "../support.mjs";
-import { goHome, openTile, testEachTile } from "../tiles.mjs";
+import { click } from "../support/hand.mjs";
+import { beat } from "../support/lesson.mjs";
+import { scratchFolder } from "../support/scratch.mjs";
+import { handle } from "../support/story.mjs";
+import { chromium, dist, ready, unsealed, until } from "../support/support.mjs";
+import { goHome, openTile, testEachTile } from "../support/tiles.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first();
 const goTo = (page, link) => page.evaluate((link) => void (location.hash = link), link);

@@ -6,8 +6,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { test } from "node:test";
 import { servePlay } from "../../../tools/play-server.mjs";
-import { LESSONS, beat, beats, idle } from "../lesson.mjs";
-import { chromium, dist, ready } from "../support.mjs";
+import { LESSONS, beat, beats, idle } from "../support/lesson.mjs";
+import { chromium, dist, ready } from "../support/support.mjs";
 
 const sources = new URL("../../../src/", import.meta.url);
 

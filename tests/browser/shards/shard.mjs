@@ -3,7 +3,7 @@
 
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
-import { isDraft } from "../support.mjs";
+import { isDraft } from "../support/support.mjs";
 
 const folder = new URL("..", import.meta.url);
 

@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { chooseTab } from "./navigation.mjs";
 import { patience, until } from "./support.mjs";
 
-const folder = new URL("../../www/lessons/", import.meta.url);
+const folder = new URL("../../../www/lessons/", import.meta.url);
 
 export const LESSONS = readdirSync(folder);
 

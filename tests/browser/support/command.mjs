@@ -3,9 +3,9 @@
 import { execFileSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { commandPath } from "../../tools/command.mjs";
+import { commandPath } from "../../../tools/command.mjs";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
+const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
 
 /** What the native command says. */
 export function command(...words) {

@@ -10,11 +10,11 @@ import { after } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import puppeteer from "puppeteer-core";
-import { launch } from "../../tools/chromium.mjs";
-import { serve } from "../../tools/serve.mjs";
+import { launch } from "../../../tools/chromium.mjs";
+import { serve } from "../../../tools/serve.mjs";
 import { SHARE_PROCESS, borrow, create, saveData } from "./profiles.mjs";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
+const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
 export const dist = process.env.BIVALENT_DIST ?? join(root, "dist");
 
 /** True if `dist` is a draft of the release build, which `make test-more` tests in part; see docs/testing.md. */

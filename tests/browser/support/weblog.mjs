@@ -4,7 +4,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { serve } from "../../tools/serve.mjs";
+import { serve } from "../../../tools/serve.mjs";
 import { chromium, dist, firefox, until } from "./support.mjs";
 
 /**

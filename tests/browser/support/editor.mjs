@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 
-export const FIRST_EXAMPLE = readFileSync(new URL("../../src/page/session/first-example.py", import.meta.url), "utf8");
+export const FIRST_EXAMPLE = readFileSync(new URL("../../../src/page/session/first-example.py", import.meta.url), "utf8");
 
 export const editorText = (page) => page.locator(".program-text textarea").evaluate((field) => field.value);
 
