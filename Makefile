@@ -23,27 +23,27 @@ help:
 	@echo "make clean   remove the build output, but keep the installed tools"
 
 play:
-	@bash tools/play.sh
+	@bash tools/play/play.sh
 
 test:
-	@bash tools/test.sh main
+	@bash tools/test/test.sh main
 
 test-more:
-	@bash tools/test.sh more
+	@bash tools/test/test.sh more
 
 test-all:
-	@bash tools/test.sh all
+	@bash tools/test/test.sh all
 
 test-site:
-	@bash tools/test.sh site
+	@bash tools/test/test.sh site
 
 check:
-	@bash tools/test.sh lints
+	@bash tools/test/test.sh lints
 
 # Make exports the variables of its command line. The shell expands them, so a pattern may contain quotes.
 browser-test:
-	@bash tools/quick.sh
-	@bash tools/browser.sh "$$FILE" "$(if $(filter command line,$(origin NAME)),$$NAME)"
+	@bash tools/build/quick.sh
+	@bash tools/test/browser.sh "$$FILE" "$(if $(filter command line,$(origin NAME)),$$NAME)"
 
 # The words after `pictures` are screen names, not targets.
 ifeq ($(firstword $(MAKECMDGOALS)),pictures)
@@ -53,30 +53,30 @@ $(screens): pictures ; @:
 endif
 
 pictures:
-	@bash tools/dist.sh
-	@node tools/pictures.mjs $(screens) $(if $(AGAINST),--against $(AGAINST))
-	@$(if $(screens)$(AGAINST),,node tools/screenshots.mjs)
-	@$(if $(screens)$(AGAINST),,node tools/screencast.mjs)
+	@bash tools/build/dist.sh
+	@node tools/pictures/pictures.mjs $(screens) $(if $(AGAINST),--against $(AGAINST))
+	@$(if $(screens)$(AGAINST),,node tools/pictures/screenshots.mjs)
+	@$(if $(screens)$(AGAINST),,node tools/pictures/screencast.mjs)
 	@$(if $(screens)$(AGAINST),,$(MAKE) manual)
 
 manual:
-	@bash tools/manual.sh
-	@node tools/figures.mjs pictures
+	@bash tools/site/manual.sh
+	@node tools/site/figures.mjs pictures
 
 dist:
-	@bash tools/dist.sh --packages
+	@bash tools/build/dist.sh --packages
 
 bench:
 	@cargo bench --locked --features cluster --bench '*'
-	@bash tools/dist.sh
-	@node tools/loading.mjs
-	@node tools/bench-page.mjs
-	@node tools/bench-outcome.mjs
-	@node tools/bench-smooth.mjs
-	@node tools/bench-overlay.mjs
-	@node tools/bench-search.mjs
-	@node tools/bench-editor.mjs
-	@node tools/bench-counterexamples.mjs
+	@bash tools/build/dist.sh
+	@node tools/bench/loading.mjs
+	@node tools/bench/page.mjs
+	@node tools/bench/outcome.mjs
+	@node tools/bench/smooth.mjs
+	@node tools/bench/overlay.mjs
+	@node tools/bench/search.mjs
+	@node tools/bench/editor.mjs
+	@node tools/bench/counterexamples.mjs
 
 clean:
 	@cargo clean

@@ -9,7 +9,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
-import { compress } from "./sizes.mjs";
+import { compress } from "./build/sizes.mjs";
 
 /** Pictures in pixels are compressed already. */
 const KINDS = new Set([".bin", ".css", ".html", ".js", ".json", ".svg", ".txt", ".wasm", ".webmanifest"]);

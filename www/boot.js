@@ -171,7 +171,7 @@ globalThis.bivalentPage = Object.freeze({
   version: PAGE_VERSION,
   jsonProgram: JSON_PROGRAM,
   address: (name) => address(name).href,
-  /** True if the site has bivalent.html; see tools/staged.sh. */
+  /** True if the site has bivalent.html; see tools/build/staged.sh. */
   offersSingleFile: !DEVELOPMENT && !isSingleFile,
   engine() {
     const worker = first ?? startEngine();

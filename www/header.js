@@ -1,5 +1,5 @@
 // @ts-check
-// Applies the theme on the cases' pages, the post and the manual, and operates their header (tools/header.mjs).
+// Applies the theme on the cases' pages, the post and the manual, and operates their header (tools/site/header.mjs).
 // It runs before the first paint, so it listens on the document for elements that do not exist yet.
 
 (() => {

@@ -12,7 +12,7 @@ let known;
 export const isRendererBeingBuilt = () => known?.building.includes("raster") ?? false;
 
 /**
- * Follows the builds that tools/play-server.mjs reports. It polls, because a browser opens only six connections to a host:
+ * Follows the builds that tools/play/play-server.mjs reports. It polls, because a browser opens only six connections to a host:
  * with a stream for each tab, the sixth tab would not load.
  */
 export async function followBuilds() {

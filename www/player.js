@@ -1,5 +1,5 @@
 // @ts-check
-// Plays the recording of a block, which embed.js sends. tools/bundle.mjs prepends the player's scripts.
+// Plays the recording of a block, which embed.js sends. tools/build/bundle.mjs prepends the player's scripts.
 
 import { createMain, readPlayerFile } from "./player_file.js";
 

@@ -1,6 +1,6 @@
 // @ts-check
 // Runs the light player in the editor. The page's content security policy forbids the player's own
-// page, so its data and styles go into a shadow root. tools/bundle.mjs prepends the player's scripts.
+// page, so its data and styles go into a shadow root. tools/build/bundle.mjs prepends the player's scripts.
 
 import { createMain, readPlayerFile } from "./player_file.js";
 

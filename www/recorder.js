@@ -5,7 +5,7 @@ import { compile } from "./compile.js";
 import { readPlayerFile } from "./player_file.js";
 
 /** @type {{ script: string, wasm: string, bytes: number }} */
-// @ts-expect-error tools/bundle.mjs defines it.
+// @ts-expect-error tools/build/bundle.mjs defines it.
 const engine = ENGINE;
 
 /** @type {(event: string, detail?: unknown) => void} */

@@ -1,5 +1,5 @@
 // @ts-check
-// Starts bivalent.html: unpacks the files that tools/single-file.mjs has put into it, and runs the site's own www/boot.js.
+// Starts bivalent.html: unpacks the files that tools/build/single-file.mjs has put into it, and runs the site's own www/boot.js.
 
 /**
  * @typedef {object} Scope

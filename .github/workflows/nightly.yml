@@ -50,6 +50,6 @@ jobs:
       - uses: ./.github/actions/machine
       - run: make dist
       - name: Test loading with missing, damaged, stale and slow files
-        run: bash -c '. tools/setup.sh && need_browsers all && node --test tests/browser/loading.test.mjs'
+        run: bash -c '. tools/setup/setup.sh && need_browsers all && node --test tests/browser/loading.test.mjs'
         env:
           BIVALENT_MATRIX: all

@@ -17,7 +17,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - name: Check the tag against the manifests
-        run: node tools/addresses.mjs --release "$TAG" "$GITHUB_SERVER_URL/$GH_REPO"
+        run: node tools/release/addresses.mjs --release "$TAG" "$GITHUB_SERVER_URL/$GH_REPO"
   checks:
     needs: manifest
     uses: ./.github/workflows/ci.yml
@@ -69,7 +69,7 @@ jobs:
           page: false
           cache: false
       - name: Collect the licences
-        run: node tools/licenses.mjs licenses.txt ${{ matrix.target }}
+        run: node tools/release/licenses.mjs licenses.txt ${{ matrix.target }}
       - uses: taiki-e/upload-rust-binary-action@v1
         with:
           bin: bivalent

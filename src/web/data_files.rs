@@ -1,4 +1,4 @@
-//! Lets tools/catalog.mjs compute the page's static data with a development build of the engine, so
+//! Lets tools/site/catalog.mjs compute the page's static data with a development build of the engine, so
 //! that `make play` need not wait for the command to compile.
 
 use bivalent_playground::lesson::{self, ParsedLesson};

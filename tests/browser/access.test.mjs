@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SCREENS, reach } from "../../tools/screens.mjs";
+import { SCREENS, reach } from "../../tools/pictures/screens.mjs";
 import { accessible } from "./support/axe.mjs";
 import { opened, phone } from "./support/story.mjs";
 import { chromium, sample } from "./support/support.mjs";

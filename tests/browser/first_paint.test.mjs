@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { OPENING_LINK } from "../../tools/opening.mjs";
+import { OPENING_LINK } from "../../tools/site/opening.mjs";
 import { accessible } from "./support/axe.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, ready, sample, until } from "./support/support.mjs";
 
@@ -37,7 +37,7 @@ function processPlaces(root) {
 
 test("the app takes over from the opening animation without a jump", async (t) => {
   const { open } = await chromium(t, { fresh: true });
-  // Each size has another layout in tools/opening.mjs.
+  // Each size has another layout in tools/site/opening.mjs.
   for (const [width, height] of sample([[1280, 800], [1280, 1024], [1280, 720], [390, 844], [390, 664]], 3)) {
     await t.test(`${width} × ${height}`, async () => {
       const { page, release } = await openLoading(open, { viewport: { width, height }, reducedMotion: "reduce" });

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { test } from "node:test";
-import { KINDS } from "../../tools/loading.mjs";
+import { KINDS } from "../../tools/bench/loading.mjs";
 import { chromium, dist, firefox, until } from "./support/support.mjs";
 
 const isWhole = process.env.BIVALENT_MATRIX === "all";

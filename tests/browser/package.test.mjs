@@ -127,7 +127,7 @@ test("the addresses in Cargo.toml reach the documents, and a release must agree 
   for (const file of [...documents, ...tutorials, "embed/package.json"]) cpSync(join(root, file), join(project, file));
   const { version } = JSON.parse(text("embed", "package.json"));
   const manifest = `[lib]\npath = "lib.rs"\n[package]\nname = "bivalent"\nedition = "2024"\nversion = "${version}"\n`;
-  const addresses = (...options) => run(process.execPath, [join(root, "tools/addresses.mjs"), ...options], { cwd: project });
+  const addresses = (...options) => run(process.execPath, [join(root, "tools/release/addresses.mjs"), ...options], { cwd: project });
   const read = (file) => readFileSync(join(project, file), "utf8");
   const repository = "https://code.example/team/bivalent";
 
@@ -151,7 +151,7 @@ test("the addresses in Cargo.toml reach the documents, and a release must agree 
 test("the licences of the command are complete on every system", async () => {
   const out = scratchFolder();
   for (const target of ["x86_64-unknown-linux-gnu", "aarch64-apple-darwin", "x86_64-pc-windows-msvc"]) {
-    await run(process.execPath, ["tools/licenses.mjs", join(out, target), target], { cwd: root });
+    await run(process.execPath, ["tools/release/licenses.mjs", join(out, target), target], { cwd: root });
     assert.match(readFileSync(join(out, target), "utf8"), /^clap \d/m);
   }
 });

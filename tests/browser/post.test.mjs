@@ -73,7 +73,7 @@ test("the post is accessible", async (t) => {
 
 test("the archive and the npm package contain a site that embeds figures and opens them in full", NOT_IN_DRAFT, async (t) => {
   const out = scratchFolder();
-  execFileSync(process.execPath, ["tools/package.mjs", dist, out], { cwd: fileURLToPath(new URL("../..", import.meta.url)) });
+  execFileSync(process.execPath, ["tools/release/package.mjs", dist, out], { cwd: fileURLToPath(new URL("../..", import.meta.url)) });
   const [npm, archive] = [".tgz", ".tar.gz"].map((end) => readdirSync(out).find((name) => name.endsWith(end)));
   const list = (file, folder) =>
     execFileSync("tar", ["-tzf", file], { cwd: out, encoding: "utf8" })

@@ -23,7 +23,7 @@ const file = join(folder, NAME);
 const onDisk = pathToFileURL(file).href;
 after(() => rmSync(folder, { recursive: true }));
 if (isRelease) copyFileSync(built, file);
-else execFileSync(process.execPath, [fileURLToPath(new URL("../../tools/single-file.mjs", import.meta.url)), dist, file]);
+else execFileSync(process.execPath, [fileURLToPath(new URL("../../tools/build/single-file.mjs", import.meta.url)), dist, file]);
 
 /** Writes another file beside the app, and returns its URL. */
 function beside(name, content) {

@@ -1,4 +1,4 @@
-// Limits the download until a run can be used, for every built-in protocol. `node tools/loading.mjs` prints
+// Limits the download until a run can be used, for every built-in protocol. `node tools/bench/loading.mjs` prints
 // sizes and times, and compares two builds.
 //
 // The limits are an alarm. If a feature needs more, raise the limit instead of adding a variant of
@@ -8,8 +8,8 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { launch } from "../../tools/chromium.mjs";
-import { KINDS, load, packed } from "../../tools/loading.mjs";
+import { launch } from "../../tools/test/chromium.mjs";
+import { KINDS, load, packed } from "../../tools/bench/loading.mjs";
 import { SHARE_PROCESS, borrow } from "./support/profiles.mjs";
 import { dist, engineTable, until } from "./support/support.mjs";
 

@@ -1,4 +1,4 @@
-// The header of the cases, the post and the manual, which tools/header.mjs repeats from the app.
+// The header of the cases, the post and the manual, which tools/site/header.mjs repeats from the app.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -39,5 +39,5 @@ runs:
           ~/.cargo/registry/cache
           ~/.cargo/registry/index
           target
-        key: ${{ runner.os }}-${{ github.job }}-${{ hashFiles('Cargo.lock', 'tools/setup.sh', '.github/actions/machine/action.yml') }}-${{ github.sha }}
-        restore-keys: ${{ runner.os }}-${{ github.job }}-${{ hashFiles('Cargo.lock', 'tools/setup.sh', '.github/actions/machine/action.yml') }}-
+        key: ${{ runner.os }}-${{ github.job }}-${{ hashFiles('Cargo.lock', 'tools/setup/setup.sh', '.github/actions/machine/action.yml') }}-${{ github.sha }}
+        restore-keys: ${{ runner.os }}-${{ github.job }}-${{ hashFiles('Cargo.lock', 'tools/setup/setup.sh', '.github/actions/machine/action.yml') }}-

@@ -108,7 +108,7 @@ fn heading(kind: EntryKind) -> Phrase {
     }
 }
 
-/// Returns the address of a case's page, which `tools/cases.mjs` builds.
+/// Returns the address of a case's page, which `tools/site/cases.mjs` builds.
 pub fn case_address(name: &str, language: Language) -> String {
     say!(language, "cases/{name}.html", "cases/{name}.zh-Hans.html")
 }

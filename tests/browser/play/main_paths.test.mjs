@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { servePlay } from "../../../tools/play-server.mjs";
+import { servePlay } from "../../../tools/play/play-server.mjs";
 import { click } from "../support/hand.mjs";
 import { beat } from "../support/lesson.mjs";
 import { scratchFolder } from "../support/scratch.mjs";

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { test } from "node:test";
-import { servePlay } from "../../../tools/play-server.mjs";
+import { servePlay } from "../../../tools/play/play-server.mjs";
 import { LESSONS, beat, beats, idle } from "../support/lesson.mjs";
 import { chromium, dist, ready } from "../support/support.mjs";
 

@@ -23,11 +23,11 @@ function runWith(t, tools, [program, ...words]) {
   return { status, output: stdout + stderr };
 }
 
-const SERVE = [process.execPath, "tools/play.mjs", "site", "0"];
+const SERVE = [process.execPath, "tools/play/play.mjs", "site", "0"];
 
 test("an older Rust is refused before anything is installed", (t) => {
   const tools = { rustc: "echo rustc 1.88.0", cargo: "echo installing", rustup: "echo installing", npm: "echo installing" };
-  for (const script of [["play.sh"], ["dist.sh"], ["test.sh", "main"]]) {
+  for (const script of [["play/play.sh"], ["build/dist.sh"], ["test/test.sh", "main"]]) {
     const { status, output } = runWith(t, tools, ["bash", `tools/${script[0]}`, ...script.slice(1)]);
     assert.equal(status, 1, output);
     assert.match(output, /Rust 1\.88\.0 is too old; 1\.\d+ or later is needed\. Run `rustup update/);

@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { commandPath } from "../../../tools/command.mjs";
+import { commandPath } from "../../../tools/build/command.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
 

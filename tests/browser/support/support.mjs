@@ -10,7 +10,7 @@ import { after } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import puppeteer from "puppeteer-core";
-import { launch } from "../../../tools/chromium.mjs";
+import { launch } from "../../../tools/test/chromium.mjs";
 import { serve } from "../../../tools/serve.mjs";
 import { SHARE_PROCESS, borrow, create, saveData } from "./profiles.mjs";
 

@@ -19,7 +19,7 @@ pub const DEEP_BUGS: &[(&str, &str, u64)] = &[
 ];
 
 /// The bugs that exhaustive and random rounds cannot find. Simulated rounds find most (`liveness.rs`).
-/// `tools/bench-counterexamples.mjs` reads this list.
+/// `tools/bench/counterexamples.mjs` reads this list.
 pub const UNSEARCHABLE_BUGS: &[(&str, &[&str])] = &[
     ("ben-or", &["no-coin"]),
     ("dls", &["keeps-locks"]),

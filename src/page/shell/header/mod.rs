@@ -1,5 +1,5 @@
 //! The header of every screen: the brand, the place and its tabs, and the tools. The static pages
-//! repeat its markup; see `tools/header.mjs`.
+//! repeat its markup; see `tools/site/header.mjs`.
 
 mod place;
 mod tabs;
