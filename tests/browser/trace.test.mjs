@@ -8,7 +8,7 @@ import { editorText, paste, says } from "./support/editor.mjs";
 import { opened, runView } from "./support/story.mjs";
 import { chromium, until } from "./support/support.mjs";
 
-const DESIGN = readFileSync(new URL("../samples/05-design.md", import.meta.url), "utf8");
+const DESIGN = readFileSync(new URL("../samples/diagram-design.md", import.meta.url), "utf8");
 
 async function workbench(t) {
   const { open } = await chromium(t);

@@ -62,10 +62,10 @@ const YES: &str = "One order of the operations explains every result.";
 
 #[test]
 fn whole_logs_are_judged_by_their_operation_lines() {
-    for name in ["01-whole.log", "01-gbk.log", "01-console.log"] {
+    for name in ["jepsen-whole.log", "jepsen-gbk.log", "jepsen-console.log"] {
         assert_eq!(why(&case(name)), "client 2 read 1 after 2 had overwritten it.", "{name}");
     }
-    assert_eq!(evidence(&case("01-whole.log"))[0], "line 7: client 0 wrote 1");
+    assert_eq!(evidence(&case("jepsen-whole.log"))[0], "line 7: client 0 wrote 1");
 }
 
 #[test]
@@ -103,14 +103,14 @@ fn log_layouts_of_all_jepsen_versions_are_read() {
 
 #[test]
 fn truncated_log_is_judged_without_its_last_event() {
-    let log = case("01-console.log");
+    let log = case("jepsen-console.log");
     let cut = format!("{log}INFO jepsen.util 0\t:invoke\t:write\t[0");
     assert_eq!(why(&cut), why(&log));
 }
 
 #[test]
 fn log_of_two_tests_is_rejected_at_the_second() {
-    let log = case("01-whole.log");
+    let log = case("jepsen-whole.log");
     let error = read(&log.repeat(2), None).expect_err("two tests").to_string();
     let line = log.lines().count() + 1;
     assert!(
@@ -122,7 +122,7 @@ fn log_of_two_tests_is_rejected_at_the_second() {
 #[test]
 fn log_line_quoted_in_a_history_is_not_an_event() {
     let quote = "{:process :nemesis, :type :info, :f :x, :value \"jepsen.util - 0 :ok :read 1\"}\n";
-    assert_eq!(why(&format!("{quote}{}", case("02-needless-assumption.edn"))), YES);
+    assert_eq!(why(&format!("{quote}{}", case("history-needless-assumption.edn"))), YES);
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn no_client_of_a_text_history_is_skipped() {
 
 #[test]
 fn aborted_read_violates_every_model_unless_the_initial_value_is_given() {
-    let aborted = record(&case("02-failed-write-read.edn"));
+    let aborted = record(&case("history-failed-write-read.edn"));
     let given = aborted.clone().beginning_with("7.0").expect("a register");
     for question in
         [ConsistencyModel::Linearizable, ConsistencyModel::Sequential, ConsistencyModel::WEAK[0]]
@@ -240,7 +240,7 @@ fn numbers_are_equal_however_they_are_spelled() {
 #[test]
 fn evidence_lists_the_writes_of_the_values_that_it_names() {
     assert_eq!(
-        evidence(&case("10-two-current.edn")),
+        evidence(&case("history-two-current.edn")),
         [
             "line 1: client 0 wrote 1",
             "line 2: client 1 wrote 2",
@@ -249,15 +249,18 @@ fn evidence_lists_the_writes_of_the_values_that_it_names() {
         ]
     );
     assert_eq!(
-        evidence(&case("02-failed-write-read.edn"))[0],
+        evidence(&case("history-failed-write-read.edn"))[0],
         "line 1: client 0 failed to write 7"
     );
-    assert_eq!(evidence(&case("02-key-was-absent.edn"))[0], "line 1: client 0 found no such key");
+    assert_eq!(
+        evidence(&case("history-key-was-absent.edn"))[0],
+        "line 1: client 0 found no such key"
+    );
 }
 
 #[test]
 fn events_on_one_line_are_named_by_index() {
-    let text = case("10-two-current.edn");
+    let text = case("history-two-current.edn");
     let indexed =
         |(at, event): (usize, &str)| event.replace('}', &format!(", :index {}}}", at + 10));
     let indexed: String = text.lines().enumerate().map(indexed).collect();
@@ -269,7 +272,7 @@ fn events_on_one_line_are_named_by_index() {
 
 #[test]
 fn unsupported_formats_are_identified_by_every_reader() {
-    let (clocks, trace) = (case("09-vector-clocks.log"), case("09-trace.itf.json"));
+    let (clocks, trace) = (case("trace-vector-clocks.log"), case("trace.itf.json"));
     for (bytes, name) in [
         (clocks.as_bytes(), "vector clocks"),
         (b"[INFO] [user/n0] {\"n0\" : 2, \"n1\" : 1} sends", "vector clocks"),
@@ -309,7 +312,9 @@ fn exported(link: &str) -> String {
 fn file_given_to_the_wrong_command_names_the_right_one() {
     let error = read(&exported("#v1/paxos?n=3"), None).expect_err("a run").to_string();
     assert!(error.contains("`bivalent import`"), "{error}");
-    for name in ["02-failed-write-read.edn", "01-whole.log", "03-number-with-point.json"] {
+    for name in
+        ["history-failed-write-read.edn", "jepsen-whole.log", "history-number-with-point.json"]
+    {
         let error = import(&case(name)).err().map(|it| it.to_string()).unwrap_or_default();
         assert!(error.contains("history of operations. Check it with `bivalent check`"), "{error}");
     }
@@ -359,14 +364,14 @@ mod command {
 
     #[test]
     fn check_labels_keys_and_explains_a_refused_initial_value() {
-        let (code, text) = run("check", case("02-key-was-absent.edn").as_bytes());
+        let (code, text) = run("check", case("history-key-was-absent.edn").as_bytes());
         assert_eq!(code, Some(1));
         assert!(text.contains("  key 0\n") && text.contains("--initial"), "{text}");
     }
 
     #[test]
     fn check_reads_a_log_with_stray_bytes_and_names_an_archive() {
-        let log = [case("01-whole.log").as_bytes(), b"\xd5\xd2\xb2\xff\n"].concat();
+        let log = [case("jepsen-whole.log").as_bytes(), b"\xd5\xd2\xb2\xff\n"].concat();
         assert_eq!(run("check", &log).0, Some(1));
         let (code, text) = run("check", b"\x1f\x8b\x08\x08\xd5\xd2");
         assert!(code == Some(2) && text.contains("archive"), "{text}");

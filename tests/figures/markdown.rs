@@ -531,7 +531,7 @@ fn violation_at_step_zero_is_a_counterexample() {
 #[test]
 fn command_prints_each_verdict_and_every_error_with_its_line() {
     let site = Site::new("verdicts");
-    site.write("job.md", include_str!("../samples/12-job-before-commit.md"));
+    site.write("job.md", include_str!("../samples/block-job-before-commit.md"));
     let printed = site.run("job.md --out out", 0);
     let verdicts: Vec<&str> = printed.lines().filter(|line| line.starts_with("job.md:")).collect();
     let marks: String = verdicts.iter().filter_map(|it| it.split(' ').nth(1)).collect();
@@ -540,7 +540,7 @@ fn command_prints_each_verdict_and_every_error_with_its_line() {
         verdicts[2].contains("Enqueue after commit: No run") && verdicts[2].contains("crashes")
     );
 
-    let source = include_str!("../samples/12-two-errors.md");
+    let source = include_str!("../samples/block-two-errors.md");
     site.write("errors.md", source);
     let printed = site.run("errors.md --out out", 2);
     for (number, _) in (1..).zip(source.lines()).filter(|(_, line)| line.contains("_unknown")) {

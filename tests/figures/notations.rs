@@ -12,7 +12,7 @@ use std::process::Command;
 
 const TABLE: &str = "A: p1 a1X\nB: p1 a1X p2 a2X\nC:        p2 a2X\n";
 const HISTORY: &str = "P1: W(x)1\nP2: R(x)1\n";
-const LOG: &str = include_str!("../samples/09-vector-clocks.log");
+const LOG: &str = include_str!("../samples/trace-vector-clocks.log");
 const PROGRAM: &str =
     "# Ping\ndef on_start():\n    send(0, \"ping\")\n\ndef on_ping(sender):\n    pass\n";
 const EDN: &str = "{:type :invoke, :process 0, :f :write, :value 4}\n\

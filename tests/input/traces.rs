@@ -14,7 +14,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-const DESIGN: &str = include_str!("../samples/05-design.md");
+const DESIGN: &str = include_str!("../samples/diagram-design.md");
 const LOG: &str = "c {\"a\":1, \"b\":1, \"c\":1}\njoin\na {\"a\":1}\nleft\na {\"a\":2, \"b\":1, \"c\":1}\ndone\nb {\"b\":1}\nright\n";
 
 fn part(text: &str, index: usize) -> Box<Session> {

@@ -460,7 +460,7 @@ fn table_names_an_assertion_only_if_it_has_failed() {
 #[test]
 #[ignore = "more"]
 fn every_search_reports_the_error_of_a_goal_only_at_the_end_of_a_run() {
-    let source = include_str!("../samples/15-goal-reads-key.py");
+    let source = include_str!("../samples/program-goal-reads-key.py");
     let misspelled = source.replace("carts[\"ann\"]", "carts[\"Ann\"]");
     for options in [&["--timeouts", "0"][..], &[], &["--random", "5"]] {
         assert_eq!(explore(&link(source, ""), options).0, Some(0), "{options:?}");

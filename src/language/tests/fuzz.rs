@@ -23,8 +23,8 @@ const PIECES: &str = "\n¦\n    ¦\n        ¦\t¦ ¦(¦)¦[¦]¦{¦}¦,¦:¦.¦
 
 /// Programs with the constructs that no example has.
 const OTHER_PROGRAMS: [&str; 6] = [
-    include_str!("../../../tests/samples/18-asyncio-gather.py"),
-    include_str!("../../../tests/samples/18-asyncio-lock.py"),
+    include_str!("../../../tests/samples/program-asyncio-gather.py"),
+    include_str!("../../../tests/samples/program-asyncio-lock.py"),
     include_str!("cpython/classes.py"),
     include_str!("../../../tests/programs/calls/idempotency.py"),
     include_str!("../../../tests/programs/calls/oversell.py"),
