@@ -213,7 +213,7 @@ impl Command {
     }
 }
 
-fn execute(mut command: Command, lang: Language) -> CommandResult {
+fn execute(mut command: Command, lang: Language, embed_script: &str) -> CommandResult {
     // `explore` prints a program's warnings itself, also for a link.
     let warns = !matches!(command, Command::Explore(_));
     let run = match command {
@@ -255,7 +255,7 @@ fn execute(mut command: Command, lang: Language) -> CommandResult {
         Command::Check(arguments) => check::check_history(&arguments, lang),
         Command::Draw(arguments) => draw::draw_diagram(&arguments, lang),
         Command::Export(arguments) => export::export_run(&arguments, lang),
-        Command::Markdown(arguments) => markdown::convert_files(&arguments, lang),
+        Command::Markdown(arguments) => markdown::convert_files(&arguments, lang, embed_script),
         Command::Import(arguments) => import::import_run(&arguments, lang),
         Command::Program(arguments) => program::check_program(&arguments, lang),
         Command::Explain(arguments) => explain::explain_link(&arguments, lang),
@@ -267,12 +267,12 @@ fn execute(mut command: Command, lang: Language) -> CommandResult {
     }
 }
 
-/// Runs the command and returns its exit code.
-pub fn main() -> ExitCode {
+/// Runs the command and returns its exit code. `embed_script` is the text of `embed/embed.js`.
+pub fn main(embed_script: &str) -> ExitCode {
     let parser = help::with_grouped_commands(Arguments::command());
     let arguments = Arguments::from_arg_matches(&parser.get_matches());
     let Arguments { lang, command } = arguments.unwrap_or_else(|error| error.exit());
-    let code = match execute(command, lang) {
+    let code = match execute(command, lang, embed_script) {
         Ok(report) => print(&report),
         Err(error) => {
             print_notice(&format!("error: {}", text::replace_controls(&error.to_string())));

@@ -12,15 +12,12 @@ import { chromium } from "./support/support.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 const folder = join(root, "embed");
-const ELEMENT = "src/cli/markdown/embed.js";
+const ELEMENT = "embed/embed.js";
 const run = promisify(execFile);
 const text = (...path) => readFileSync(join(root, ...path), "utf8");
 
 test("the package has the element, its types, how to use it, and its licences", async () => {
-  const copy = scratchFolder();
-  cpSync(folder, copy, { recursive: true });
-  cpSync(join(root, ELEMENT), join(copy, "embed.js"));
-  const { stdout } = await run("npm", ["pack", "--dry-run", "--json"], { cwd: copy });
+  const { stdout } = await run("npm", ["pack", "--dry-run", "--json"], { cwd: folder });
   const [{ name, files }] = JSON.parse(stdout);
   assert.equal(name, "bivalent-run");
   assert.deepEqual(files.map(({ path }) => path).sort(), [
@@ -37,7 +34,7 @@ test("the package has the element, its types, how to use it, and its licences", 
 });
 
 test("it can be imported where there is no document, as when a page is rendered on a server", async () => {
-  const { default: nothing } = await import("../../src/cli/markdown/embed.js");
+  const { default: nothing } = await import("../../embed/embed.js");
   assert.equal(nothing, undefined);
 });
 

@@ -28,9 +28,9 @@ execFileSync("tar", ["-czf", archive, "bivalent"], { cwd: out, env: { ...process
 cpSync("embed", npm, { recursive: true });
 cpSync(site, join(npm, "site"), { recursive: true });
 // The element looks for the app in its own folder, and the package has the app in site/.
-const element = readFileSync("src/cli/markdown/embed.js", "utf8");
+const element = readFileSync("embed/embed.js", "utf8");
 const home = 'new URL(".", script)';
-if (!element.includes(home)) throw new Error(`src/cli/markdown/embed.js no longer contains ${home}`);
+if (!element.includes(home)) throw new Error(`embed/embed.js no longer contains ${home}`);
 writeFileSync(join(npm, "embed.js"), element.replace(home, 'new URL("site/", script)'));
 const manifest = JSON.parse(readFileSync(join(npm, "package.json"), "utf8"));
 const { repository, homepage } = readManifest();

@@ -92,10 +92,15 @@ enum Format {
 }
 
 /// Runs `bivalent markdown`. A file with an error is not written, but the others are.
-pub fn convert_files(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn convert_files(
+    arguments: &Arguments,
+    language: Language,
+    embed_script: &str,
+) -> CommandResult {
     let mut report = Report::default();
     let result = Folder::open(&arguments.out).and_then(|folder| {
-        Conversion { arguments, language, folder, report: &mut report, recorded: BTreeMap::new() }
+        let recorded = BTreeMap::new();
+        Conversion { arguments, language, embed_script, folder, report: &mut report, recorded }
             .convert_all()
     });
     if let Err(error) = result {
@@ -110,6 +115,7 @@ pub fn convert_files(arguments: &Arguments, language: Language) -> CommandResult
 struct Conversion<'a> {
     arguments: &'a Arguments,
     language: Language,
+    embed_script: &'a str,
     folder: Folder,
     report: &'a mut Report,
     /// The figures that this call has recorded, by name.
@@ -198,7 +204,8 @@ impl Conversion<'_> {
 
         let home = self.home(path, &figures);
         let is_standalone = home.is_none() && arguments.format == Format::Embed;
-        let script = (is_standalone && !figures.is_empty()).then(script::standalone);
+        let script =
+            (is_standalone && !figures.is_empty()).then(|| script::standalone(self.embed_script));
         let text = render::replace(source, &self.replacements(&name, home.as_deref(), figures));
         let text = if arguments.html { render::to_html(&text) } else { text };
         let output =

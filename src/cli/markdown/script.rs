@@ -3,12 +3,8 @@
 use super::folder::Output;
 use bivalent_wire::snippet::{FIGURES, SCRIPT_FILE, standalone_script};
 
-/// The custom element. Its file is in this crate, and not in `embed/`, because a package can only
-/// contain the files of its own folder.
-const SOURCE: &str = include_str!("embed.js");
-
 /// Returns the script's file in the output folder.
-pub fn standalone() -> Output {
-    let content = standalone_script(SOURCE).into_bytes();
+pub fn standalone(source: &str) -> Output {
+    let content = standalone_script(source).into_bytes();
     Output { name: format!("{FIGURES}/{SCRIPT_FILE}"), content, source: None }
 }
