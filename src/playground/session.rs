@@ -511,6 +511,11 @@ impl Session {
         self.run.events(from, to, language)
     }
 
+    /// Returns those events with `p0`, `p1`, ... in place of the processes' names.
+    pub(crate) fn unnamed_events(&self, from: u32, to: u32, language: Language) -> Vec<EventView> {
+        self.run.unnamed_events(from, to, language)
+    }
+
     /// Returns each property's name and verdict at the current step.
     pub fn verdicts(&self, language: Language) -> Vec<(&'static str, PropertyVerdict)> {
         self.run.verdicts(language)

@@ -85,7 +85,7 @@ test("a caption and a fix are added by typing over their placeholders", async (t
   await page.keyboard.type("Both see a free seat");
   await says(page, "One of two fixes works.");
   assert.match(await editorText(page), /^title: The last seat is sold twice\nrun: counterexample\n(.+\n)*\w.* check.*: Both see a free seat\n(.+\n)*what if: /);
-  assert.match(await editorText(page), /\nend: \w/, "the generated captions are copied");
+  assert.match(await editorText(page), /\nother captions: generated\n/);
   await page.locator(".captions > .shown", { hasText: "Both see a free seat" }).waitFor();
 
   await press(page, "Fix");

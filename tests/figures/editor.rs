@@ -2,6 +2,7 @@
 
 use bivalent::export::{fix_verdicts, resolve_block};
 use bivalent::protocols::programs::{CASES, Case};
+use bivalent::session::{open, restore};
 use bivalent::wire::block::fenced;
 use bivalent::wire::check::{CheckResult, CheckedFigure, TextCheck};
 use bivalent::wire::figure::Figure;
@@ -259,7 +260,7 @@ fn name_of_each_step_places_a_caption_there() {
     let names = figure(&checked).tracks[0].steps.iter().map(|step| &step.name);
     let captions: String =
         (0..).zip(names).map(|(step, name)| format!("{name}: {step}\n")).collect();
-    assert!(captions.contains("Shop receives"), "{captions}");
+    assert!(captions.contains("p1 receives"), "{captions}");
 
     let text = format!("{captions}Bank receives: lost\nrun: counterexample\nprogram:\n{SEATS}");
     let captioned = check(&text);
@@ -267,6 +268,82 @@ fn name_of_each_step_places_a_caption_there() {
     assert_eq!(placed.len(), 7);
     assert!(placed.iter().all(|caption| caption.text == caption.step.to_string()), "{placed:?}");
     assert_eq!(captioned.warnings.iter().map(|it| it.line).collect::<Vec<_>>(), [8]);
+}
+
+const ORDER: &str = r#"processes: assume = 2
+links: assume = "reliable"
+crashes: assume = 0
+stock = 10
+
+async def on_start():
+    if me == 0:
+        left = await call(1, "stock")
+        send(1, "take", left + 3)
+
+def on_stock(sender):
+    return stock
+
+def on_take(sender, count):
+    stock -= count
+
+def never_negative(processes):
+    return processes[1].stock < 0
+"#;
+
+#[test]
+fn captions_survive_new_names_and_numbers() {
+    let named = |names: &str| format!("{ORDER}name: show = [{names}][me]\n");
+    let before = check(&named(r#""Ann", "Shop""#));
+    let track = &figure(&before).tracks[0];
+    let (generated, step) = (track.generated.join("\n"), &track.steps[1].name);
+    let header = format!("{}{generated}\n{step}: Mine.\n", before.header.replace("program:\n", ""));
+
+    let renamed = named(r#""Tab 1", "Depot""#);
+    for (program, count) in [
+        (ORDER.to_owned(), "13"),
+        (renamed.clone(), "13"),
+        (renamed.replace("10", "25"), "28"),
+        (ORDER.replace("+ 3", "+ 4"), "14"),
+    ] {
+        let link = published(&format!("{header}program:\n{program}"), English);
+        let captions = Figure::of_link(&link).captions;
+        assert!(captions.iter().any(|it| it.step == 1 && it.text == "Mine."), "{captions:?}");
+        assert!(captions.iter().any(|it| it.text.contains(count)), "{captions:?}");
+        assert!(captions.iter().all(|it| !it.text.contains("Shop")), "{captions:?}");
+    }
+}
+
+#[test]
+fn caption_with_other_numbers_needs_a_single_step() {
+    let steps = |program: &str| {
+        let checked = check(&format!("p1 receives take 7: A\nprogram:\n{program}"));
+        let captions = Figure::of_link(&figure(&checked).link).captions;
+        (captions.iter().map(|it| it.step).collect::<Vec<_>>(), checked.warnings)
+    };
+    assert_eq!(steps(ORDER), (vec![3], Vec::new()));
+
+    let (placed, warnings) = steps(&ORDER.replace("left + 3)", "4)\n        send(1, \"take\", 9)"));
+    assert!(placed.is_empty() && warnings.len() == 1, "{warnings:?}");
+    assert!(warnings[0].text.len() < 100, "{warnings:?}");
+}
+
+#[test]
+fn branch_of_an_edited_program_is_named_in_words() {
+    let mut run = open(check(ORDER).start.as_deref().expect("a link")).expect("a valid link");
+    run.program(&ORDER.replace("10", "25")).expect("a valid program");
+    let branches = run.view(English).branches;
+    assert_eq!(branches.last().map(|it| it.title.as_str()), Some("edited program"));
+}
+
+#[test]
+fn own_note_survives_a_reload_and_a_new_seed() {
+    let mut run = open("#v1/paxos").expect("a valid link");
+    run.seek(4);
+    run.note("Mine.").expect("room for a note");
+
+    let mut reloaded = restore(&run.keep()).expect("a saved run");
+    reloaded.set("seed", "9").expect("a valid seed");
+    assert_eq!(reloaded.link().scenario.notes.len(), 1);
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn fixes_are_judged() {
 #[test]
 fn errors_name_their_line() {
     for (text, line, reason) in [
-        ("retry.py\n\nBank sleeps: Z", 3, "“Bank sleeps”. The steps are:\n  0  All processes"),
+        ("retry.py\n\nBank sleeps: Z", 3, "no step matches “Bank sleeps”"),
         ("retry.py\nn: 2\nkey: on\nseed: 1", 3, "no setting `key`"),
         ("retry.py\nPRICE: lots", 2, "`PRICE` must be"),
         ("retry.py\nrun: fast", 2, "counterexample"),

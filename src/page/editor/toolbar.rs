@@ -127,7 +127,7 @@ fn add_caption(page: &PageContext, props: &ToolbarProps) -> Option<Callback<Mous
         return None;
     }
 
-    // Written captions replace all generated ones, so the author gets those to edit.
+    // Written captions replace all generated ones, unless these lines keep them.
     let text = insertions::with_lines(&text, position.track, &position.track_of(figure).generated);
     let insert = move || insertions::caption(&text, position.track, &step.name, language);
     Some(inserting(&page.session, insert))

@@ -4,6 +4,7 @@
 //! Protocols and monitors know only numbers, so the names cannot affect a run. Users' data
 //! enters a text through [`verbatim`], which protects it.
 
+use super::describe;
 use super::requests::Requests;
 use super::texts::Texts;
 use crate::OpenRun;
@@ -53,6 +54,16 @@ impl OpenRun {
             ),
             requests: self.requests(),
         }
+    }
+
+    /// Returns the events of steps `from..to` with `p0`, `p1`, ... in place of the processes' names.
+    pub fn unnamed_events(&self, from: u32, to: u32, language: Language) -> Vec<EventView> {
+        let log = self.tree.current_run().log();
+        let mut events: Vec<_> =
+            (from..to).map_while(|step| describe::event_view(log, step, language)).collect();
+        let figure = Figure::default();
+        Names { figure: &figure, participants: Vec::new(), ..self.names() }.apply(&mut events);
+        events
     }
 
     /// Returns the names that the processes give themselves, if any does. Equal ones get their numbers.

@@ -1,33 +1,34 @@
 //! Finds the steps that captions name by their text.
 
 use crate::Session;
-use crate::notation::shortened;
 use bivalent_protocols::own;
 use bivalent_wire::block::{Block, BlockError, CaptionLine, StepName};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::first_sentence;
 use bivalent_wire::words::{Language, clip};
-use bivalent_wire::{EventView, HistoryView, Stop, say};
+use bivalent_wire::{EventView, HistoryView, RunView, Stop, say};
 
 /// The maximum number of steps that are compared with a caption.
 const MAX_COMPARED: u32 = 5000;
-/// The maximum number of steps that an error lists, and of characters of each.
-const MAX_LISTED: usize = 60;
-const MAX_LISTED_CHARS: usize = 160;
 
 /// The steps of a figure, with their descriptions.
 pub struct Steps {
-    own: Vec<EventView>,
-    /// The steps in English, if that is not the figure's language.
-    english: Vec<EventView>,
-    /// The steps that have a title in other words than their events, such as those of a failure.
-    titles: Vec<(u32, String)>,
+    /// The [`comparable`] texts by which a caption can name a step, in the order of their precedence.
+    texts: Vec<(u32, String)>,
+    /// The descriptions of a program's steps [`without_numbers`].
+    outlines: Vec<(u32, String)>,
+    /// A program's steps with `p0`, `p1`, ... in place of the names of its processes.
+    unnamed: Vec<EventView>,
     last: u32,
 }
 
 /// Returns the titles of a run's stops, then those of its milestones, and then its chapters.
-fn titles(run: &mut Session, events: &[EventView], language: Language) -> Vec<(u32, String)> {
-    let view = run.view_without_outcome(language);
+fn titles(
+    run: &mut Session,
+    view: &RunView,
+    events: &[EventView],
+    language: Language,
+) -> Vec<(u32, String)> {
     let of_stop = |stop: &Stop| (stop.step, stop.title.clone());
     let mut titles: Vec<_> = view.script.stops.iter().map(of_stop).collect();
 
@@ -72,9 +73,27 @@ impl Steps {
             }
         };
         let own = describe(run, language);
-        let mut titles = titles(run, &own, language);
+        let view = run.view_without_outcome(language);
+        let mut titles = titles(run, &view, &own, language);
         titles.retain(|(step, _)| (first..=last).contains(step));
-        Self { own, english, titles, last }
+
+        let unnamed = match view.program {
+            Some(_) => run.unnamed_events(first.min(last), end, language),
+            None => Vec::new(),
+        };
+        let named = || own.iter().chain(&english);
+        let mut texts: Vec<_> = named().map(|it| (it.step, comparable(&it.text))).collect();
+        texts.extend(titles.iter().map(|(step, title)| (*step, comparable(title))));
+        texts.extend(unnamed.iter().map(|it| (it.step, comparable(&it.text))));
+
+        // Without their numbers, “Tab 1” and “Tab 2” would be the same process.
+        let has_plain_names = view.processes.iter().all(|it| without_numbers(&it.name) == it.name);
+        let outline = |it: &EventView| (it.step, comparable(&without_numbers(&it.text)));
+        let mut outlines: Vec<_> = unnamed.iter().map(outline).collect();
+        if view.program.is_some() && has_plain_names {
+            outlines.extend(named().map(outline));
+        }
+        Self { texts, outlines, unnamed, last }
     }
 
     /// Describes the steps of a history's figure, each of which adds the next operation to start.
@@ -84,8 +103,8 @@ impl Steps {
         let last = figure.to.unwrap_or(u32::MAX).min(operations.len() as u32);
 
         let steps = (1..=last).zip(operations).filter(|(step, _)| Some(*step) >= figure.from);
-        let own = steps.map(|(step, it)| EventView { step, text: it.told, ..EventView::default() });
-        Self { own: own.collect(), english: Vec::new(), titles: Vec::new(), last }
+        let texts = steps.map(|(step, it)| (step, comparable(&it.told))).collect();
+        Self { texts, outlines: Vec::new(), unnamed: Vec::new(), last }
     }
 
     /// Adds a caption to the block's figure. Errors are in `language`.
@@ -99,7 +118,7 @@ impl Steps {
         let step = match step {
             StepName::Last => self.last,
             StepName::Containing(words) => {
-                self.find(words).ok_or_else(|| error(self.explain_absence(words, language)))?
+                self.find(words).ok_or_else(|| error(explain_absence(words, language)))?
             }
         };
         if let Some(other) = block.figure.captions.iter().find(|it| it.step == step) {
@@ -114,47 +133,55 @@ impl Steps {
         Ok(())
     }
 
-    fn find(&self, words: &str) -> Option<u32> {
-        let words = comparable(words);
-        let events = self.own.iter().chain(&self.english).map(|it| (it.step, &it.text));
-        let mut all = events.chain(self.titles.iter().map(|(step, title)| (*step, title)));
-        all.find(|(_, text)| comparable(text).contains(&words)).map(|(step, _)| step)
-    }
-
-    fn explain_absence(&self, words: &str, language: Language) -> String {
-        let row = |EventView { step, text, .. }: &EventView| {
-            format!("\n  {step}  {}", shortened(text, MAX_LISTED_CHARS))
-        };
-        let mut steps: String = self.own.iter().take(MAX_LISTED).map(row).collect();
-        if self.own.len() > MAX_LISTED {
-            steps += "\n  …";
-        }
-        let words = clip(words);
-        say!(
-            language,
-            "no step's description contains “{words}”. The steps are:{steps}",
-            "没有哪一步的描述包含“{words}”。各步如下：{steps}"
-        )
-    }
-}
-
-/// Returns for each description the words that name its step in a caption, unless they would name an
-/// earlier one.
-pub fn step_names(descriptions: &[&str]) -> Vec<Option<String>> {
-    let comparables: Vec<String> = descriptions.iter().map(|text| comparable(text)).collect();
-    let name = |(index, description): (usize, &&str)| {
-        let clause = first_sentence(description)
+    /// Returns the words that name a program's step in a caption, unless they would name another.
+    /// They call the processes `p0`, `p1`, ..., so that the author can still rename them.
+    pub fn name_of(&self, step: u32) -> Option<&str> {
+        let index = self.unnamed.binary_search_by_key(&step, |it| it.step).ok()?;
+        let clause = first_sentence(&self.unnamed[index].text)
             .split([',', '，', ':', '：', '。'])
             .next()?
             .trim_end_matches('.');
-        let words = comparable(clause);
-        let is_first = comparables.iter().position(|text| text.contains(&words)) == Some(index);
+
         // These would be read as a number, a setting or a quotation.
         let is_misread =
             !clause.starts_with(char::is_alphabetic) || clause.is_ascii() && !clause.contains(' ');
-        (is_first && !is_misread).then(|| clause.to_owned())
-    };
-    descriptions.iter().enumerate().map(name).collect()
+        (!is_misread && self.find(clause) == Some(step)).then_some(clause)
+    }
+
+    /// Returns the first step whose text contains the words, or else the only one that differs from
+    /// them in nothing but its numbers.
+    fn find(&self, words: &str) -> Option<u32> {
+        let exact = comparable(words);
+        if let Some((step, _)) = self.texts.iter().find(|(_, text)| text.contains(&exact)) {
+            return Some(*step);
+        }
+
+        let outline = comparable(&without_numbers(words));
+        let mut similar = self.outlines.iter().filter(|(_, text)| text.contains(&outline));
+        let (step, _) = similar.next()?;
+        similar.all(|(other, _)| other == step).then_some(*step)
+    }
+}
+
+fn explain_absence(words: &str, language: Language) -> String {
+    let words = clip(words);
+    say!(
+        language,
+        "no step matches “{words}”: use words from the step's description, or its number",
+        "没有与“{words}”相符的步骤：请改用该步描述中的文字，或它的步数"
+    )
+}
+
+/// Replaces each whole number by `#`. The digits in a word, such as `p1`, stay.
+fn without_numbers(text: &str) -> String {
+    let ends_word = |c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-';
+    let mut outline = String::new();
+    for piece in text.split_inclusive(ends_word) {
+        let word = piece.trim_end_matches(ends_word);
+        outline += if word.parse::<i64>().is_ok() { "#" } else { word };
+        outline += &piece[word.len()..];
+    }
+    outline
 }
 
 /// Removes the differences in case, spaces and quotation marks.

@@ -4,6 +4,7 @@ use super::captions::Steps;
 use super::program::{Program, link_warnings};
 use super::redact::redact;
 use super::source::Source;
+use crate::notation::shortened;
 use crate::parts::HISTORIES;
 use crate::what_if::{FailureSearch, FixError, OnProgress, SearchEnd, failure, search_for_failure};
 use crate::{Document, LinkError, OpenError, Session};
@@ -11,12 +12,14 @@ use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
 use bivalent_history::lab;
 use bivalent_protocols::own;
+use bivalent_session::outcome::story;
 use bivalent_wire::block::{Block, BlockError, BlockLines, FieldLine, Pending, unknown_setting};
+use bivalent_wire::figure::{MAX_CAPTION_CHARS, MAX_ENTRIES};
 use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::what_if::{JudgedFix, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
-use bivalent_wire::{DiagnosticView, HistoryView, RunWarning, StuckCause, phrase};
+use bivalent_wire::{DiagnosticView, HistoryView, RunWarning, StepNote, StuckCause, phrase};
 
 /// The number of steps after its last intervention at which a run ends, unless it ends earlier.
 const MAX_UNSCRIPTED_STEPS: u32 = 100;
@@ -62,6 +65,8 @@ pub struct Resolver {
     pub run_warnings: Vec<RunWarning>,
     /// True if a longer search for the figure's run would try nothing new.
     pub is_exhausted: bool,
+    /// The steps of the figure, once its captions have been placed.
+    pub steps: Option<Steps>,
     pending: Pending,
     language: Language,
     warnings: Vec<BlockError>,
@@ -97,6 +102,7 @@ impl Resolver {
             runtime_error: None,
             run_warnings: Vec::new(),
             is_exhausted: false,
+            steps: None,
             warnings: Vec::new(),
             source,
             block,
@@ -222,9 +228,34 @@ impl Resolver {
     }
 
     fn place_captions(&mut self) -> Result<(), BlockError> {
-        if self.program.is_none() && self.pending.captions.is_empty() {
-            return Ok(());
+        let generated = match self.pending.keeps_generated_captions {
+            true => self.generated_captions().map_err(|why| self.at_run(why))?,
+            false => Vec::new(),
+        };
+        if self.program.is_some() || !self.pending.captions.is_empty() {
+            self.place_named_captions()?;
         }
+
+        let figure = &mut self.block.figure;
+        for StepNote { step, text } in generated {
+            let is_free = figure.captions.iter().all(|caption| caption.step != step);
+            if is_free && figure.captions.len() < MAX_ENTRIES {
+                figure.set_caption(step, &shortened(&text, MAX_CAPTION_CHARS - 1));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the captions that the figure would have without written ones.
+    fn generated_captions(&mut self) -> Result<Vec<StepNote>, String> {
+        let run = open_at_end(&mut self.block, self.language)?;
+        let mut scenario = run.link().scenario;
+        scenario.notes.clear();
+        let told = story(scenario, Some(run.at()), self.figure_language);
+        Ok(told.map_err(|error| OpenError::from(error).explain(self.language))?.captions)
+    }
+
+    fn place_named_captions(&mut self) -> Result<(), BlockError> {
         let steps = match history_of(&self.block, self.figure_language) {
             Some(history) => Steps::of_history(&history, &self.block.figure),
             None => self.play_run()?,
@@ -235,6 +266,7 @@ impl Resolver {
                 result => result?,
             }
         }
+        self.steps = Some(steps);
         Ok(())
     }
 

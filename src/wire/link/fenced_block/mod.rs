@@ -33,6 +33,9 @@ use crate::fragment::{self, LinkEncoding, LinkFragment};
 use crate::without_question;
 use crate::words::{Language, LocalizedError};
 
+/// The key and the value of the line with which steps without a written caption keep their
+/// generated one.
+pub const KEEP_CAPTIONS: (&str, &str) = ("other captions", "generated");
 const WHAT_IF: &str = "what if";
 /// The key of a what-if's fork.
 const AFTER: &str = "after";

@@ -1,9 +1,9 @@
 //! Reads a block.
 
 use super::{
-    AFTER, Block, BlockError, BlockLines, CaptionLine, END, FieldLine, LISTS, ProgramLine,
-    ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF, link_in, program_file, starts_program,
-    starts_trace,
+    AFTER, Block, BlockError, BlockLines, CaptionLine, END, FieldLine, KEEP_CAPTIONS, LISTS,
+    ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF, link_in, program_file,
+    starts_program, starts_trace,
 };
 use crate::figure::{
     Figure, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_STEP, MAX_TITLE_CHARS, encode, parse_number,
@@ -145,6 +145,9 @@ impl Block {
                 Some(step) => self.figure.set_caption(step, &value.replace(char::is_control, " ")),
                 None if FIGURE_KEYS.contains(&&*key) => self.set_field(line, &key, value)?,
                 None if key == END => self.add_caption(line, StepName::Last, value)?,
+                None if (key.as_str(), value) == KEEP_CAPTIONS => {
+                    self.pending.keeps_generated_captions = true;
+                }
                 None if key == RUN => self.request_search(line, value)?,
                 None if is_field => self.add_link_field(line, written, value)?,
                 None => match ATTRIBUTES.into_iter().find(|it| it.0 == key) {

@@ -8,6 +8,8 @@ pub struct Pending {
     pub search: Option<usize>,
     pub fields: Vec<FieldLine>,
     pub captions: Vec<CaptionLine>,
+    /// True if the block has the line [`KEEP_CAPTIONS`](super::KEEP_CAPTIONS).
+    pub keeps_generated_captions: bool,
 }
 
 /// The line that names or starts a block's program.

@@ -3,10 +3,9 @@
 use super::Resolver;
 use crate::Document;
 use crate::export::Film;
-use crate::notation::block::captions::step_names;
 use crate::notation::shortened;
 use bivalent_wire::ColourTheme;
-use bivalent_wire::block::Block;
+use bivalent_wire::block::KEEP_CAPTIONS;
 use bivalent_wire::check::{CheckedStep, CheckedTrack};
 use bivalent_wire::figure::{Figure, MAX_CAPTION_CHARS};
 use bivalent_wire::fragment::LinkEncoding;
@@ -28,7 +27,7 @@ pub fn of_figure(
         link,
     };
     let mut original = track(film, None, link_at_end(film, link, resolver));
-    original.generated = generated_lines(film, &original.steps, &resolver.block);
+    original.generated = generated_lines(film, &original.steps, resolver);
 
     let mut tracks = vec![original];
     for (alternative, film) in film.what_ifs() {
@@ -47,7 +46,8 @@ pub fn of_figure(
 }
 
 /// Returns [`CheckedTrack::generated`] for the original run of a block.
-fn generated_lines(film: &Film, steps: &[CheckedStep], block: &Block) -> Vec<String> {
+fn generated_lines(film: &Film, steps: &[CheckedStep], resolver: &Resolver) -> Vec<String> {
+    let block = &resolver.block;
     let written = &block.figure;
     if !written.captions.is_empty() || film.captions().is_empty() {
         return Vec::new();
@@ -69,7 +69,11 @@ fn generated_lines(film: &Film, steps: &[CheckedStep], block: &Block) -> Vec<Str
         lines.push(line("poster", &poster.to_string()));
     }
 
-    lines.extend(caption_lines(film, steps, 0..u32::MAX));
+    // Copies would keep the names and the numbers that a program had at the time.
+    match resolver.program {
+        Some(_) => lines.push(line(KEEP_CAPTIONS.0, KEEP_CAPTIONS.1)),
+        None => lines.extend(caption_lines(film, steps, 0..u32::MAX)),
+    }
     lines
 }
 
@@ -99,12 +103,11 @@ fn link_at_end(film: &Film, link: &str, resolver: &Resolver) -> String {
 
 fn steps(film: &Film, is_original: bool, resolver: &Resolver) -> Vec<CheckedStep> {
     // Words follow their event when the program changes, but a what-if knows only numbers.
-    let has_words = is_original && resolver.program.is_some();
-    let descriptions: Vec<&str> = film.steps().map(|(text, _)| text).collect();
-    let mut names = if has_words { step_names(&descriptions) } else { Vec::new() }.into_iter();
+    let named = resolver.steps.as_ref().filter(|_| is_original && resolver.program.is_some());
 
     let step = |(number, lines): (u32, Option<(u32, u32)>)| {
-        let words = names.next().flatten().unwrap_or(number.to_string());
+        let words = named.and_then(|steps| steps.name_of(number));
+        let words = words.map_or_else(|| number.to_string(), str::to_owned);
         let lines = lines.and_then(|(first, last)| {
             line_in_text(resolver, first).zip(line_in_text(resolver, last))
         });
