@@ -8,7 +8,7 @@ use bivalent_engine::run::{
     Branch, BranchCause, LoggedEffect, RunError, TimeMachine, describe_action,
 };
 use bivalent_engine::sim::Process;
-use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::words::Language;
 use bivalent_wire::{BranchComparison, BranchView, ComparedBranch};
 use bivalent_wire::{phrase, say};
@@ -116,6 +116,9 @@ impl OpenRun {
             },
             BranchCause::Set { .. } if self.trace().is_some() => {
                 say!(language, "edited text", "编辑文本")
+            }
+            BranchCause::Set { parameter, .. } if parameter == own::CODE.name => {
+                say!(language, "edited program", "编辑程序")
             }
             BranchCause::Set { parameter, value } => {
                 let all = parameter_views(self.scenario(), language);
