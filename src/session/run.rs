@@ -99,6 +99,7 @@ impl OpenRun {
         let current = kept.current;
         let step = kept.step;
         let mut tree = RunTree::from_branches(protocol, kept.branches, current)?;
+        tree.set_authoring(kept.is_authoring);
         tree.current_run_mut().seek(step);
         let target = tree.current_branch().scenario.at;
         let first = tree.branches().first().unwrap_or(tree.current_branch());

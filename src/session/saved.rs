@@ -3,7 +3,7 @@
 //! # Format
 //!
 //! ```text
-//! saved  = "v1" TAB current TAB step NEWLINE *( branch NEWLINE )
+//! saved  = "v1" TAB current TAB step [ TAB "authoring" ] NEWLINE *( branch NEWLINE )
 //! branch = id TAB ( parent / "-" ) TAB at TAB known TAB departure TAB link
 //! ```
 //!
@@ -17,6 +17,8 @@ use bivalent_engine::run::{Branch, BranchCause, MAX_STEPS, Protocol, RunTree};
 const MAX_LENGTH: usize = 4 * 1024 * 1024;
 /// The maximum number of branches in a saved tree.
 const MAX_BRANCHES: usize = 500;
+/// The end of the first line if the user has written a title, a description or a caption.
+const AUTHORING: &str = "\tauthoring";
 
 /// The reason why a saved tree cannot be parsed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -40,6 +42,8 @@ pub struct SavedTree {
     pub current: u32,
     /// The step that the user was viewing.
     pub step: u32,
+    /// The value of [`RunTree::is_authoring`].
+    pub is_authoring: bool,
     /// The branches, parents first; there is at least one, and one is `current`.
     pub branches: Vec<Branch>,
 }
@@ -49,7 +53,8 @@ impl SavedTree {
     pub fn serialize<P: Protocol>(tree: &RunTree<P>) -> String {
         let current = tree.current_branch().id;
         let step = tree.current_run().step();
-        let mut text = format!("v1\t{current}\t{step}\n");
+        let authoring = if tree.is_authoring() { AUTHORING } else { "" };
+        let mut text = format!("v1\t{current}\t{step}{authoring}\n");
         for branch in tree.branches() {
             let parent = branch.parent.map_or_else(|| "-".to_owned(), |parent| parent.to_string());
             let known = tree.known_steps(branch);
@@ -68,6 +73,7 @@ impl SavedTree {
     pub fn parse(text: &str) -> Result<Self, SavedTreeError> {
         let mut lines = text.lines();
         let head = lines.next().filter(|_| text.len() <= MAX_LENGTH);
+        let is_authoring = head.is_some_and(|line| line.ends_with(AUTHORING));
         let (current, step) = head.and_then(parse_header).ok_or(SavedTreeError::Form(1))?;
         let mut branches: Vec<Branch> = Vec::new();
         for (line, text) in (2..).zip(lines) {
@@ -84,7 +90,7 @@ impl SavedTree {
             branches.push(branch);
         }
         match branches.iter().any(|branch| branch.id == current) {
-            true => Ok(Self { current, step, branches }),
+            true => Ok(Self { current, step, is_authoring, branches }),
             false => Err(SavedTreeError::Form(1)),
         }
     }
@@ -96,6 +102,7 @@ impl SavedTree {
 }
 
 fn parse_header(line: &str) -> Option<(u32, u32)> {
+    let line = line.strip_suffix(AUTHORING).unwrap_or(line);
     let mut fields = line.strip_prefix("v1\t")?.split('\t');
     let current = fields.next()?.parse().ok()?;
     let step = fields.next()?.parse().ok()?;

@@ -847,6 +847,16 @@ impl<P: Protocol> RunTree<P> {
         }
     }
 
+    /// True if the user has written a title, a description or a caption, which changes to the run
+    /// then keep.
+    pub fn is_authoring(&self) -> bool {
+        self.is_authoring
+    }
+
+    pub fn set_authoring(&mut self, is_authoring: bool) {
+        self.is_authoring = is_authoring;
+    }
+
     /// Sets the note at the current step. An empty text removes it.
     pub fn set_note(&mut self, text: &str) {
         self.is_authoring = true;
