@@ -121,8 +121,8 @@ pub const NOTE_LABEL: Phrase = phrase!("Note", "备注");
 pub const EVIDENCE_STEPS_LABEL: Phrase = phrase!("Steps that prove it", "依据：");
 
 pub const SETTINGS_HELP_TEXT: Phrase = phrase!(
-    "Changes restart the run on a new branch. Undo takes you back.",
-    "改动后将在新的分支上从头运行。撤销可以回到原来的运行。"
+    "Changes restart the run on a new branch. A new number of processes starts without your faults and notes. Undo takes you back.",
+    "改动后将在新的分支上从头运行。改变进程数时，不保留已加入的故障和备注。撤销可以回到原来的运行。"
 );
 pub const OWN_NETWORK_LABEL: Phrase = phrase!("Your own network", "自定义网络");
 pub const NEW_SEED_LABEL: Phrase = phrase!("New seed", "换一个种子");

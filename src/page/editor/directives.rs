@@ -22,6 +22,12 @@ fn ends(line: &str) -> Option<(&str, &str)> {
     Some((from.trim_matches(is_sign), to.trim_matches(is_sign)))
 }
 
+/// True if the arrow of a line ends in a cross.
+fn is_lost(line: &str) -> bool {
+    let head = line.split(':').next().unwrap_or_default();
+    head.contains("-x") && !head.contains("->") && !head.contains("-)")
+}
+
 /// Returns `text` with a directive for the last message up to the line `cursor`, or else the first.
 pub fn insert(text: &str, cursor: Option<u32>, directive: &str, language: Language) -> Inserted {
     let lines: Vec<&str> = text.lines().collect();
@@ -29,6 +35,7 @@ pub fn insert(text: &str, cursor: Option<u32>, directive: &str, language: Langua
     let is_delayed = |index: usize| lines.get(index + 1).is_some_and(|it| it.contains("@delay"));
     let end_of = |index: usize| index + usize::from(is_delayed(index));
     let fits = |index: &usize| match directive {
+        "@delay" if is_lost(lines[*index]) => false,
         "@delay" | "@drop" => {
             ends(lines[*index]).is_some_and(|(a, b)| a != b) && !is_delayed(*index)
         }
@@ -70,4 +77,19 @@ pub fn insert(text: &str, cursor: Option<u32>, directive: &str, language: Langua
     let end = edited[..=last].iter().map(String::len).sum::<usize>() - "\n".len();
     let selected = if directive == "@caption" { placeholder.len() } else { 0 };
     (edited.concat(), end - selected..end)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn delay_skips_a_lost_message() {
+        let text = "sequenceDiagram\nA->>node-x: one\nA--xB: two\n";
+        let (edited, _) = insert(text, Some(3), "@delay", Language::English);
+        assert!(
+            edited.contains("one\n%% @delay") && !edited.contains("two\n%% @delay"),
+            "{edited}"
+        );
+    }
 }

@@ -13,7 +13,6 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const DIGEST: Phrase = phrase!("Digest of the run", "运行摘要");
 const RING_SVG: Phrase =
     phrase!("The identifier ring, sharp at every size.", "标识符环，任意放大都清晰。");
 const RING_PNG: Phrase = phrase!(
@@ -174,10 +173,15 @@ pub fn DataTab(DataTabProps { theme, target }: &DataTabProps) -> Html {
             if format.is_picture() || format == ExportFormat::Html { { theme_chips(&shade, language) } }
             if awaits_renderer { { renderer_notice(language) } }
             if let Some(run) = &target.run {
-                <p class="quiet">{ DIGEST.say(language) }{ " " }<code translate="no" class="digest">{ &run.digest }</code></p>
+                <p class="quiet">{ digest_label(run.step, language) }{ " " }<code translate="no" class="digest">{ &run.digest }</code></p>
             }
         </FilePanel>
     }
+}
+
+/// Names the step of the digest, because a file of the whole run has a later one.
+fn digest_label(step: u32, language: Language) -> String {
+    say!(language, "Digest at step {step}", "第 {step} 步的摘要")
 }
 
 /// Renders the choice between the whole run and its steps so far, if they differ.
