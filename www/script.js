@@ -191,6 +191,7 @@ if (parent !== window) {
 
 function passKey(event) {
   const { key, keyCode, shiftKey, target } = event;
+  if (event.altKey || event.ctrlKey || event.metaKey) return;
   if (key === "Tab") usesPointer = false;
   const isArrow = usesPointer && key.startsWith("Arrow") && !target.closest("input, .menu");
   if (!event.isTrusted || target.closest("select, textarea") || !(isArrow || key.startsWith("Page"))) return;

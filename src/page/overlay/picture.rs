@@ -486,9 +486,6 @@ impl PictureController {
     }
 
     fn key(&self, event: KeyboardEvent) {
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
-            return;
-        }
         let Some((count, here, chosen)) = self.keyboard_cursor() else { return };
         let far = (count / 64).max(1);
         let around = |by: u32| Some(PictureInput::Hover(Some((here + by) % count)));

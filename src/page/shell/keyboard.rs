@@ -1,4 +1,7 @@
 //! Global keyboard shortcuts. They do not apply while a text field has the focus.
+//!
+//! Keys with Alt, Ctrl or Meta belong to the browser, except for undo and redo. They are stopped
+//! here, so no other handler of the page has to check for them.
 
 use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_within};
 use crate::platform::{browser, focus};
@@ -52,18 +55,22 @@ pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 18] = [
 /// The pictures whose items the arrow keys move or select.
 const PICTURES: &str = ".stage-drawing, .diagram-drawing, .log-grid-room, .graph-room";
 
+/// The editor of www/editor.js, which implements the usual keys of a text field itself.
+const CODE_EDITOR: &str = ".program-editor";
+
 /// Installs all keyboard shortcuts for the lifetime of the page.
 pub fn install_shortcuts(session: &SessionHandle) {
     listen_with(session, handle_key);
+
+    let session = session.clone();
+    browser::add_capturing_listener("keydown", move |event| handle_undo_redo(&session, &event));
 }
 
 /// Installs only the keyboard shortcuts that play, step and seek.
 pub fn install_playback_shortcuts(session: &SessionHandle) {
     listen_with(session, |session, event| {
-        let other = event.alt_key() || event.ctrl_key() || event.meta_key();
         let state = session.state();
-        !other
-            && !state.has_no_timeline()
+        !state.has_no_timeline()
             && !is_handled_by_target(event)
             && handle_playback_key(session, &state, event)
     });
@@ -72,7 +79,13 @@ pub fn install_playback_shortcuts(session: &SessionHandle) {
 fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent) -> bool) {
     focus::watch_presses();
     let player = session.clone();
-    browser::add_capturing_listener("keydown", move |event| take_playback_key(&player, &event));
+    browser::add_capturing_listener("keydown", move |event: KeyboardEvent| {
+        if !(event.alt_key() || event.ctrl_key() || event.meta_key()) {
+            take_playback_key(&player, &event);
+        } else if !is_target_within(&event, CODE_EDITOR) {
+            event.stop_propagation();
+        }
+    });
 
     let session = session.clone();
     browser::add_permanent_listener("keydown", move |event: KeyboardEvent| {
@@ -87,8 +100,7 @@ fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent
 fn take_playback_key(session: &SessionHandle, event: &KeyboardEvent) {
     let is_arrow_in_picture = event.key().starts_with("Arrow") && is_target_within(event, PICTURES);
     let is_playback_key = event.key() == " " || is_arrow_in_picture;
-    let is_bare = !event.alt_key() && !event.ctrl_key() && !event.meta_key();
-    if !is_playback_key || !is_bare || !focus::is_from_pointer(event) {
+    if !is_playback_key || !focus::is_from_pointer(event) {
         return;
     }
 
@@ -117,17 +129,13 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
         // A modal dialog closes itself, and what lies behind it stays.
         return !browser::has_element("dialog[open]") && handle_escape(session, &state);
     }
-    if state.layout.dialog.is_some() || event.alt_key() || is_handled_by_target(event) {
+    if state.layout.dialog.is_some() || is_handled_by_target(event) {
         return false;
     }
     // The other keys would act on the run behind the editor.
     if state.screen == Screen::Editor {
-        let is_search =
-            event.key() == "/" && state.shortcuts && !event.ctrl_key() && !event.meta_key();
+        let is_search = event.key() == "/" && state.shortcuts;
         return is_search && open(session, Dialog::Gallery);
-    }
-    if event.ctrl_key() || event.meta_key() {
-        return handle_undo_redo(session, event);
     }
     let key = event.key();
     let is_presenting = state.layout.is_presenting();
@@ -144,7 +152,7 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
     true
 }
 
-/// Handles a key that needs a run, pressed without Ctrl, Alt or Meta.
+/// Handles a key that needs a run.
 fn handle_run_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
         "e" | "E" => find_counterexample(session),
@@ -232,14 +240,24 @@ fn show_panel(session: &SessionHandle, panel: ViewKind, focus: &'static str) {
     }
 }
 
-fn handle_undo_redo(session: &SessionHandle, event: &KeyboardEvent) -> bool {
+fn handle_undo_redo(session: &SessionHandle, event: &KeyboardEvent) {
+    let is_command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
+    let is_in_field = is_handled_by_target(event) || is_target_within(event, CODE_EDITOR);
+    let state = session.state();
+    let is_run_hidden = state.screen == Screen::Editor
+        || state.layout.is_blacked_out
+        || state.layout.dialog.is_some();
+    if !is_command || is_in_field || is_run_hidden {
+        return;
+    }
+
     let back = match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
         ("z", false) => true,
         ("y", _) | ("z", true) => false,
-        _ => return false,
+        _ => return,
     };
     session.execute_command(if back { Command::Undo } else { Command::Redo });
-    true
+    event.prevent_default();
 }
 
 fn stride(event: &KeyboardEvent) -> u32 {

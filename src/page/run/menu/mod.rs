@@ -204,8 +204,7 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
 /// Applies a shortcut key to the item that the menu was opened for, unless the key is typed into a
 /// field. Impossible actions are ignored, since the menu shows the reason.
 fn handle_shortcut(page: &PageContext, props: &MenuProps, event: &KeyboardEvent) {
-    let is_bare = !event.ctrl_key() && !event.alt_key() && !event.meta_key();
-    if !is_bare || !page.session.state().shortcuts || keys::is_handled_by_target(event) {
+    if !page.session.state().shortcuts || keys::is_handled_by_target(event) {
         return;
     }
     let acts = actions_for_shortcut(&props.view, &props.thing, &event.key());

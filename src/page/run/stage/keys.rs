@@ -22,9 +22,6 @@ impl PointerController {
         let controller = self.clone();
         Callback::from(move |event: KeyboardEvent| {
             let Some(thing) = selection_from_event(&event) else { return };
-            if event.ctrl_key() || event.alt_key() || event.meta_key() {
-                return;
-            }
             let key = event.key();
             let has_menus = !controller.is_in_challenge();
             let clicks = is_direct_key(&key) || key == "Enter" && !has_menus;

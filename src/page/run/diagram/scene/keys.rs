@@ -18,8 +18,7 @@ impl DiagramCanvas {
     pub fn on_keydown(&self) -> Callback<KeyboardEvent> {
         let scene = self.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let bare = !(event.ctrl_key() || event.alt_key() || event.meta_key());
-            if bare && scene.handle_key(&event.key(), event.shift_key()) {
+            if scene.handle_key(&event.key(), event.shift_key()) {
                 event.prevent_default();
             }
         })
