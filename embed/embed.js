@@ -9,6 +9,7 @@
 // With the attribute `player`, a small recorded page plays the figure first. The frame with the engine
 // replaces it when the reader intervenes or a script calls. A standalone copy of this script has no engine
 // beside it: it looks for one when the first player is ready, and offers interventions only if it finds it.
+// Otherwise the player answers the calls that move through the run.
 //
 // The script also adds such an element to each rendered Markdown block of the language `bivalent`. One hidden
 // frame records the players of all blocks, and is then removed. The page's own nodes may belong to a framework,
@@ -38,7 +39,7 @@
   const SETTINGS = ["controls", "lang", "theme", "readonly", "autoplay", "height"];
 
   /** The attributes that a fenced block may set. */
-  const BLOCK_ATTRIBUTES = ["id", "label", "width", "narrow-height", ...SETTINGS];
+  const BLOCK_ATTRIBUTES = ["id", "label", "captions", "width", "narrow-height", ...SETTINGS];
 
   /**
    * What the frame may do: run scripts, be of its own origin (a program in modules, with a worker, cannot
@@ -83,6 +84,9 @@
   /** The keys that a frame may pass to the page around it, such as a slide deck. */
   const PAGE_KEYS = /^(Page(Up|Down)|Arrow(Left|Right|Up|Down))$/;
 
+  /** The calls that a player can answer, each with the least value of its argument if it has one. */
+  const PLAYER_CALLS = { play: null, pause: null, step: 1, seek: 0 };
+
   const STYLE = `
     :host { display: block; }
     .column { container-type: inline-size; }
@@ -124,7 +128,9 @@
     .problem { padding-inline-start: 0.75em; border-inline-start: 3px solid #d33; overflow-wrap: anywhere; }
     :not(.still) > .problem { display: none; }
     ::slotted(img) { max-width: 100%; height: auto; }
+    ol { display: none; list-style: lower-alpha; overflow-wrap: anywhere; }
     @media print {
+      ol:not(:empty) { display: block; }
       .place { min-height: 0 !important; break-inside: avoid; }
       [data-fallback] > :is(iframe, progress), [data-fallback]::after { display: none; }
       [data-fallback] > slot { display: contents; }
@@ -288,7 +294,7 @@
   }
 
   class BivalentRun extends HTMLElement {
-    static observedAttributes = ["src", "home", "player", "what-if", "label", "width", "narrow-height", ...SETTINGS];
+    static observedAttributes = ["src", "home", "player", "what-if", "label", "captions", "width", "narrow-height", ...SETTINGS];
 
     /** @type {Set<BivalentRun>} The blocks in the page that wait for their recordings. */
     static #unrecorded = new Set();
@@ -350,6 +356,7 @@
     #progress = Object.assign(document.createElement("progress"), { ariaHidden: "true" });
     #problem = Object.assign(document.createElement("p"), { className: "problem", role: "alert" });
     #slot = document.createElement("slot");
+    #captions = document.createElement("ol");
     #frame = null;
     #ready = null;
     #next = 0;
@@ -362,6 +369,8 @@
     #played = null;
     #isPlayerBroken = false;
     #hasPlayerAnswered = false;
+    /** False for a published player whose script reports no position after a call. */
+    #canPlayerAnswer = false;
     #hasEngineAnswered = false;
     /** @type {Recording | null} */
     #recording = null;
@@ -385,7 +394,7 @@
       this.#place.className = "place";
       this.#slot.addEventListener("slotchange", () => this.#adoptFallback());
       this.#probe.addEventListener("transitionend", () => this.#sendSettings());
-      this.#place.append(this.#slot, this.#probe, this.#progress);
+      this.#place.append(this.#slot, this.#captions, this.#probe, this.#progress);
       const column = Object.assign(document.createElement("div"), { className: "column" });
       column.append(this.#place);
       root.append(column);
@@ -460,11 +469,21 @@
 
     /** Discards the recording. A block gets a new one when it is near the screen. */
     #forgetRecording() {
+      if (this.#recording) this.removeAttribute("captions");
       this.#recording = null;
       this.#slot.replaceChildren();
       this.#adoptFallback();
       BivalentRun.#unrecorded.delete(this);
       if (this.#observers.length > 0) this.#lookOut();
+    }
+
+    /**
+     * Fills the list that is printed below the picture, which shows only one caption.
+     * @param {string} lines
+     */
+    #listCaptions(lines) {
+      const captions = lines.split("\n").filter(Boolean);
+      this.#captions.replaceChildren(...captions.map((textContent) => Object.assign(document.createElement("li"), { textContent })));
     }
 
     #adoptFallback() {
@@ -519,6 +538,7 @@
     attributeChangedCallback(name, before, after) {
       if (before === after) return;
       if (name === "what-if") return this.#selectWhatIf();
+      if (name === "captions") return this.#listCaptions(after ?? "");
       if (name === "src") this.toggleAttribute("data-pending", this.#isBlock);
       if (name === "src" || name === "home") this.#forgetRecording();
       // A player has one language.
@@ -667,7 +687,7 @@
       const readonly = this.readonly || !this.#hasEngine || typeof WebAssembly === "undefined";
       this.#tellPlayer("settings", { ...this.#settings, readonly, takesGestures: !readonly });
       // A frame that has not started reads the settings from its address.
-      if (this.#ready) this.#ask("settings", this.#settings).catch(() => {});
+      if (this.#ready && this.#hasEngine) this.#ask("settings", this.#settings).catch(() => {});
     }
 
     /** Opens the run now instead of when it is seen; resolves when it can be asked something. */
@@ -773,9 +793,31 @@
       }, FRAME_TIMEOUT);
     }
 
-    #tellPlayer(call, argument) {
+    #tellPlayer(call, argument, id) {
       // The player's sandbox gives it no origin that could be named.
-      this.#player?.contentWindow?.postMessage({ bivalent: VERSION, call, argument }, "*");
+      this.#player?.contentWindow?.postMessage({ bivalent: VERSION, call, argument, id }, "*");
+    }
+
+    /**
+     * Moves through the recording as soon as the player is ready. Resolves to the new position.
+     * @param {keyof typeof PLAYER_CALLS} call
+     * @param {number | undefined} steps
+     */
+    #askPlayer(call, steps) {
+      const least = PLAYER_CALLS[call];
+      if (least !== null && !(Number.isInteger(steps) && steps >= least)) throw new RangeError(`a whole number from ${least} is needed`);
+
+      const id = ++this.#next;
+      return new Promise((resolve, reject) => {
+        const send = () => {
+          // The argument `true` plays even for a reader who prefers reduced motion.
+          if (this.#canPlayerAnswer) return this.#tellPlayer(call, steps ?? true, id);
+          this.#waiting.delete(id);
+          reject(new Error(`the player "${this.player}" takes no calls: save the figure's files again`));
+        };
+        this.#waiting.set(id, { resolve, reject, send });
+        if (this.#place.classList.contains("plays")) send();
+      });
     }
 
     /** Tells the player which part of it is on screen, if it is too tall to be seen whole. */
@@ -829,8 +871,13 @@
         this.#played ??= { step: detail?.step, isRun: detail?.isRun };
         this.#place.classList.add("plays");
         this.#sendVisiblePart();
+        this.#canPlayerAnswer = Boolean(detail?.canAnswer);
+        for (const { send } of this.#waiting.values()) send?.();
       } else if (!this.#place.classList.contains("plays")) return;
-      else if (name === "track") {
+      else if (name === "answer" && this.#waiting.get(detail?.id)?.send) {
+        this.#waiting.get(detail.id).resolve(detail.position);
+        this.#waiting.delete(detail.id);
+      } else if (name === "track") {
         Object.assign(this.#played, { track: detail, attack: null });
         this.dispatchEvent(new CustomEvent("what-if", { detail: { number: Number(detail) } }));
       } else if (name === "attack") this.#noteAttack(detail);
@@ -915,7 +962,8 @@
     /** Frees the memory of a figure that is far off screen. Its state returns with the next frame. */
     async #release() {
       const frame = this.#frame;
-      if (!frame) return this.#closePlayer();
+      if (!frame && this.#waiting.size === 0) this.#closePlayer();
+      if (!frame) return;
       // The frame refuses if it has state that it cannot save, such as the answer to a question.
       const saved = await this.#ask("save").catch(() => null);
       if (saved === null || frame !== this.#frame || !this.#isFar || this.#waiting.size > 0) return;
@@ -968,8 +1016,7 @@
       const { step, isRun, isTrying, track, gesture } = this.#played ?? {};
       const isReturn = Boolean(this.#saved);
       if (isReturn) await this.#send("restore", this.#saved).catch(() => {});
-      // An older engine does not know this call.
-      else if (gesture) await this.#send("touch", gesture).catch(() => this.#send("invite")).catch(() => {});
+      else if (gesture) await this.#send("touch", gesture).catch(() => {});
       else if (isTrying) await this.#send("invite").catch(() => {});
       // Without a step to seek, the call still waits until the link is open.
       else await this.#send(isRun && !track ? "seek" : "save", step).catch(() => {});
@@ -1039,6 +1086,12 @@
     }
 
     async #ask(call, argument) {
+      // The engine answers wherever there is one, because only it reports verdicts and runs past the recording's end.
+      if (!this.#hasEngine) await this.#findEngine();
+      if (!this.#hasEngine && Object.hasOwn(PLAYER_CALLS, call)) {
+        this.#wake();
+        if (this.#player) return this.#askPlayer(call, argument);
+      }
       await this.start();
       return this.#send(call, argument);
     }

@@ -17,11 +17,9 @@ function startPlayer(figure) {
   const started = createPlayer(main, figure, tell);
   const { calls, slider } = started;
 
-  // An older embed.js looks for the engine only after this event.
-  for (const type of ["click", "keydown"]) addEventListener(type, () => tell("used"));
-
   // A slide deck around the figure keeps its keys. The slider keeps the arrows.
   addEventListener("keydown", (press) => {
+    if (press.altKey || press.ctrlKey || press.metaKey) return;
     const isPage = press.key.startsWith("Page");
     if (!isPage && (!press.key.startsWith("Arrow") || press.target === slider)) return;
     if (press.target === slider) press.preventDefault();
@@ -34,10 +32,12 @@ function startPlayer(figure) {
     calls[name](argument);
   }
   addEventListener("message", ({ data, source }) => {
-    if (source === parent && data?.bivalent === 1 && Object.hasOwn(calls, data.call)) call(data.call, data.argument);
+    if (source !== parent || data?.bivalent !== 1 || !Object.hasOwn(calls, data.call)) return;
+    call(data.call, data.argument);
+    if (data.id) tell("answer", { id: data.id, position: started.position() });
   });
 
   call("settings", { theme: matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light", readonly: true });
-  tell("ready", { isRun: figure.isRun, step: started.position().step });
+  tell("ready", { isRun: figure.isRun, step: started.position().step, canAnswer: true });
   return started;
 }

@@ -408,8 +408,14 @@ function createPlayer(main, figure, tell) {
     visible(part) {
       viewport.setVisiblePart(part);
     },
-    play() {
-      if (!reducedMotion.matches) play();
+    play(isAskedFor) {
+      if (isAskedFor || !reducedMotion.matches) play();
+    },
+    pause() {
+      setPlaying(false);
+    },
+    step(steps) {
+      if (Number.isInteger(steps)) seek(shownFrame + steps);
     },
     track(index) {
       if (Number.isInteger(index) && tracks[index]) select(index);
