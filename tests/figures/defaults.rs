@@ -248,7 +248,7 @@ fn a_crash_in_an_overlay_is_not_lost_among_requests() {
 }
 
 #[test]
-fn a_figure_has_its_story_and_shows_the_partition_before_it_heals() {
+fn a_figure_has_its_story_and_shows_its_last_step() {
     let story = story(PARTITION, Some(190));
     assert_eq!((story.view, story.second_view), (ViewKind::Log, Some(ViewKind::Network)));
     assert_eq!(
@@ -256,7 +256,7 @@ fn a_figure_has_its_story_and_shows_the_partition_before_it_heals() {
         "p3's command 3 is overwritten."
     );
     let film = Film::record(&format!("#v1/{PARTITION}"), English).expect("it plays");
-    assert_eq!((&film.title, film.poster, film.frame_count()), (&story.title, 144, 191));
+    assert_eq!((&film.title, film.poster, film.frame_count()), (&story.title, 190, 191));
     assert!(film.stops().eq(story.captions.iter().map(|caption| caption.step as usize)));
     for told in [
         "cuts off p3 and p4",

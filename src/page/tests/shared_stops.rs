@@ -241,9 +241,9 @@ fn a_partition_and_its_healing_have_a_result_each() {
     assert_eq!(captions[0], "A partition cuts off p3.");
     assert!(captions.iter().all(|text| !text.contains("receives command")), "{captions:?}");
 
-    let poster = story.captions.iter().rfind(|caption| caption.step <= story.poster).unwrap();
-    assert!(poster.text.starts_with("p0 is the new leader"), "{captions:?}");
-    assert!(poster.text.contains("test command 902"), "{captions:?}");
+    let first_result = story.captions.iter().rfind(|caption| caption.step <= 109).unwrap();
+    assert!(first_result.text.starts_with("p0 is the new leader"), "{captions:?}");
+    assert!(first_result.text.contains("test command 902"), "{captions:?}");
 }
 
 #[test]

@@ -358,7 +358,7 @@ pub(super) fn is_usual(action: &Action, goal: Goal) -> bool {
         && matches!(action, Action::Input(_, text) if [goal.request, goal.read].contains(&text.split('.').next()))
 }
 
-pub(super) fn has_fault(now: &Cursor) -> bool {
+fn has_fault(now: &Cursor) -> bool {
     let engine = now.engine();
     now.running().len() < now.scenario.processes
         || !engine.network().cuts.is_empty()

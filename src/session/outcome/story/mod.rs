@@ -209,8 +209,14 @@ impl<'a> Narrator<'a> {
         let run = &*run;
         let actions = actions::list(run, language);
         let first_fault = actions.iter().find(|action| action.is_fault());
-        let turns =
-            first_fault.map(|fault| Turns::find(Cursor::at(run, fault.step - 1), run, language));
+        let mut turns = first_fault
+            .map(|fault| Turns::find(Cursor::at(run, fault.step - 1), run, language))
+            .unwrap_or_default();
+
+        // The log marks an overwritten entry only until the next move, and may then fold it.
+        let last_move = actions.iter().rfind(|told| !told.is_added).map_or(0, |told| told.step);
+        turns.overwrite.take_if(|overwrite| overwrite.step < last_move);
+
         let analysis = analysis.filter(|analysis| {
             Wording::new(run, analysis, language).is_fact_at(view.step)
                 && !has_ended_stall(run, analysis)
@@ -223,7 +229,7 @@ impl<'a> Narrator<'a> {
             has_overlay_event: view.overlay.is_some()
                 && actions.iter().any(|told| !told.is_routine()),
             actions,
-            turns: turns.unwrap_or_default(),
+            turns,
             analysis,
             wording: None,
             language,

@@ -12,7 +12,7 @@ use bivalent_wire::words::{Clause, list};
 
 impl Narrator<'_> {
     /// True if the story has an outcome or a violation to end with.
-    pub(super) fn has_verdict(&self) -> bool {
+    fn has_verdict(&self) -> bool {
         self.script.violation.is_some() || self.wording.as_ref().is_some_and(Wording::has_result)
     }
 

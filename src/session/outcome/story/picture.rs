@@ -1,8 +1,6 @@
 //! Chooses the views of a story, and the step of its still picture.
 
 use super::Narrator;
-use crate::outcome::cursor::Cursor;
-use crate::outcome::request::has_fault;
 use bivalent_wire::figure::FigureViews;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{OutcomeKind, RunView};
@@ -84,32 +82,14 @@ impl Narrator<'_> {
         }
     }
 
-    /// Returns the last step, unless the pictures have lost what the title says by then.
+    /// Returns the last step, or that of a violation if `views` would no longer show it by then.
     pub(super) fn poster(&self, views: FigureViews) -> u32 {
         let end = self.view.step;
-        let outcome = self.analysis.map_or(end, |analysis| analysis.shown.step().min(end));
-        if !matches!(views.first, ViewKind::Network | ViewKind::Log) {
-            return end;
+        let shows_one_step = matches!(views.first, ViewKind::Network | ViewKind::Log);
+        let is_violated = self.kind() == Some(OutcomeKind::Violated);
+        match self.analysis {
+            Some(analysis) if is_violated && shows_one_step => analysis.shown.step().min(end),
+            _ => end,
         }
-        if self.view.overlay.is_some() {
-            return if self.has_verdict() { outcome } else { end };
-        }
-        if self.kind() == Some(OutcomeKind::Violated) {
-            return outcome;
-        }
-        if let Some(disruption) = self.disruption() {
-            return disruption.step;
-        }
-        let mut repairs = self.actions.iter().filter(|told| told.is_repair()).map(|told| told.step);
-        let erasing = match (&self.turns.overwrite, self.turns.leader) {
-            (Some(overwrite), _) => {
-                repairs.rfind(|step| *step < overwrite.step).or(Some(overwrite.step))
-            }
-            (None, Some(leader)) if !has_fault(&Cursor::at(self.run, end)) => {
-                repairs.find(|step| *step > leader.step)
-            }
-            _ => None,
-        };
-        erasing.map_or(end, |step| step - 1)
     }
 }

@@ -12,15 +12,9 @@ pub(super) struct Turns {
     /// The leader before the first fault.
     pub old_leader: Option<ProcessId>,
     /// The leader at the end, if another led before.
-    pub leader: Option<Takeover>,
+    pub leader: Option<Tenure>,
     /// The first command that the old leader loses, or else that any replica does.
     pub overwrite: Option<Overwrite>,
-}
-
-#[derive(Clone, Copy)]
-pub(super) struct Takeover {
-    pub step: u32,
-    pub process: ProcessId,
 }
 
 impl Turns {
@@ -41,7 +35,7 @@ impl Turns {
             if let Some(new) = now.leader().filter(is_newer)
                 && leader.replace(new).is_some_and(|old| old.process != new.process)
             {
-                takeover = Some(Takeover { step: now.step(), process: new.process });
+                takeover = Some(new);
             }
         }
 
