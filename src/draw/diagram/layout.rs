@@ -83,26 +83,27 @@ impl LayoutCache {
         Self { hidden: hidden.to_vec(), ..self }
     }
 
-    /// Leaves out the messages in transit, except those that are held, and those that might have
-    /// prevented a violation. `cited` are the steps that its verdict cites.
+    /// Leaves out the messages that a program or a script never delivers, except those that are held,
+    /// and those that might have prevented a violation. `cited` are the steps that its verdict cites.
     pub(crate) fn hide_undelivered(&mut self, view: &RunView, events: &EventCache, cited: &[u32]) {
         let cited = cited.iter().filter_map(|step| events.get(step));
         let timeouts: Vec<_> = cited.filter(|event| event.kind == EventKind::Timer).collect();
 
         self.in_transit.retain(|index| {
             let MessageView { id, from, to, held, sent_step, .. } = &view.messages[*index];
-            let is_late = match &view.value_bands {
+            let is_needed = match &view.value_bands {
                 Some(bands) => {
                     let label = bands.message(id, *sent_step);
                     *sent_step < view.step && label.is_some_and(|it| it.is_relevant)
                 }
+                None if !view.undelivered.contains(id) => true,
                 // A process times out because its request or the reply is still on its way.
                 None => timeouts.iter().any(|timeout| {
                     let is_involved = [Some(*from), Some(*to)].contains(&timeout.process);
                     is_involved && *sent_step < timeout.step
                 }),
             };
-            *held || is_late
+            *held || is_needed
         });
     }
 
