@@ -77,10 +77,8 @@ impl RingPainter {
 
     /// Like [`Self::reserve`], but prefers an area that none of the `arrows` crosses.
     fn reserve_clear_of(&mut self, arrows: &[Rect], half: Size, centres: &[Point]) -> Option<Rect> {
-        let (clear, crossed): (Vec<Point>, Vec<Point>) = centres.iter().partition(|at| {
-            let area = Rect::from_centre(**at, half.width, half.height);
-            !arrows.iter().any(|arrow| arrow.intersects(&area))
-        });
+        let (clear, crossed): (Vec<Point>, Vec<Point>) =
+            centres.iter().partition(|at| !is_crossed(arrows, **at, half));
         self.reserve(half, &[clear, crossed].concat())
     }
 
@@ -184,15 +182,16 @@ impl RingPainter {
         true
     }
 
-    /// Writes a heading and lines inside the ring, if possible clear of the `arrows`. Returns false
-    /// if there is no room.
+    /// Writes a heading and lines inside the ring, clear of the `arrows`. Returns false if there is
+    /// no room.
     pub fn centred_list(&mut self, title: &str, lines: &[String], arrows: &[Rect]) -> bool {
         let widths = lines.iter().map(|line| text_width(line, FONT_SIZE));
         let width = widths.fold(bold_width(title, FONT_SIZE), f64::max);
         let half = Size::new(width / 2.0 + 1.0, (lines.len() + 1) as f64 * LINE_HEIGHT / 2.0);
         let shifts = [0.0, 0.2, -0.2, 0.4, -0.4].map(|down| down * self.radius);
         let centres = shifts.map(|down| Point::new(self.centre.x, self.centre.y + down));
-        let Some(area) = self.reserve_clear_of(arrows, half, &centres) else { return false };
+        let clear = Vec::from_iter(centres.into_iter().filter(|at| !is_crossed(arrows, *at, half)));
+        let Some(area) = self.reserve(half, &clear) else { return false };
 
         let rows = [title].into_iter().chain(lines.iter().map(String::as_str));
         for (row, line) in (0..).zip(rows) {
@@ -218,6 +217,12 @@ impl RingPainter {
         }
         Some(group_element("id-name").with_children(name.draw("process-name", area.centre())))
     }
+}
+
+/// True if one of the `arrows` crosses a label with this centre and half size.
+fn is_crossed(arrows: &[Rect], centre: Point, half: Size) -> bool {
+    let area = Rect::from_centre(centre, half.width, half.height);
+    arrows.iter().any(|arrow| arrow.intersects(&area))
 }
 
 /// Draws a line to the edge of a label. It begins `gap` pixels from a point.
