@@ -156,7 +156,8 @@ fn log_cell(replica: &Replica, sequence: SequenceNumber, language: Language) -> 
     let pending = proposed.or(entry.prepared.as_ref().map(|one| one.digest));
     // A state transfer may have overtaken a proposal that never committed.
     let pending = pending.filter(|_| sequence > state.last_executed);
-    let digest = entry.executed.or(entry.committed).or(pending);
+    // A second commit at an executed number violates agreement, which the log must show.
+    let digest = entry.committed.or(entry.executed).or(pending);
     let lacks =
         digest.is_some_and(|digest| !state.has_request(digest) && sequence > state.last_executed);
     let note = lacks.then(|| say!(language, "the request body is missing", "缺少请求内容"));
@@ -167,6 +168,7 @@ fn log_cell(replica: &Replica, sequence: SequenceNumber, language: Language) -> 
         stage,
         votes: votes(replica, entry, language),
         note: note
+            .or_else(|| executed_before(entry, language))
             .or_else(|| checkpoint_note(state, sequence, language))
             .or_else(|| committed_before(replica, entry, language)),
     }
@@ -194,6 +196,13 @@ fn votes(replica: &Replica, entry: &LogEntry, language: Language) -> Vec<(u32, Q
         (1, votes(phrase!("prepares", "准备"), prepares)),
         (2, votes(phrase!("commits", "提交"), agree(&entry.commits))),
     ]
+}
+
+/// Returns a note for an entry that has committed another request than the one that it executed.
+fn executed_before(entry: &LogEntry, language: Language) -> Option<String> {
+    let committed = entry.committed?;
+    let name = name_of(entry.executed.filter(|executed| *executed != committed)?, language);
+    Some(say!(language, "has already executed {name} here", "此前已在该序号执行 {name}"))
 }
 
 /// Returns a note for a request that committed in an earlier view and lacks a quorum of votes in
