@@ -19,7 +19,11 @@ fn run_at(link: &str, step: u32) -> Box<Session> {
 }
 
 fn lay_out(run: &mut Session, panel: Size) -> StageLayout {
-    let view = IdentityRc::new(run.view(English));
+    lay_out_view(run.view(English), panel)
+}
+
+fn lay_out_view(view: RunView, panel: Size) -> StageLayout {
+    let view = IdentityRc::new(view);
     let viewport = StageViewport::new(panel, &view.processes, Look::new(Surface::Card, &[]), 1.5);
     StageLayout::new(&view, viewport, English, &[], None, None, &PreviousFrame::default())
 }
@@ -115,6 +119,16 @@ fn crash_leaves_one_cross_and_one_for_each_message_that_it_destroys() {
     let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
     assert_eq!(picture.view.losses.len(), 4);
     assert_eq!(texts(&draw_links(&scene).labels), ["2 lost", "Z", "lost", "Z", "lost"]);
+}
+
+#[test]
+fn faded_cross_has_no_label() {
+    let link = "#v1/attempts?n=3&crashes=stop.lost.lost.lost&rule=all-but-one&do=4:crash.2";
+    let mut view = run_at(link, 8).view(English);
+    view.script.faded = Some(Vec::new());
+    let picture = &lay_out_view(view, DESK);
+    let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
+    assert_eq!(texts(&draw_links(&scene).labels), ["Z", "lost", "Z", "lost"]);
 }
 
 #[test]

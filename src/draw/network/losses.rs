@@ -247,8 +247,12 @@ impl StageLayout {
         }
 
         let crosses: Vec<Rect> = marks.iter().flat_map(LossMark::areas).collect();
-        // The crosses in an overlay are too close to its nodes for labels.
-        let is_labelled = |mark: &&mut LossMark| mark.loss.is_dropped || view.overlay.is_none();
+        let is_labelled = |mark: &&mut LossMark| {
+            // The crosses in an overlay are too close to its nodes for labels.
+            let has_room = mark.loss.is_dropped || view.overlay.is_none();
+            // A faded label would be too faint to read.
+            has_room && !self.omissions.fades_loss(&mark.loss)
+        };
         for mark in marks.iter_mut().filter(is_labelled).take(MAX_LABELS) {
             let texts = [mark.text(&view, self.language), mark.verb(self.language)];
             mark.label = texts.into_iter().find_map(|text| self.loss_label(mark, text, &crosses));
