@@ -4,13 +4,17 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::state::PageState;
-use bivalent_draw::{Look, MIN_FONT_SIZE, Surface, SvgElement};
+use bivalent_draw::{Look, MIN_FONT_SIZE, Size, Surface, SvgElement};
 use bivalent_wire::presentation::ViewKind;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The font size of the small labels in pictures.
 const LABEL_SIZE: f64 = 11.0;
+
+/// The box for which a presentation lays out each picture. Two of them magnified to a screen of
+/// 1280 × 720 have labels of at least 16 px.
+const SLIDE_BOX: Size = Size::new(400.0, 340.0);
 
 /// Returns the smallest scale of a picture: `usual`, or on a phone one that keeps its labels legible.
 pub fn min_zoom(usual: f64) -> f64 {
@@ -24,9 +28,15 @@ pub fn legible_zoom(element: &SvgElement) -> f64 {
     element.children.iter().map(legible_zoom).fold(MIN_FONT_SIZE / size, f64::max)
 }
 
-/// Returns the largest factor by which the simple screen magnifies a picture.
-pub fn max_zoom(state: &PageState) -> f64 {
-    if state.layout.is_presenting() { 2.0 } else { 1.5 }
+/// Returns the factor by which a presentation magnifies a picture in `room`, even if the picture
+/// then shows less. It is 1 on other screens.
+pub fn slide_zoom(state: &PageState, room: Size) -> f64 {
+    if state.layout.is_presenting() { SLIDE_BOX.zoom_into(room).max(1.0) } else { 1.0 }
+}
+
+/// Returns the largest factor by which the simple screen magnifies a picture in `room`.
+pub fn max_zoom(state: &PageState, room: Size) -> f64 {
+    1.5 * slide_zoom(state, room)
 }
 
 /// True if pictures have their controls and explanations: in the workbench, and in lessons and
@@ -56,7 +66,7 @@ pub fn Fitted(props: &FittedProps) -> Html {
     let state = use_page_context().session.state();
     let (room, content) = (use_node_ref(), use_node_ref());
     let (room_size, content_size) = (use_element_size(&room), use_element_size(&content));
-    let fitting = content_size.zoom_into(room_size).min(max_zoom(&state));
+    let fitting = content_size.zoom_into(room_size).min(max_zoom(&state, room_size));
     let zoom = fitting.max(min_zoom(props.min_zoom));
     let scrolls = fitting < zoom;
     use_effect_with((content.clone(), zoom, content_size), |(content, zoom, size)| {

@@ -180,7 +180,7 @@ pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
     let (language, state) = (page.language, page.session.state());
     let room = use_node_ref();
     let shown = use_element_size(&room);
-    let max_zoom = if state.is_simple() { max_zoom(&state) } else { 1.0 };
+    let max_zoom = if state.is_simple() { max_zoom(&state, shown) } else { 1.0 };
     let Size { width, height } =
         shown.scaled_by(1.0 / AMPLE_SIZE.zoom_into(shown).clamp(1.0, max_zoom));
     let size = Size::new(width.max(240.0), height.max(200.0));

@@ -15,7 +15,7 @@ use self::caption::Caption;
 use self::filters::{Filters, ViewMenu};
 use self::scene::{DiagramCanvas, DiagramData};
 use self::zoom::Arrangement;
-use crate::components::fitted::{max_zoom, shows_details};
+use crate::components::fitted::{max_zoom, shows_details, slide_zoom};
 use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::press::use_escape;
@@ -155,12 +155,12 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let state = page.session.state();
-    let max_zoom = state.is_simple().then(|| max_zoom(&state));
     let is_illustration = state.section_role().is_some();
     let room = use_node_ref();
     let canvas = use_node_ref();
     let menu = use_node_ref();
     let size = use_element_size(&room);
+    let max_zoom = state.is_simple().then(|| max_zoom(&state, size));
     let shade = use_resolved_theme(props.theme);
     let axis = use_state_eq(DiagramAxis::default);
     let cut = use_state_eq(|| None::<Cut>);
@@ -223,7 +223,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 zoom::fill(size.turned(time), cache.rows(), |zoom| arrange_at(time, zoom))
             }
             Some(max_zoom) => {
-                let (room, min_zoom) = (size.turned(time), zoom::min_zoom(view));
+                let min_zoom = zoom::min_zoom(view, slide_zoom(&state, size));
+                let room = size.turned(time);
                 zoom::fit(room, cache.rows(), min_zoom, max_zoom, |zoom| arrange_at(time, zoom))
             }
             None => arrange_at(time, 1.0),

@@ -32,7 +32,10 @@ pub struct Arrangement {
 }
 
 /// Returns the smallest scale at which a run's diagram is legible.
-pub fn min_zoom(view: &RunView) -> f64 {
+pub fn min_zoom(view: &RunView, slide_zoom: f64) -> f64 {
+    if slide_zoom > 1.0 {
+        return slide_zoom;
+    }
     // The names and numbers of a sequence diagram can have the smallest font already.
     if view.trace.is_some() && browser::is_narrow_layout() {
         return 1.0;
@@ -51,9 +54,10 @@ pub fn fit(
 ) -> Arrangement {
     let across = room.height / (MARGINS + LINE_SPACING * lines as f64);
     let largest = (room.width / AMPLE_LENGTH).max(1.0).min(across).clamp(min_zoom, max_zoom);
+    let natural = min_zoom.max(1.0);
     let mut best = arrange(largest);
-    if !best.fits && largest > 1.0 {
-        best = arrange(1.0);
+    if !best.fits && largest > natural {
+        best = arrange(natural);
     }
     let smallest = (!best.fits && largest > min_zoom).then(|| arrange(min_zoom));
     smallest.filter(|arrangement| arrangement.fits).unwrap_or(best)

@@ -1,6 +1,6 @@
 //! A grid, drawn to the width of its container, or scaled into it on the simple screen.
 
-use crate::components::fitted::{legible_zoom, max_zoom};
+use crate::components::fitted::{legible_zoom, max_zoom, slide_zoom};
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_element_size;
@@ -103,7 +103,8 @@ impl GridContent {
             Self::Log(log) => (LOG_WIDTH, unfolded_log_width(log)),
             Self::Certificates(..) => (LOG_WIDTH, 0.0),
         };
-        let width = usual.min(room.width).max(room.width / max_zoom(state));
+        let widest = room.width / slide_zoom(state, room);
+        let width = usual.min(widest).max(room.width / max_zoom(state, room));
         if state.course.open_lesson.is_none() {
             return width;
         }

@@ -26,7 +26,7 @@ use self::pointer::{
 };
 use super::menu::ContextMenu;
 use super::menu::network::summarize_network_settings;
-use crate::components::fitted::max_zoom;
+use crate::components::fitted::{max_zoom, slide_zoom};
 use crate::components::{Drawing, icons, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -81,11 +81,10 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>, look: 
         && view.challenge.is_none()
         && !state.invites_to_challenge()
         && !view.script.is_changed;
-    let max_zoom = if state.is_simple() { max_zoom(state) } else { MAX_WORKBENCH_ZOOM };
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
-            {look} {max_zoom} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()} lies={state.lie_choices()}
+            {look} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()} lies={state.lie_choices()}
             allows_emphasis={allows_emphasis(state)}
             playing={state.playback.is_playing()} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
@@ -98,7 +97,6 @@ pub struct NetworkViewProps {
     pub armed: bool,
     pub log: IdentityRc<EventCache>,
     pub look: Look,
-    pub max_zoom: f64,
     /// True if one process invites a click.
     pub invites: bool,
     pub hinted: Option<Selection>,
@@ -138,7 +136,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let roving_link = use_state_eq(|| None);
     let aimed = use_aimed_message(&props.view);
     let attention = use_state_eq(|| None);
-    let frame = StageViewport::new(size, &props.view.processes, props.look, props.max_zoom);
+    let frame = fit_viewport(&state, size, props);
     let picture = use_network_layout(props, &panel, frame, *pull, &drawn);
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| partition_groups(&props.view));
@@ -254,6 +252,17 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
             }
         </section>
     }
+}
+
+/// Returns the viewport that shows the network in a panel of this size.
+fn fit_viewport(state: &PageState, panel: Size, props: &NetworkViewProps) -> StageViewport {
+    let least = slide_zoom(state, panel);
+    let most = if state.is_simple() { max_zoom(state, panel) } else { MAX_WORKBENCH_ZOOM };
+
+    let room = panel.scaled_by(1.0 / least);
+    let mut viewport = StageViewport::new(room, &props.view.processes, props.look, most / least);
+    viewport.zoom *= least;
+    viewport
 }
 
 /// Draws the lines of the messages in flight. A crowd has them in its own layer.
