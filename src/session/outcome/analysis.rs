@@ -83,7 +83,7 @@ pub(super) struct Analysis {
 impl Analysis {
     /// Analyzes the last action of a run.
     pub fn of_last_action(run: &OpenRun) -> Option<Self> {
-        Some(Self::of_attempt(run, Attempt::last_of(run, Maintenance::of(run))?))
+        Some(Self::of_attempt(run, run.try_last_move(Maintenance::of(run))?))
     }
 
     /// Analyzes the last action with its request after `step`. `None` if none can be made by then.
@@ -141,7 +141,7 @@ impl Analysis {
 
     /// Returns the requests that the analysis of the last action would assume.
     pub fn missing_requests(run: &OpenRun, maintenance: Maintenance) -> Vec<Intervention> {
-        let attempt = Attempt::last_of(run, maintenance);
+        let attempt = run.try_last_move(maintenance);
         attempt.map(|attempt| added_requests(run, &attempt.trial)).unwrap_or_default()
     }
 

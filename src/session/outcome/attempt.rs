@@ -1,15 +1,13 @@
-//! Finds the last gesture among a run's interventions, and tries it with the requests that it needs.
+//! Tries a gesture with the requests that it needs.
 
 use super::cursor::Cursor;
 use super::join::FailedJoins;
 use super::repair::{Maintenance, at_rest, reconnects};
 use super::request::{Request, RequestStatus, is_usual};
-use super::survivor::is_proposal;
-use super::trial::{MAX_REQUESTS, Trial, budget};
+use super::trial::{Trial, budget};
 use crate::OpenRun;
-use crate::join::{asked_to_join, is_repeated_join};
+use crate::join::asked_to_join;
 use crate::lookup::RequestKind;
-use crate::upkeep::asked_to_maintain;
 use crate::view::screen::is_one_drag;
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, ProcessSet};
@@ -95,38 +93,6 @@ impl Attempt {
             trial.follow(&end);
         }
         Some(Self { actions, before, after, interrupted_end, request, trial })
-    }
-
-    /// Tries the user's last gesture. Final requests that its trial makes too are not the user's.
-    pub fn last_of(run: &OpenRun, maintenance: Maintenance) -> Option<Self> {
-        let (all, goal) = (&run.scenario().interventions, run.goal());
-        let is_wave = |done: &Intervention| {
-            maintenance != Maintenance::Manual && asked_to_maintain(&done.action, goal).is_some()
-        };
-
-        let gives_values = run.gives_values();
-        let is_request =
-            |action: &Action| is_usual(action, goal) || gives_values && is_proposal(action);
-
-        let mut requests = 0;
-        let may_be_added = |done: &&Intervention| {
-            let is_repair =
-                is_wave(done) || maintenance != Maintenance::Manual && is_repeated_join(done, all);
-            requests += usize::from(!is_repair);
-            is_repair || requests <= MAX_REQUESTS && is_request(&done.action)
-        };
-        let first_end = all.len() - all.iter().rev().take_while(may_be_added).count();
-
-        let splits_repair = |end: &usize| all[*end - 1..=*end].iter().all(is_wave);
-        let makes_the_rest = |attempt: &Self| {
-            let made = &attempt.trial.cursor.scenario.interventions;
-            if maintenance == Maintenance::Planned { made.starts_with(all) } else { made == all }
-        };
-        (first_end.max(1)..all.len())
-            .filter(|end| !splits_repair(end))
-            .filter_map(|end| Self::new(run, &all[..end], maintenance, 0))
-            .find(makes_the_rest)
-            .or_else(|| Self::new(run, all, maintenance, 0))
     }
 }
 

@@ -4,7 +4,9 @@
 
 use super::attempt::Attempt;
 use super::repair::Maintenance;
+use super::trial::MAX_REQUESTS;
 use crate::OpenRun;
+use crate::join::is_repeated_join;
 use crate::perform::is_request;
 use crate::upkeep::asked_to_maintain;
 use crate::view::screen::ActionKinds;
@@ -13,6 +15,15 @@ use bivalent_protocols::shared::screen::OPENING;
 
 /// The number of latest interventions among which added requests are sought. Each may cost a trial.
 const MAX_EXAMINED: usize = 48;
+
+/// The latest interventions of a run, divided into moves and added requests.
+struct Division {
+    added: Vec<Intervention>,
+    /// The number of interventions up to and including the last move.
+    until_move: usize,
+    /// The trial of that move, if the division has needed it.
+    attempt: Option<Attempt>,
+}
 
 impl OpenRun {
     /// Returns the first step of each move. Adjacent interventions are one move.
@@ -52,7 +63,12 @@ impl OpenRun {
 
         let mut cached = self.outcomes.added_requests.borrow_mut();
         cached.take_if(|(known, _)| known != self.scenario());
-        let recognize = || (self.scenario().clone(), self.recognize_added_requests());
+        let recognize = || {
+            let first = self.scenario().interventions.len().saturating_sub(MAX_EXAMINED);
+            let mut added = Vec::from_iter(self.repeated_proposal());
+            added.extend(self.divide(first, Maintenance::of(self)).added);
+            (self.scenario().clone(), added)
+        };
         cached.get_or_insert_with(recognize).1.clone()
     }
 
@@ -63,29 +79,55 @@ impl OpenRun {
         if is_opening || self.performed().is_some() { self.added_requests() } else { Vec::new() }
     }
 
-    fn recognize_added_requests(&self) -> Vec<Intervention> {
-        if !self.goal().purpose.is_service() && !self.gives_values() {
-            return Vec::new();
+    /// Tries the user's last move. It depends on the scenario alone, so that a link's reader gets
+    /// the same outcome as its sender.
+    pub(super) fn try_last_move(&self, maintenance: Maintenance) -> Option<Attempt> {
+        let all = &self.scenario().interventions;
+
+        // Only maintenance and the requests of one trial can follow that move.
+        let (mut first, mut requests) = (all.len(), 0);
+        for done in all.iter().rev().take_while(|done| is_request(&done.action)) {
+            let is_repair = self.is_wave(done) || is_repeated_join(done, all);
+            requests += usize::from(!is_repair);
+            if requests > MAX_REQUESTS {
+                break;
+            }
+            first -= 1;
         }
 
+        let Division { until_move, attempt, .. } = self.divide(first, maintenance);
+        attempt.or_else(|| Attempt::new(self, &all[..until_move], maintenance, 0))
+    }
+
+    /// Divides the interventions from the index `first` on. A request counts as added if the trial
+    /// of the move before it makes the same one in the same step.
+    fn divide(&self, first: usize, maintenance: Maintenance) -> Division {
         let all = &self.scenario().interventions;
-        let first = all.len().saturating_sub(MAX_EXAMINED).max(1);
-        let mut added = Vec::from_iter(self.repeated_proposal());
-        let (mut until_move, mut attempt) = (first, None);
+        if all.is_empty() || !self.goal().purpose.is_service() && !self.gives_values() {
+            return Division { added: Vec::new(), until_move: all.len(), attempt: None };
+        }
+
+        let first = first.max(1);
+        let (mut added, mut until_move, mut attempt) = (Vec::new(), first, None);
         for (index, done) in all.iter().enumerate().skip(first) {
-            let may_be_added =
-                is_request(&done.action) && !self.script.built_in_interventions().contains(done);
-            let try_move = || Attempt::new(self, &all[..until_move], Maintenance::of(self), 0);
+            let continues_own_wave = maintenance != Maintenance::Manual
+                && until_move == index
+                && self.is_wave(&all[index - 1])
+                && self.is_wave(done);
+            let may_be_added = is_request(&done.action)
+                && !self.script.built_in_interventions().contains(done)
+                && !continues_own_wave;
+
+            let try_move = || Attempt::new(self, &all[..until_move], maintenance, 0);
             let is_made = |attempt: &Attempt| {
                 attempt.trial.cursor.scenario.interventions.get(index) == Some(done)
             };
-
             if may_be_added && attempt.get_or_insert_with(try_move).as_ref().is_some_and(is_made) {
                 added.push(done.clone());
             } else {
                 (until_move, attempt) = (index + 1, None);
             }
         }
-        added
+        Division { added, until_move, attempt: attempt.flatten() }
     }
 }
