@@ -230,6 +230,8 @@ export interface ActionOutcome {
   overwritten: OverwrittenEntry | null;
   /** The result of the maintenance that the text tells of. */
   repair: RepairResult | null;
+  /** The step of the event that the text tells of, after an edit of a drawing. */
+  edited_step: number | null;
 }
 
 /** A condition that holds in the open run and could be the goal of a task. */

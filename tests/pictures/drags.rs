@@ -300,6 +300,22 @@ fn the_sentence_is_about_the_edited_message() {
 }
 
 #[test]
+fn the_highlighted_event_is_that_of_the_edited_message() {
+    let mut run = finished(&format!("{OPENING}{}", MOVES[0]));
+    run.send((1, 2), 1, 2).expect("it can be drawn");
+    run.seek(u32::MAX);
+
+    let view = run.view(English);
+    let step = view.told_step();
+    let events = run.events(step, step + 1, English).events;
+    assert_eq!(events[0].received.as_ref().map(|message| message.id.as_str()), Some("1-1"));
+    assert!(step < view.step);
+
+    run.seek(1);
+    assert_eq!(run.view(English).told_step(), 1);
+}
+
+#[test]
 fn a_message_drawn_across_a_partition_is_lost_and_later_ones_still_arrive() {
     let mut run = finished(&format!("{OPENING};4:split.2;join;ask.0.send.2"));
     run.send((0, 2), 5, 6).expect("it can be drawn");

@@ -477,9 +477,11 @@ impl RandomUser {
         let has_edited = ["Send", "Redeliver"].iter().any(|name| self.counts.contains_key(*name));
         if let (Some(own), Some(again)) = (&mut own.outcome, &again.outcome)
             && view.screen.keeps_drawing
-            && has_edited
         {
-            own.reason.clone_from(&again.reason);
+            own.edited_step = None;
+            if has_edited {
+                own.reason.clone_from(&again.reason);
+            }
         }
         assert_same(&again, &own, "opened by somebody else");
     }

@@ -124,7 +124,7 @@ texts! {
     TimerMark [name] step is_cancelled changes_variable;
     RunDifference [other] step settings is_scripted;
     InjectedBug [title] parameter restored;
-    Outcome [headline reason remedy earlier overwritten] kind step assumed link is_unproved setting is_forecast log_index repair;
+    Outcome [headline reason remedy earlier overwritten] kind step assumed link is_unproved setting is_forecast log_index repair edited_step;
     Proposal [label] act step;
     Story [title about stops outcome forecast] bugs captions view second_view poster end;
     PropertyStatus [why progress] name title verdict verdict_title witness conflicting strip history is_stuck awaits_minority awaits_only_crashed is_unproved;

@@ -53,6 +53,13 @@ impl RunView {
         reached().find(|it| it.step == self.step).map(|it| it.focus.clone()).unwrap_or_default()
     }
 
+    /// Returns the step of the event that the sentence tells of. It is the current one, unless the
+    /// user has edited a message further back.
+    pub fn told_step(&self) -> u32 {
+        let shown = self.outcome.as_ref().filter(|outcome| outcome.is_shown_at(self.step));
+        shown.and_then(|outcome| outcome.edited_step).unwrap_or(self.step)
+    }
+
     /// Returns the properties that a card names: the `chosen` ones, or else the main ones and a
     /// failed one. If playback `is_passing`, the latter is left out, because it may vanish again.
     pub fn card_properties(

@@ -82,6 +82,9 @@ pub struct Outcome {
     /// The result of the maintenance that the text tells of.
     #[serde(default)]
     pub repair: Option<RepairResult>,
+    /// The step of the event that the text tells of, after an edit of a drawing.
+    #[serde(default)]
+    pub edited_step: Option<u32>,
 }
 
 impl Outcome {

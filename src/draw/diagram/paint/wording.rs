@@ -86,7 +86,8 @@ impl<'a> DiagramPainter<'a> {
         };
         let mut words = Annotations::new(layout, arrows);
         let time = layout.camera.time;
-        let now = marks.show_current_step.then_some(layout.run.view.step);
+        let told_step = layout.run.view.told_step();
+        let now = marks.show_current_step.then_some(told_step);
         let dots = layout
             .visible_nodes()
             .filter(|(node, _)| !node.has_box() && (!node.is_in_bar || now == Some(node.step)));
@@ -149,7 +150,7 @@ impl<'a> DiagramPainter<'a> {
             words.remark(at, Size::new(9.0, 8.0), Remark::Words(title), ShapeRole::Label, tone);
         }
         // The note of the event in question comes first, in case there is no room for all.
-        let asked = pointed.unwrap_or(layout.run.view.step);
+        let asked = pointed.unwrap_or(told_step);
         for is_asked in [true, false] {
             for placed in
                 labels.iter().filter(|it| (it.step == asked) == is_asked && !is_hidden(it))

@@ -2,6 +2,7 @@
 
 use super::Wording;
 use crate::outcome::cursor::Cursor;
+use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, MessageId, ProcessId};
 use bivalent_wire::property::CLOCK_CONDITION;
@@ -26,6 +27,20 @@ impl Wording<'_> {
         let reception = self.reception(message).map(|(_, text)| text);
         let is_in_flight = self.now.engine().configuration().buffer.find(message).is_some();
         reception.or_else(|| (!is_in_flight).then(|| lost_message(self.language)))
+    }
+
+    /// Returns the step in which the edited message is received, or else sent. `None` if the
+    /// sentence is about a violation instead.
+    pub(super) fn edited_step(&self) -> Option<u32> {
+        let message = self.run.edited_message().filter(|_| self.now.has_logical_clocks())?;
+        let replay = self.replay()?;
+        let reception = self.reception(message).map(|(step, _)| step);
+        if let Some(violation) = replay.failure(VerdictStatus::Violated) {
+            return reception.filter(|step| *step > violation.step);
+        }
+
+        let log = replay.tree.current_run().log();
+        reception.or_else(|| log.send_step_before(message, self.now.step() + 1))
     }
 
     /// Words the reason of a violation of the clock condition that the user's latest message has no

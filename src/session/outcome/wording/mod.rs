@@ -144,6 +144,7 @@ impl<'a> Wording<'a> {
             log_index: self.index_of_named_command(),
             overwritten: self.overwrite().map(|overwrite| overwrite.entry(self.language)),
             repair: self.analysis.repair_result(),
+            edited_step: self.edited_step(),
         }
     }
 
