@@ -320,6 +320,12 @@ fn a_goal_stays_stuck_wherever_its_link_opens() {
 }
 
 #[test]
+fn a_scenario_that_ends_blocked_marks_its_goal_as_stuck() {
+    let mut run = open("pbft?clients=2&f=1&name=three-replicas-stuck&do=turn.2.silent");
+    assert!(termination(&mut run, 300).is_shown_as_stuck());
+}
+
+#[test]
 fn a_leader_with_an_empty_log_is_not_said_to_commit() {
     let page = player("raft?n=3&commands=0&no-op=off&do=crash.2");
     assert!(page.contains("is the only leader of term") && !page.contains("had to confirm"));

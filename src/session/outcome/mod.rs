@@ -59,7 +59,7 @@ use analysis::Analysis;
 use bivalent_engine::run::{Goal, Intervention, ProtocolText, Scenario};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, join_chinese};
-use bivalent_wire::{Outcome, OutcomeKind, RunView, ShownClocks};
+use bivalent_wire::{Outcome, OutcomeKind, RunView, ShownClocks, VerdictStatus};
 use cursor::Cursor;
 use obstacle::Obstacle;
 use repair::Maintenance;
@@ -291,7 +291,11 @@ impl OpenRun {
             log.overwritten.clone_from(&outcome.overwritten);
         }
 
-        if view.outcome.as_ref().is_some_and(|outcome| self.is_stuck(outcome)) {
+        // A property that is impossible has its own mark, and need not be a goal.
+        let ends_blocked =
+            view.conclusion.as_ref().is_some_and(|it| it.kind == OutcomeKind::Blocked)
+                && self.failure(VerdictStatus::Impossible).is_none();
+        if ends_blocked || view.outcome.as_ref().is_some_and(|outcome| self.is_stuck(outcome)) {
             self.mark_stuck(view, language);
         }
         self.mark_survivors_done(view);
