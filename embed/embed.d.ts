@@ -2014,6 +2014,8 @@ export interface LedgerView {
   is_list: boolean;
   /** The lost command that the outcome or a chapter tells of. */
   overwritten: OverwrittenEntry | null;
+  /** The line with which a figure explains the commands' names, if the app has chosen them. */
+  legend: string | null;
 }
 
 /** The other version of a Byzantine process's message. */

@@ -65,11 +65,13 @@ impl OpenRun {
         let tests = &tests - &opening.collect();
         let generates_commands = generates_commands(self.scenario());
 
+        let mut has_numbers = false;
         for entry in log.rows.iter_mut().flat_map(|row| &mut row.cells) {
             // A client's operation has a label of its own.
             let is_number = |command: &u32| entry.what == Some(Value(*command).to_string());
             let Some(command) = entry.mark.filter(is_number) else { continue };
 
+            has_numbers = true;
             let name = Value(command);
             if tests.contains(&command) {
                 entry.what = Some(say!(language, "test {name}", "测试 {name}"));
@@ -77,6 +79,15 @@ impl OpenRun {
                 entry.what = Some(say!(language, "auto {name}", "自动 {name}"));
             }
         }
+
+        let first = FIRST_BESIDE_GENERATED;
+        log.legend = (has_numbers && generates_commands).then(|| {
+            say!(
+                language,
+                "{first} and up: client commands; auto: the leader's own",
+                "{first} 起：客户端的命令；自动：领导者生成的命令"
+            )
+        });
         log
     }
 }

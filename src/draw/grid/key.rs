@@ -1,12 +1,13 @@
 //! The symbols of a grid, and the key that explains them.
 
-use super::{FONT_SIZE, GridPainter, LINE_HEIGHT};
+use super::{FONT_SIZE, GridPainter, GridPicture, LINE_HEIGHT};
 use crate::scene::element::{
     SvgElement, circle_element, draw_value_badge, group_element, path_element, rect_element,
     text_element,
 };
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::text::text_width;
+use crate::scene::wrap::wrap_text;
 use bivalent_wire::{CellForm, GridSymbol};
 
 pub(super) const CHECK_PATH: &str = "M-4.5 .5l3 3l6-7";
@@ -60,4 +61,17 @@ pub(super) fn draw_key(painter: &GridPainter<'_>, top: f64) -> (SvgElement, f64)
     }
     // Room for a second line is always kept, so that nothing moves when a symbol is added.
     (key, (y + LINE_HEIGHT / 2.0).max(top + 2.0 * LINE_HEIGHT))
+}
+
+impl GridPicture {
+    /// Adds a legend below the grid.
+    pub fn with_legend(mut self, legend: Option<&str>) -> Self {
+        let Some(legend) = legend else { return self };
+        for line in wrap_text(legend, FONT_SIZE, self.size.width - 2.0) {
+            let baseline = Point::new(2.0, self.size.height + LINE_HEIGHT / 2.0 + 4.2);
+            self.element.children.push(text_element("key-text", baseline, line.as_str()));
+            self.size.height += LINE_HEIGHT;
+        }
+        self
+    }
 }

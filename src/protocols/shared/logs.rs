@@ -124,5 +124,6 @@ pub fn log_table_view(
         is_list: false,
         commit_title: commit.say(language).to_owned(),
         overwritten: None,
+        legend: None,
     }
 }

@@ -340,6 +340,7 @@ impl ProtocolText for TotalOrder {
             is_list: false,
             commit_title: say!(language, "last executed", "已执行到"),
             overwritten: None,
+            legend: None,
         })
     }
 

@@ -141,7 +141,7 @@ texts! {
     BranchView [title] id parent at steps current;
     ComparedBranch [branch parts_with lanes] step time messages decided;
     OverwrittenEntry [command] process index;
-    ReplicatedLogView [holders rows overwritten] title stages focus parts number index_title commit_title is_list;
+    ReplicatedLogView [holders rows overwritten] title stages focus parts number index_title commit_title is_list legend;
     ReplicaView [name part] process leads room role status byzantine commit_index progress;
     LogRowView [cells] place;
     LogEntryView [what note mark votes] term stage;

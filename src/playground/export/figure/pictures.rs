@@ -203,7 +203,10 @@ pub fn draw_step(
                 let width = size.width - 2.0 * margin;
                 let options = GridOptions { width, look, values: &run.values, focus, language };
                 let grid = match view {
-                    ViewKind::Log => run.ledger.as_ref().map(|it| draw_log_grid(it, options)),
+                    ViewKind::Log => run
+                        .ledger
+                        .as_ref()
+                        .map(|log| draw_log_grid(log, options).with_legend(log.legend.as_deref())),
                     ViewKind::Inspector => draw_routing_table(run, width, language),
                     ViewKind::Route => draw_route(run, width, language),
                     _ => run.grid.as_ref().map(|grid| draw_grid(grid, options)),
