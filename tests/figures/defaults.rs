@@ -71,7 +71,7 @@ fn a_title_of_several_actions_names_them_and_does_not_judge_by_the_last() {
     const RIVAL: &str =
         "paxos?n=3&proposers=1&backoff=on&do=6:drop.0-6;drop.0-7;10:ask.2.propose.2;drop.2-2";
     let title = story(RIVAL, None).title;
-    assert!(title.starts_with("Paxos: p0's “accept” to p1 and p2 is lost, p2 is asked"), "{title}");
+    assert!(title.starts_with("Paxos: p0's “accept” to p1 and p2 is lost, p2's "), "{title}");
     assert!(!title.contains("but") && !title.contains("anyway"), "{title}");
 
     const LIE: &str = "pbft?n=9&clients=2&do=turn.0.hand;4:forge.0-1.request.7;forge.0-3.request.7";
@@ -111,10 +111,10 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
             "attempts?n=1&do=3:pause.0;resume.0;6:fails.0.omission",
             "p0 pauses for a while, and X is decided",
         ),
-        // With so many kinds of action, only the description lists them.
+        // Only the description lists so many faults.
         (
             "paxos?proposers=1&do=3:crash.4;pause.3;lag.2.10;drop.0-2;move.1.10.10",
-            "Paxos: X is chosen",
+            "Paxos: after earlier faults, p1 is moved, and X is chosen",
         ),
         (
             "paxos?n=3&do=crash.1;crash.2&fig-names=A,B,C",
@@ -161,18 +161,14 @@ fn a_run_whose_steps_were_all_chosen_has_no_forecast() {
 }
 
 #[test]
-fn a_title_omits_the_values_that_the_app_gave_to_survivors() {
+fn a_title_names_a_proposal_only_if_it_loses() {
     for (actions, title) in [
         ("3:crash.0;13:ask.1.propose.Y", "the proposer crashes, and Y is chosen"),
+        ("3:crash.0;ask.1.propose.Y", "the proposer crashes, and Y is chosen"),
         ("ask.1.propose.1;5:crash.0", "p0 crashes, and X is chosen"),
         (
             "3:crash.0;13:ask.1.propose.Y;28:ask.4.propose.Z",
-            "the proposer crashes, p4 is asked to propose Z, and Y is chosen",
-        ),
-        // The visitor has asked before any timeout.
-        (
-            "3:crash.0;ask.1.propose.Y",
-            "the proposer crashes, p1 is asked to propose Y, and Y is chosen",
+            "the proposer crashes, and Y is chosen, although p4 wanted Z",
         ),
     ] {
         let link = format!("paxos?proposers=1&backoff=on&name=opening&do={actions}");
@@ -203,6 +199,23 @@ fn a_title_repeats_no_clause() {
 }
 
 #[test]
+fn a_repeated_action_has_one_sentence() {
+    let link = "lamport?n=3&pattern=quiet&do=ask.0.send.2;ask.0.send.2;ask.0.send.2";
+    let told = story(link, None);
+    assert_eq!(told.title, "Logical clocks: the clock condition still holds");
+    assert_eq!(told.captions[0].text, "p0 is asked to send to p2 (3 times).");
+}
+
+#[test]
+fn a_figure_explains_the_numbers_that_the_app_gives_to_commands() {
+    for (name, has_legend) in [("name=opening&", true), ("", false)] {
+        let link = format!("#v1/raft?{name}do=8:ask.3.command.901&at=40&fig-view=stage,logs");
+        let svg = Film::record(&link, English).expect("it plays").frame(40, ColourTheme::Light).svg;
+        assert_eq!(svg.contains("901 and up: client commands"), has_legend, "{link}");
+    }
+}
+
+#[test]
 fn two_actions_without_a_result_make_a_sentence() {
     let title = story("commit?n=3&do=drop.0-1;crash.0", Some(2)).title;
     assert!(title.ends_with("is lost, and the coordinator crashes"), "{title}");
@@ -217,8 +230,8 @@ fn an_overlay_ends_with_what_its_picture_shows() {
     for (link, end, title) in [
         (ONE_HOP, 74, "One-Hop: N2 crashes, and every node learns that N2 is gone"),
         (ONE_HOP, 20, "One-Hop: N2 crashes"),
-        (CHORD, 8, "Chord: N2 starts a lookup of key 54, and the lookup finds N54"),
-        (CHORD, 2, "Chord: N2 starts a lookup of key 54"),
+        (CHORD, 8, "Chord: a lookup of key 54 finds N54"),
+        (CHORD, 2, "Chord: a lookup of key 54 is under way"),
         ("chord?n=24&do=ask.1.lookup.54;9:crash.5", 9, "Chord: N14 crashes"),
         (PASTRY, 2, "Pastry: node 2333 is asked to join"),
         (PASTRY, 32, "Pastry: node 2333 joins, and the new node copies its tables from 0210, 2001"),
@@ -273,7 +286,7 @@ fn a_figure_has_its_story_and_shows_its_last_step() {
 fn a_story_tells_nothing_that_comes_after_its_end() {
     assert_eq!(story(PARTITION, Some(30)).title, "Raft");
     assert_eq!(story(PARTITION, Some(64)).title, "Raft: the leader is cut off");
-    assert!(story(PARTITION, Some(140)).title.contains("p2 commits command"));
+    assert!(story(PARTITION, Some(140)).title.contains("p2 commits a new command"));
 }
 
 #[test]

@@ -1,11 +1,11 @@
-//! Records what is said about the built-in scenarios and about random runs, so that a change of
-//! wording shows every run that it affects.
+//! Records what is said about the built-in scenarios, the buttons and random runs, so that a change
+//! of wording shows every run that it affects.
 //!
 //! `BIVALENT_BLESS=1 cargo test sentences` rewrites the files. To read other runs, set
 //! `BIVALENT_FIRST_SEED` as well, and do not commit the result.
 
 use crate::figures::fields::ask;
-use crate::simulator::actions::opening;
+use crate::simulator::actions::{button, opening, play};
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Session, gallery};
@@ -14,6 +14,7 @@ use bivalent::wire::{Answer, Command, Move, RunView, Story};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent::worker::Worker;
 use bivalent_testing::sample;
+use std::collections::VecDeque;
 use std::{env, fs};
 
 const RANDOM_RUNS: u64 = 264;
@@ -112,6 +113,44 @@ fn describe_scenario((name, link): (String, String)) -> String {
     format!("{name}, {end} steps\n{title}{last}")
 }
 
+/// Opens a first screen, and plays its run to the end.
+fn finished_opening(protocol: &str) -> Box<Session> {
+    let mut run = opening(protocol);
+    let length = run.view(English).script.length;
+    run.seek(length);
+    run
+}
+
+/// Presses each button of a first screen, and then each one that this makes appear.
+fn describe_buttons(protocol: &str) -> String {
+    let first = finished_opening(protocol).view(English).screen.buttons;
+    let mut known: Vec<String> = first.iter().map(|it| it.name.clone()).collect();
+    let mut sequences: VecDeque<Vec<_>> = first.into_iter().map(|it| vec![it]).collect();
+
+    let mut lines = vec![protocol.to_owned()];
+    while let Some(sequence) = sequences.pop_front() {
+        let mut run = finished_opening(protocol);
+        for pressed in &sequence {
+            play(&mut run, &button(&pressed.name));
+        }
+
+        let labels: Vec<&str> = sequence.iter().map(|it| it.label.as_str()).collect();
+        lines.push(format!("  {}", labels.join(" > ")));
+        for language in [English, Chinese] {
+            let title = story_up_to(&run.link().write(), Some(run.at()), language).title;
+            lines.push(format!("    {title}"));
+        }
+
+        for next in run.view(English).screen.buttons {
+            if !known.contains(&next.name) {
+                known.push(next.name.clone());
+                sequences.push_back([&sequence[..], &[next]].concat());
+            }
+        }
+    }
+    lines.join("\n")
+}
+
 /// Compares the description of each run with its paragraph in a file, or rewrites the file.
 fn compare<T>(file: &str, runs: impl Iterator<Item = T>, describe: fn(T) -> String) {
     let path = format!("{}/tests/sentences/{file}", env!("CARGO_MANIFEST_DIR"));
@@ -143,6 +182,12 @@ fn sentences_of_random_runs_are_as_recorded() {
 #[test]
 fn sentences_of_stopped_runs_are_as_recorded() {
     compare("stopped.txt", seeds(STOPPED_RUNS), describe_stopped_run);
+}
+
+#[test]
+fn sentences_of_buttons_are_as_recorded() {
+    let protocols = AnyProtocol::ALL.iter().filter(|it| it.screen().is_some());
+    compare("buttons.txt", protocols.map(|it| it.info().name), describe_buttons);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Lists what was done to a run.
 
-use super::messages::ToldMessage;
+use super::messages::{Fate, ToldMessage, describe};
 use crate::OpenRun;
 use crate::join::asked_to_join;
 use crate::view::describe::describe_intervention;
@@ -13,6 +13,10 @@ use bivalent_wire::{ActionKind, say};
 
 /// The number of first and of last actions that are described in full, which searches the log.
 const DETAILED_ACTIONS: usize = 50;
+
+/// The requests that inject a fault, override the algorithm, or change the membership or the leader.
+const DISTURBING_REQUESTS: [&str; 9] =
+    ["flip", "suspect", "commit", "abort", "add", "remove", "replace", "leave", "transfer"];
 
 /// An intervention that took effect.
 pub(super) struct ToldAction {
@@ -46,10 +50,11 @@ impl ToldAction {
         matches!(self.action, Action::Fire(_))
     }
 
-    /// True for a request that leaves an overlay's membership as it is.
-    pub fn is_routine(&self) -> bool {
-        let is_leave = matches!(&self.action, Action::Input(_, request) if request == "leave");
-        self.is_request() && !is_leave && asked_to_join(&self.action).is_none()
+    /// True for a request that is no ordinary use of the algorithm.
+    pub fn is_disturbing_request(&self) -> bool {
+        let Action::Input(_, request) = &self.action else { return false };
+        let verb = request.split('.').next().unwrap_or_default();
+        DISTURBING_REQUESTS.contains(&verb) || asked_to_join(&self.action).is_some()
     }
 
     /// True if nothing happens between the two.
@@ -89,7 +94,8 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
         };
         let message = id.filter(|_| is_detailed).and_then(|id| {
             let (to, sent) = log.last_send(id, step)?;
-            let kind = run.protocol().kind(sent.message).1.say(language).to_owned();
+            let (name, title) = run.protocol().kind(sent.message);
+            let kind = (name != "message").then(|| title.say(language).to_owned());
             Some(ToldMessage { from: id.from, to, kind })
         });
 
@@ -102,12 +108,8 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             Action::HealAll if std::mem::take(&mut is_partitioned) => {
                 say!(language, "the partition heals", "网络恢复")
             }
-            Action::Drop(_) if let Some(ToldMessage { from, to, kind }) = &message => {
-                say!(
-                    language,
-                    "{from}'s “{kind}” to {to} is lost",
-                    "{from} 发给 {to} 的“{kind}”丢失"
-                )
+            Action::Drop(_) if let Some(message) = &message => {
+                describe(&[message], Fate::Lost, language).to_string()
             }
             _ => describe_intervention(log, typed, if is_detailed { step } else { 0 }, language),
         };

@@ -10,7 +10,8 @@ const MAX_NAMED: usize = 3;
 pub(super) struct ToldMessage {
     pub from: ProcessId,
     pub to: ProcessId,
-    pub kind: String,
+    /// The title of its kind. `None` if the protocol calls it just a message.
+    pub kind: Option<String>,
 }
 
 impl ToldMessage {
@@ -42,30 +43,34 @@ pub(super) fn describe(messages: &[&ToldMessage], fate: Fate, language: Language
         && others.iter().all(|other| other.is_like(first))
     {
         let ToldMessage { from, kind, .. } = first;
+        let kind = match kind {
+            Some(kind) => format!("“{kind}”"),
+            None => say!(language, "message", "消息"),
+        };
         let receivers: ProcessSet = messages.iter().map(|message| message.to).collect();
         let is_repeated = messages.len() > receivers.len() as usize;
         let to = processes(receivers, language);
         return Clause::new(match fate {
             Fate::Forged => say!(
                 language,
-                "{from} sends a forged “{kind}” to {to}",
-                "{from} 向 {to} 发送伪造的“{kind}”"
+                "{from} sends a forged {kind} to {to}",
+                "{from} 向 {to} 发送伪造的{kind}"
             ),
             _ if is_repeated => say!(
                 language,
-                "{from}'s “{kind}” to {to} is {done} more than once",
-                "{from} 发给 {to} 的“{kind}”多次{done}"
+                "{from}'s {kind} to {to} is {done} more than once",
+                "{from} 发给 {to} 的{kind}多次{done}"
             ),
             _ => say!(
                 language,
-                "{from}'s “{kind}” to {to} is {done}",
-                "{from} 发给 {to} 的“{kind}”{done}"
+                "{from}'s {kind} to {to} is {done}",
+                "{from} 发给 {to} 的{kind}{done}"
             ),
         });
     }
 
     let mut kinds: Vec<String> = Vec::new();
-    for ToldMessage { kind, .. } in messages {
+    for kind in messages.iter().filter_map(|message| message.kind.as_ref()) {
         let quoted = format!("“{kind}”");
         if !kinds.contains(&quoted) {
             kinds.push(quoted);
@@ -75,7 +80,7 @@ pub(super) fn describe(messages: &[&ToldMessage], fate: Fate, language: Language
         let kinds = list(language, kinds);
         say!(language, "some {kinds} messages are {done}", "部分{kinds}消息{done}")
     } else {
-        say!(language, "various messages are {done}", "多种消息{done}")
+        say!(language, "several messages are {done}", "多条消息{done}")
     })
 }
 

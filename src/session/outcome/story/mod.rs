@@ -186,8 +186,6 @@ struct Narrator<'a> {
     script: ScriptView,
     goal: Goal,
     actions: Vec<ToldAction>,
-    /// True if an overlay has a fault, a join or a departure, beside which its other requests are routine.
-    has_overlay_event: bool,
     turns: Turns,
     /// The outcome, if the story reaches it.
     analysis: Option<&'a Analysis>,
@@ -226,8 +224,6 @@ impl<'a> Narrator<'a> {
             run,
             view,
             script,
-            has_overlay_event: view.overlay.is_some()
-                && actions.iter().any(|told| !told.is_routine()),
             actions,
             turns,
             analysis,
@@ -294,11 +290,10 @@ impl<'a> Narrator<'a> {
             return violation.cause.as_ref().map(|_| violation.explanation.replace('`', ""));
         }
         if !self.omits_actions() {
-            let setting = self.changed_setting().filter(|_| !self.actions.is_empty());
+            let setting = self.changed_setting().filter(|_| self.has_faults());
             return setting.map(|clause| clause.sentence(self.language));
         }
-        let disturbances: Vec<_> =
-            self.actions.iter().filter(|told| !self.is_workload(told)).collect();
+        let disturbances: Vec<_> = self.actions.iter().filter(|told| self.is_move(told)).collect();
         let mut text = self.sentences(&disturbances);
         if let Some(overwrite) = &self.turns.overwrite {
             let loss = overwrite.clause(self.language).sentence(self.language);
@@ -308,14 +303,24 @@ impl<'a> Narrator<'a> {
         Some(text).filter(|text| !text.is_empty())
     }
 
-    /// Writes a sentence for each of the first actions, and counts the others.
+    /// Writes a sentence for each of the first actions, and counts the others. A repeated action has
+    /// one sentence.
     fn sentences(&self, actions: &[&ToldAction]) -> String {
-        let is_short = actions.len() <= MAX_LISTED_ACTIONS;
+        let runs: Vec<_> = actions.chunk_by(|one, next| one.clause == next.clause).collect();
+        let is_short = runs.len() <= MAX_LISTED_ACTIONS;
         let (listed, rest) =
-            actions.split_at(if is_short { actions.len() } else { MAX_LISTED_ACTIONS - 1 });
-        let mut all: Vec<String> =
-            listed.iter().map(|told| Clause::new(&told.clause).sentence(self.language)).collect();
-        if let count @ 1.. = rest.len() {
+            runs.split_at(if is_short { runs.len() } else { MAX_LISTED_ACTIONS - 1 });
+
+        let mut all = Vec::new();
+        for same in listed {
+            let mut clause = Clause::new(&same[0].clause);
+            if let times @ 2.. = same.len() {
+                clause =
+                    clause.followed_by(&say!(self.language, " ({times} times)", "（{times} 次）"));
+            }
+            all.push(clause.sentence(self.language));
+        }
+        if let count @ 1.. = rest.concat().len() {
             all.push(say!(
                 self.language,
                 "Then come {count} more actions.",

@@ -2,11 +2,12 @@
 //! join or a crash alone has none, and neither has a run with many nodes.
 
 use super::Narrator;
+use crate::lookup::RequestKind;
 use crate::outcome::lookup::Lookup;
 use crate::outcome::request::affected;
 use crate::outcome::wording::{Wording, copied_tables, lookup_result};
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::identifiers::IdSpaceView;
+use bivalent_wire::identifiers::{IdSpaceView, LookupStatus};
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, list};
 
@@ -22,6 +23,26 @@ impl Narrator<'_> {
         self.finished_lookup(space)
             .or_else(|| self.finished_spread(space))
             .or_else(|| self.finished_join(space))
+    }
+
+    /// Tells of the lookup that the picture shows, unless it or the run has gone wrong.
+    pub(super) fn lookup_with_key(&self) -> Option<Clause> {
+        let space = self.view.overlay.as_ref().filter(|_| self.script.violation.is_none())?;
+        let lookup = space.shown_lookup().and_then(|_| Lookup::of_run(self.run))?;
+        if lookup.kind != RequestKind::Lookup {
+            return None;
+        }
+
+        let (language, key) = (self.language, space.format.write(lookup.trace.key));
+        Some(Clause::new(match (lookup.trace.status, lookup.trace.owner.map(ProcessId)) {
+            (LookupStatus::Correct, Some(p)) => {
+                say!(language, "a lookup of key {key} finds {p}", "查找键 {key}，到达了 {p}")
+            }
+            (LookupStatus::Running, _) => {
+                say!(language, "a lookup of key {key} is under way", "正在查找键 {key}")
+            }
+            _ => return None,
+        }))
     }
 
     /// Tells of a lookup that ended after the last action.

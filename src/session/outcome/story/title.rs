@@ -1,4 +1,4 @@
-//! Says in one sentence what was done to a run, and what came of it.
+//! Says in one sentence which faults a run has, and what came of them.
 
 use super::Narrator;
 use super::actions::ToldAction;
@@ -9,15 +9,12 @@ use crate::outcome::request::is_usual;
 use crate::outcome::wording::{Sentence, Wording, takeover};
 use crate::view::roles::role;
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
-use bivalent_wire::property::AGREEMENT;
+use bivalent_wire::property::{AGREEMENT, NO_FAULT};
 use bivalent_wire::words::{Clause, Language, agreeing, list, verbatim};
 use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, RoleKind, Story, ViolationView, say};
 
-/// The maximum number of clauses about actions. With more, the title has only the result.
-const MAX_CLAUSES: usize = 4;
-
-/// The number of clauses up to which messages of different senders or kinds have one each.
-const MAX_DETAILED_CLAUSES: usize = 3;
+/// The maximum number of clauses about faults. Of more faults, the title names only the last.
+const MAX_CLAUSES: usize = 2;
 
 /// The maximum number of processes that a clause names.
 const MAX_NAMED: u32 = 3;
@@ -109,7 +106,9 @@ impl Narrator<'_> {
         }
 
         let (language, subject) = (self.language, self.subject());
-        let result = self.overlay_result().or_else(|| self.result());
+        let causes = self.causes();
+        let lookup = if causes.is_empty() { self.lookup_with_key() } else { None };
+        let result = lookup.or_else(|| self.overlay_result()).or_else(|| self.result());
         if let Some((assumption, result)) = self.broken_assumption().zip(result.as_ref()) {
             // The assumption names the algorithm, but not its injected bugs.
             let first = assumption.title();
@@ -139,7 +138,6 @@ impl Narrator<'_> {
             };
         }
 
-        let causes = self.causes();
         let cause = joined(&causes, language);
         let is_harmless =
             matches!(self.kind(), Some(OutcomeKind::TooLate | OutcomeKind::Unchanged))
@@ -173,11 +171,11 @@ impl Narrator<'_> {
     /// True if the title leaves out actions.
     pub(super) fn omits_actions(&self) -> bool {
         let is_omitted = |told: &ToldAction| told.is_repair() && self.group_of(told).is_none();
-        let groups = self.groups().len();
+        let clauses = by_clause(&self.groups()).len();
         let later = &self.actions[self.actions_before_result().len()..];
-        groups > MAX_CLAUSES
+        clauses > MAX_CLAUSES
             || later.iter().any(|told| self.is_move(told))
-            || groups > 0 && self.actions.iter().any(is_omitted)
+            || clauses > 0 && self.actions.iter().any(is_omitted)
             || self.broken_assumption().is_some()
     }
 
@@ -208,7 +206,7 @@ impl Narrator<'_> {
         say!(language, "{algorithm} with {injected} ({bugs})", "{algorithm}（注入的缺陷：{bugs}）")
     }
 
-    /// Says what was done, in a few clauses.
+    /// Names the faults, or else a changed setting or a repair.
     fn causes(&self) -> Vec<Clause> {
         let language = self.language;
         if self.is_counterexample() {
@@ -218,23 +216,27 @@ impl Narrator<'_> {
             return cause.map(from_heading).into_iter().collect();
         }
 
-        let actions = self.actions_before_result();
-        let has_only_requests = actions.iter().all(ToldAction::is_request);
-        match &self.groups()[..] {
+        match &by_clause(&self.groups())[..] {
             [] => {
-                let repair = || actions.first().map(|told| brief(told, language));
-                self.requests()
-                    .or_else(repair)
-                    .or_else(|| self.changed_setting())
-                    .into_iter()
-                    .collect()
+                let repair = self.actions_before_result().iter().find(|told| told.is_repair());
+                let cause = self.changed_setting().or(repair.map(|told| brief(told, language)));
+                cause.into_iter().collect()
             }
-            groups if groups.len() <= MAX_CLAUSES => self.clauses(groups),
-            [first, ..] if has_only_requests && self.view.overlay.is_some() => {
-                vec![self.clause(first)]
+            // By itself, the last fault would seem to be the only cause.
+            all @ [.., last] if all.len() > MAX_CLAUSES => {
+                let last = self.clause_with_restart(last);
+                vec![Clause::new(say!(
+                    language,
+                    "after earlier faults, {last}",
+                    "几次故障之后，{last}"
+                ))]
             }
-            // To single out one action would suggest that it is the cause.
-            _ => Vec::new(),
+            all => {
+                let mut clauses = Vec::from_iter(all.iter().map(|it| self.clause_with_restart(it)));
+                // A brief clause leaves out the details in which two actions differ.
+                clauses.dedup();
+                clauses
+            }
         }
     }
 
@@ -244,20 +246,11 @@ impl Narrator<'_> {
         is_built_in && self.view.failed_property.as_deref() == Some(AGREEMENT)
     }
 
-    fn clauses(&self, groups: &[Group<'_>]) -> Vec<Clause> {
-        let mut clauses = Vec::new();
-        for chunk in groups.chunk_by(Group::is_undone_by) {
-            let mut clause = self.clause(&chunk[0]);
-            if let [_, restart] = chunk {
-                let restarts = agreeing(restart.processes.len(), "restarts", "restart");
-                clause = clause.followed_by(&say!(self.language, " and {restarts}", "后重启"));
-            }
-            clauses.push(clause);
-        }
-
-        // A brief clause leaves out the details in which two actions differ.
-        clauses.dedup();
-        clauses
+    fn clause_with_restart(&self, groups: &[Group<'_>]) -> Clause {
+        let clause = self.clause(&groups[0]);
+        let [_, restart] = groups else { return clause };
+        let restarts = agreeing(restart.processes.len(), "restarts", "restart");
+        clause.followed_by(&say!(self.language, " and {restarts}", "后重启"))
     }
 
     /// Returns the violation that the title names, unless that is the last move's own result.
@@ -291,6 +284,8 @@ impl Narrator<'_> {
 
         match self.kind() {
             _ if self.is_counterexample() => violation,
+            // That a fault occurs only repeats the cause.
+            _ if self.view.failed_property.as_deref() == Some(NO_FAULT) => outcome(),
             // The outcome is about the last move alone, but the title is about the whole run.
             Some(OutcomeKind::Violated) if self.analysis.map(|it| it.kind) != self.kind() => {
                 violation
@@ -322,12 +317,19 @@ impl Narrator<'_> {
 
     /// True for an ordinary request to a service.
     pub(super) fn is_workload(&self, told: &ToldAction) -> bool {
-        is_usual(&told.action, self.goal) || self.has_overlay_event && told.is_routine()
+        let is_ordinary = told.is_request() && !told.is_disturbing_request();
+        is_usual(&told.action, self.goal) || self.view.overlay.is_some() && is_ordinary
+    }
+
+    pub(super) fn has_faults(&self) -> bool {
+        !self.groups().is_empty()
     }
 
     /// True for an action that a title names among the causes.
-    fn is_move(&self, told: &ToldAction) -> bool {
-        !self.is_workload(told) && !told.is_added
+    pub(super) fn is_move(&self, told: &ToldAction) -> bool {
+        // A program chooses the names of its requests, so they say nothing about their kind.
+        let is_disturbance = told.is_disturbing_request() && self.view.program.is_none();
+        (!told.is_request() || is_disturbance) && !told.is_added
     }
 
     fn group_of<'a>(&self, told: &'a ToldAction) -> Option<Group<'a>> {
@@ -336,7 +338,7 @@ impl Narrator<'_> {
 
     fn groups(&self) -> Vec<Group<'_>> {
         let detailed = self.grouped(true);
-        if detailed.len() <= MAX_DETAILED_CLAUSES { detailed } else { self.grouped(false) }
+        if by_clause(&detailed).len() <= MAX_CLAUSES { detailed } else { self.grouped(false) }
     }
 
     fn grouped(&self, is_detailed: bool) -> Vec<Group<'_>> {
@@ -357,22 +359,11 @@ impl Narrator<'_> {
                 last.count += 1;
                 last.processes = last.processes.union(new.processes);
                 last.messages.extend(new.messages);
-            } else if groups.len() <= MAX_CLAUSES {
+            } else {
                 groups.push(new);
             }
         }
         groups
-    }
-
-    fn requests(&self) -> Option<Clause> {
-        let mut requests = self.actions_before_result().iter().filter(|told| told.is_request());
-        let first = requests.next()?;
-        Some(match 1 + requests.count() {
-            1 => from_heading(&first.clause),
-            count => {
-                Clause::new(say!(self.language, "{count} requests are made", "发出 {count} 个请求"))
-            }
-        })
     }
 
     /// True if the picture or the rule above it shows the value of a parameter.
@@ -392,6 +383,11 @@ impl Narrator<'_> {
         let changed = all.filter(|setting| before.contains(setting) != after.contains(setting));
         let hidden = changed.filter(|(name, _)| !self.shows_setting(name));
         let (name, _) = hidden.min_by_key(|(name, _)| *name == "seed")?;
+        if *name == "seed" {
+            let text = say!(self.language, "the random seed is changed", "换了一个随机种子");
+            return Some(Clause::new(text));
+        }
+
         let parameter = self.view.parameters.iter().find(|parameter| parameter.name == *name)?;
         let option = parameter.options.iter().find(|(value, _)| *value == parameter.value);
         let (title, value) =
@@ -536,6 +532,11 @@ impl Narrator<'_> {
     }
 }
 
+/// Returns the groups of each clause. A crash shares one with its restart.
+fn by_clause<'a, 'b>(groups: &'a [Group<'b>]) -> Vec<&'a [Group<'b>]> {
+    groups.chunk_by(Group::is_undone_by).collect()
+}
+
 fn joined(clauses: &[Clause], language: Language) -> String {
     let clauses: Vec<String> = clauses.iter().map(Clause::to_string).collect();
     clauses.join(&say!(language, ", ", "，"))
@@ -552,11 +553,23 @@ fn brief(told: &ToldAction, language: Language) -> Clause {
         }
         Action::Slow(None, _) => say!(language, "all messages become late", "所有消息都晚到"),
         Action::Slow(..) => say!(language, "a link becomes slow", "一条链路变慢"),
+        Action::SetClock(p, clock) if clock.drift > 0 => {
+            say!(language, "{p}'s clock runs fast", "{p} 的时钟走快了")
+        }
+        Action::SetClock(p, clock) if clock.drift < 0 => {
+            say!(language, "{p}'s clock runs slow", "{p} 的时钟走慢了")
+        }
         Action::SetClock(p, _) => say!(language, "{p}'s clock is changed", "{p} 的时钟被改动"),
         Action::SetLink(..) if told.is_repair() => {
             say!(language, "links are reliable", "链路恢复可靠")
         }
         Action::SetLink(..) => say!(language, "links become unreliable", "链路变得不可靠"),
+        Action::Input(p, ref request)
+            if let Some(Ok(q)) = request.strip_prefix("suspect.").map(str::parse) =>
+        {
+            let q = ProcessId(q);
+            return Clause::about(p, say!(language, "suspects {q}", "怀疑 {q}"));
+        }
         _ => return from_heading(&told.clause),
     })
 }

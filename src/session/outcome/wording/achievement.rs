@@ -69,10 +69,12 @@ impl Wording<'_> {
     /// Names the command that the trial has followed until it was committed.
     pub(super) fn committed_command(&self) -> Option<String> {
         let command = self.followed_command()?;
-        Some(if self.is_test() {
-            say!(self.language, "test command {command}", "测试命令 {command}")
-        } else {
-            say!(self.language, "command {command}", "命令 {command}")
+        let language = self.language;
+        Some(match (self.is_title, self.is_test()) {
+            (true, true) => say!(language, "a test command", "一条测试命令"),
+            (true, false) => say!(language, "a new command", "一条新命令"),
+            (false, true) => say!(language, "test command {command}", "测试命令 {command}"),
+            (false, false) => say!(language, "command {command}", "命令 {command}"),
         })
     }
 

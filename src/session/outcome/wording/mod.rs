@@ -65,7 +65,7 @@ pub(super) struct Wording<'a> {
     text: &'static dyn GoalText,
     language: Language,
     scope: Scope,
-    /// True for a story's title, which has no room to say who has made a request.
+    /// True for a story's title, which is read without the reason and the legend.
     is_title: bool,
     /// The run that the action has started. Its viewer has not seen it without that action.
     new_run: Option<&'a NewRun>,
@@ -209,7 +209,7 @@ impl<'a> Wording<'a> {
     /// True if the trial's request is called a test.
     pub fn is_test(&self) -> bool {
         let Some((_, step)) = self.analysis.trial.test else { return false };
-        if self.is_title || self.scope == Scope::Forecast && !self.analysis.assumed.is_empty() {
+        if self.scope == Scope::Forecast && !self.analysis.assumed.is_empty() {
             return false;
         }
 

@@ -2,7 +2,7 @@
 
 use super::Wording;
 use crate::outcome::obstacle::Obstacle;
-use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, Language, agreeing};
 use bivalent_wire::{OutcomeKind, say};
 
@@ -65,8 +65,23 @@ impl Wording<'_> {
                 Clause::new(say!(language, "the decision is already made", "决定已经做出"))
             }
             (OutcomeKind::Survived, _) if let Some(result) = self.result_of_routed_join() => result,
+            (OutcomeKind::Survived, _) if let Some(loser) = self.losing_proposal() => {
+                self.achievement(false).followed_by(&loser)
+            }
             (OutcomeKind::TooLate | OutcomeKind::Unchanged, _) => self.achievement(true),
             _ => self.sentence().headline,
+        })
+    }
+
+    /// Returns the end of a title whose action has proposed another value than the one decided.
+    fn losing_proposal(&self) -> Option<String> {
+        let Action::Input(p, _) = self.analysis.action().filter(|_| self.is_title)? else {
+            return None;
+        };
+        let (wanted, decided) = (self.analysis.start.effects.proposed?, self.now.decided_value()?);
+        let name = self.decision(wanted).name;
+        (wanted != decided).then(|| {
+            say!(self.language, ", although {p} wanted {name}", "，而不是 {p} 想提议的 {name}")
         })
     }
 
