@@ -199,6 +199,28 @@ fn solution_cannot_rely_on_who_starts_or_on_agreeing_clocks() {
 }
 
 #[test]
+fn leader_needs_other_processes() {
+    let starter = shipped_program("raft-election", "exercise");
+    let timer = "set_timer(\"election\", 150, 300)";
+    let at_once = starter.replacen(timer, "term = me; leader = me", 1);
+    let later = starter.replace("term += 1", "term = me; leader = me; return");
+
+    for source in [at_once, later] {
+        let TaskAttempt { refused, failure, .. } = grade("one-leader-a-term", &source);
+        let why = refused.unwrap_or_default();
+        assert!(why.starts_with("With all but p1 down") && failure.is_some(), "{source}\n{why}");
+    }
+}
+
+#[test]
+fn constant_decision_does_not_pass_for_a_copy_of_a_proposal() {
+    // Two processes propose the constant, so it stays valid with any one of them down.
+    let source =
+        "proposers: setting = 2\ndef on_start():\n    propose(1 + me % 2)\n    decide(1)\n";
+    assert_refused("write-the-acceptor", source, "With the proposals");
+}
+
+#[test]
 #[ignore = "more"]
 fn task_without_worlds_refuses_a_stall_after_slow_messages() {
     let all = exercises(Language::English);

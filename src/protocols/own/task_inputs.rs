@@ -30,17 +30,14 @@ pub const TASK_PROPOSALS: Parameter = Parameter::new_text(
 
 pub const TASK_ABSENT: Parameter = Parameter::new_text(
     "task-absent",
-    phrase!("absent process of a task", "题目中缺席的进程"),
+    phrase!("absent processes of a task", "题目中缺席的进程"),
     phrase!(
-        "This process never runs `on_start`, and the program's goals do not see it.",
-        "这个进程不执行 `on_start`，程序的目标也不考虑它。"
+        "These processes never run `on_start`, and the program's goals do not see them.",
+        "这些进程不执行 `on_start`，程序的目标也不考虑它们。"
     ),
     TextSyntax {
-        expected: phrase!("the number of a process", "进程的编号"),
-        parse: |text| match text.is_empty() || text.parse::<u32>().is_ok() {
-            true => Ok(text.to_owned()),
-            false => Err(TextError::Syntax),
-        },
+        expected: phrase!("numbers of processes, such as 0.2", "进程的编号，例如 0.2"),
+        parse: |text| parse_numbers(text).map(|_| text.to_owned()).ok_or(TextError::Syntax),
         program: None,
     },
 );
@@ -70,11 +67,12 @@ pub const TASK_CLOCK: Parameter = Parameter::new_choice(
     &option_names(CLOCKS),
 );
 
+fn parse_numbers(text: &str) -> Option<Vec<u32>> {
+    text.split_terminator('.').map(|it| it.parse().ok()).collect()
+}
+
 fn parse_proposals(text: &str) -> Option<Vec<Vec<u32>>> {
-    let of_process = |part: &str| -> Option<Vec<u32>> {
-        part.split_terminator('.').map(|it| it.parse().ok()).collect()
-    };
-    text.split('/').map(of_process).collect()
+    text.split('/').map(parse_numbers).collect()
 }
 
 /// Returns the value of [`TASK_PROPOSALS`] for the proposals of each process.
@@ -101,8 +99,9 @@ pub struct Circumstances {
 
 impl Circumstances {
     pub fn of(settings: &ProtocolSettings, p: ProcessId) -> Self {
+        let absent = parse_numbers(settings.text_value(&TASK_ABSENT)).unwrap_or_default();
         Self {
-            is_absent: settings.text_value(&TASK_ABSENT).parse() == Ok(p.0),
+            is_absent: absent.contains(&p.0),
             has_fast_clock: settings.selected_option(&TASK_CLOCK, &CLOCKS).1,
         }
     }

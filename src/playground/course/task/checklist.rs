@@ -10,7 +10,7 @@ use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{
     ChecklistItem, FaultBudget, TaskAttempt, TaskChecklist, TaskRestrictions, TaskWorlds,
-    VerdictStatus, WorldKind,
+    VerdictStatus, World, WorldKind,
 };
 use bivalent_wire::{phrase, say};
 
@@ -116,13 +116,14 @@ fn run_rules(
 
 /// Tells students what the grader changes, if anything.
 fn world_rule(worlds: TaskWorlds, language: Language) -> Option<ChecklistItem> {
-    let change = |kind| match kind {
-        WorldKind::Inputs => phrase!("other inputs", "其他输入"),
-        WorldKind::Down => phrase!("a process down", "一个进程崩溃"),
-        WorldKind::Skew => phrase!("clocks that disagree", "时钟不一致"),
-        WorldKind::Slow => phrase!("a very slow process", "一个进程极慢"),
+    let change = |world: World| match world.kind {
+        WorldKind::Inputs => Some(say!(language, "other inputs", "其他输入")),
+        WorldKind::Down => Some(say!(language, "a process down", "一个进程崩溃")),
+        WorldKind::Skew => Some(say!(language, "clocks that disagree", "时钟不一致")),
+        WorldKind::Slow => Some(say!(language, "a very slow process", "一个进程极慢")),
+        _ => None,
     };
-    let mut changes: Vec<_> = worlds.iter().map(|it| change(it.kind).say(language)).collect();
+    let mut changes: Vec<_> = worlds.iter().filter_map(change).collect();
     changes.dedup();
 
     let all = list(language, &changes);

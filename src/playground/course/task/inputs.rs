@@ -1,14 +1,11 @@
 //! The inputs of a programming task: its proposals and requests, and the sets that replace them.
 //!
-//! A commit protocol in which everybody votes yes never overrules a veto, however wrong it is. A
-//! broadcast that delivers nothing keeps any order.
+//! A commit protocol in which everybody votes yes never overrules a veto, however wrong it is.
 
 use super::program::code_of;
-use crate::{Link, Session, open_at_link_step};
-use bivalent_engine::run::LoggedEffect;
+use crate::{Link, open_at_link_step};
 use bivalent_engine::sim::{Action, ProcessId};
-use bivalent_protocols::AnyOutput;
-use bivalent_protocols::own::{self, ProgramValue, messages::Output};
+use bivalent_protocols::own;
 use bivalent_wire::fragment::unpack;
 use std::collections::BTreeSet;
 
@@ -22,7 +19,7 @@ const STEPS: u32 = 60;
 pub const INPUT_SETS: u32 = 3;
 
 /// The proposals that a program can make.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Proposals {
     /// Those of all runs, as (process, value).
     pairs: BTreeSet<(u32, u32)>,
@@ -44,12 +41,9 @@ impl Proposals {
         self.is_matched_by(&self.made_by(link))
     }
 
-    /// Returns `link` with these proposals in place of the arguments of its program's `propose`.
-    pub fn supplied_to(&self, link: &Link) -> Option<Link> {
-        let all: Vec<_> = (0..link.scenario.processes).map(|p| self.of_process(p)).collect();
-        let mut link = link.clone();
-        link.scenario.set(own::TASK_PROPOSALS.name, &own::format_proposals(&all)).ok()?;
-        Some(link)
+    /// Returns the values that each process of `link` may propose.
+    pub fn by_process(&self, link: &Link) -> Vec<Vec<u32>> {
+        (0..link.scenario.processes).map(|p| self.of_process(p)).collect()
     }
 
     /// Returns the proposal of each process of `link` in a set of inputs: ascending from `first`,
@@ -141,63 +135,5 @@ pub fn replace_requests(link: &mut Link, shift: u32, first: u32) {
             numbers.push(number.to_owned());
         }
         *request = format!("{name}.{}", first + index as u32);
-    }
-}
-
-/// Returns a process and the argument of a request that it delivers in `starter`, but not in
-/// `solution`. The solution may deliver more with it, such as its sender, in a collection or a text.
-pub fn missing_delivery(starter: &Session, solution: &Session) -> Option<(ProcessId, String)> {
-    let interventions = starter.link().scenario.interventions;
-    let arguments = interventions.iter().flat_map(|it| match &it.action {
-        Action::Input(_, request) => request.split('.').skip(1).collect(),
-        _ => Vec::new(),
-    });
-    let arguments: BTreeSet<&str> = arguments.collect();
-
-    let delivered = deliveries(solution);
-    deliveries(starter).into_iter().find_map(|(p, value)| {
-        let number = value.to_short_string();
-        let is_delivered = delivered.iter().any(|(q, it)| *q == p && contains_number(it, &number));
-        (arguments.contains(number.as_str()) && !is_delivered).then_some((p, number))
-    })
-}
-
-fn contains_number(value: &ProgramValue, number: &str) -> bool {
-    value.to_string().split(|c: char| !c.is_ascii_digit()).any(|digits| digits == number)
-}
-
-/// Returns the deliveries of a run up to its current step.
-fn deliveries(run: &Session) -> Vec<(ProcessId, ProgramValue)> {
-    let log = run.machine().log();
-    let effects = (0..=run.at()).flat_map(|step| log.effects(step));
-    let all = effects.filter_map(|effect| match effect {
-        LoggedEffect::Output(p, AnyOutput::Own(Output::Delivered(value))) => {
-            Some((*p, value.clone()))
-        }
-        _ => None,
-    });
-    all.collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use bivalent_wire::fragment::pack;
-
-    #[test]
-    fn solution_may_deliver_more_than_the_argument_of_a_request() {
-        let run = |handler: &str| {
-            let code = pack(&format!("def on_say(value):\n    {handler}\n"));
-            let link = Link::read(&format!("#v1/own?n=2&code={code}&do=ask.1.say.7&at=1"));
-            open_at_link_step(link.expect("it is a link")).expect("it opens")
-        };
-        let missing = |starter, solution| missing_delivery(&run(starter), &run(solution));
-
-        assert_eq!(missing("deliver(value)", "deliver((me, [value]))"), None);
-        assert_eq!(missing("deliver(value)", "deliver(f'p{me} says {value}')"), None);
-        for other in ["deliver(me)", "deliver(f'{me}{value}')"] {
-            assert_eq!(missing("deliver(value)", other), Some((ProcessId(1), "7".to_owned())));
-        }
-        assert_eq!(missing("deliver(None)", "deliver(value)"), None, "a placeholder is no input");
     }
 }

@@ -2,10 +2,10 @@
 
 mod authoring;
 mod checklist;
-mod clocks;
 mod goals;
 mod inputs;
 mod interventions;
+mod omissions;
 mod outcome;
 mod program;
 mod refusal;

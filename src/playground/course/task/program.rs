@@ -1,39 +1,26 @@
-//! Grades programming tasks. An ordinary run of the program must reach the goal, also in each of the
-//! task's worlds. Then the judge of all programs must find no counterexample, among runs with slow
-//! messages and those of the model checker with the allowed faults. All this is checked with the
+//! Grades programming tasks. A program is played in each of the task's worlds, which refuses most
+//! wrong ones quickly. Then the judge of all programs must find no counterexample, among runs with
+//! slow messages and those of the model checker with the allowed faults. All this is checked with the
 //! task's settings and with the defaults of its starter program.
 
 use super::NO_TASK;
-use super::inputs::{self, Proposals};
 use super::refusal::Refusal;
 use super::rules::broken_rule;
-use super::worlds::Programs;
-use crate::{Condition, ConditionFacts, Link, Session, open_at_link_step, recent_events};
+use super::worlds::Trial;
+use crate::{Condition, Link, Session, open_at_link_step};
 use bivalent_engine::run::Parameter;
 use bivalent_protocols::own;
 use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::search::schedule::{DELAY_ROUND, SEARCHES_PER_TASK_CHECK, SearchPortfolio};
-use bivalent_wire::words::{Language, LocalizedError, Phrase, join_sentences, list};
+use bivalent_wire::words::{Language, LocalizedError, join_sentences, list};
 use bivalent_wire::{
-    EventKind, EventView, FaultBudget, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt,
-    TaskRestrictions, TaskWorlds, Verdict, VerdictStatus,
+    FaultBudget, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt, TaskRestrictions,
+    TaskWorlds, Verdict, WorldKind, say,
 };
-use bivalent_wire::{phrase, say};
-
-/// The limits of a search that found no counterexample, or the reason to reject the submitted
-/// program.
-type Checked = Result<SearchBounds, Refusal>;
+use std::collections::VecDeque;
 
 /// The values of a program's settings, by name.
 type Settings = Vec<(&'static str, String)>;
-
-const CLOCK_CONDITION: &str = "clock-condition";
-const TOTAL_ORDER: &str = "total-order";
-
-const STAMPS_MISSING: Phrase = phrase!(
-    "The clock condition needs timestamps: the program must send messages, and call `stamp` for every send and every receive.",
-    "检查时钟条件需要时间戳：程序必须发送消息，并且在每次发送和接收时都调用 `stamp`。"
-);
 
 /// Returns the ordinary run of the program in `solution` at its last step, as the task that begins
 /// at `start` runs it.
@@ -77,6 +64,13 @@ pub(super) struct ProgramTask<'a> {
     pub language: Language,
 }
 
+/// The search for a counterexample in one world, with a fixed amount of work.
+struct Search {
+    trial: Trial,
+    start: Box<Session>,
+    portfolio: SearchPortfolio,
+}
+
 impl<'a> ProgramTask<'a> {
     /// Reads the task whose starting scenario is the URL `start`.
     pub fn new(
@@ -95,13 +89,11 @@ impl<'a> ProgramTask<'a> {
     pub fn grade(&self, solution: &str) -> Result<TaskAttempt, String> {
         let solution = Link::read(solution).map_err(|error| error.explain(self.language))?;
         if let Some(why) = broken_rule(&self.start, &solution, self.language) {
-            return Ok(Refusal::without_run(why).into());
+            return Ok(Refusal::from(why).into());
         }
 
-        Ok(match self.check(code_of(&solution))? {
-            Ok(bounds) => {
-                TaskAttempt { solved: true, bounds: Some(bounds), ..TaskAttempt::default() }
-            }
+        Ok(match self.check(self.given_trials(code_of(&solution))?) {
+            Ok(bounds) => TaskAttempt { solved: true, bounds, ..TaskAttempt::default() },
             Err(refusal) => refusal.into(),
         })
     }
@@ -109,225 +101,115 @@ impl<'a> ProgramTask<'a> {
     /// Returns the worlds that the program in the URL `solution` passes with all settings.
     pub fn worlds_for(&self, solution: &str) -> Result<TaskWorlds, String> {
         let solution = Link::read(solution).map_err(|error| error.explain(self.language))?;
-        let mut all_settings = self.settings().to_vec();
-        all_settings.dedup();
-
-        let mut worlds = TaskWorlds::ALL;
-        for settings in &all_settings {
-            worlds = self.passed_worlds(&self.programs(code_of(&solution), settings)?, worlds)?;
-        }
-        Ok(worlds)
+        Ok(self.passed_worlds(&self.given_trials(code_of(&solution))?))
     }
 
-    /// Returns the task's settings, and the defaults of its starter program.
-    fn settings(&self) -> [Settings; 2] {
+    /// Returns a program with the task's settings, and with its starter's defaults if they differ.
+    fn given_trials(&self, code: &str) -> Result<Vec<Trial>, String> {
+        let language = self.language;
+        let trial_with = |settings: &Settings, changes: Vec<String>| {
+            let starter = with_program(&self.start, code_of(&self.start), settings);
+            let links = starter.zip(with_program(&self.start, code, settings));
+            let (starter, solution) = links.ok_or(NO_TASK.say(language))?;
+            let reads_clocks = self.open(&solution)?.search_scope(language).reads_clocks;
+            Ok::<_, String>(Trial::new(starter, solution, reads_clocks, changes))
+        };
+
         let given = settings_of(&self.start, |_, value| value);
-        [given, settings_of(&self.start, |parameter, _| parameter.format(parameter.default))]
-    }
-
-    fn programs(&self, code: &str, settings: &Settings) -> Result<Programs, String> {
-        let link_of = |code: &str| {
-            with_program(&self.start, code, settings).ok_or(NO_TASK.say(self.language))
-        };
-        Ok(Programs { starter: link_of(code_of(&self.start))?, solution: link_of(code)? })
-    }
-
-    /// Checks a program with the task's settings, and with the defaults of its starter program.
-    fn check(&self, code: &str) -> Result<Checked, String> {
-        let language = self.language;
-        let [given, defaults] = self.settings();
-        let bounds = match self.check_with_inputs(code, &given)? {
-            Ok(bounds) => bounds,
-            refused => return Ok(refused),
-        };
-
-        if defaults == given {
-            return Ok(Ok(bounds));
+        let defaults = settings_of(&self.start, |parameter, _| parameter.format(parameter.default));
+        let mut all = vec![trial_with(&given, Vec::new())?];
+        if defaults != given {
+            let others = defaults.iter().filter(|it| !given.contains(it));
+            let others = list(language, others.map(|(name, value)| format!("{name} = {value}")));
+            let change = say!(language, "With {others}", "当 {others} 时");
+            all.push(trial_with(&defaults, vec![change])?);
         }
-        let others = defaults.iter().filter(|it| !given.contains(it));
-        let others = list(language, others.map(|(name, value)| format!("{name} = {value}")));
-        let with = |text: String| say!(language, "With {others}: {text}", "当 {others} 时：{text}");
-        Ok(match self.check_with_inputs(code, &defaults)? {
-            Err(refusal) => Err(refusal.with_context(with)),
-            Ok(second) if bounds.is_complete && !second.is_complete => {
-                Ok(SearchBounds { told: with(second.told), ..second })
-            }
-            Ok(_) => Ok(bounds),
-        })
-    }
-
-    /// Checks a program with `settings`. If it avoids some of the task's proposals, it is checked
-    /// again with those in place of its own.
-    fn check_with_inputs(&self, code: &str, settings: &Settings) -> Result<Checked, String> {
-        let language = self.language;
-        let programs = self.programs(code, settings)?;
-        if let Some(refusal) = self.check_ordinary_run(&programs)? {
-            return Ok(Err(refusal));
-        }
-
-        let wanted = Proposals::of_task(&programs.starter);
-        if wanted.are_made_by(&programs.solution) {
-            return self.check_other_runs(&programs);
-        }
-
-        let supplied = wanted.supplied_to(&programs.solution).ok_or(NO_TASK.say(language))?;
-        if let Some((p, value)) = wanted.silent_process(&supplied) {
-            return Ok(Err(Refusal::without_run(say!(
-                language,
-                "The processes must make the task's proposals. In the task's program, {p} can propose {value}. In this one, {p} did not reach a call of `propose` in any run that was tried.",
-                "各进程必须按题目的方式提议。在题目给出的程序中，{p} 可以提议 {value}；而这个程序在试过的所有运行中，{p} 都没有调用 `propose`。"
-            ))));
-        }
-
-        // A failure with the program's own proposals is easier to understand.
-        if let Err(refusal) = self.check_other_runs(&programs)? {
-            return Ok(Err(refusal));
-        }
-        let supplied = Programs { solution: supplied, ..programs };
-        let checked = match self.check_ordinary_run(&supplied)? {
-            Some(refusal) => Err(refusal),
-            None => self.check_other_runs(&supplied)?,
-        };
-        let with = |text: String| {
-            say!(
-                language,
-                "With the task's proposals in place of the argument of `propose`: {text}",
-                "把 `propose` 的参数换成题目的提议值之后：{text}"
-            )
-        };
-        Ok(checked.map_err(|refusal| refusal.with_context(with)))
+        Ok(all)
     }
 
     pub(super) fn open(&self, link: &Link) -> Result<Box<Session>, String> {
         open_at_link_step(link.clone()).map_err(|error| error.explain(self.language))
     }
 
-    /// Checks that the ordinary run of the solution reaches the goal.
-    fn check_ordinary_run(&self, programs: &Programs) -> Result<Option<Refusal>, String> {
-        let (Programs { starter, solution: link }, language) = (programs, self.language);
-        let end = link.scenario.at + ORDINARY_RUN_STEPS;
-
-        let mut run = self.open(link)?;
-        run.seek(end);
-        if let Some(why) = run.memory_limit(language) {
-            return Ok(Some(Refusal::without_run(why)));
-        }
-        if !self.condition.holds(&ConditionFacts::of(&mut run)) {
-            let violated = run.first(VerdictStatus::Violated).map(|(name, _)| name);
-            return Ok(Some(Refusal::of_ordinary_run(
-                &mut run,
-                self.condition,
-                violated,
-                language,
-            )));
-        }
-
-        let mut starter = self.open(starter)?;
-        starter.seek(end);
-        Ok(self.omission(&run, &starter))
-    }
-
-    /// Checks that the solution passes the task's worlds, and has no counterexample.
-    fn check_other_runs(&self, programs: &Programs) -> Result<Checked, String> {
-        let link = &programs.solution;
-        let mut run = self.open(link)?;
-        if let Some(why) = run.already_violated(self.language) {
-            let property = crate::what_if::failure::violated(&run).unwrap_or_default();
-            return Ok(Err(Refusal::of_run(&run, property, why)));
-        }
-
-        if let Some(refusal) = self.check_worlds(programs)? {
-            return Ok(Err(refusal));
-        }
-
-        let checked = self.search(&mut run)?;
-        if checked.is_err() {
-            return Ok(checked);
-        }
-        Ok(self.check_racing_clock(link)?.map_or(checked, Err))
-    }
-
-    /// Refuses an ordinary `run` that leaves out events of the `starter`'s. The clock condition and
-    /// total order compare only the events that happen, so it could otherwise satisfy them.
-    pub(super) fn omission(&self, run: &Session, starter: &Session) -> Option<Refusal> {
+    /// Returns the limits of the searches that found no counterexample, or the reason to refuse.
+    fn check(&self, given: Vec<Trial>) -> Result<Option<SearchBounds>, Refusal> {
         let language = self.language;
-        if !stamps_all_messages(run) && stamps_all_messages(starter) {
-            let why = STAMPS_MISSING.say(language).to_owned();
-            return Some(Refusal::of_run(run, CLOCK_CONDITION, why));
+        let mut searches = Vec::new();
+        for trial in given {
+            for searched in self.play_worlds(trial)? {
+                searches.push(self.start_search(searched)?);
+            }
         }
 
-        let needs_order = self.condition.properties().any(|name| name == TOTAL_ORDER);
-        let (p, message) = inputs::missing_delivery(starter, run).filter(|_| needs_order)?;
-        let why = say!(
-            language,
-            "In total order broadcast, every process must deliver every message. In an ordinary run, {p} does not deliver {message}: no value that it passes to `deliver` contains that number.",
-            "全序广播要求每个进程都交付每条消息。在普通的运行中，{p} 没有交付 {message}：它传给 `deliver` 的值都不含这个数。"
-        );
-        Some(Refusal::of_run(run, TOTAL_ORDER, why))
+        // The searches take turns, so that no counterexample waits for a whole search that has none.
+        let mut turns: VecDeque<&mut Search> = searches.iter_mut().collect();
+        while let Some(search) = turns.pop_front() {
+            if self.run_round(search)? {
+                turns.push_back(search);
+            } else if let Some(refusal) = self.refute(search) {
+                return Err(refusal.with_context(|text| search.trial.explain(text, language)));
+            }
+        }
+
+        // A racing clock is no premise of the task, so its search does not limit the result.
+        searches.retain(|it| it.trial.world.kind != WorldKind::Racing);
+        let bounds = searches.iter().map(|Search { trial, portfolio, .. }| {
+            let bounds = portfolio.summarize_bounds(language);
+            SearchBounds { told: trial.explain(bounds.told, language), ..bounds }
+        });
+        Ok(bounds.min_by_key(|it| it.is_complete))
     }
 
-    /// Searches for a counterexample within the task's faults, for a fixed amount of work. If there
-    /// are `simulated` properties, it also checks those in runs with slow messages.
-    pub(super) fn run_rounds(
-        &self,
-        run: &mut Session,
-        simulated: Option<&[&str]>,
-    ) -> Result<SearchPortfolio, String> {
-        let language = self.language;
-        run.assume(SearchAssumptions::of_task(self.faults));
-        let mut search = SearchPortfolio::new(SearchTarget::Violation, Some(self.faults))
+    fn start_search(&self, trial: Trial) -> Result<Search, Refusal> {
+        let mut start = self.open(&trial.solution)?;
+        if let Some(why) = start.already_violated(self.language) {
+            let property = crate::what_if::failure::violated(&start).unwrap_or_default();
+            return Err(Refusal::of_run(&start, property, trial.explain(why, self.language)));
+        }
+
+        start.assume(SearchAssumptions::of_task(self.faults));
+        let portfolio = SearchPortfolio::new(SearchTarget::Violation, Some(self.faults))
             .with_max_searches(SEARCHES_PER_TASK_CHECK);
-
-        while search.counterexample().is_none()
-            && let Some((nth, round)) = search.assign_next_search()
-        {
-            let searched = run.search(SearchTarget::Violation, round, language);
-            search.record_result(nth, searched.map_err(|why| why.say(language).to_owned())?);
-
-            // The first round has no faults, and gives the shortest counterexamples.
-            let is_due = nth == 0 && search.counterexample().is_none();
-            if let Some(required) = simulated.filter(|_| is_due && !search.covers_all_delays()) {
-                let result = run.driver().simulate_solution(required, self.faults, language);
-                search.record_result(DELAY_ROUND, result);
-            }
-        }
-        Ok(search)
+        Ok(Search { trial, start, portfolio })
     }
 
-    fn search(&self, run: &mut Session) -> Result<Checked, String> {
+    /// Runs the next round of a search. Returns false if the search has ended.
+    fn run_round(&self, Search { trial, start, portfolio }: &mut Search) -> Result<bool, String> {
         let language = self.language;
-        let required: Vec<_> = self.condition.properties().collect();
-        let search = self.run_rounds(run, Some(&required))?;
+        let Some((nth, round)) = portfolio.assign_next_search() else { return Ok(false) };
+        let searched = start.search(SearchTarget::Violation, round, language);
+        portfolio.record_result(nth, searched.map_err(|why| why.say(language).to_owned())?);
 
-        Ok(match (search.verdict(), search.counterexample()) {
-            (Verdict::Counterexample, Some(finding)) => {
-                Err(Refusal::of_finding(run, finding, language))
-            }
-            (Verdict::Refuted { .. }, _) => {
-                let summary = search.summary(language);
-                let why = join_sentences(&[&summary.headline, &summary.text], language);
-                Err(Refusal::without_run(why))
-            }
-            _ => Ok(search.summarize_bounds(language)),
-        })
+        // The first round has no faults, and gives the shortest counterexamples. Delays mean nothing
+        // to a racing clock.
+        let is_due = nth == 0 && portfolio.counterexample().is_none();
+        if is_due && trial.world.kind != WorldKind::Racing && !portfolio.covers_all_delays() {
+            let required: Vec<_> = self.condition.properties().collect();
+            let result = start.driver().simulate_solution(&required, self.faults, language);
+            portfolio.record_result(DELAY_ROUND, result);
+        }
+        Ok(portfolio.counterexample().is_none())
     }
-}
 
-/// True if a run has messages up to its current step, and a timestamp for each send and receive.
-fn stamps_all_messages(run: &Session) -> bool {
-    // A handler that calls `choice` takes effect only in the step that makes the choice.
-    let events = recent_events(run, ORDINARY_RUN_STEPS, Language::English);
-    let is_complete = |pair: &&[EventView]| pair[1].kind != EventKind::Choose;
-    let complete = events.windows(2).filter(is_complete).map(|pair| &pair[0]);
-
-    let has_message = |event: &&EventView| match event.kind {
-        EventKind::Deliver => true,
-        // This step joins the events of all processes, so it has no single timestamp.
-        EventKind::Start => false,
-        _ => !event.sends.is_empty(),
-    };
-    let mut with_message = complete.filter(has_message).peekable();
-    with_message.peek().is_some() && with_message.all(|event| event.clock.is_some())
+    /// Returns the refusal that a finished search supports, if any.
+    fn refute(&self, Search { trial, start, portfolio }: &Search) -> Option<Refusal> {
+        let language = self.language;
+        let is_racing = trial.world.kind == WorldKind::Racing;
+        match (portfolio.verdict(), portfolio.counterexample()) {
+            (Verdict::Counterexample, Some(finding)) => {
+                // A task without timeouts lets a solution give up at a deadline, against validity.
+                let counts =
+                    !is_racing || self.faults.timeouts > 0 || self.requires(&finding.property);
+                counts.then(|| Refusal::of_finding(start, finding, language))
+            }
+            // No goal is owed under a racing clock.
+            (Verdict::Refuted { .. }, _) if !is_racing => {
+                let summary = portfolio.summary(language);
+                Some(join_sentences(&[&summary.headline, &summary.text], language).into())
+            }
+            _ => None,
+        }
+    }
 }
 
 #[cfg(test)]
@@ -383,8 +265,8 @@ pub(super) mod tests {
             ("decide(value)", "if decided is None: decide(0)", "Counterexample"),
             ("\"outcome\", 1", "\"outcome\", 0", "Counterexample"),
             ("if may_veto else 1", "if may_veto else votes[n]", "With may_veto = off"),
-            ("\"outcome\", 0", "\"outcome\", 1", "Counterexample"),
-            ("== n and all(votes.values())", ">= majority", "Counterexample"),
+            ("\"outcome\", 0", "\"outcome\", 1", "never overruled"),
+            ("== n and all(votes.values())", ">= majority", "never overruled"),
             ("may_veto: setting", "may_veto", "`may_veto: setting`"),
         ] {
             let text = refused(old, new).unwrap_or_default();

@@ -18,11 +18,13 @@ impl From<Refusal> for TaskAttempt {
     }
 }
 
-impl Refusal {
-    pub fn without_run(why: String) -> Self {
+impl From<String> for Refusal {
+    fn from(why: String) -> Self {
         Self { why, failure: None }
     }
+}
 
+impl Refusal {
     /// Refuses a program because of a counterexample from the current step of `start`.
     pub fn of_finding(start: &Session, finding: &Counterexample, language: Language) -> Self {
         let timing = finding.timing.map(|it| it.describe(language)).unwrap_or_default();
