@@ -7,9 +7,10 @@ use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
 use crate::platform::client::WorkerConnection;
 use crate::share::ShareTarget;
+use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{
-    Answer, Command, FaultBudget, Question, RunView, TaskRestrictions, VerdictStatus,
+    Answer, Command, FaultBudget, Question, RunView, TaskRestrictions, TaskWorlds, VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
@@ -50,10 +51,6 @@ const INCOMPLETE: Phrase = phrase!(
     "写好任务并给出解答，链接就会出现在这里。"
 );
 
-/// The number of steps for which the author's solution is run to find out which properties it
-/// satisfies.
-const ORDINARY_RUN_STEPS: u32 = 300;
-
 /// The fields that only a programming task has.
 #[derive(Clone, Default, PartialEq)]
 pub struct ProgramDraft {
@@ -63,14 +60,15 @@ pub struct ProgramDraft {
 }
 
 impl ProgramDraft {
-    fn faults(&self) -> FaultBudget {
+    fn restrictions(&self, worlds: TaskWorlds) -> TaskRestrictions {
         let chosen = FAULT_BUDGET_PRESETS.iter().zip(self.tolerates).filter(|(_, is_on)| *is_on);
-        chosen.fold(FaultBudget::default(), |all, ((_, one), _)| FaultBudget {
+        let faults = chosen.fold(FaultBudget::default(), |all, ((_, one), _)| FaultBudget {
             crashes: all.crashes.max(one.crashes),
             timeouts: all.timeouts.max(one.timeouts),
             duplicates: all.duplicates.max(one.duplicates),
             lies: all.lies,
-        })
+        });
+        TaskRestrictions { program: Some(faults), worlds, ..TaskRestrictions::default() }
     }
 }
 
@@ -92,6 +90,22 @@ fn all_hold_condition(view: &RunView, language: Language) -> Result<String, Stri
     Ok(conditions.collect::<Vec<_>>().join(" and "))
 }
 
+/// Returns the task to hand out, given the grades of the author's solution and of the starter, or
+/// the reason why there is none. Returns `None` while a grade is missing.
+fn checked_task(
+    draft: &TaskDraft,
+    goal: &str,
+    grades: [Option<Result<TaskWorlds, String>>; 2],
+    language: Language,
+) -> Option<Result<Question, String>> {
+    let [solution, starter] = grades;
+    Some(match solution? {
+        Err(why) => Err(why),
+        Ok(_) if starter.as_ref()?.is_ok() => Err(ALREADY_SOLVED.say(language).to_owned()),
+        Ok(worlds) => Ok(draft.question(goal.to_owned(), draft.program.restrictions(worlds))),
+    })
+}
+
 #[derive(PartialEq, Properties)]
 pub struct ProgramFormProps {
     pub given: ShareTarget,
@@ -103,19 +117,20 @@ pub fn ProgramForm(props: &ProgramFormProps) -> Html {
     let language = use_page_context().language;
     let ProgramFormProps { given, draft } = props;
     let program = &draft.program;
-    let means = TaskRestrictions { program: Some(program.faults()), ..TaskRestrictions::default() };
     let solution = Some(program.solution.trim().to_owned()).filter(|link| !link.is_empty());
     let goal = use_goal(solution.clone(), language);
-    let refused = goal.as_ref().and_then(|goal| goal.clone().err());
-    let task = goal.and_then(Result::ok).and_then(|goal| {
+    let link = goal.clone().and_then(Result::ok).and_then(|goal| {
         // The task's words do not matter for the check.
-        let question = TaskDraft::default().question(goal.clone(), means);
-        let question = Question { text: "-".to_owned(), ..question };
-        Some((goal, question.in_link(&given.link)?))
+        let question = TaskDraft::default().question(goal, program.restrictions(TaskWorlds::NONE));
+        Question { text: "-".to_owned(), ..question }.in_link(&given.link)
     });
-    let link = task.as_ref().map(|(_, link)| link.clone());
     let solved = use_attempt_result(solution, link.clone(), language);
     let begun = use_attempt_result(Some(given.link.to_string()), link, language);
+    let task = goal.and_then(|goal| match goal {
+        Ok(goal) => checked_task(draft, &goal, [solved, begun], language),
+        Err(why) => Some(Err(why)),
+    });
+
     let fault_checkbox = |(nth, (title, _)): (usize, &(Phrase, FaultBudget))| {
         let onset =
             update_draft_callback(draft, move |draft, is_on| draft.program.tolerates[nth] = is_on);
@@ -132,18 +147,11 @@ pub fn ProgramForm(props: &ProgramFormProps) -> Html {
                 <legend>{ TOLERATED_FAULTS.say(language) }</legend>
                 { for FAULT_BUDGET_PRESETS.iter().enumerate().map(fault_checkbox) }
             </fieldset>
-            { match (&task, solved, begun) {
+            { match task {
                 _ if program.solution.trim().is_empty() => status_line(INCOMPLETE.say(language)),
-                _ if refused.is_some() => html! { <p class="warning" role="status">{ refused }</p> },
-                (Some(_), Some(Err(why)), _) => html! { <p class="warning" role="status">{ why }</p> },
-                (Some(_), Some(Ok(_)), Some(Ok(_))) => {
-                    html! { <p class="warning" role="status">{ ALREADY_SOLVED.say(language) }</p> }
-                }
-                (Some((goal, _)), Some(Ok(worlds)), Some(Err(_))) => {
-                    let means = TaskRestrictions { worlds, ..means };
-                    render_question_url(given, draft.question(goal.clone(), means), &given.link, INCOMPLETE.say(language))
-                }
-                _ => status_line(TRYING.say(language)),
+                None => status_line(TRYING.say(language)),
+                Some(Err(why)) => html! { <p class="warning" role="status">{ why }</p> },
+                Some(Ok(task)) => render_question_url(given, task, &given.link, INCOMPLETE.say(language)),
             } }
         </>
     }
@@ -176,4 +184,29 @@ fn use_goal(solution: Option<String>, language: Language) -> Option<Result<Strin
         }
     });
     (*goal).clone()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bivalent_wire::{QuestionKind, World};
+
+    #[test]
+    fn link_of_a_new_task_has_the_worlds_that_its_solution_passed() {
+        let mut worlds = TaskWorlds::NONE;
+        worlds.insert(World::from_name("down.1").expect("a world"));
+        let task_for = |starter| {
+            let grades = [Some(Ok(worlds)), starter];
+            checked_task(&TaskDraft::default(), "termination is holds", grades, Language::English)
+        };
+
+        assert_eq!(task_for(None), None, "the starter is still being checked");
+        assert_eq!(task_for(Some(Ok(worlds))), Some(Err(ALREADY_SOLVED.en.to_owned())));
+
+        let task = task_for(Some(Err("unfinished".to_owned()))).expect("checked").expect("a task");
+        let link = Question { text: "Agree".to_owned(), ..task }.in_link("#v1/own?n=3");
+        let read = Question::of_link(&link.expect("a link")).expect("readable").expect("a task");
+        let QuestionKind::Task(task) = read.asks else { panic!("it is no task") };
+        assert_eq!(task.means.worlds, worlds);
+    }
 }
