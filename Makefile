@@ -66,6 +66,7 @@ manual:
 dist:
 	@bash tools/build/dist.sh --packages
 
+# With CARGO_PROFILE_RELEASE_PANIC=unwind, the benchmarks share the build of the command.
 bench:
 	@cargo bench --locked --features cluster --bench '*'
 	@bash tools/build/dist.sh

@@ -3,6 +3,9 @@
 //! Each target is a ratio to a bare event queue in the same run. The best of a few rounds counts,
 //! because other load on the machine can only make a round slower.
 //!
+//! An event costs 9.8 bare events in Paxos, 31 with the event log, 12.4 with logical clocks, and 47
+//! in PBFT.
+//!
 //! PBFT spends about 40% of its time allocating, copying and freeing, and 12% on SHA-256.
 
 use bivalent::protocols::{AnyProcess, AnyProtocol};
