@@ -48,6 +48,17 @@ test("the letters of neighbouring stops stay apart, and each leads to its step",
   await until(async () => (await letterBoxes(page)).length === 1, "only the current stop to keep its letter");
 });
 
+test("a picture grows with its frame, and stays whole", async (t) => {
+  const page = await openPlayer(t, "#v1/paxos?at=12&fig-view=stage", { viewport: { width: 1280, height: 720 } });
+  const drawing = page.locator(".picture > svg");
+  const scale = () => drawing.evaluate((it) => it.getScreenCTM().a);
+  await until(async () => (await scale()) > 1.35, "a magnified picture");
+  assert.ok(await isInView(drawing));
+
+  await page.setViewportSize({ width: 700, height: 720 });
+  await until(async () => Math.abs((await scale()) - 1) < 0.01, "the natural size");
+});
+
 test("on a phone, the player follows the picture that is changing", async (t) => {
   const link = "#v1/pbft?name=opening&do=5:crash.0;26:ask.4.put-a.7&at=99&fig-view=stage,phases";
   const page = await openPlayer(t, link, { viewport: PHONE });

@@ -49,9 +49,10 @@ function createViewport(main, picture) {
     const footer = main.getBoundingClientRect().bottom - below - picture.getBoundingClientRect().bottom;
     const [width, height] = layout.size;
     const isDiagram = layout.namesHeight > 0;
-    const widest = Math.min(main.clientWidth / width, 1);
     // Other pictures have their names everywhere, so they are shown whole if possible.
     const roomOnScreen = part && !isDiagram ? Math.min(room, part.screen - footer) : room;
+    // A picture grows only as far as it stays whole.
+    const widest = Math.min(main.clientWidth / width, Math.max(roomOnScreen / height, 1));
     const isWhole = roomOnScreen / height >= widest * (isDiagram ? MIN_DIAGRAM_SCALE : MIN_SCALE);
     const scale = isWhole ? Math.min(widest, roomOnScreen / height) : widest;
     const kept = isDiagram ? MIN_SHARE * (part?.screen ?? 0) : Math.min(height * scale, roomOnScreen);
