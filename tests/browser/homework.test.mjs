@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { phone } from "./support/story.mjs";
+import { phone, runView } from "./support/story.mjs";
 import { chromium } from "./support/support.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -41,6 +41,15 @@ test("the base and width of Pastry are inferred, and each hop shows its entry", 
   assert.deepEqual(await page.locator(".hop .used .digits b").allTextContents(), ["d", "d4", "d46"]);
   await button(page, "Tables").click();
   await page.locator(".inspector caption", { hasText: "Leaf set" }).waitFor();
+});
+
+test("the route of a later request does not have the tables of a crashed node below it", async (t) => {
+  const { open } = await chromium(t);
+  const ids = "0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300";
+  const page = await open(`#v1/pastry?n=12&ids=${ids}&do=ask.1.put.2211;20:crash.6;ask.1.get.1021&at=30`, { simple: true, reducedMotion: "reduce" });
+  await page.locator(".route-title", { hasText: "1021" }).waitFor();
+  assert.deepEqual((await runView(page)).overlay.cited, [6], "the lost key cites its holder");
+  assert.deepEqual(await page.locator(".route-panel caption", { hasText: "2210:" }).allTextContents(), []);
 });
 
 test("a single node shows its fingers at once", async (t) => {
