@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./support/axe.mjs";
-import { COURSE, beat, core, goToPart, part, playPart } from "./support/lesson.mjs";
+import { COURSE, IPHONE, beat, core, goToPart, part, playPart } from "./support/lesson.mjs";
 import { FINGER, MOUSE, challengeOf, makeMove, settle, win } from "./support/moves.mjs";
 import { NOT_IN_DRAFT, chromium, sample, until } from "./support/support.mjs";
 
 const DESK = { viewport: { width: 1440, height: 900 } };
-const PHONE = { viewport: { width: 390, height: 664 }, touch: true };
+const PHONE = { viewport: { width: 390, height: 664 }, ...IPHONE };
 
 /** Losing moves, by challenge. */
 const MISTAKES = {
@@ -119,7 +119,7 @@ test("the numbered parts alone finish the course", async (t) => {
 
 test("an opening's diagram follows the language, and a closing's buttons fit 360 px", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=clocks", { viewport: { width: 360, height: 664 }, touch: true, reducedMotion: "reduce" });
+  const page = await open("?lesson=clocks", { viewport: { width: 360, height: 664 }, ...IPHONE, reducedMotion: "reduce" });
   await page.getByText("Lesson 1 of 10").waitFor();
   const firstName = () => page.evaluate(async () => (await globalThis.bivalent.view())?.processes[0].name);
 

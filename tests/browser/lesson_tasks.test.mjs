@@ -2,14 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { focusAsSafari } from "./support/hand.mjs";
-import { beat, beats, idle, nextPart, openTab, playPart } from "./support/lesson.mjs";
+import { IPHONE, beat, beats, idle, nextPart, openTab, playPart } from "./support/lesson.mjs";
 import { MOUSE, win } from "./support/moves.mjs";
 import { act, handle, runView } from "./support/story.mjs";
 import { chromium, sample, until } from "./support/support.mjs";
 
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
-const PHONE = { viewport: { width: 390, height: 664 }, touch: true, before: focusAsSafari };
+const PHONE = { viewport: { width: 390, height: 664 }, ...IPHONE };
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).last().click();
 const isSolved = async (page) => (await page.locator(".met", { hasText: "Done!" }).count()) > 0;

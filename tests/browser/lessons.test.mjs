@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./support/axe.mjs";
 import { click } from "./support/hand.mjs";
-import { beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./support/lesson.mjs";
+import { IPHONE, beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./support/lesson.mjs";
 import { chooseTab, headerTab, openList } from "./support/navigation.mjs";
 import { NOT_IN_DRAFT, chromium, firefox, patience, sample, until } from "./support/support.mjs";
 
@@ -95,11 +95,11 @@ test("a lesson that there is not is told, and the page works without it", async 
 
 test("a lesson can be read by everybody, at every size, in both themes and languages", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
-  for (const [theme, language, viewport, touch] of [
-    ["light", "en", { width: 1440, height: 900 }, false],
-    ["dark", "zh-CN", { width: 390, height: 844 }, true],
+  for (const [theme, language, viewport, device] of [
+    ["light", "en", { width: 1440, height: 900 }, {}],
+    ["dark", "zh-CN", { width: 390, height: 844 }, IPHONE],
   ]) {
-    const options = { theme, language, viewport, touch, reducedMotion: "reduce" };
+    const options = { theme, language, viewport, ...device, reducedMotion: "reduce" };
     const page = await open("?lesson=consensus&beat=uniform", options);
     await page.locator(".answer").first().click();
     await page.locator(".reveal").waitFor();
@@ -126,14 +126,14 @@ const places = (page) =>
     });
   });
 
-for (const [viewport, touch, lesson, language] of sample([
-  [{ width: 1440, height: 900 }, false, "snapshot", "en"],
-  [{ width: 1440, height: 900 }, false, "time", "zh-Hans"],
-  [{ width: 390, height: 844 }, true, "faults", "zh-Hans"],
+for (const [viewport, device, lesson, language] of sample([
+  [{ width: 1440, height: 900 }, {}, "snapshot", "en"],
+  [{ width: 1440, height: 900 }, {}, "time", "zh-Hans"],
+  [{ width: 390, height: 844 }, IPHONE, "faults", "zh-Hans"],
 ], 3)) {
   test(`a lesson from beat to beat: nothing that is pressed moves, and each opens as a free run (${lesson}, ${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);
-    const options = { viewport, touch, reducedMotion: "reduce" };
+    const options = { viewport, ...device, reducedMotion: "reduce" };
     const page = await open(`?lang=${language}&lesson=${lesson}&beat=1`, options);
     let first;
     const written = beats(lesson, language);
@@ -162,7 +162,7 @@ for (const [viewport, touch, lesson, language] of sample([
 
 test("what is revealed comes into view, also on a phone", async (t) => {
   const { open } = await chromium(t);
-  const options = { viewport: { width: 390, height: 844 }, touch: true, reducedMotion: "reduce" };
+  const options = { viewport: { width: 390, height: 844 }, ...IPHONE, reducedMotion: "reduce" };
   const page = await open("?lesson=clocks&beat=converse", options);
   await page.locator(".answer").last().click();
   await page.locator(".reveal").waitFor();
@@ -179,7 +179,7 @@ test("what is revealed comes into view, also on a phone", async (t) => {
 
 test("a phone shows the question above the picture, which keeps its size while the run plays", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?lesson=log&beat=comes-back", { viewport: { width: 390, height: 664 }, touch: true });
+  const page = await open("?lesson=log&beat=comes-back", { viewport: { width: 390, height: 664 }, ...IPHONE });
   await page.locator(".log-grid").waitFor();
   const box = (selector) => page.locator(selector).first().boundingBox();
   const [question, card, room, row] = await Promise.all([".prediction > .prose", ".card", ".log-grid-room", '[data-replica="3"]'].map(box));
@@ -254,7 +254,7 @@ test("on a phone the witness that a lesson speaks of is in sight", NOT_IN_DRAFT,
   const { open } = await chromium(t);
   const opened = async (language) => {
     const page = await open("?lesson=keys&beat=6", {
-      reducedMotion: "reduce", viewport: { width: 390, height: 844 }, touch: true, language,
+      reducedMotion: "reduce", viewport: { width: 390, height: 844 }, ...IPHONE, language,
     });
     await page.locator(".lesson-beat fieldset button").first().tap();
     await page.locator(".status-line .chip").waitFor();
@@ -299,7 +299,7 @@ test("what a broken promise shows of itself can be pressed beside a lesson", asy
 
 test("a lookup in hand can be sent on with a thumb, beside the lesson", async (t) => {
   const { open } = await chromium(t);
-  const options = { viewport: { width: 390, height: 844 }, touch: true, reducedMotion: "reduce" };
+  const options = { viewport: { width: 390, height: 844 }, ...IPHONE, reducedMotion: "reduce" };
   const page = await open("?lesson=keys&beat=by-hand", options);
   await beat(page, "You choose the hops");
   for (const node of [846, 823, 824]) await page.locator(`.hand .entry[data-node="${node}"]`).first().tap();
@@ -439,7 +439,7 @@ test("after the last step the challenges and the other lessons are offered", asy
 
 test("no line begins with the mark that follows a formula or a link to a step", async (t) => {
   const { open } = await chromium(t);
-  const options = { viewport: { width: 390, height: 844 }, touch: true, reducedMotion: "reduce" };
+  const options = { viewport: { width: 390, height: 844 }, ...IPHONE, reducedMotion: "reduce" };
   const page = await open("?lang=zh-Hans&lesson=liars&beat=4", options);
   await beat(page, "那就把法定人数加大");
   await playPart(page);

@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { useTool } from "./support/frame.mjs";
+import { IPHONE } from "./support/lesson.mjs";
 import { openScenario } from "./support/navigation.mjs";
-import { opened } from "./support/story.mjs";
+import { handle, opened, runView } from "./support/story.mjs";
 import { chromium, sample, until } from "./support/support.mjs";
 
 /** The least part of the screen's height that a text has. */
@@ -24,7 +25,7 @@ for (const viewport of sample(SIZES, 3)) {
       ["registers&beat=timeout", ".lab-room"],
       ["keys&beat=6", "canvas.over"],
     ]) {
-      const options = { viewport, touch: true, reducedMotion: "reduce", language };
+      const options = { viewport, ...IPHONE, reducedMotion: "reduce", language };
       const page = await open(`?lesson=${lesson}`, options);
       await page.locator(".lesson-beat h1").waitFor();
       await page.locator(picture).first().waitFor();
@@ -52,7 +53,7 @@ for (const viewport of sample(SIZES, 3)) {
 test("what is still to be done stays in sight", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=adversary&beat=4", {
-    viewport: SIZES[0], touch: true, reducedMotion: "reduce",
+    viewport: SIZES[0], ...IPHONE, reducedMotion: "reduce",
   });
   const state = page.locator(".task-state");
   await until(async () => /0 of 3/.test(await state.innerText()), "the rounds that are to pass");
@@ -120,4 +121,48 @@ test("on a short phone, no text of Pastry's route is under 10 pixels", async (t)
     return zoom * Math.min(...texts.map((it) => parseFloat(getComputedStyle(it).fontSize)));
   });
   assert.ok(smallest >= 9.95 && smallest < 30, `${smallest} px`);
+});
+
+test("a short phone has the speed and Start over in its menu, and a tall one beside the timeline", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?algorithm=raft", { ...SHORT_PHONE, ...IPHONE, simple: true });
+  const [track, menu] = [page.locator(".card-track"), page.locator(".top-menu")];
+  const speed = (place) => place.getByRole("combobox", { name: "Speed" });
+  const startOver = (place) => place.getByRole("button", { name: "Start over" });
+  const counts = (place) => Promise.all([speed(place).count(), startOver(place).count()]);
+  const hasMoves = async () => (await runView(page)).screen.acted.length > 0;
+
+  await handle(page, 0).tap();
+  await until(hasMoves, "the crash");
+  assert.deepEqual(await counts(track), [0, 0]);
+  await page.locator(".top-more").tap();
+  assert.ok((await menu.getByText("Speed").boundingBox()).width > 20, "the list has a visible label");
+  await speed(menu).selectOption({ label: "Slow" });
+  await startOver(menu).tap();
+  await menu.waitFor({ state: "hidden" });
+  await until(async () => !(await hasMoves()), "the opening");
+
+  await page.setViewportSize(SIZES[0]);
+  assert.equal(await speed(track).inputValue(), "0");
+  assert.deepEqual(await counts(track), [1, 1]);
+  await page.locator(".top-more").tap();
+  await menu.waitFor();
+  assert.deepEqual(await counts(menu), [0, 0]);
+});
+
+test("a label without room appears under a mouse, but does not stay after a tap", async (t) => {
+  const { open } = await chromium(t);
+  const options = { viewport: { width: 390, height: 720 }, reducedMotion: "reduce", simple: true };
+  const visibility = (page) => page.locator('[data-process="0"] .on-demand').evaluate((it) => getComputedStyle(it).visibility);
+
+  const desk = await opened(open, "?algorithm=pastry", options);
+  await handle(desk, 0).hover();
+  assert.equal(await visibility(desk), "visible");
+
+  const phone = await opened(open, "?algorithm=pastry", { ...options, touch: true });
+  await handle(phone, 0).tap();
+  await phone.locator('[data-process="0"].is-down:hover').waitFor();
+  // The focus would hide the label too.
+  await handle(phone, 0).blur();
+  assert.equal(await visibility(phone), "hidden");
 });

@@ -1,6 +1,7 @@
 // Reads the lessons' sources, and moves through a lesson in the page.
 
 import { readFileSync, readdirSync } from "node:fs";
+import { focusAsSafari } from "./hand.mjs";
 import { chooseTab } from "./navigation.mjs";
 import { patience, until } from "./support.mjs";
 
@@ -9,6 +10,9 @@ const folder = new URL("../../../www/lessons/", import.meta.url);
 export const LESSONS = readdirSync(folder);
 
 export const COURSE = ["clocks", "registers", "failures", "consensus", "paxos", "adversary", "log", "liars", "keys", "slices"];
+
+/** The options of a touch screen whose buttons take no focus, as on an iPhone. */
+export const IPHONE = { touch: true, before: focusAsSafari };
 
 /** Returns the parts of a lesson: name, title, role, run or challenge, and Markdown source. */
 export function beats(lesson, language = "en") {
