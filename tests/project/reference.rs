@@ -245,7 +245,6 @@ fn request_rows(protocol: AnyProtocol) -> Vec<[String; 2]> {
 fn protocol_section(
     protocol: AnyProtocol,
     title: &str,
-    rules: &str,
     parameters: &SharedRows<4>,
     requests: &SharedRows<2>,
 ) -> String {
@@ -259,7 +258,6 @@ fn protocol_section(
     let separator = if about.paper.is_empty() { "" } else { ". " };
     [
         format!("\n## {title}\n\n`{}`{separator}{}\n", plain_link(about.name), about.paper),
-        format!("\nSource code: {rules}\n"),
         parameters.table_for(parameter_rows(&scenario.settings)),
         bug_table(&scenario.settings, |name, value| protocol.implied_settings(name, value)),
         requests.table_for(request_rows(protocol)),
@@ -361,7 +359,7 @@ fn protocol_tables_are_current() {
         let ManualEntry { title, description, source } =
             entry.manual.unwrap_or_else(|| panic!("{}: [manual] is missing", path.display()));
         let rules = links_to_rules(&path);
-        sections += &protocol_section(protocol, &title, &rules, &parameters, &requests);
+        sections += &protocol_section(protocol, &title, &parameters, &requests);
         let anchor = title.to_lowercase().replace('\'', "").replace(' ', "-");
         let link = plain_link(protocol.info().name);
         let name_in_app = entry.title.as_ref().map_or(protocol.info().title.en, |it| &it.en.0);

@@ -11,6 +11,18 @@
 //! answer    = ( "+" / "-" ) text [ TAB remark ]  ; "+" is correct; all correct ones must be chosen
 //! ```
 //!
+//! The restrictions are words, separated by spaces:
+//!
+//! | Word | Meaning |
+//! |---|---|
+//! | `timing` | Only delays, pauses and reordering are allowed |
+//! | `crashes.N`, `acts.N` | The maximum number of crashes, and of interventions |
+//! | `setup`, `search` | Parameters may be changed; the model checker may be used |
+//! | `program.TIMEOUTS.CRASHES.DUPLICATES` | The task is a program that tolerates these faults |
+//! | `inputs.N` | That program is also run with the set of inputs N (0 to 2) |
+//! | `down.P`, `skew.P`, `slow.P` | Also with process P (0 to 7) down, its clock ahead, or paused |
+//! | `alone.P` | That program must not reach the goal if only process P runs |
+//!
 //! With `#` the answer is typed, and the listed answers are the expected ones. Once the question is
 //! answered, the run plays to the step after `@`, or the interventions after `;` are applied. The
 //! encoding only keeps the correct answer out of plain sight: anyone can decode it.
