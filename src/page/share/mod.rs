@@ -146,6 +146,12 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
         Tab::Picture => html! { <PictureTab figure={figure.clone()} /> },
         Tab::Data => data.clone(),
     };
+
+    // The tab *Embed* says by itself what the files of a task lack.
+    let has_files = matches!(TABS[*open].0, Tab::Embed | Tab::Picture) && props.task.is_none();
+    let warnings = figure.recorded().filter(|_| has_files).into_iter().flat_map(|it| &it.warnings);
+    let warning = |text: &String| html! { <p class="share-notice">{ text.replace('`', "") }</p> };
+
     let words: Vec<AttrValue> = TABS.iter().map(|(_, name)| name.say(language).into()).collect();
     let set_open = open.setter();
     html! {
@@ -157,6 +163,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
                     // The link and the iframe of a task open it with its own pictures.
                     if props.task.is_none() || TABS[*open].0 == Tab::Picture { { props.pictures.clone() } }
                     if let Some(notice) = props.notice { <p class="share-notice">{ notice.say(language) }</p> }
+                    { for warnings.map(warning) }
                 </div>
             }
         </div>

@@ -1,5 +1,6 @@
 //! Collects the warnings that an author should see before publishing a run or its figure.
 
+use super::MAX_STEPS;
 use crate::{Document, what_if};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::LinkFragment;
@@ -66,6 +67,16 @@ pub fn figure_warnings(link: &str, at: Option<u32>, language: Language) -> Vec<E
     session.seek(end.max(run_end));
     let run = session.view(language);
     let mut warnings = run_warnings(&run, language);
+    let last = end.min(run.step);
+    if scenario.figure.from.is_none() && last > MAX_STEPS {
+        let first = last - MAX_STEPS;
+        let text = say!(
+            language,
+            "This run is too long for one figure, which leaves out everything before step {first}. To choose the steps, set `from` and `to` in the editor, or `fig-from` and `fig-to` in the link.",
+            "这次运行太长，插图省略了第 {first} 步之前的内容。要自选范围，请在编辑器中设置 `from` 和 `to`，或在链接中设置 `fig-from` 和 `fig-to`。"
+        );
+        warnings.push(ExportWarning { subject: WarningSubject::Run, text });
+    }
     if without_question(link) != link {
         let text = say!(
             language,
@@ -74,7 +85,7 @@ pub fn figure_warnings(link: &str, at: Option<u32>, language: Language) -> Vec<E
         );
         warnings.push(ExportWarning { subject: WarningSubject::Run, text });
     }
-    for alternative in what_if::list(link, end.min(run.step), language).unwrap_or_default().all {
+    for alternative in what_if::list(link, last, language).unwrap_or_default().all {
         let question = &alternative.what_if.question;
         let own = alternative.warnings.iter().filter(|text| !run.warnings.contains(text));
         warnings.extend(own.map(|text| ExportWarning {
