@@ -241,7 +241,7 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   await reader.locator(".stage").waitFor();
 });
 
-test("on a phone, a story opens on its title, and a tall diagram follows the run", async (t) => {
+test("on a phone, a tall diagram opens with its result in view, and follows the run", async (t) => {
   const { open } = await chromium(t);
   const options = { reducedMotion: "reduce", simple: true, viewport: { width: 390, height: 664 } };
   const page = await open("#v1/commit?n=3&bug=impatient&do=5:drop.0-4&at=8", options);
@@ -253,10 +253,9 @@ test("on a phone, a story opens on its title, and a tall diagram follows the run
     });
 
   const word = (text) => page.locator(".story-picture > svg").getByText(text, { exact: true }).first();
-  assert.equal(await isUncovered(word("aborts")), false);
-  assert.equal(await isUncovered(page.locator(".story h1")), true);
+  await until(() => isUncovered(word("aborts")), "the result");
 
-  for (const [step, text] of [[7, "Commit"], [8, "aborts"], [0, "p0"]]) {
+  for (const [step, text] of [[0, "p0"], [7, "Commit"], [8, "aborts"]]) {
     await page.evaluate((to) => globalThis.bivalent.seek(to), step);
     await until(() => isUncovered(word(text)), `"${text}" at step ${step}`);
   }

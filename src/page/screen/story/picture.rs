@@ -2,6 +2,7 @@
 
 use crate::figure::picture::{MIN_WIDTH, render_diagram, render_picture};
 use crate::overlay::embedded::EmbeddedRing;
+use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::run::diagram::DiagramWithoutStops;
 use crate::state::{Document, PageState};
@@ -61,6 +62,14 @@ pub fn StoryPicture(
         },
     );
     let now = state.run_view().map(|run| run.step).or(*frame).unwrap_or(u32::MAX);
+
+    // A tall diagram keeps its current step in view. Beside a second picture, that would hide the other.
+    use_effect_with((*diagram).as_ref().map(|diagram| (now, diagram.size)), |shown| {
+        if shown.is_some() {
+            browser::scroll_to_selector(".card-picture:only-child .current-step", ".story");
+        }
+    });
+
     let picture = match &state.document {
         Some(Document::Run(run)) => match &*diagram {
             Some(diagram) => render_diagram(diagram, run.step),
