@@ -1,4 +1,4 @@
-import type { Answer, Command, VerdictName, View } from "./embed.d.ts";
+import type { Answer, Command, RunView, VerdictStatus } from "./embed.d.ts";
 
 /** The controls that readers get: none; play, step and track; all of them. */
 export type Controls = "none" | "min" | "full";
@@ -27,8 +27,8 @@ export interface VerdictChange {
   property: string;
   /** Its name in words. */
   title: string;
-  verdict: VerdictName;
-  was: VerdictName;
+  verdict: VerdictStatus;
+  was: VerdictStatus;
   /** The reason, in a sentence. */
   why: string;
 }
@@ -73,7 +73,7 @@ export interface Asked {
   /** Carries out a command. Rejects if that is not possible. */
   command(command: Command): Promise<Answer>;
   /** The run at its present step, as data. */
-  view(): Promise<View>;
+  view(): Promise<RunView>;
   /** The address of exactly this run at this step. */
   link(): Promise<string>;
 }

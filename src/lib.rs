@@ -26,7 +26,7 @@
 //! | [`worker`] | serve the page's commands |
 //! | [`export`] | write a run as SVG, PNG, text, HTML or JSON |
 //!
-//! These paths are stable: a renamed item keeps its former name as a deprecated alias. The other re-exports exist for the tests and benchmarks, and may change.
+//! The other re-exports exist for the tests and benchmarks, and may change.
 //!
 //! # Crates
 //!
@@ -55,14 +55,13 @@
 //! | `page/` | the user interface, in Yew; it uses only `wire` and `draw` |
 //! | `web/` | entry points of the WebAssembly programs: page, embed and worker |
 
-mod deprecated;
-
-pub use bivalent_playground::worker;
-pub use bivalent_wire::{phrase, say};
+pub use bivalent_history as history;
+pub use bivalent_playground::{export, worker};
+pub use bivalent_wire as wire;
+pub use bivalent_wire::{phrase, say, words};
 
 /// Opens runs, overlays and histories from links and files.
 pub mod session {
-    pub use crate::deprecated::session::*;
     #[cfg(feature = "cli")]
     pub use bivalent_playground::{
         Cluster, EarlyStop, Network, ParallelOptions, ParallelResult, Reductions, SearchProgress,
@@ -70,65 +69,11 @@ pub mod session {
     };
     pub use bivalent_playground::{
         Condition, ConditionError, ConditionFacts, Document, Link, LinkError, MAX_STEPS, OpenError,
-        RunFileError, SavedTreeError, Session, failure_table_row, first_link, gallery, import,
-        json, link_of, open, open_at_link_step, open_at_start, plain_link, recent_events, restore,
-        salvage,
+        RunFileError, SavedTreeError, Session, first_link, gallery, import, json, link_of, open,
+        open_at_link_step, open_at_start, plain_link, recent_events, restore, salvage, task,
     };
     #[cfg(feature = "cluster")]
     pub use bivalent_playground::{DistributedSearch, VisitedSet, WorkItem};
-
-    /// Grades a document against the task in a link.
-    pub mod task {
-        pub use crate::deprecated::session_task::*;
-        pub use bivalent_playground::task::*;
-    }
-}
-
-/// Reads histories of operations and checks their consistency.
-pub mod history {
-    pub use crate::deprecated::history::*;
-    pub use bivalent_history::*;
-
-    /// The history editor.
-    pub mod lab {
-        pub use crate::deprecated::history_lab::*;
-        pub use bivalent_history::lab::*;
-    }
-}
-
-/// The commands and views that the page and the engine exchange.
-pub mod wire {
-    pub use crate::deprecated::wire::*;
-    pub use bivalent_wire::*;
-
-    // Both globs export an `Outcome`. In the stable API, that name means `RunOutcomeView`.
-    #[allow(deprecated, reason = "only naming the deprecated alias resolves the ambiguity")]
-    pub use crate::deprecated::wire::Outcome;
-    pub use bivalent_wire::Outcome as ActionOutcome;
-
-    /// The syntax that all links share.
-    pub mod fragment {
-        pub use crate::deprecated::wire_fragment::*;
-        pub use bivalent_wire::fragment::*;
-    }
-
-    /// The commands and views of overlays.
-    pub mod overlay {
-        pub use crate::deprecated::wire_overlay::*;
-        pub use bivalent_wire::overlay::*;
-    }
-}
-
-/// Languages and localised text.
-pub mod words {
-    pub use crate::deprecated::words::*;
-    pub use bivalent_wire::words::*;
-}
-
-/// Writes a run, an overlay or a history as a file.
-pub mod export {
-    pub use crate::deprecated::export::*;
-    pub use bivalent_playground::export::*;
 }
 
 pub use bivalent_draw as draw;

@@ -22,8 +22,6 @@ async function install() {
   await cache.addAll(
     files.map(([file, integrity]) => new Request(file, { integrity, cache: "no-cache" })),
   );
-  // Versions that were kept under another kind of name can show a blank page: nobody may have to stay.
-  if ((await oldVersions()).some((name) => /^bivalent-[0-9a-f]{12}$/.test(name))) skipWaiting();
 }
 
 /** The caches of this copy of the page: those that hold it. */

@@ -2,7 +2,7 @@
 //! of a sentence.
 
 use bivalent_playground::{Document, Link, LinkError, catalog, gallery};
-use bivalent_wire::fragment::{unseal, without_final_punctuation};
+use bivalent_wire::fragment::{query_value, unseal, without_final_punctuation};
 use bivalent_wire::words::Language::English;
 
 /// Returns the link that an address stands for. Any other text is returned unchanged.
@@ -13,7 +13,7 @@ pub fn link_of_address(address: String) -> String {
     let address = unseal(&address);
 
     let trimmed = without_final_punctuation(address.trim());
-    if let Some(link) = algorithm_name(trimmed).and_then(opening_link) {
+    if let Some(link) = algorithm_name(trimmed).and_then(|name| opening_link(&name)) {
         return link;
     }
 
@@ -35,18 +35,17 @@ fn names_protocol(link: &str) -> bool {
 }
 
 /// Returns the name in `bully`, `#raft`, `#v1/2pc` or `?algorithm=raft`.
-fn algorithm_name(address: &str) -> Option<&str> {
+fn algorithm_name(address: &str) -> Option<String> {
     if is_bare_name(address) {
-        return Some(address);
+        return Some(address.to_owned());
     }
 
-    let (page, fragment) = address.split_once('#').unwrap_or((address, ""));
+    let fragment = address.split_once('#').map_or("", |(_, fragment)| fragment);
     if fragment.is_empty() {
-        let (_, query) = page.split_once('?')?;
-        let value = |key| query.split('&').find_map(|field| field.strip_prefix(key));
+        let value = |name| query_value(address, name);
         // Beside a lesson or an exercise, the name only selects the header.
-        let has_other_subject = value("lesson=").or(value("exercise=")).is_some();
-        return value("algorithm=").filter(|_| !has_other_subject);
+        let has_other_subject = value("lesson").or(value("exercise")).is_some();
+        return value("algorithm").filter(|_| !has_other_subject);
     }
 
     let name = fragment.strip_prefix("v1/").unwrap_or(fragment).trim_matches('/');
@@ -55,7 +54,7 @@ fn algorithm_name(address: &str) -> Option<&str> {
     }
 
     // `#v1/raft` is a link of its own, whose run is not the algorithm's opening.
-    (!names_protocol(address)).then_some(name)
+    (!names_protocol(address)).then(|| name.to_owned())
 }
 
 fn opening_link(name: &str) -> Option<String> {

@@ -1,12 +1,13 @@
 //! Formats an error or a warning as compilers do: with its file, line and column, and its source.
 
-use super::text::{replace_controls, width};
+use super::text::replace_controls;
 use bivalent_playground::notation::fences::Fence;
 use bivalent_protocols::own::{compile_errors, compile_warnings};
 use bivalent_wire::DiagnosticView;
 use bivalent_wire::block::{BlockError, starts_program};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::words::Language;
+use unicode_width::UnicodeWidthStr;
 
 /// The length above which a line is not quoted. Such a line is usually a link.
 const MAX_QUOTED_CHARS: usize = 200;
@@ -25,7 +26,7 @@ pub fn format(name: &str, source: &str, diagnostic: &DiagnosticView) -> String {
 
     let before: String = code.chars().take((*column as usize).saturating_sub(1)).collect();
     let margin = " ".repeat(line.to_string().len());
-    let indent = " ".repeat(width(&before));
+    let indent = " ".repeat(before.width());
     format!("{message}\n {line} | {code}\n {margin} | {indent}^")
 }
 

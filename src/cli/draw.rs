@@ -1,7 +1,7 @@
 //! `draw`: draws a run's space-time diagram, an overlay network's ring or a history's timeline.
 
 use super::export::open_document;
-use super::{CommandResult, files, text};
+use super::{CommandResult, files};
 use bivalent_draw::{MAX_VISIBLE_STEPS, render_history_svg, render_sketch_svg};
 use bivalent_playground::export::{export_overlay, session_svg};
 use bivalent_playground::{Document, recent_events};
@@ -23,7 +23,7 @@ pub struct Arguments {
     svg: Option<Option<PathBuf>>,
     /// The last step to draw [default: the link's `at`, or else the end of the run, up to step
     /// 1000]
-    #[arg(long, value_name = "STEP", value_parser = text::parse_steps)]
+    #[arg(long, value_name = "STEP")]
     pub to: Option<u32>,
     /// Colour theme
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]

@@ -3,7 +3,7 @@
 use super::draw::{axis_parser, theme_parser};
 use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
-use super::{CommandResult, files, text};
+use super::{CommandResult, files};
 use bivalent_playground::export::{
     ExportWarning, Film, export, export_figure, export_history, export_overlay, figure_warnings,
     rasterize, run_warnings,
@@ -36,7 +36,7 @@ pub struct Arguments {
     out: Option<PathBuf>,
     /// The last step of a run to export; a figure's own range takes precedence [default: the link's
     /// `at`, or else the end of the run, up to step 1000]
-    #[arg(long, value_name = "STEP", value_parser = text::parse_steps)]
+    #[arg(long, value_name = "STEP")]
     pub to: Option<u32>,
     /// Colour theme of images and HTML pages
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]

@@ -20,7 +20,7 @@ pub struct Arguments {
     /// The run: a URL, the part after its #, or a file
     pub link: String,
     /// The step to stop at [default: the link's `at`, or else the end of the run, up to step 1000]
-    #[arg(long, value_name = "STEP", value_parser = text::parse_steps)]
+    #[arg(long, value_name = "STEP")]
     to: Option<u32>,
     #[command(flatten)]
     format: OutputFormat,

@@ -29,7 +29,7 @@ pub struct Arguments {
     #[arg(long, value_name = "I/N")]
     shard: Option<Shard>,
     /// Maximum number of steps per run [default: the link's `at`, or else 2000]
-    #[arg(long, value_name = "N", value_parser = text::parse_steps)]
+    #[arg(long, value_name = "N")]
     steps: Option<u32>,
     #[command(flatten)]
     format: OutputFormat,

@@ -1,13 +1,14 @@
 //! Plain-text formatting: columns, numbers and JSON.
 
 use std::borrow::Cow;
+use unicode_width::UnicodeWidthStr;
 
 /// Aligns rows in columns, indented by `indent` spaces. Rows may differ in length, and the last
 /// cell of a row is not padded.
 pub fn align_columns(indent: usize, rows: &[Vec<String>]) -> String {
     let widest = |column: usize| {
         let padded = rows.iter().filter(|row| column + 1 < row.len());
-        padded.map(|row| width(&row[column])).max().unwrap_or(0)
+        padded.map(|row| row[column].width()).max().unwrap_or(0)
     };
     let widths: Vec<usize> =
         (0..rows.iter().map(Vec::len).max().unwrap_or(0)).map(widest).collect();
@@ -19,16 +20,11 @@ fn line(indent: usize, row: &[String], widths: &[usize]) -> String {
     for (i, cell) in row.iter().enumerate() {
         line += cell;
         if i + 1 < row.len() {
-            line += &" ".repeat(widths[i].saturating_sub(width(cell)) + 2);
+            line += &" ".repeat(widths[i].saturating_sub(cell.width()) + 2);
         }
     }
     line.truncate(line.trim_end().len());
     line + "\n"
-}
-
-/// Returns the width of `text` in terminal columns. Chinese characters take two.
-pub fn width(text: &str) -> usize {
-    text.chars().map(|c| if c >= '\u{2e80}' { 2 } else { 1 }).sum()
 }
 
 /// Formats virtual time, as in `137.250 ms`.
@@ -57,15 +53,6 @@ pub fn escape_controls(text: &str) -> Cow<'_, str> {
         }
     }
     Cow::Owned(escaped)
-}
-
-/// Parses a number of steps from an option.
-///
-/// # Errors
-/// Returns a message with the allowed range.
-pub fn parse_steps(text: &str) -> Result<u32, String> {
-    let most = u32::MAX;
-    text.parse().map_err(|_| format!("expected a whole number between 0 and {most}"))
 }
 
 /// Parses a size such as `500M` or `1.5GiB`. The units are powers of 1024, and a whole number

@@ -40,5 +40,5 @@ pub use scene::styles::shapes::{
     shape_style,
 };
 pub use scene::svg::escape as escape_markup;
-pub use scene::text::{MIN_FONT_SIZE, capitalized, sentence_case, text_width};
+pub use scene::text::{MIN_FONT_SIZE, sentence_case, text_width};
 pub use scene::wrap::{max_text_width, wrap_text};

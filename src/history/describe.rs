@@ -114,12 +114,6 @@ impl RecordedHistory {
         }
     }
 
-    /// See [`Self::describe_action`].
-    #[deprecated = "renamed to `describe_action`"]
-    pub fn deed(&self, index: usize, language: Language) -> String {
-        self.describe_action(index, language)
-    }
-
     /// Describes an operation with its client and, if it has one, its key.
     pub fn told(&self, index: usize, language: Language) -> String {
         let client = self.client(index, language);

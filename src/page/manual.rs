@@ -39,7 +39,7 @@ impl ManualPage {
             | Command::Edit { .. } => Self::Interventions,
             Command::Set { .. } => Self::Parameters,
             Command::Overlay(_) => Self::Overlays,
-            Command::Explore { .. } | Command::Search { .. } => Self::Search,
+            Command::Search { .. } => Self::Search,
             Command::Export { .. } | Command::Figure { .. } => Self::Exports,
             Command::Import { .. } => Self::Imports,
             Command::Program { .. } => Self::Programs,

@@ -104,8 +104,7 @@ impl SmallWorker {
                 let furthest = self.moved.map_or(step, |(furthest, _)| furthest.max(step));
                 self.moved = Some((furthest, step));
             }
-            Command::Retry { .. }
-            | Command::Overlay(OverlayCommand::Outline | OverlayCommand::Look { .. }) => {}
+            Command::Overlay(OverlayCommand::Outline | OverlayCommand::Look { .. }) => {}
             _ if command.opens() => (self.journal, self.moved) = (vec![command], None),
             _ if command.moves() || matches!(command, Command::Assume { .. }) => {
                 self.record_moves();

@@ -34,9 +34,7 @@ pub use course::{challenge, exercises, lesson, task};
 pub use error::OpenError;
 #[cfg(feature = "cli")]
 pub use gallery::failure_tables;
-pub use gallery::{
-    catalog, failure_table_row, first_link, gallery, plain_link, read_glossary, search_indexes,
-};
+pub use gallery::{catalog, first_link, gallery, plain_link, read_glossary, search_indexes};
 pub use notation::block::{main_blocks, to_block, without_hidden_events};
 pub use opened::Document;
 pub use session::{

@@ -5,10 +5,8 @@ use crate::error::OpenError;
 use crate::undelivered::undelivered;
 use bivalent_draw::Timestamps;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
-use bivalent_engine::run::{InputError, ProtocolText, RunError, Scenario, TimeMachine};
+use bivalent_engine::run::{ProtocolText, RunError, Scenario, TimeMachine};
 use bivalent_engine::sim::{Action, ProcessId};
-#[cfg(feature = "cli")]
-use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
 use bivalent_modelcheck::{Driver, ExhaustiveSearch, PausedProof, explore::Limits, flp};
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::diagram::trace::Trace;
@@ -20,10 +18,9 @@ use bivalent_wire::figure::Figure;
 use bivalent_wire::search::series::{SearchPlan, ShownFinding};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
-    BranchComparison, Counterexample, DiagnosticView, EventBatch, EventView, ExplorationStatus,
-    FaultBudget, GraphView, MessageMatrix, Move, OperationView, RoundResult, RunView, RunWarning,
+    Counterexample, DiagnosticView, EventBatch, EventView, ExplorationStatus, FaultBudget,
+    GraphView, MessageMatrix, Move, OperationView, RoundResult, RunView, RunWarning,
     SearchAssumptions, SearchRound, SearchScope, SearchTarget, SideBySideRun, StopCondition,
-    ValenceView,
 };
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -493,12 +490,7 @@ impl Session {
     /// Explains an error with the run's names, unless it quotes what the user typed.
     pub(crate) fn explain(&self, error: &RunError, language: Language) -> String {
         let text = error.explain(language);
-        match error {
-            RunError::Refused(_) | RunError::Input(InputError::Notation { .. }) => {
-                self.with_names(text)
-            }
-            _ => text,
-        }
+        if matches!(error, RunError::Refused(_)) { self.with_names(text) } else { text }
     }
 
     /// Returns the names of proposed values, by number. A value past the end has none.
@@ -562,29 +554,10 @@ impl Session {
         self.run.memory_limit_warning(language)
     }
 
-    /// Compares two branches (alternative executions) of the run.
-    ///
-    /// # Errors
-    /// If either id is unknown.
-    pub fn compare(
-        &self,
-        left: u32,
-        right: u32,
-        language: Language,
-    ) -> Result<BranchComparison, RunError> {
-        self.run.compare_branches(left, right, language)
-    }
-
     /// Runs this scenario and the matching scenario of another protocol, for comparison. Empty if
     /// there is no matching scenario.
     pub fn side_by_side(&self, language: Language) -> Vec<SideBySideRun> {
         self.run.run_side_by_side(language)
-    }
-
-    /// Reruns the simulation from `step` with several random schedules. Returns (runs that violate
-    /// `property`, total runs).
-    pub fn retry(&mut self, property: &str, step: u32) -> (u32, u32) {
-        self.run.count_violating_schedules(property, step)
     }
 
     /// Returns the warnings about the user's program, if the run has one.
@@ -714,26 +687,6 @@ impl Session {
     /// states to determine their valencies. Call it again while [`GraphView::is_searching`] is true.
     pub fn graph(&mut self, more: u32, language: Language) -> GraphView {
         self.graph.get_or_insert_default().advance(&self.run, more, language)
-    }
-
-    /// Predicts, for each process, which value is decided if that process goes silent. With
-    /// `advise`, also returns a next step that keeps both decisions reachable (bivalent).
-    pub fn foresee(&self, advise: bool) -> ValenceView {
-        flp::estimate_valence(&self.run, advise)
-    }
-
-    /// Sets the search order and the state-space reductions of the next [`Session::explore`], and
-    /// returns the reductions that apply.
-    #[cfg(feature = "cli")]
-    pub fn plan(
-        &mut self,
-        sought: SearchTarget,
-        faults: FaultBudget,
-        plan: SearchStrategy,
-    ) -> Result<Reductions, Phrase> {
-        let (exploration, reductions) = self.driver().start_with_strategy(sought, faults, plan)?;
-        self.exploration = Some(exploration);
-        Ok(reductions)
     }
 
     /// Describes which of the allowed `faults` a search can inject in this run.

@@ -9,9 +9,7 @@ use crate::challenge::{Challenge, HistoryChallenge, NOT_ALLOWED};
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
 use crate::notation::block::TextChecker;
 use crate::parts::{HISTORIES, OVERLAYS, RUNS};
-use crate::{
-    Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task, what_if,
-};
+use crate::{Condition, Document, Link, OpenError, Session, gallery, task, what_if};
 use bivalent_engine::run::RunError;
 use bivalent_history::lab;
 use bivalent_protocols::own::compile_errors;
@@ -168,7 +166,6 @@ impl Worker {
     pub(crate) fn execute(&mut self, command: Command) -> Result<Answer, String> {
         let language = self.language;
         match command {
-            Command::Fail { row } => Ok(Answer::Failures(failure_table_row(row, language))),
             Command::List => Ok(Answer::Gallery(gallery(language))),
             Command::Import { text } => {
                 bivalent_history::check_encoding(&text).map_err(|error| error.explain(language))?;
@@ -197,10 +194,6 @@ impl Worker {
                 task::outcome(self.opened()?, until, language).map(Answer::Outcome)
             }
 
-            Command::Explore { sought, faults, more } => {
-                let explored = self.run()?.explore(sought, faults, more, language);
-                explored.map(Answer::Explored).map_err(|why| why.say(language).to_owned())
-            }
             Command::Graph { more } => {
                 self.query(|run| Answer::Graph(Box::new(run.graph(more, language))))
             }
@@ -335,24 +328,13 @@ impl Worker {
                 self.query(|run| Answer::Events(run.events(from, to, language)))
             }
             Command::Assume { assumed } => self.update(|run| run.assume(assumed)),
-            Command::Foresee { advise } => self.query(|run| Answer::Outlook(run.foresee(advise))),
-            Command::Retry { property, step } => self.query(|run| {
-                let (violated, runs) = run.retry(&property, step);
-                Answer::Retried { violated, runs }
-            }),
             Command::Matrix => self.query(|run| Answer::Matrix(run.matrix(language))),
             Command::SideBySide => self.query(|run| Answer::SideBySide(run.side_by_side(language))),
-            Command::Compare { left, right } => {
-                let compared = self.run()?.compare(left, right, language);
-                let compared = compared.map(|compared| Answer::Comparison(Box::new(compared)));
-                compared.map_err(|error| error.explain(language))
-            }
 
             Command::Story { link, end } => {
-                let explain = |error: OpenError| error.explain(language);
-                let link = Link::read(&link).map_err(|error| explain(error.into()))?;
+                let link = Link::read(&link).map_err(|error| error.explain(language))?;
                 let story = bivalent_session::outcome::story(link.scenario, end, language);
-                Ok(Answer::Story(Box::new(story.map_err(|error| explain(error.into()))?)))
+                Ok(Answer::Story(Box::new(story.map_err(|error| error.explain(language))?)))
             }
             Command::WhatIf(WhatIfCommand::List { end }) => {
                 what_if::list_unverified(&self.link()?, end, language).map(Answer::Alternatives)
@@ -364,15 +346,13 @@ impl Worker {
 
             Command::Overlay(command) => self.query_overlay(command),
 
-            Command::Fail { .. }
-            | Command::List
+            Command::List
             | Command::Import { .. }
             | Command::Program { .. }
             | Command::Attempt { .. }
             | Command::Checklist { .. }
             | Command::Pose { .. }
             | Command::Outcome { .. }
-            | Command::Explore { .. }
             | Command::Graph { .. }
             | Command::Search { .. }
             | Command::PlanSearch
@@ -453,8 +433,7 @@ impl Worker {
 
     fn fork(&mut self, link: &str) -> Result<Answer, String> {
         let language = self.language;
-        let Link { scenario, .. } =
-            Link::read(link).map_err(|error| OpenError::from(error).explain(language))?;
+        let Link { scenario, .. } = Link::read(link).map_err(|error| error.explain(language))?;
         if scenario.protocol != self.run()?.link().scenario.protocol {
             return Err(say!(
                 language,

@@ -4,7 +4,6 @@
 //! This crate looks protocols up in their registry. It does not depend on the model checker, the
 //! overlay networks or its caller.
 
-mod avoidability;
 mod cited;
 mod command_number;
 mod event_counts;

@@ -20,8 +20,8 @@ mod worker;
 
 pub use course::exercise::{ExerciseList, ExerciseTopic, ExerciseView};
 pub use course::lesson::{
-    AnswerOption, Lesson, LessonEntry, LessonList, LessonSection, LessonTask, Prediction,
-    ProofFigure, SectionChallenge, SectionRole, TaskGoal,
+    AnswerOption, Lesson, LessonEntry, LessonSection, LessonTask, Prediction, ProofFigure,
+    SectionChallenge, SectionRole, TaskGoal,
 };
 pub use course::question::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
@@ -52,8 +52,8 @@ pub use overlays::overlay;
 pub use overlays::routing;
 pub use overlays::size as overlay_size;
 pub use search::explore::{
-    Counterexample, ExplorationStatus, FaultBudget, RandomStrategy, RoundResult, SearchAssumptions,
-    SearchRound, SearchScope, SearchTarget, StuckCause, SuggestedAssumption,
+    Counterexample, ExplorationStatus, FaultBudget, RoundResult, SearchAssumptions, SearchRound,
+    SearchScope, SearchTarget, StuckCause, SuggestedAssumption,
 };
 pub use search::judge::{Doubt, SearchEvidence, Verdict};
 pub use search::observations::{Observations, RunWarning, UnreachedAssertion};
@@ -62,13 +62,13 @@ pub use search::result_table::{
 };
 pub use search::simulation::{FindingKind, SimulatedRuns, TimingCause, describe_latency};
 pub use search::summary::{Conclusion, SearchSummary};
-pub use search::valence::{AdversaryResult, ContinuationView, ValenceView};
+pub use search::valence::AdversaryResult;
 pub use support::compact;
 pub use support::identity_rc::IdentityRc;
 pub use text::notation;
 pub use text::words;
 pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};
-pub use view::branches::{BranchComparison, BranchView, ComparedBranch, CounterpartRun, StepNote};
+pub use view::branches::{BranchView, CounterpartRun, StepNote};
 pub use view::card::Emphasis;
 pub use view::challenge::{
     ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep, ProcessClick,

@@ -10,7 +10,7 @@ import { command } from "./support/command.mjs";
 import { useTool } from "./support/frame.mjs";
 import { click } from "./support/hand.mjs";
 import { closed, dialog, opened, phone, runView } from "./support/story.mjs";
-import { NOT_IN_DRAFT, chromium, dist, ready, sample, unsealed, until } from "./support/support.mjs";
+import { NOT_IN_DRAFT, chromium, dist, ready, unsealed, until } from "./support/support.mjs";
 
 const repository = new URL("../../", import.meta.url);
 const site = pathToFileURL(join(dist, "/"));
@@ -164,7 +164,7 @@ test("no heading's ID makes the scripts of mdBook take the browser for Node", ()
   assert.deepEqual(pages().filter((page) => read(page, site).includes('id="exports"')), []);
 });
 
-test("the sidebar has the language of its page, and former addresses redirect", async (t) => {
+test("the sidebar has the language of its page", async (t) => {
   const { open, url } = await chromium(t);
   const page = await open("manual/search.html");
   const entries = (name) => page.getByRole("navigation", { name: "Table of contents" }).getByRole("link", { name, exact: true });
@@ -174,18 +174,6 @@ test("the sidebar has the language of its page, and former addresses redirect", 
   await page.waitForURL(`${url}manual/zh-Hans/search.html`);
   await entries("十分钟入门").waitFor();
   assert.equal(await entries("Tutorial").count(), 0);
-
-  const redirects = [...read("www/manual/book.toml").matchAll(/^"\/(.+)" = "(.+)"$/gm)];
-  assert.ok(redirects.length > 0);
-  for (const [, from, to] of redirects) {
-    assert.ok(resolves(new URL(to, `${site}manual/${from}`)), to);
-    assert.ok(read(`manual/${from}`, site).includes(`"${to}"`), from);
-  }
-  for (const [, from, to] of sample(redirects, 6)) {
-    await page.goto("about:blank");
-    await page.goto(`${url}manual/${from}`, { waitUntil: "commit" });
-    await until(() => page.url() === new URL(to, `${url}manual/${from}`).href, `the redirect from ${from}`);
-  }
 });
 
 test("the manual fits a phone and is accessible in both themes", NOT_IN_DRAFT, async (t) => {

@@ -77,7 +77,6 @@ test("its types are those of what really comes", async (t) => {
       { events: { from: 0, to: 12 } },
       { possible: { acts: ["crash.0", "crash.2"] } },
       { judge: { conditions: ["decided >= 3"] } },
-      { compare: { left: 0, right: 1 } },
       { until: { until: "decision", steps: 50 } },
       { draw: { link: null, step: null, figure: { shade: "dark" } } },
     ]) {

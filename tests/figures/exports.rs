@@ -1,7 +1,7 @@
 //! Tests that exported files describe their run correctly, and that JSON imports as the same run.
 
 use bivalent::export::{ExportError, export, rasterize};
-use bivalent::export::{Film, export_animation};
+use bivalent::export::{Film, export_figure};
 use bivalent::session::{Session, gallery, import, open};
 use bivalent::wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions, FileContent};
 use bivalent::words::Language;
@@ -306,13 +306,18 @@ const FIGURES: [&str; 4] = [
     "#v1/pastry?nodes=64&do=route.3.9f2c",
 ];
 
+fn animated_svg(link: &str, shade: ColourTheme, language: Language) -> ExportedFile {
+    let figure = FigureOptions { shade, ..FigureOptions::default() };
+    export_figure(link, ExportFormat::AnimatedSvg, figure, language).expect("a valid figure")
+}
+
 #[test]
 #[ignore = "slow"]
 fn animated_svg_contains_exactly_the_frames_of_its_figure() {
     let (theme, language) = (ColourTheme::Dark, Language::Chinese);
     for link in FIGURES {
         let film = Film::record(link, language).expect("a valid figure");
-        let file = export_animation(link, theme, language).expect("a valid figure");
+        let file = animated_svg(link, theme, language);
         let FileContent::Text(svg) = file.content else { panic!("SVG is text") };
         assert!(!svg.contains("<script") && !svg.contains("<b>"), "{link}");
         let animation = bivalent_raster::Animation::parse(&svg).expect("an animation");
@@ -336,7 +341,7 @@ fn characters_that_xml_forbids_are_replaced_in_every_picture() {
         "#v1/paxos?n=3&at=2&notes=1:a%EF%BF%BFb&fig-names=%EF%BF%BE".to_owned(),
         format!("{own}&fig-view=code"),
     ] {
-        let animation = export_animation(&link, theme, language).expect("a valid figure");
+        let animation = animated_svg(&link, theme, language);
         let animation = String::from_utf8_lossy(animation.content.bytes()).into_owned();
         assert!(animation.contains(char::REPLACEMENT_CHARACTER), "{link}");
         for svg in [animation, file(&mut run(&link, 2), ExportFormat::Svg, language)] {
@@ -350,7 +355,7 @@ fn animated_svg_shows_its_poster_without_animations() {
     let (link, theme, language) = (FIGURES[1], ColourTheme::Light, Language::English);
     let pixels = |svg: &str| bivalent_raster::rasterize(svg, 1.05).expect("a valid SVG").png;
     let film = Film::record(link, language).expect("a valid figure");
-    let animation = export_animation(link, theme, language).expect("a valid figure");
+    let animation = animated_svg(link, theme, language);
     let animation = String::from_utf8_lossy(animation.content.bytes());
     assert!(pixels(&animation) == pixels(&film.frame(film.poster, theme).svg));
 }

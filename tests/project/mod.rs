@@ -1,6 +1,5 @@
-//! Tests of the source tree, the manual and the public interface.
+//! Tests of the source tree and the manual.
 
-mod public_api;
 mod reference;
 pub mod sources;
 mod wording;

@@ -2,10 +2,7 @@
 //! flawed protocols escape it.
 
 use bivalent::check::Value;
-use bivalent::flp::{
-    FlpAdversary, GameRecord, GameStatus, Valence, actions_to_pause_only, run_to_critical_step,
-    suggest_silent_process,
-};
+use bivalent::flp::{FlpAdversary, GameRecord, GameStatus, Valence};
 use bivalent::protocols::AnyProtocol;
 use bivalent::protocols::attempts::Attempts;
 use bivalent::protocols::ben_or::BenOr;
@@ -36,23 +33,6 @@ fn play(protocol: &str, stages: u32, set: &[(&str, &str)]) -> GameStatus {
             .find(|status| *status != GameStatus::Bivalent)
             .unwrap_or(GameStatus::Bivalent),
         Err(status) => status,
-    }
-}
-
-#[test]
-fn paxos_never_decides_if_the_adversary_picks_the_silent_process() {
-    for seed in ["0", "1"] {
-        let mut engine = start::<Paxos>(&[("n", "3"), ("jitter", "0"), ("seed", seed)]);
-        for _ in 0..30 {
-            let silent = suggest_silent_process(&Paxos, &engine, 0).expect("there always is a way");
-            let acts = actions_to_pause_only(&engine, silent);
-            acts.into_iter().for_each(|action| engine.intervene(action, &mut NullObserver));
-            assert!(
-                run_to_critical_step(&Paxos, &mut engine),
-                "seed {seed}, step {}",
-                engine.step_count()
-            );
-        }
     }
 }
 

@@ -104,14 +104,13 @@ fn truncated_search_is_not_reported_as_a_proof() {
     assert!(search.counterexample().is_none() && !search.is_exhausted());
     let bounds = search.summarize_bounds(English);
     assert!(!bounds.is_complete);
-    for description in [search.describe_safety_result(English), bounds.told] {
-        assert!(description.starts_with("No counterexample within "), "{description}");
-        assert!(
-            description.contains("30 timeouts") && description.contains("not a proof"),
-            "{description}"
-        );
-        assert!(!description.contains("Byzantine action"), "{description}");
-    }
+    let description = bounds.told;
+    assert!(description.starts_with("No counterexample within "), "{description}");
+    assert!(
+        description.contains("30 timeouts") && description.contains("not a proof"),
+        "{description}"
+    );
+    assert!(!description.contains("Byzantine action"), "{description}");
 }
 
 #[test]

@@ -484,29 +484,6 @@ fn negative_result_states_its_coverage() {
 
 #[test]
 #[ignore = "slow"]
-fn violation_is_avoidable_only_before_it_occurs() {
-    let violated = |run: &mut Session| {
-        run.view(Language::English).lanes.iter().any(|property| {
-            property.name == "agreement" && property.verdict == VerdictStatus::Violated
-        })
-    };
-    let mut avoidable = 0;
-    for scenario in gallery(Language::English).protocols.into_iter().flat_map(|it| it.scenarios) {
-        let Ok(mut run) = open(&scenario.link) else { continue };
-        run.seek(scenario.until);
-        if !violated(run.as_mut()) {
-            continue;
-        }
-        let (now, runs) = run.retry("agreement", run.at());
-        assert_eq!(now, runs, "{}: what is violated stays so", scenario.link);
-        assert_eq!(run.at(), scenario.until, "{}: the run is where it was", scenario.link);
-        avoidable += u32::from(run.retry("agreement", 0).0 < runs);
-    }
-    assert!(avoidable > 0, "no violation could have been avoided");
-}
-
-#[test]
-#[ignore = "slow"]
 fn deadlocks_are_found_or_proven_absent() {
     for (link, crashes, is_stuck) in [
         ("#v1/attempts?rule=appointed&n=3", 0, false),

@@ -8,9 +8,7 @@ use crate::support::variants::{
 use bivalent::session::{Session, open};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::search::schedule::SearchPortfolio;
-use bivalent::wire::{
-    Counterexample, FaultBudget, RandomStrategy, SearchRound, SearchTarget, VerdictStatus,
-};
+use bivalent::wire::{Counterexample, FaultBudget, SearchRound, SearchTarget, VerdictStatus};
 use bivalent::words::Language;
 
 fn assert_bugs_are_found(is_selected: fn(&str) -> bool) {
@@ -42,16 +40,11 @@ fn injected_bugs_of_other_protocols_are_found() {
     assert_bugs_are_found(|protocol| protocol != "pbft" && protocol != "multi-paxos");
 }
 
-/// Returns the counterexamples found by `rounds` rounds of `RandomStrategy::Episodes`.
+/// Returns the counterexamples found by `rounds` random rounds.
 fn counterexamples(run: &Session, rounds: u64) -> Vec<Counterexample> {
     let limits = FaultBudget { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
     let find = |nth| {
-        let round = SearchRound::Random {
-            method: RandomStrategy::Episodes,
-            limits,
-            from: nth << 16,
-            work: 100_000,
-        };
+        let round = SearchRound::Random { limits, from: nth << 16, work: 100_000 };
         run.search(SearchTarget::Violation, round, Language::English)
             .expect("it is searched")
             .finding
@@ -142,26 +135,22 @@ fn exhaustive_round_stops_at_the_memory_limit_without_a_proof() {
 fn round_takes_few_steps_if_steps_are_expensive() {
     let run = open("#v1/raft?n=3&commands=100000").expect("it opens");
     let limits = FaultBudget { timeouts: 12, ..FaultBudget::default() };
-    for method in [RandomStrategy::Beam, RandomStrategy::Walks, RandomStrategy::Episodes] {
-        let round = SearchRound::Random { method, limits, from: 1, work: 100_000 };
-        let searched =
-            run.search(SearchTarget::Violation, round, Language::English).expect("it is searched");
-        assert!(searched.configurations < 3_000, "{method:?}: {searched:?}");
-    }
+    let round = SearchRound::Random { limits, from: 1, work: 100_000 };
+    let searched =
+        run.search(SearchTarget::Violation, round, Language::English).expect("it is searched");
+    assert!(searched.configurations < 3_000, "{searched:?}");
 }
 
 #[test]
 #[ignore = "slow"]
-fn every_method_works_with_one_or_two_processes() {
+fn random_search_works_with_one_or_two_processes() {
     for protocol in ["paxos", "raft", "pbft", "ben-or", "register"] {
         for n in [1, 2] {
             let run = open(&format!("#v1/{protocol}?n={n}")).expect("it opens");
-            for method in [RandomStrategy::Beam, RandomStrategy::Walks, RandomStrategy::Episodes] {
-                let limits = FaultBudget { crashes: 1, timeouts: 3, ..FaultBudget::default() };
-                let round = SearchRound::Random { method, limits, from: 0, work: 20_000 };
-                let searched = run.search(SearchTarget::Violation, round, Language::English);
-                assert_eq!(searched.map(|it| it.finding), Ok(None), "{protocol}, {n}");
-            }
+            let limits = FaultBudget { crashes: 1, timeouts: 3, ..FaultBudget::default() };
+            let round = SearchRound::Random { limits, from: 0, work: 20_000 };
+            let searched = run.search(SearchTarget::Violation, round, Language::English);
+            assert_eq!(searched.map(|it| it.finding), Ok(None), "{protocol}, {n}");
         }
     }
 }

@@ -131,7 +131,6 @@ fn scripts_can_perform_the_actions_that_no_screen_lists() {
             play(&mut session, &button(name));
             assert_ne!(session.link().scenario.interventions, before.scenario.interventions);
         }
-        assert_eq!(session.view(English).screen.next, None);
     }
 }
 

@@ -247,8 +247,7 @@ impl RandomUser {
                 let (parameter, value) = self.setting(&view.parameters);
                 Command::Set { parameter, value }
             }
-            29 => Command::Branch { branch: self.branch(view) },
-            30 => Command::Compare { left: self.branch(view), right: self.branch(view) },
+            29 | 30 => Command::Branch { branch: self.branch(view) },
             31 => Command::Note { text: self.nonsense() },
             32 => Command::Undo,
             33 => Command::Redo,

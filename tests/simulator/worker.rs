@@ -154,37 +154,6 @@ fn possible_checks_many_interventions_at_once() {
 }
 
 #[test]
-fn branch_comparison_finds_the_divergence() {
-    let mut worker = Worker::default();
-    open_at(&mut worker, "#v1/paxos?n=3&at=12");
-    view(&mut worker, Command::Seek { step: 200 });
-    view(&mut worker, Command::Seek { step: 12 });
-    for p in [0, 1, 2] {
-        view(&mut worker, act(&format!("crash.{p}")));
-    }
-    let shown = view(&mut worker, Command::Look);
-    let now = shown.branches.iter().find(|branch| branch.current).expect("one is shown").id;
-    let compared = ask(&mut worker, Command::Compare { left: 0, right: now });
-    let Answer::Comparison(compared) = compared else { panic!("expected a comparison") };
-    assert_eq!(compared.same_until, Some(12));
-    assert!(compared.right.parts_with.is_some_and(|text| text.contains("crashes")));
-    assert!(compared.left.parts_with.is_some_and(|text| !text.contains("crashes")));
-    assert!(!compared.left.decided.is_empty() && compared.right.decided.is_empty());
-    let termination = |properties: &[bivalent::wire::PropertyStatus]| {
-        properties
-            .iter()
-            .find(|property| property.name == "termination")
-            .map(|property| property.verdict.name())
-    };
-    assert_eq!(termination(&compared.left.lanes), Some("holds"));
-    assert_ne!(termination(&compared.right.lanes), Some("holds"));
-    let same = ask(&mut worker, Command::Compare { left: now, right: now });
-    let Answer::Comparison(same) = same else { panic!("expected a comparison") };
-    assert_eq!((same.left.parts_with, same.right.parts_with), (None, None));
-    error(&mut worker, Command::Compare { left: 0, right: 99 });
-}
-
-#[test]
 fn message_matrix_counts_every_message_once() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos?storm=30&loss=100&dup=100&at=300");
@@ -349,25 +318,6 @@ fn consecutive_interventions_form_one_branch() {
     let [first, second] = &shown.branches[..] else { panic!("two futures") };
     assert_eq!((second.parent, second.at), (Some(first.id), 10));
     assert_eq!(second.title, "p0 crashes, then p1 is paused");
-}
-
-#[test]
-fn comparison_extends_a_branch_that_was_never_played() {
-    let mut worker = Worker::default();
-    view(&mut worker, Command::Open { link: "#v1/paxos".to_owned() });
-    let before = view(&mut worker, Command::Step { steps: 10 });
-    view(&mut worker, act("crash.0"));
-    let crashed = view(&mut worker, Command::Step { steps: 30 });
-    let branch = crashed.branches.iter().find(|branch| branch.current).expect("one is shown");
-    let parent = branch.parent.expect("it left the first");
-    let command = Command::Compare { left: parent, right: branch.id };
-    let Answer::Comparison(found) = ask(&mut worker, command) else { panic!("a comparison") };
-    assert_eq!(found.same_until, Some(before.step));
-    assert_eq!((found.left.step, found.right.step), (crashed.step, crashed.step));
-    let parting = found.right.parts_with.expect("the crash");
-    assert!(parting.contains("p0 crashes"), "{parting}");
-    let unchanged = view(&mut worker, Command::Look);
-    assert_eq!(unchanged, crashed, "to compare changes nothing");
 }
 
 #[test]

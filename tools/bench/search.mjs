@@ -26,7 +26,7 @@ function measurePage(page) {
     const start = performance.now();
     let [searches, steps] = [0, 0];
     for (let count = 0; count < rounds; count += 1) {
-      const round = { random: { method: "episodes", limits, from: searches, work } };
+      const round = { random: { limits, from: searches, work } };
       const { searched } = await Reflect.get(globalThis, "bivalent").command({ search: { round } });
       searches += searched.samples;
       steps += searched.configurations;

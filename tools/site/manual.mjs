@@ -73,7 +73,7 @@ function translation(name) {
  */
 function withHeader(html, name) {
   const bar = MENU_BAR.exec(html)?.[0];
-  // A redirection has no content, and the table of contents is shown within other pages.
+  // The table of contents is shown within other pages.
   if (!bar) return html;
 
   const isChinese = name.startsWith(CHINESE);

@@ -78,8 +78,9 @@ pub struct Arguments {
     depth_first: bool,
     /// State-space reductions, which preserve verdicts: merging (bisimulation), symmetry, order
     /// (partial-order); or none
-    #[arg(long, value_name = "LIST", value_parser = parse_reductions, conflicts_with = "random")]
-    reduce: Option<Reductions>,
+    #[arg(long, value_name = "LIST", value_delimiter = ',', conflicts_with = "random",
+          value_parser = ["merging", "symmetry", "order", "none"], hide_possible_values = true)]
+    reduce: Vec<String>,
     /// Number of threads [default: all cores]
     #[arg(long, value_name = "N", conflicts_with = "depth_first",
           value_parser = clap::value_parser!(u16).range(1..=1024))]
@@ -109,26 +110,12 @@ fn bound() -> clap::builder::RangedI64ValueParser<u8> {
     clap::value_parser!(u8).range(0..=254)
 }
 
-/// Parses a comma-separated list of reductions.
-fn parse_reductions(text: &str) -> Result<Reductions, String> {
-    let mut all = Reductions::NONE;
-    for name in text.split(',').filter(|name| *name != "none") {
-        let known = match name {
-            "merging" => &mut all.merging,
-            "symmetry" => &mut all.symmetry,
-            "order" => &mut all.order,
-            _ => {
-                return Err(format!(
-                    "unknown reduction {name:?}: expected merging, symmetry or order"
-                ));
-            }
-        };
-        *known = true;
-    }
-    Ok(all)
-}
-
 impl Arguments {
+    fn reductions(&self) -> Reductions {
+        let has = |name: &str| self.reduce.iter().any(|given| given == name);
+        Reductions { merging: has("merging"), symmetry: has("symmetry"), order: has("order") }
+    }
+
     fn target(&self, run: &Session, language: Language) -> Result<SearchTarget, String> {
         let Some(text) = &self.other_than else { return Ok(SearchTarget::Violation) };
         let names = run.value_names(language);
@@ -165,7 +152,7 @@ impl Arguments {
     fn has_state_search_option(&self) -> bool {
         self.timeouts.or(self.duplicates).is_some()
             || self.random.is_some()
-            || self.reduce.is_some()
+            || !self.reduce.is_empty()
             || self.shortest
             || self.depth_first
             || self.is_shared()
@@ -364,9 +351,8 @@ fn explore_exhaustively(
     language: Language,
 ) -> Result<SearchReport, Box<dyn Error>> {
     let target = arguments.target(run, language)?;
-    let strategy = (arguments.depth_first || arguments.reduce.is_some()).then(|| SearchStrategy {
-        reductions: arguments.reduce.unwrap_or(Reductions::NONE),
-        is_deep: arguments.depth_first,
+    let strategy = (arguments.depth_first || !arguments.reduce.is_empty()).then(|| {
+        SearchStrategy { reductions: arguments.reductions(), is_deep: arguments.depth_first }
     });
     let max_bytes = arguments.memory.unwrap_or(DEFAULT_MEMORY_BYTES);
     let options =

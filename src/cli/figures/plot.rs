@@ -3,6 +3,7 @@
 //! Measurements are dots on a line, or bars if the rows have names. Published values are hollow
 //! diamonds, so a dot inside a diamond shows agreement. The setup and notes are printed below.
 
+use bivalent_draw::{escape_markup, wrap_text};
 use bivalent_validation::papers::{PaperFigure, ResultCell, ResultRow, ResultTable, XAxis};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -14,7 +15,8 @@ const MARGIN: (f64, f64, f64, f64) = (64.0, 34.0, 16.0, 46.0); // left, top, rig
 const PANELS_PER_ROW: usize = 3;
 /// The height of the title, source and legend above the panels.
 const HEADER_HEIGHT: f64 = 84.0;
-/// The line height and side margin of the text below the panels.
+/// The font size, line height and side margin of the text below the panels.
+const FONT_SIZE: f64 = 12.0;
 const LINE_HEIGHT: f64 = 17.0;
 const SIDE_MARGIN: f64 = 16.0;
 
@@ -36,8 +38,9 @@ pub fn render_svg(figure: &PaperFigure, table: &ResultTable, language: Language)
     let wide = if columns == 1 { 2.0 * PANEL.0 } else { PANEL.0 };
     let width = wide * across as f64;
     let notes = std::iter::once(&figure.setup).chain(&table.notes);
-    let notes: Vec<String> =
-        notes.flat_map(|it| wrap(it.say(language), width - 2.0 * SIDE_MARGIN)).collect();
+    let notes: Vec<String> = notes
+        .flat_map(|it| wrap_text(it.say(language), FONT_SIZE, width - 2.0 * SIDE_MARGIN))
+        .collect();
     let panels = HEADER_HEIGHT + PANEL.1 * down as f64;
     let height = panels + LINE_HEIGHT * (notes.len() as f64 + 1.0);
     let legend = say!(
@@ -84,23 +87,6 @@ pub fn render_svg(figure: &PaperFigure, table: &ResultTable, language: Language)
 
 fn has_source(table: &ResultTable) -> bool {
     table.rows.iter().flat_map(|row| &row.cells).any(|cell| cell.paper.is_some())
-}
-
-/// Wraps text into lines of `width` pixels, using estimated character widths.
-fn wrap(words: &str, width: f64) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    let mut taken = 0.0;
-    // Chinese may break anywhere, other text only between words.
-    for word in words.split_inclusive(|letter: char| letter == ' ' || !letter.is_ascii()) {
-        let needed: f64 = word.chars().map(|c| if c.is_ascii() { 6.4 } else { 12.0 }).sum();
-        if taken + needed > width {
-            lines.push(String::new());
-            taken = 0.0;
-        }
-        taken += needed;
-        lines.last_mut().into_iter().for_each(|line| line.push_str(word));
-    }
-    lines
 }
 
 /// The plot of one table column.
@@ -277,7 +263,7 @@ fn stroke(out: &mut String, class: &str, (x1, y1): (f64, f64), (x2, y2): (f64, f
 }
 
 fn text(out: &mut String, class: &str, anchor: &str, (x, y): (f64, f64), words: &str) {
-    let words = words.replace('&', "&amp;").replace('<', "&lt;");
+    let words = escape_markup(words);
     let _ = write!(
         out,
         "<text class=\"{class}\" text-anchor=\"{anchor}\" x=\"{x:.1}\" y=\"{y:.1}\">{words}</text>"
@@ -315,16 +301,5 @@ mod tests {
         let empty =
             render_svg(figure, &ResultTable { rows: Vec::new(), ..table }, Language::Chinese);
         assert!(!empty.contains("NaN") && !empty.contains("inf"));
-    }
-
-    #[test]
-    fn notes_wrap_to_the_given_width() {
-        let notes = wrap("one two three four five six seven", 80.0);
-        assert!(
-            notes.len() > 2 && notes.iter().all(|line| line.chars().count() <= 13),
-            "{notes:?}"
-        );
-        assert_eq!(notes.concat(), "one two three four five six seven");
-        assert_eq!(wrap("任取一个合格节点", 48.0), ["任取一个", "合格节点"]);
     }
 }

@@ -61,7 +61,7 @@ pub struct Arguments {
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     attempts: u32,
     /// The routing algorithm: `sound` (Table 1 of the paper), or a variant with an injected bug
-    #[arg(long, visible_alias = "bug", value_name = "NAME", default_value = "sound", value_parser = parse_variant)]
+    #[arg(long, value_name = "NAME", default_value = "sound", value_parser = parse_variant)]
     variant: Variant,
     /// Enables churn, with this mean session length
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]

@@ -3,8 +3,8 @@
 use super::{COMPACT_WIDTH, GridOptions, GridPainter, GridPicture, MAX_TALL_ROWS, rows};
 use crate::scene::labels::{command_label, describe_quorum_progress};
 use crate::scene::look::Surface;
-use crate::scene::text::{bold_width, capitalized};
-use bivalent_wire::words::{Language, list};
+use crate::scene::text::bold_width;
+use bivalent_wire::words::{Language, capitalize, list};
 use bivalent_wire::{
     CellForm, GridCell, GridGroup, GridRow, GridSymbol, GridView, LogEntryView, LogRowView,
     ReplicaView, ReplicatedLogView, RoleView, say,
@@ -29,7 +29,7 @@ pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridP
     let is_compact = width < COMPACT_WIDTH || log.holders.len() > MAX_TALL_ROWS;
     let mut grid = GridView {
         title: log.title.clone(),
-        corner: if log.is_list { log.index_title.clone() } else { capitalized(&log.index_title) },
+        corner: if log.is_list { log.index_title.clone() } else { capitalize(&log.index_title) },
         rows: log.holders.iter().map(row_of).collect(),
         ..GridView::default()
     };
@@ -232,7 +232,7 @@ fn key(log: &ReplicatedLogView, is_narrow: bool, language: Language) -> Vec<(Gri
     let mut key = vec![
         (
             GridSymbol::Cell(CellForm::Final),
-            capitalized(log.stages.last().map_or("", String::as_str)),
+            capitalize(log.stages.last().map_or("", String::as_str)),
         ),
         (GridSymbol::Cell(CellForm::Tentative), open),
         (GridSymbol::Bar, log.commit_title.clone()),
@@ -245,7 +245,7 @@ fn key(log: &ReplicatedLogView, is_narrow: bool, language: Language) -> Vec<(Gri
         key.push((GridSymbol::Conflict, say!(language, "Conflict", "冲突")));
     }
     if log.parts && is_narrow && !log.is_list {
-        key.push((GridSymbol::Number, capitalized(&log.number)));
+        key.push((GridSymbol::Number, capitalize(&log.number)));
     }
     key
 }

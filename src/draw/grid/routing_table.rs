@@ -4,10 +4,10 @@ use super::{FONT_SIZE, GridPicture};
 use crate::scene::element::{SvgElement, group_element, path_element, rect_element, text_element};
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::path::line_path;
-use crate::scene::text::{bold_width, capitalized};
+use crate::scene::text::bold_width;
 use crate::scene::wrap::wrap_text;
 use bivalent_wire::identifiers::{IdSpaceView, LookupStatus, PeerCell, PeerTable};
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{RunView, say};
 
 const ROW_HEIGHT: f64 = 20.0;
@@ -166,7 +166,7 @@ impl<'a> TablePainter<'a> {
     }
 
     pub fn table_of(&mut self, node: u32, table: &PeerTable, language: Language) {
-        let (name, title) = (self.run.name(node), capitalized(&table.title));
+        let (name, title) = (self.run.name(node), capitalize(&table.title));
         self.title(&say!(language, "{name}: {title}", "{name}：{title}"));
 
         let rows = shown_rows(table);

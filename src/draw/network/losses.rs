@@ -11,9 +11,9 @@ use crate::scene::element::{
 };
 use crate::scene::geometry::{Point, Rect, point_at_turn};
 use crate::scene::path::line_path;
-use crate::scene::text::{bold_width, capitalized};
+use crate::scene::text::bold_width;
 use bivalent_wire::routing::Transit;
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{LossView, RunView, say};
 
 const FONT_SIZE: f64 = 12.0;
@@ -119,7 +119,7 @@ impl LossMark {
             let count = format!("{}{}", count.min(MAX_COUNT), if is_partial { "+" } else { "" });
             say!(language, "{count} {verb}", "{verb} {count} 条")
         } else if self.value.is_none() && bold_width(title, FONT_SIZE) <= MAX_NAME_WIDTH {
-            let name = capitalized(title);
+            let name = capitalize(title);
             say!(language, "{name} {verb}", "“{name}”{verb}")
         } else {
             verb

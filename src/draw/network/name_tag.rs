@@ -6,7 +6,8 @@ use crate::scene::element::{SvgElement, group_element, rect_element, text_elemen
 use crate::scene::geometry::{Point, Rect, unit_direction};
 use crate::scene::labels::{badge_text, message_kind_label};
 use crate::scene::path::round_to_tenths;
-use crate::scene::text::{bold_width, capitalized, text_width};
+use crate::scene::text::{bold_width, text_width};
+use bivalent_wire::words::capitalize;
 use bivalent_wire::{MessageView, say};
 
 const FONT_SIZE: f64 = 12.0;
@@ -103,7 +104,7 @@ impl StageLayout {
         if let Some(claim) = &label.claim {
             tag.push(claim.clone(), "kind");
         } else if !kind.is_empty() {
-            let kind = capitalized(&message_kind_label(language, kind, message.forged));
+            let kind = capitalize(&message_kind_label(language, kind, message.forged));
             tag.push(kind, if self.is_minor(message) { "content" } else { "kind" });
         }
 

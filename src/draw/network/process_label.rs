@@ -15,8 +15,8 @@ use crate::scene::id_spaces::id_space_of;
 use crate::scene::labels::{
     BYZANTINE_LABEL, byzantine_label, lag_label, network_badge_text, value_look, value_name,
 };
-use crate::scene::text::{bold_width, capitalized, text_width};
-use bivalent_wire::words::Language;
+use crate::scene::text::{bold_width, text_width};
+use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{ProcessStatus, ProcessView, QuorumProgress, RoleKind, StateField, say};
 
 /// With more processes than this, a label appears only for the process under the pointer.
@@ -303,7 +303,7 @@ impl StageLayout {
             None => Detail::Full,
         };
         let named = titled.filter(|_| log.is_none() || detail <= least_for_role);
-        lines.extend(named.map(|role| Line::plain(capitalized(&role.title), class)));
+        lines.extend(named.map(|role| Line::plain(capitalize(&role.title), class)));
         lines.extend(log.map(Line::Log));
 
         let mut overwritten = self.overwritten_lines(process);
@@ -313,7 +313,7 @@ impl StageLayout {
         lines.append(&mut overwritten);
 
         if process.status == ProcessStatus::Paused || role.is_none() && process.status.is_down() {
-            lines.push(Line::plain(capitalized(&process.status_title), "quiet"));
+            lines.push(Line::plain(capitalize(&process.status_title), "quiet"));
         }
         if let Some(full) = byzantine_label(self.language, process) {
             let short = BYZANTINE_LABEL.say(self.language).to_owned();
@@ -452,7 +452,7 @@ fn caption_lines(
     let quorum = process.gathering.as_ref().filter(|_| shows_quorum);
     if caption.is_empty() || detail < Detail::Terse && quorum.is_none() {
         let class = if process.is_leader() { "changed" } else { "quiet" };
-        lines.extend(process.role.iter().map(|role| Line::plain(capitalized(&role.title), class)));
+        lines.extend(process.role.iter().map(|role| Line::plain(capitalize(&role.title), class)));
     }
 
     if !caption.is_empty() {

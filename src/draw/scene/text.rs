@@ -25,12 +25,3 @@ pub fn text_width(text: &str, size: f64) -> f64 {
 pub fn bold_width(text: &str, size: f64) -> f64 {
     text_width(text, size) * 1.04
 }
-
-/// Returns a text with its first letter in upper case.
-pub fn capitalized(text: &str) -> String {
-    let mut text = text.to_owned();
-    if let Some(first) = text.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    text
-}

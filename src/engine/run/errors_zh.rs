@@ -109,7 +109,6 @@ impl LocalizedError for InputError {
             }
             InputError::NoNumber(verb) => format!("`{verb}` 不带数字"),
             InputError::Number(error) => error.chinese(),
-            InputError::Notation { zh, .. } => zh.clone(),
         }
     }
 }

@@ -241,7 +241,4 @@ pub enum InputError {
     /// The number is out of its range.
     #[error(transparent)]
     Number(#[from] SettingError),
-    /// A diagram, a log or a text in exam notation is invalid.
-    #[error("{en}")]
-    Notation { en: String, zh: String },
 }

@@ -58,8 +58,6 @@ pub use parallel::{EarlyStop, ParallelOptions, ParallelResult, SearchProgress};
 pub use rounds::PausedProof;
 
 use crate::explore::Limits;
-#[cfg(feature = "cli")]
-use crate::explore::{Reductions, SearchStrategy};
 use crate::simulation::delays::DelayEffort;
 use bivalent_engine::run::RunState;
 use bivalent_protocols::AnyProtocol;
@@ -216,7 +214,7 @@ impl<'a> Driver<'a> {
             SearchRound::Proof { faults, work } => {
                 self.proof_round(paused, self.query(sought, faults), work.into(), language)?
             }
-            SearchRound::Random { limits, from, work, .. } => {
+            SearchRound::Random { limits, from, work } => {
                 self.random_round(self.query(sought, limits), from, work, language)?
             }
         })
@@ -230,23 +228,5 @@ impl<'a> Driver<'a> {
             Observations { unanswered_call_line, ..self.observations(language) }
         });
         RoundResult { scope: self.scope(language), observed, ..result }
-    }
-
-    /// Starts an exhaustive search with the search order and state-space reductions in `plan`. Also
-    /// returns the reductions that could be applied.
-    ///
-    /// # Errors
-    /// Returns an error if no search can start from the current step.
-    #[cfg(feature = "cli")]
-    pub fn start_with_strategy(
-        &self,
-        sought: SearchTarget,
-        faults: FaultBudget,
-        plan: SearchStrategy,
-    ) -> Result<(ExhaustiveSearch, Reductions), Phrase> {
-        let query = self.query(sought, faults);
-        let search = ExhaustiveSearch::new(self, query, Strategy::Planned(plan))?;
-        let reductions = search.current().reductions();
-        Ok((search, reductions))
     }
 }

@@ -7,11 +7,10 @@
 //! | `valency` | the valencies in that graph, from the model checker |
 //! | `proof`, `resist` | the strategy of the proof against any protocol, for the command |
 //! | `livelock` | a periodic schedule without a decision, for the search |
-//! | `valence`, `foresee` | the decision that a run reaches if one process is paused |
+//! | `valence` | the decision that a run reaches if one process is paused |
 #![deny(clippy::float_arithmetic)]
 
 mod coverage;
-mod foresee;
 mod graph;
 mod livelock;
 mod moves;
@@ -21,16 +20,12 @@ mod resist;
 mod valence;
 mod valency;
 
-pub use foresee::estimate_valence;
 pub use graph::GraphSearch;
 pub(crate) use livelock::{LOOP_REPETITIONS, livelocks};
 pub use proof::{FlpAdversary, GameRecord, GameStatus, MoveCycle};
 #[cfg(feature = "cli")]
 pub use resist::play_adversary;
-pub use valence::{
-    PredictedDecision, SilentProcess, Valence, actions_to_pause_only, run_to_critical_step,
-    suggest_silent_process,
-};
+pub use valence::{PredictedDecision, Valence};
 
 use bivalent_engine::check::Value;
 use bivalent_engine::run::ProtocolText;

@@ -1,11 +1,10 @@
 //! Plays the FLP adversary from the current state of a simulation, and describes the result.
 
-use super::foresee::has_decided;
 use super::{FlpAdversary, GameRecord, GameStatus, MoveCycle, Valence};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Protocol, format_actions};
 use bivalent_engine::sim::{Action, Process};
-use bivalent_session::OpenRun;
+use bivalent_session::{OpenRun, process_summaries};
 use bivalent_wire::AdversaryResult;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -81,6 +80,12 @@ pub fn play_adversary(
         .collect();
     let trace = acts.map(|acts| format_actions(&acts)).unwrap_or_default();
     Ok(AdversaryResult { stages, steps, longest_wait, told: text, way: trace })
+}
+
+fn has_decided(run: &OpenRun) -> bool {
+    let configuration = run.tree().current_run().engine().configuration();
+    let summaries = process_summaries(run.protocol(), configuration, Language::English);
+    summaries.iter().any(|summary| summary.decided.is_some())
 }
 
 /// Describes the FLP adversary's result against a storage protocol. Such a protocol decides

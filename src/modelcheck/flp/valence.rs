@@ -13,9 +13,6 @@ pub type SilentProcess = Option<ProcessId>;
 /// The maximum number of steps simulated while waiting for a decision.
 const MAX_STEPS_TO_DECISION: u32 = 400;
 
-/// The maximum number of steps that `run_to_critical_step` takes.
-const MAX_STEPS_TO_CRITICAL: u32 = 100;
-
 /// The predicted decision: the first value decided if `silent` is paused from now on and no other
 /// fault occurs. `value` is `None` if no process decides within `MAX_STEPS_TO_DECISION` steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,13 +32,6 @@ impl Valence {
             |silent| PredictedDecision { silent, value: first_decision(protocol, engine, silent) };
         Self(silent_choices(engine).map(future).collect())
     }
-
-    /// True if at least two different values can still be decided.
-    pub fn is_bivalent(&self) -> bool {
-        let mut values = self.0.iter().filter_map(|future| future.value);
-        let first = values.next();
-        values.any(|value| Some(value) != first)
-    }
 }
 
 fn silent_choices<P: Process>(engine: &Engine<P>) -> impl Iterator<Item = SilentProcess> + use<P> {
@@ -49,7 +39,7 @@ fn silent_choices<P: Process>(engine: &Engine<P>) -> impl Iterator<Item = Silent
 }
 
 /// Returns the actions that pause `silent` and resume all other processes.
-pub fn actions_to_pause_only<P: Process, I>(
+fn actions_to_pause_only<P: Process, I>(
     engine: &Engine<P>,
     silent: SilentProcess,
 ) -> Vec<Action<I>> {
@@ -73,50 +63,4 @@ fn first_decision<P: ProtocolText>(
     let mut steps = (0..MAX_STEPS_TO_DECISION)
         .map_while(|_| run.step(&mut observer).then_some(observer.decided));
     steps.find_map(|decided| decided)
-}
-
-/// Advances `run` until just before the critical step, which makes a bivalent configuration
-/// univalent. Also stops if no choice of a paused process leads to a decision. Returns true if no
-/// process has decided.
-pub fn run_to_critical_step<P: ProtocolText>(protocol: &P, run: &mut Engine<P::Process>) -> bool {
-    let mut observer = DecisionObserver::new(protocol, 0);
-    let mut was_bivalent = false;
-    for _ in 0..MAX_STEPS_TO_CRITICAL {
-        let before = run.clone();
-        if !run.step(&mut observer) {
-            return true;
-        }
-        if observer.decided.is_some() {
-            return false;
-        }
-        let valence = Valence::estimate(protocol, run);
-        let is_bivalent = valence.is_bivalent();
-        if was_bivalent && !is_bivalent {
-            *run = before;
-            return true;
-        }
-        if valence.0.iter().all(|future| future.value.is_none()) {
-            return true;
-        }
-        was_bivalent = is_bivalent;
-    }
-    true
-}
-
-/// Returns the process to pause so that no process decides during the next `1 + more` critical
-/// steps (steps that would fix the decision), or `None` if no choice achieves that.
-pub fn suggest_silent_process<P: ProtocolText>(
-    protocol: &P,
-    engine: &Engine<P::Process>,
-    more: u32,
-) -> Option<SilentProcess> {
-    silent_choices(engine).find(|silent| {
-        let mut run = engine.clone();
-        let mut observer = DecisionObserver::new(protocol, 0);
-        actions_to_pause_only(engine, *silent)
-            .into_iter()
-            .for_each(|action| run.intervene(action, &mut observer));
-        run_to_critical_step(protocol, &mut run)
-            && (more == 0 || suggest_silent_process(protocol, &run, more - 1).is_some())
-    })
 }

@@ -1,9 +1,8 @@
 //! The tables and hops of overlays, at both sizes.
 
-use bivalent_draw::capitalized;
 use bivalent_wire::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::say;
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, capitalize};
 use yew::prelude::*;
 
 /// Renders an identifier that is given as its matched prefix and the rest.
@@ -96,7 +95,7 @@ pub struct TableRenderer<'a> {
 
 impl TableRenderer<'_> {
     pub fn render(&self, table: &PeerTable) -> Html {
-        let title = capitalized(&table.title);
+        let title = capitalize(&table.title);
         let heading = |text: &String| match text.is_empty() {
             true => html! { <td /> },
             false => html! { <th scope="col">{ text }</th> },

@@ -6,6 +6,7 @@ mod marking;
 pub use definition::TermDefinition;
 
 use crate::context::{PageContext, use_page_context};
+use bivalent_draw::escape_markup;
 use marking::{Marker, TERM_CLASS};
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ pub fn text(page: &PageContext, text: &str) -> Html {
     if text.contains('`') {
         return crate::components::with_code(text);
     }
-    let escaped = text.replace('&', "&amp;").replace('<', "&lt;");
+    let escaped = escape_markup(text);
     let marked = mark(page, &escaped);
     match marked.len() == escaped.len() {
         true => html! { { text.to_owned() } },

@@ -372,8 +372,7 @@ pub fn push_url(address: &str, entry: HistoryEntry) {
 /// Returns the current entry of the browser's history, or `None` if the page has not seen it yet.
 pub fn history_entry() -> Option<HistoryEntry> {
     let state = window()?.history().ok()?.state().ok()?;
-    // An earlier version in this tab kept only the number.
-    let fields = state.dyn_into().unwrap_or_else(|number| js_sys::Array::of1(&number));
+    let fields: js_sys::Array = state.dyn_into().ok()?;
     let number = fields.get(0).as_f64()? as u32;
     Some(HistoryEntry { number, is_arrival: fields.get(1).is_truthy() })
 }

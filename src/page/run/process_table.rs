@@ -4,8 +4,8 @@ use super::replicated_log::render_process_button;
 use crate::components::ValueBadge;
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
-use bivalent_draw::capitalized;
 use bivalent_draw::labels::value_name;
+use bivalent_wire::words::capitalize;
 use bivalent_wire::{ProcessView, RunView, StateField, say};
 use yew::prelude::*;
 
@@ -61,14 +61,14 @@ pub fn ProcessTable(props: &ProcessTableProps) -> Html {
             <tr class={classes!(process.is_leader().then_some("leads"), status.map(|_| "down"))}>
                 <th scope="row">
                     { render_process_button(page, view, process.id) }
-                    <span class="part">{ role.map(|role| capitalized(role)) }{ for own }</span>
+                    <span class="part">{ role.map(|role| capitalize(role)) }{ for own }</span>
                 </th>
                 { for columns.iter().map(cell) }
                 if decides { <td>{ value(&view.values, &decision, process.decided, true) }</td> }
             </tr>
         }
     };
-    let titles = columns.iter().map(|column| capitalized(&column.title));
+    let titles = columns.iter().map(|column| capitalize(&column.title));
     let titles = [say!(language, "Process", "进程")].into_iter().chain(titles);
     let titles = titles.chain(decides.then(|| say!(language, "Decision", "决定")));
     html! {

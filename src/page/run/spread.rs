@@ -1,10 +1,10 @@
 //! The nodes of each unit, with the time at which they learned of a membership event.
 
 use super::menu::identifiers::running_nodes;
-use bivalent_draw::{capitalized, term_class};
+use bivalent_draw::term_class;
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::routing::{SpreadView, TrailStage, Transit};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{RunView, phrase, say};
 use yew::prelude::*;
 
@@ -93,7 +93,7 @@ fn cost(spread: &SpreadView, language: Language) -> Html {
             .iter()
             .filter(|it| (it.stage, it.transit) == (stage, Transit::Delivered))
             .count();
-        html! { <><dt>{ capitalized(stage.title().say(language)) }</dt><dd>{ count }</dd></> }
+        html! { <><dt>{ capitalize(stage.title().say(language)) }</dt><dd>{ count }</dd></> }
     };
     html! {
         if spread.informed.iter().all(|it| it.step.is_some() || it.node == spread.subject) {

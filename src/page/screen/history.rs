@@ -14,8 +14,7 @@ use crate::history::{
 };
 use crate::state::{IdentityRc, PageState};
 use crate::texts;
-use bivalent_draw::capitalized;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Phrase, capitalize};
 use bivalent_wire::{
     ChallengeView, Command, ConsistencyVerdictView, HistoryView, VerdictStatus, phrase, say,
 };
@@ -139,7 +138,7 @@ fn verdict_button(state: &PageState, editor: &Editor, verdict: &ConsistencyVerdi
 fn sentence(state: &PageState, editor: &Editor) -> Html {
     let (view, language) = (&editor.view, state.language);
     let verdict = editor.explained();
-    let headline = verdict.map(|it| capitalized(&it.why)).unwrap_or_default();
+    let headline = verdict.map(|it| capitalize(&it.why)).unwrap_or_default();
 
     // The description of a built-in history could give away an answer.
     let may_describe = view.scenario.is_some() && !state.is_reading();

@@ -18,6 +18,7 @@ use crate::session::course::{Course, continue_course};
 use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::{ChallengeState, Dialog, LayoutAction};
+use bivalent_draw::escape_markup;
 use bivalent_draw::{Look, Surface};
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::figure::Figure;
@@ -92,11 +93,7 @@ fn with_course_label(tiles: &str, label: &str) -> Option<String> {
     let link = tiles.find("data-course")?;
     let start = link + tiles[link..].find('>')? + 1;
     let end = link + tiles[link..].find("</a>")?;
-    Some([&tiles[..start], &escape(label), &tiles[end..]].concat())
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;")
+    Some([&tiles[..start], &escape_markup(label), &tiles[end..]].concat())
 }
 
 /// The additions to the tile of an algorithm that the visitor has begun, as HTML.
@@ -131,7 +128,7 @@ impl TileProgress {
 
         let opened = progress.ladder_of_tile(catalog, &ladder.name);
         let next = opened.and_then(|ladder| progress.unsolved(ladder, 0)).map(|index| {
-            let title = escape(&ladder.steps[index].title);
+            let title = escape_markup(&ladder.steps[index].title);
             say!(language, "Next: {title}", "下一个：{title}")
         });
         Some(Self {

@@ -6,6 +6,7 @@ use crate::platform::files::read_text;
 use crate::state::address::{Address, EXERCISE, LESSON, TAB};
 use crate::state::{Dialog, LayoutAction, PageAction, Screen};
 use bivalent_wire as wire;
+use bivalent_wire::fragment::query_value;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{notation, phrase};
 use wasm_bindgen::{JsCast, JsValue};
@@ -102,9 +103,8 @@ impl<'a> PastedLink<'a> {
         }
 
         let query = is_address.then(|| page.split_once('?').map_or("", |(_, query)| query));
-        let parameters = query.unwrap_or_default().split('&').filter_map(|it| it.split_once('='));
-        let mut names = parameters.map(|(name, _)| name);
-        let names_subject = names.any(|name| [LESSON, EXERCISE, "algorithm"].contains(&name));
+        let names_subject =
+            [LESSON, EXERCISE, "algorithm"].iter().any(|name| query_value(page, name).is_some());
         let has_run = fragment.starts_with("#v1/") || fragment.starts_with("#v1z/");
         (names_subject || has_run).then_some(Self { query, fragment })
     }

@@ -310,15 +310,11 @@ impl SessionHandle {
             }
             // The listener has dealt with these.
             Answer::Possible(_)
-            | Answer::Explored(_)
             | Answer::Searched(_)
             | Answer::Planned(_)
             | Answer::Refined(_)
             | Answer::Graph(_)
-            | Answer::Outlook(_)
-            | Answer::Retried { .. }
             | Answer::Gallery(_)
-            | Answer::Failures(_)
             | Answer::SideBySide(_)
             | Answer::Kept(_)
             | Answer::Drawing(_)
@@ -335,7 +331,6 @@ impl SessionHandle {
             | Answer::Posed(_)
             | Answer::Outcome(_)
             | Answer::Mistakes(_)
-            | Answer::Comparison(_)
             | Answer::Checked(_)
             | Answer::Nothing => {}
         }

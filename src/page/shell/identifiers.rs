@@ -2,10 +2,9 @@
 
 use crate::context::use_page_context;
 use crate::state::{LayoutAction, PageAction};
-use bivalent_draw::capitalized;
 use bivalent_wire::id_list::{ListEntry, infer_bits, infer_radix, parse_list};
 use bivalent_wire::identifiers::{IDENTIFIERS, IdFormat, readable_list};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{Answer, Command, ParameterView, RunView, phrase, say};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -183,7 +182,7 @@ fn IdentifierForm(props: &IdentifierFormProps) -> Html {
             session.pause();
             session.send_request_quietly(command.clone(), move |answer| {
                 if let Answer::Error { message } = answer {
-                    return set_error.set(Some(capitalized(message)));
+                    return set_error.set(Some(capitalize(message)));
                 }
                 page.dispatch(PageAction::ResetSelection);
                 page.dispatch(LayoutAction::Close);

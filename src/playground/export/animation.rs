@@ -7,24 +7,11 @@
 //! reduced motion, the file shows the poster frame.
 
 use super::{ExportError, Film};
-use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent};
 use std::ops::Range;
 
 /// The maximum size of the drawings in an animation, in bytes.
 const MAX_BYTES: usize = 20_000_000;
-
-/// Exports the figure that a link describes as an animated SVG.
-///
-/// # Errors
-/// Returns an error if the link cannot be opened or the file would exceed 20 MB.
-pub fn export_animation(
-    link: &str,
-    theme: ColourTheme,
-    language: Language,
-) -> Result<ExportedFile, ExportError> {
-    animate(&Film::record(link, language)?, theme)
-}
 
 pub(super) fn animate(film: &Film, theme: ColourTheme) -> Result<ExportedFile, ExportError> {
     let animation = film.animation(theme);

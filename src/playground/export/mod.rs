@@ -22,7 +22,6 @@ pub use crate::notation::block::{
     locate_figure_error, located_figure_warnings, resolve_block, without_files,
 };
 pub use crate::what_if::{fix_verdicts, judge_fixes};
-pub use animation::export_animation;
 pub use figure::{
     ExportWarning, FigureFrame, Film, FilmError, HOMEPAGE, WarningSubject, figure_warnings,
     run_warnings,

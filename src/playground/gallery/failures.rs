@@ -214,15 +214,7 @@ const MODELS: [FailureMode; 8] = [
     },
 ];
 
-/// Computes row `row` (from 0) of the table that shows which protocol tolerates which failure
-/// model. Returns `None` after the last row.
-pub fn failure_table_row(row: u32, language: Language) -> Option<FailureRow> {
-    let model = MODELS.get(row as usize)?;
-    Some(describe_row(model, &COLUMNS.each_ref().map(|column| sample(model, column)), language))
-}
-
-/// Computes the whole table, in English and in Chinese.
-#[cfg(feature = "cli")]
+/// Computes the table of which protocol tolerates which failure model, in English and in Chinese.
 pub fn failure_tables() -> [Vec<FailureRow>; 2] {
     use rayon::prelude::*;
     let row = |model: &FailureMode| COLUMNS.each_ref().map(|column| sample(model, column));
@@ -381,8 +373,8 @@ mod tests {
             };
             row.cells.iter().map(sign).collect::<String>()
         };
-        let rows: Vec<String> =
-            (0..).map_while(|row| failure_table_row(row, Language::English)).map(signs).collect();
+        let [english, _] = failure_tables();
+        let rows: Vec<String> = english.into_iter().map(signs).collect();
         // A coordinator that receives nothing still sends heartbeats, so it is never suspected.
         assert_eq!(
             rows,

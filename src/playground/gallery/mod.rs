@@ -3,13 +3,13 @@
 pub(crate) mod algorithms;
 mod catalog;
 mod examples;
+#[cfg(feature = "cli")]
 mod failures;
 mod glossary;
 mod index;
 mod rules;
 mod topics;
 
-pub use failures::failure_table_row;
 #[cfg(feature = "cli")]
 pub use failures::failure_tables;
 pub use {

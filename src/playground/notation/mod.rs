@@ -14,6 +14,7 @@ use bivalent_history::FileKind;
 use bivalent_protocols::diagram::trace::{Trace, TraceError};
 use bivalent_protocols::diagram::{ABOUT, TEXT};
 use bivalent_protocols::paxos::table;
+use bivalent_session::LoadError;
 use bivalent_session::{RunFileError, TracePart};
 use bivalent_wire::fragment::{self, LinkEncoding};
 use bivalent_wire::phrase;
@@ -77,7 +78,8 @@ pub(crate) fn unrecognized(text: &str, error: OpenError) -> OpenError {
     }
 
     let is_object = text.trim_start_matches('\u{feff}').trim_start().starts_with('{');
-    if is_object || !matches!(error, OpenError::File(RunFileError::NotJson { .. })) {
+    if is_object || !matches!(error, OpenError::Run(LoadError::File(RunFileError::NotJson { .. })))
+    {
         return error;
     }
     if let Some(error) = bivalent_history::unknown_operations(text) {

@@ -18,7 +18,6 @@ impl OpenRun {
         ActionHints {
             request: request.map(|title| title.say(language).to_owned()),
             leader: info.presentation.leader.map(|title| title.say(language).to_owned()),
-            has_bugs: settings.offers_bugs(),
             behaviours: (info.presentation.behaviours.iter())
                 .map(|(name, about)| ((*name).to_owned(), about.say(language).to_owned()))
                 .collect(),

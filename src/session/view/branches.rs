@@ -1,16 +1,12 @@
-//! Lists and compares the branches of an open run.
+//! Lists the branches of an open run.
 
 use super::describe;
 use super::parameters::parameter_views;
-use super::{process_summaries, property_statuses};
 use crate::OpenRun;
-use bivalent_engine::run::{
-    Branch, BranchCause, LoggedEffect, RunError, TimeMachine, describe_action,
-};
-use bivalent_engine::sim::Process;
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_engine::run::{Branch, BranchCause, describe_action};
+use bivalent_protocols::own;
+use bivalent_wire::BranchView;
 use bivalent_wire::words::Language;
-use bivalent_wire::{BranchComparison, BranchView, ComparedBranch};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
@@ -18,32 +14,6 @@ use std::collections::BTreeSet;
 const MAX_DESCRIBED_GROUPS: usize = 3;
 
 impl OpenRun {
-    /// Compares two branches.
-    ///
-    /// # Errors
-    /// Returns an error if one of the ids is unknown.
-    pub fn compare_branches(
-        &self,
-        left: u32,
-        right: u32,
-        language: Language,
-    ) -> Result<BranchComparison, RunError> {
-        let find = |id| {
-            let branch = self.tree.branches().iter().find(|branch| branch.id == id);
-            branch.ok_or(RunError::NoSuchBranch(id))
-        };
-        let left = find(left)?;
-        let right = find(right)?;
-        let known_steps = self.tree.known_steps(left).max(self.tree.known_steps(right));
-        let run =
-            |branch: &Branch| Branch { known_steps, ..branch.clone() }.replay(*self.protocol());
-        let (a, b) = (run(left)?, run(right)?);
-        let same_until = same_until(&a, &b);
-        let left = self.side(left, &a, same_until, language);
-        let right = self.side(right, &b, same_until, language);
-        Ok(BranchComparison { same_until, left, right })
-    }
-
     pub(super) fn branches(&self, language: Language) -> Vec<BranchView> {
         let listed = self.listed();
         self.tree
@@ -129,56 +99,4 @@ impl OpenRun {
             }
         }
     }
-
-    /// Summarizes one side of a comparison of two branches that agree up to step `same`.
-    fn side(
-        &self,
-        branch: &Branch,
-        machine: &TimeMachine<AnyProtocol>,
-        same: Option<u32>,
-        language: Language,
-    ) -> ComparedBranch {
-        let first = same.map_or(0, |same| same + 1);
-        let log = machine.log();
-        let summaries =
-            process_summaries(self.protocol(), machine.engine().configuration(), language);
-        let decided =
-            (0..).zip(&summaries).filter_map(|(p, summary)| Some((p, summary.decided?.0)));
-        let mut side = ComparedBranch {
-            branch: self.branch_view(branch, &self.listed(), language),
-            parts_with: describe::event_view(log, first, language).map(|event| event.text),
-            step: log.last_step(),
-            time: machine.engine().now().0,
-            messages: (0..=log.last_step()).map(|step| messages_sent(log.effects(step))).sum(),
-            lanes: property_statuses(machine, language),
-            decided: decided.collect(),
-        };
-        self.names_in(&branch.scenario).apply(&mut side);
-        side
-    }
-}
-
-/// Counts the messages that processes sent, lost or not. Duplicates made by the network are
-/// excluded.
-fn messages_sent<P: Process>(done: &[LoggedEffect<P>]) -> u64 {
-    let is_send = |done: &&LoggedEffect<P>| match done {
-        LoggedEffect::Sent { id, .. } => id.copy == 0,
-        LoggedEffect::Lost { origin, .. } => origin.is_none(),
-        _ => false,
-    };
-    done.iter().filter(is_send).count() as u64
-}
-
-/// Returns the last step up to which two runs are identical, or `None` if they differ from the
-/// start.
-fn same_until(left: &TimeMachine<AnyProtocol>, right: &TimeMachine<AnyProtocol>) -> Option<u32> {
-    let left = left.log();
-    let right = right.log();
-    let is_same = |step: &u32| {
-        let (a, b) = (left.step_record(*step), right.step_record(*step));
-        let pair = a.zip(b);
-        pair.is_some_and(|(a, b)| a.time == b.time && a.event == b.event)
-            && left.effects(*step) == right.effects(*step)
-    };
-    (0..=left.last_step().min(right.last_step())).take_while(is_same).last()
 }

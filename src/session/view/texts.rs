@@ -9,13 +9,13 @@ use bivalent_wire::routing::{
 };
 use bivalent_wire::{
     ActionButton, Announcement, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, Chapter,
-    ComparedBranch, DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum,
-    GridRemark, GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView,
-    MessageLabel, MessageTokens, MessageView, Outcome, OverwrittenEntry, ParameterView,
-    ProcessView, PropertyStatus, Proposal, QuorumProgress, ReadVariable, ReplayableMessage,
-    ReplicaView, ReplicatedLogView, RunDifference, RunView, ScreenView, ScriptView, ScriptedFault,
-    StateField, Stop, StopKind, Story, SummaryLineView, SummarySectionView, SummaryView,
-    TimeSeriesView, TimerMark, TimerView, UserAction, ValueBands, ViolationView,
+    DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark,
+    GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView, MessageLabel,
+    MessageTokens, MessageView, Outcome, OverwrittenEntry, ParameterView, ProcessView,
+    PropertyStatus, Proposal, QuorumProgress, ReadVariable, ReplayableMessage, ReplicaView,
+    ReplicatedLogView, RunDifference, RunView, ScreenView, ScriptView, ScriptedFault, StateField,
+    Stop, StopKind, Story, SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView,
+    TimerMark, TimerView, UserAction, ValueBands, ViolationView,
 };
 
 /// A value that contains texts about processes.
@@ -139,7 +139,6 @@ texts! {
     MessageLabel [name detail] claim accepts terms is_routine;
     LossView [title mark] from to count is_dropped is_at_receiver id;
     BranchView [title] id parent at steps current;
-    ComparedBranch [branch parts_with lanes] step time messages decided;
     OverwrittenEntry [command] process index;
     ReplicatedLogView [holders rows overwritten] title stages focus parts number index_title commit_title is_list legend;
     ReplicaView [name part] process leads room role status byzantine commit_index progress;
@@ -152,7 +151,7 @@ texts! {
     ScriptView [faults stops violation missed_goal] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs
         faded attempt;
     Chapter [reason] rules breaks_rule kinds is_latest;
-    ScreenView [buttons next acted announcement]
+    ScreenView [buttons acted announcement]
         headline ladder promise challenge pictures is_wide is_endless opening is_opening keeps_drawing run_number;
     Announcement [text] step;
     ActionButton [label] name kind;
@@ -177,7 +176,7 @@ texts! {
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
     EventLabel [sentence text note meaning bar milestone phase mark]
-        process tone repeats is_minor is_transient kind;
+        process tone repeats is_minor kind;
     ArrowLabel [text instance related] is_minor is_value is_timestamp is_reply;
     GridView [rows groups] title corner links key placeholder pinned;
     GridRow [name about] process role status byzantine leads markers;

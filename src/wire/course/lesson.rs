@@ -6,13 +6,6 @@ use crate::presentation::ViewKind;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
-/// The list of all lessons.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct LessonList {
-    /// The lessons in reading order.
-    pub lessons: Vec<LessonEntry>,
-}
-
 /// An entry of the lesson list. It leaves out the opening and the closing, which earn no tick.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LessonEntry {

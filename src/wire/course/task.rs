@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// The conditions that a task checks, each with its current state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Checklist"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TaskChecklist {
     /// The clauses of the task's condition.
     pub goals: Vec<ChecklistItem>,
@@ -22,7 +22,7 @@ pub struct TaskChecklist {
 
 /// One condition of a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Check"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ChecklistItem {
     pub text: String,
     /// The state of the condition: `holds` if it is met, `pending` if it is not met yet, `violated`
@@ -34,7 +34,7 @@ pub struct ChecklistItem {
 
 /// The result of grading the open session against a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Attempt"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TaskAttempt {
     /// True if the goal is reached and no restriction is violated.
     pub solved: bool,
@@ -61,7 +61,7 @@ pub struct TaskAttempt {
 
 /// The bounds of a search that found no counterexample.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Bounds"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SearchBounds {
     /// A description of the result and its bounds.
     pub told: String,
@@ -71,7 +71,7 @@ pub struct SearchBounds {
 
 /// A draft of a task that the open run solves, offered to its author.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Posed"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TaskSuggestions {
     /// The scenario URL at which the task begins.
     pub start: String,
@@ -92,7 +92,7 @@ pub struct TaskSuggestions {
 
 /// A condition that holds in the open run and could be the goal of a task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Aim"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct GoalCandidate {
     pub condition: String,
     /// A description of the condition.
@@ -105,7 +105,7 @@ pub struct GoalCandidate {
 
 /// The decisions and verdicts that a run reaches if it continues without further user actions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Outcome"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RunOutcomeView {
     /// The step that was reached.
     pub step: u32,

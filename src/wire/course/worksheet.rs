@@ -5,8 +5,8 @@
 //! ```
 
 use super::question::{Question, QuestionError};
-use crate::link::fragment::{DROPPED_AT_END, LinkFragment, pack, unpack};
-use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use crate::link::fragment::{DROPPED_AT_END, LinkFragment, pack, query_value, unpack};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 const NAME: &str = "sheet";
 /// The maximum number of tasks in a worksheet.
@@ -62,9 +62,7 @@ impl Worksheet {
     /// fragment.
     pub fn names_in_address(address: &str) -> Option<Vec<String>> {
         let address = address.trim().trim_end_matches('#');
-        let (_, query) = address.split_once('?').filter(|_| !address.contains('#'))?;
-        let names = query.split('&').find_map(|field| field.strip_prefix("exercise="))?;
-        let names = percent_decode_str(names).decode_utf8().ok()?;
+        let names = query_value(address, "exercise").filter(|_| !address.contains('#'))?;
         Some(names.split(',').filter(|name| !name.is_empty()).map(str::to_owned).collect())
     }
 

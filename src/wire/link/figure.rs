@@ -53,9 +53,6 @@ pub const LOOP_PAUSE_MS: u32 = 2000;
 pub const STRETCH_MS: u32 = 2600;
 const CAPTIONS: &str = "notes";
 
-#[deprecated = "merged into `ViewKind`"]
-pub type FigureView = ViewKind;
-
 /// The views that a figure can show, with their names in links.
 const VIEWS: [(ViewKind, &str); 11] = [
     (ViewKind::Network, "stage"),
@@ -79,23 +76,7 @@ const VIEW_ALIASES: [(ViewKind, &str); 4] = [
     (ViewKind::Game, "configurations"),
 ];
 
-#[allow(non_upper_case_globals, reason = "these stand for variants")]
 impl ViewKind {
-    #[deprecated = "renamed to `Network`"]
-    pub const Stage: Self = Self::Network;
-    #[deprecated = "renamed to `Log`"]
-    pub const Logs: Self = Self::Log;
-    #[deprecated = "renamed to `Program`"]
-    pub const Code: Self = Self::Program;
-    #[deprecated = "use `in_figures`"]
-    pub const ALL: [Self; 7] =
-        [VIEWS[0].0, VIEWS[1].0, VIEWS[2].0, VIEWS[3].0, VIEWS[4].0, VIEWS[5].0, VIEWS[6].0];
-
-    /// Returns the views that a figure can show.
-    pub fn in_figures() -> impl Iterator<Item = Self> {
-        VIEWS.into_iter().map(|(view, _)| view)
-    }
-
     /// Returns the view's name in links, which is empty if no figure can show it.
     pub fn name(self) -> &'static str {
         VIEWS.iter().find(|(view, _)| *view == self).map_or("", |(_, name)| name)
@@ -610,17 +591,6 @@ impl Figure {
         language: Language,
     ) -> Vec<(VerdictStatus, String)> {
         self.shown_properties(properties, &[]).iter().map(|it| it.label(language)).collect()
-    }
-
-    /// Names the [shown properties](Self::shown_properties), with their verdicts.
-    #[deprecated = "use `RunView::card_properties` and `PropertyStatus::label`"]
-    pub fn verdicts(
-        &self,
-        properties: &[PropertyStatus],
-        main: &[String],
-        language: Language,
-    ) -> Vec<(VerdictStatus, String)> {
-        self.shown_properties(properties, main).iter().map(|it| it.label(language)).collect()
     }
 
     /// Returns the properties that the author chose, or else the `main` ones and a failed one.

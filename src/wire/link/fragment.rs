@@ -248,10 +248,16 @@ pub fn invalid_field_warning(reason: &str, language: Language) -> String {
 
 /// True for the address of a challenge, a lesson or an exercise, without a run.
 fn names_assignment(text: &str) -> bool {
-    let Some((page, query)) = text.trim().split_once('?') else { return false };
-    let names_one =
-        |parameter: &str| matches!(parameter.split_once('='), Some(("exercise" | "lesson", _)));
-    page.contains("://") && !text.contains('#') && query.split('&').any(names_one)
+    let names_one = ["exercise", "lesson"].iter().any(|name| query_value(text, name).is_some());
+    text.contains("://") && !text.contains('#') && names_one
+}
+
+/// Returns the decoded value of a parameter in the query of a page's address.
+pub fn query_value(address: &str, name: &str) -> Option<String> {
+    let page = address.trim().split('#').next()?;
+    let (_, query) = page.split_once('?')?;
+    let (_, value) = form_urlencoded::parse(query.as_bytes()).find(|(key, _)| key == name)?;
+    Some(value.into_owned())
 }
 
 fn after_hash(text: &str) -> &str {

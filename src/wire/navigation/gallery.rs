@@ -21,7 +21,7 @@ pub struct Gallery {
 
 /// A topic in the gallery's search index.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Subject"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SearchTopic {
     /// The topic's names and abbreviations in both languages, in lower case.
     pub names: Vec<String>,
@@ -84,7 +84,7 @@ pub struct MilestoneView {
 
 /// The lesson or scenario that illustrates a paper in the timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Play"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum MilestoneTarget {
     /// A lesson, given by its name.
@@ -117,7 +117,7 @@ pub struct ScenarioView {
 
 /// The expected verdict on a property.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Expectation"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ExpectedVerdict {
     /// The property's name in scripts.
     pub lane: String,

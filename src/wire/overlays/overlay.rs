@@ -187,7 +187,7 @@ impl OverlayView {
 
 /// A lookup that the user forwards hop by hop.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HandView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ManualLookupView {
     /// The node that currently holds the lookup.
     pub at: u32,
@@ -203,7 +203,7 @@ pub struct ManualLookupView {
 
 /// The progress of a long-running job, such as building a network or running many lookups.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WorkView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct JobProgressView {
     /// A description of the job.
     pub what: String,
@@ -217,7 +217,7 @@ pub struct JobProgressView {
 
 /// The identifiers and positions of all nodes. Index `i` of each list is node `i`, in ring order.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OutlineView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NodePositionsView {
     /// The 32 highest bits of the identifiers.
     pub ids: Vec<u32>,
@@ -239,7 +239,7 @@ impl NodePositionsView {
 
 /// A correctness property of an overlay network, with its verdict.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LaneView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OverlayPropertyStatus {
     /// The property's name in code.
     pub name: String,
@@ -408,7 +408,7 @@ pub struct EntryView {
 
 /// Statistics of lookups.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "MeasureView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LookupStatsView {
     /// The number of lookups.
     pub lookups: u64,
@@ -441,7 +441,7 @@ pub struct LookupStatsView {
 
 /// Values from a figure of a paper.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PublishedView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PaperFigureView {
     /// A reference to the figure.
     pub source: String,
@@ -461,7 +461,7 @@ pub struct TrafficView {
 
 /// The bandwidth of a node of one role, in thousandths of a byte per second.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RateView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BandwidthView {
     /// The display name of the role.
     pub role: String,
@@ -474,7 +474,7 @@ pub struct BandwidthView {
 
 /// Statistics of an interval of virtual time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SampleView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct IntervalStatsView {
     /// The end of the interval, in microseconds.
     pub until: u64,
@@ -493,7 +493,7 @@ pub struct IntervalStatsView {
 /// A segment of One-Hop's identifier ring. The ring is divided into slices, and each slice into
 /// such units.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ArcView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RingUnitView {
     pub slice: u32,
     /// The unit's index within its slice.
@@ -559,7 +559,7 @@ impl MembershipEventView {
 
 /// A message that announced a node's join or departure.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WaveView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DisseminationView {
     pub from: u32,
     pub to: u32,
@@ -573,7 +573,7 @@ pub struct DisseminationView {
 
 /// Statistics of one overlay network in a comparison.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ComparedView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OverlayStatsView {
     /// The overlay network's identifier in URLs, such as `chord`.
     pub name: String,

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// The kind of state that the model checker searches for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Sought"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum SearchTarget {
     /// A violation of a property that is not violated yet.
@@ -19,7 +19,7 @@ pub enum SearchTarget {
 
 /// The fault budget of a search. Messages may always be late or lost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Faults"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct FaultBudget {
     /// The maximum number of crashes with recovery.
@@ -35,7 +35,7 @@ pub struct FaultBudget {
 
 /// Assumptions that restrict the runs of a search, besides its fault budget.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Assumed"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct SearchAssumptions {
     /// True if FIFO network links lose no message, unless the run gives them a loss rate.
@@ -55,7 +55,7 @@ impl SearchAssumptions {
 
 /// The runs and properties that a search covers, besides its fault budget.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Scope"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SearchScope {
     /// True if the processes run a user's program.
     pub is_program: bool,
@@ -130,7 +130,7 @@ pub struct SearchScope {
 
 /// The progress of a search, or its result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Explored"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ExplorationStatus {
     /// The number of global states visited.
     pub configurations: u64,
@@ -171,7 +171,7 @@ pub struct StuckCause {
 /// One bounded search for a counterexample, exhaustive or randomized. Its result depends only on
 /// the state in which it starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Round"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum SearchRound {
     /// An exhaustive search within the budget `faults` that visits at most `most` global states.
@@ -181,7 +181,7 @@ pub enum SearchRound {
     Proof { faults: FaultBudget, work: u32 },
     /// Small randomized searches, one per seed starting at `from`, until `work` units are spent.
     /// Each has its own fault budget within `limits`. Looking up one global state costs one unit.
-    Random { method: RandomStrategy, limits: FaultBudget, from: u64, work: u32 },
+    Random { limits: FaultBudget, from: u64, work: u32 },
     /// The `nth` batch of runs on the simulator, which check termination and the properties that
     /// depend on time or causality. Only the crashes and Byzantine faults of `limits` apply.
     Simulated { nth: u32, limits: FaultBudget, drops_assumptions: bool },
@@ -191,23 +191,9 @@ pub enum SearchRound {
     MoreDelays,
 }
 
-/// A strategy of randomized search.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Method"))]
-#[serde(rename_all = "snake_case")]
-pub enum RandomStrategy {
-    /// The same as `Episodes`.
-    Beam,
-    /// The same as `Episodes`.
-    Walks,
-    /// Runs built from random bursts of activity. Each burst picks a process that acts, the
-    /// processes that receive its messages, and the point at which it is interrupted.
-    Episodes,
-}
-
 /// The result of one bounded search for a counterexample ([`SearchRound`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Searched"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RoundResult {
     /// The number of global states visited.
     pub configurations: u64,
@@ -256,7 +242,7 @@ pub struct RoundResult {
 
 /// A counterexample that a search found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Finding"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Counterexample {
     /// What happens, in one short sentence: `Counterexample: two values are chosen.`
     #[serde(default)]

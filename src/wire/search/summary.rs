@@ -77,26 +77,6 @@ impl SearchSummary {
         let text = join_sentences(&[cause.map_or("", |cause| &cause.text), &safety], language);
         Self { conclusion: Conclusion::Suspected, headline, text }
     }
-
-    /// Summarizes a search without a counterexample, which included `samples` random searches.
-    pub fn of_table(
-        table: &ResultTable,
-        scope: &SearchScope,
-        samples: u64,
-        simulated: Option<&SimulatedRuns>,
-        language: Language,
-    ) -> Self {
-        let evidence = SearchEvidence {
-            finding: None,
-            is_stuck: false,
-            stuck_cause: None,
-            table: Some(table),
-            scope,
-            simulated,
-            samples,
-        };
-        evidence.summarize(language)
-    }
 }
 
 impl SearchEvidence<'_> {

@@ -29,9 +29,6 @@ pub struct EventLabel {
     /// A title, if the event is a milestone: `p2 becomes leader`. A block's caption can name its step
     /// by it, and a protocol without moments takes its chapters from these.
     pub milestone: Option<String>,
-    /// Always false. The field is part of the stable interface.
-    #[serde(skip)]
-    pub is_transient: bool,
     /// The label's place in a phase figure: (instance, kind of message that it follows). The kind
     /// is empty for the first column.
     pub phase: Option<(String, String)>,

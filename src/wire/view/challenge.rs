@@ -92,7 +92,7 @@ pub struct ProcessClick {
 
 /// The open challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Challenge"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ChallengeView {
     /// The position in the ladder, from 0. It is past the ladder's steps if only lessons show this one.
     pub index: u32,
@@ -193,6 +193,4 @@ pub struct ChallengeVerdict {
     /// The consistency model whose order or conflict the picture of a history shows.
     #[serde(default)]
     pub model: String,
-    /// Always empty. Scripts may still read it.
-    pub also_solved: [u32; 0],
 }

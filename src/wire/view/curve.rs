@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// A quantity plotted over virtual time, with the bound that the protocol guarantees for it. All
 /// numbers are in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "CurveView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TimeSeriesView {
     /// The display name of the quantity.
     pub title: String,

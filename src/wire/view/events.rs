@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// Consecutive events of one branch.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Events"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EventBatch {
     /// The number of the branch.
     pub branch: u32,
@@ -63,7 +63,7 @@ pub struct EventView {
 
 /// A message as part of a send or receive event.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Passage"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EventMessage {
     /// The message ID: `2-4`.
     pub id: String,
@@ -93,7 +93,7 @@ pub struct EventMessage {
 
 /// Message counts by sender, receiver and kind, up to one step.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Matrix"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageMatrix {
     /// The last step whose messages are counted.
     pub step: u32,
@@ -107,7 +107,7 @@ pub struct MessageMatrix {
 
 /// Message complexity: the number of messages per request in a run without faults.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TariffView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageComplexityView {
     /// For each kind of message: (index in `kinds`, formula, value of the formula in this run).
     pub prices: Vec<(u32, String, u32)>,
@@ -119,7 +119,7 @@ pub struct MessageComplexityView {
 
 /// Counts of the messages of one kind from one process to another.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Cell"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageMatrixCell {
     /// The sender.
     pub from: u32,

@@ -13,7 +13,7 @@ pub const MAX_OBJECTS: u32 = 26;
 
 /// The open history of operations, with its verdicts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LabView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct HistoryView {
     pub title: String,
     pub about: String,
@@ -86,7 +86,7 @@ pub struct ZoneView {
 
 /// The data type of the shared objects in a history.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HistoryObject"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ObjectType {
     #[default]
@@ -96,12 +96,6 @@ pub enum ObjectType {
 }
 
 impl ObjectType {
-    /// See [`Self::operation_kinds`].
-    #[deprecated = "renamed to `operation_kinds`"]
-    pub fn deeds(self) -> &'static [OperationKind] {
-        self.operation_kinds()
-    }
-
     pub const ALL: [Self; 3] = [Self::Register, Self::Queue, Self::Lock];
 
     /// Returns the kinds of operation on this data type, starting with one that modifies the
@@ -120,7 +114,7 @@ impl ObjectType {
 
 /// The kind of an operation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Deed"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum OperationKind {
     #[default]
@@ -192,7 +186,7 @@ impl OperationKind {
 
 /// A value in a history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Item"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum HistoryValue {
     /// An empty queue, or a register that was never written.
@@ -330,7 +324,7 @@ pub fn object_name(object: u32) -> char {
 
 /// A verdict on a history under one consistency model.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OrderView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ConsistencyVerdictView {
     /// The identifier of the consistency model, as used in task conditions.
     pub name: String,

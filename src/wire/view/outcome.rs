@@ -43,7 +43,7 @@ pub enum RepairResult {
 
 /// The result of a run after its last intervention.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ActionOutcome"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Outcome {
     pub kind: OutcomeKind,
     /// The answer in a few words, with its final punctuation: `Blocked.`

@@ -154,8 +154,6 @@ pub struct ActionHints {
     pub request: Option<String>,
     /// The protocol's word for its leader, such as `primary`; null if it has none.
     pub leader: Option<String>,
-    /// True if the protocol has bugs that can be injected.
-    pub has_bugs: bool,
     /// The Byzantine behaviours, the most instructive first: (identifier, explanation).
     #[serde(default)]
     pub behaviours: Vec<(String, String)>,

@@ -65,7 +65,7 @@ pub struct ProcessView {
 
 /// A message that a Byzantine process can replay.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Memento"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ReplayableMessage {
     /// The message ID: `2-4`.
     pub id: String,
@@ -81,7 +81,7 @@ pub struct ReplayableMessage {
 
 /// A field of a message that a Byzantine sender can forge.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Part"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ForgeableField {
     /// The field's identifier in URLs.
     pub name: String,
@@ -102,7 +102,7 @@ pub struct ForgeableField {
 
 /// A labelled value of a process's state.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Field"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct StateField {
     /// The name by which scripts find the field. It depends on the language, but not on the
     /// version.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// A replicated log as each replica holds it. Every entry advances through the same phases, such as
 /// stored and committed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LedgerView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ReplicatedLogView {
     /// The display name of the log.
     pub title: String,
@@ -74,7 +74,7 @@ impl ReplicatedLogView {
 
 /// A replica of the log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HolderView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ReplicaView {
     /// The id of the replica's process.
     pub process: u32,
@@ -105,7 +105,7 @@ pub struct ReplicaView {
 
 /// One log index, across all replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "RowView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LogRowView {
     /// The log index.
     pub place: u32,
@@ -115,7 +115,7 @@ pub struct LogRowView {
 
 /// One replica's entry at one log index.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HoldingView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LogEntryView {
     /// A description of the entry; null if the replica has none.
     pub what: Option<String>,
@@ -133,7 +133,7 @@ pub struct LogEntryView {
 
 /// A short text summary of the protocol's progress across all processes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AccountView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SummaryView {
     pub title: String,
     /// The sections of the summary.
@@ -142,7 +142,7 @@ pub struct SummaryView {
 
 /// A section of a progress summary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ChapterView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SummarySectionView {
     pub title: String,
     /// If the title is a question: its short answer, which the lines explain.
@@ -153,7 +153,7 @@ pub struct SummarySectionView {
 
 /// A line of a progress summary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LineView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SummaryLineView {
     /// The process that the line is about.
     pub who: Option<u32>,
@@ -164,7 +164,7 @@ pub struct SummaryLineView {
 
 /// The progress of a process towards a quorum.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Gathering"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct QuorumProgress {
     /// The display name of the kind of reply.
     pub title: String,
@@ -178,7 +178,7 @@ pub struct QuorumProgress {
 
 /// One protocol's column in a side-by-side comparison of the same scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Telling"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SideBySideRun {
     /// The protocol's display name.
     pub title: String,

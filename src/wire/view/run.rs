@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 
 /// The state of a run at one step, as the page displays it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "View"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RunView {
     /// The protocol's identifier in URLs.
     pub protocol: String,
@@ -258,7 +258,7 @@ impl RunView {
 
 /// A preview of the next step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Coming"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NextStep {
     /// The virtual time of the next step, in microseconds.
     pub time: u64,
@@ -292,7 +292,7 @@ impl NextStep {
 /// An injected bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
 /// is not a flaw of the algorithm.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BrokenRule"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct InjectedBug {
     /// A one-sentence description: `Injected bug: promises are not persisted`.
     pub title: String,
@@ -355,7 +355,7 @@ pub fn title_with_bugs(title: &str, broken_rules: &[InjectedBug]) -> String {
 
 /// The fault rates and extra delay of a network link. Probabilities are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QualityView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LinkQualityView {
     /// The probability that a message is lost.
     pub loss: u16,
@@ -369,7 +369,7 @@ pub struct LinkQualityView {
 
 /// One direction of a network link.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LinkView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NetworkLinkView {
     /// The sender.
     pub from: u32,

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// The parts of the simple screen that depend on the algorithm.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Screen"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ScreenView {
     /// The title in free play. Its second part names the bug or the clause that is off, or is empty.
     #[serde(default)]
@@ -36,8 +36,6 @@ pub struct ScreenView {
     pub keeps_drawing: bool,
     /// The named actions.
     pub buttons: Vec<ActionButton>,
-    /// Always null. Scripts may still read it.
-    pub next: Option<ActionButton>,
     /// The user's actions on this branch, in the order of their steps.
     pub acted: Vec<UserAction>,
     /// The number of the run: 1, until an action starts a new one. A link does not keep it.

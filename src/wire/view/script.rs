@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// The planned course of a run. It includes steps that have not been played yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Script"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ScriptView {
     /// The last step of the script; 0 if the run has none. The run may continue after it.
     pub length: u32,
@@ -223,7 +223,7 @@ pub enum StopKind {
 
 /// A violation of a safety property, with its cause.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Violation"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ViolationView {
     pub step: u32,
     /// The display name of the property.

@@ -13,7 +13,7 @@ pub const CLIENTS: &str = "clients";
 
 /// The group under which a parameter is listed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ParameterGroup"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum ParameterGroup {
     /// The most frequently changed parameters, of any topic.
@@ -75,7 +75,7 @@ pub struct ProgramView {
 
 /// An error or warning in a user-written program.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "MistakeView"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DiagnosticView {
     /// The line, counted from 1.
     pub line: u32,

@@ -10,7 +10,7 @@ use std::fmt;
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "VerdictName"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum VerdictStatus {
     /// The property holds. For safety, it is not violated so far; for liveness, the required event
@@ -218,7 +218,7 @@ impl EventKind {
 
 /// A change of a process's status in a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Turn"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum StatusChange {
     Crash,
@@ -241,7 +241,7 @@ impl fmt::Display for ProcessStatus {
 
 /// A property with its verdict.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Lane"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PropertyStatus {
     /// The property's name in scripts: `agreement`.
     pub name: String,

@@ -1,13 +1,10 @@
 //! Responses of the engine: plain data, with texts in one language.
 
 use crate::course::task::{RunOutcomeView, TaskAttempt, TaskChecklist, TaskSuggestions};
-use crate::navigation::failures::FailureRow;
 use crate::navigation::gallery::Gallery;
 use crate::overlays::overlay::OverlayAnswer;
-use crate::search::explore::{ExplorationStatus, RoundResult};
+use crate::search::explore::RoundResult;
 use crate::search::series::{SearchPlan, ShownFinding};
-use crate::search::valence::ValenceView;
-use crate::view::branches::BranchComparison;
 use crate::view::events::{EventBatch, MessageMatrix};
 use crate::view::graph::GraphView;
 use crate::view::history::HistoryView;
@@ -53,8 +50,6 @@ pub enum Answer {
     },
     /// For each user action that was checked, why it is not possible; null if it is.
     Possible(Vec<Option<String>>),
-    /// The progress of a search, or its result.
-    Explored(ExplorationStatus),
     /// The result of one bounded search for a counterexample.
     Searched(Box<RoundResult>),
     /// The systems to search.
@@ -63,14 +58,6 @@ pub enum Answer {
     Refined(Box<ShownFinding>),
     /// The graph of configurations, with the valencies found so far.
     Graph(Box<GraphView>),
-    /// The predicted decision for each choice of a silent process.
-    Outlook(ValenceView),
-    /// The number of reruns, and of those that violated the property.
-    Retried { violated: u32, runs: u32 },
-    /// A row of the table of failure models; null after the last one.
-    Failures(Option<FailureRow>),
-    /// The differences between two branches.
-    Comparison(Box<BranchComparison>),
     /// Message counts by sender and receiver.
     Matrix(MessageMatrix),
     /// The same scenario under two protocols; empty if no second protocol has this scenario.
@@ -123,7 +110,7 @@ pub enum Answer {
 
 /// An exported file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "File"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ExportedFile {
     /// A suitable file name.
     pub name: String,
@@ -136,7 +123,7 @@ pub struct ExportedFile {
 
 /// The content of a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "FileContent"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum FileContent {
     Text(String),
@@ -156,7 +143,7 @@ impl FileContent {
 
 /// The result of evaluating a condition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Judgement"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ConditionResult {
     /// True if the condition holds.
     pub met: bool,

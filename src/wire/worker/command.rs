@@ -1,9 +1,7 @@
 //! Commands that the page sends to the engine.
 
 use crate::overlays::overlay::OverlayCommand;
-use crate::search::explore::{
-    Counterexample, FaultBudget, SearchAssumptions, SearchRound, SearchTarget,
-};
+use crate::search::explore::{Counterexample, SearchAssumptions, SearchRound, SearchTarget};
 use crate::view::screen::Move;
 use crate::what_if::WhatIfCommand;
 use crate::words::Language;
@@ -50,17 +48,6 @@ pub enum Command {
         /// they can show progress and cancel.
         steps: u32,
     },
-    /// Runs the model checker from the current step. Resumes an interrupted search with the same
-    /// parameters.
-    Explore {
-        #[serde(default)]
-        #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-        sought: SearchTarget,
-        /// The fault budget.
-        faults: FaultBudget,
-        /// The number of further global states to visit before answering.
-        more: u32,
-    },
     /// Runs one bounded search for a counterexample, exhaustive or randomized, from the current
     /// step.
     Search {
@@ -78,24 +65,11 @@ pub enum Command {
     Refine { finding: Box<Counterexample> },
     /// Opens another run of the same protocol as a new branch, so that `undo` returns from it.
     Fork { link: String },
-    /// Returns one row (from 0) of the table that compares the protocols under each failure model.
-    Fail { row: u32 },
     /// Returns the graph of configurations at the current step. Its searches continue with each
     /// request, until the answer says that they have finished.
     Graph {
         /// The approximate number of further states to visit.
         more: u32,
-    },
-    /// Predicts, for each process, the value decided if it is silent from now on.
-    Foresee {
-        /// True to also look for a next step that keeps the run undecided.
-        advise: bool,
-    },
-    /// Reruns from a step under random schedules, and counts violations of a property.
-    Retry {
-        /// The property's identifier, such as `agreement`.
-        property: String,
-        step: u32,
     },
     /// Moves the arrival of a message to another step. Earlier steps stay as they are, later ones are computed anew.
     /// In a manual run, all other events keep their order instead.
@@ -149,13 +123,6 @@ pub enum Command {
     Outcome {
         /// The step to continue to; null for the end of the run.
         until: Option<u32>,
-    },
-    /// Returns the differences between two branches.
-    Compare {
-        /// The number of the first branch.
-        left: u32,
-        /// The number of the second branch.
-        right: u32,
     },
     /// Returns the message counts up to the current step.
     Matrix,
@@ -288,7 +255,7 @@ pub enum Command {
 
 /// The format of an exported file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Format"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum ExportFormat {
     /// The complete run, which can be imported again. The format is defined in
@@ -418,20 +385,16 @@ impl Command {
         !matches!(
             self,
             Self::Possible { .. }
-                | Self::Explore { .. }
                 | Self::Search { .. }
                 | Self::Assume { .. }
                 | Self::PlanSearch
                 | Self::Refine { .. }
-                | Self::Foresee { .. }
                 | Self::Graph { .. }
-                | Self::Fail { .. }
                 | Self::Judge { .. }
                 | Self::Attempt { .. }
                 | Self::Checklist { .. }
                 | Self::Pose { .. }
                 | Self::Outcome { .. }
-                | Self::Compare { .. }
                 | Self::Matrix
                 | Self::SideBySide
                 | Self::Keep
@@ -458,7 +421,7 @@ impl Command {
 
 /// Options for drawing a space-time diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Figure"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct FigureOptions {
     /// The horizontal axis.
@@ -478,7 +441,7 @@ pub struct FigureOptions {
 /// The logical clocks whose timestamps are shown at the events of a run. Written in a scenario URL
 /// as `lamport.vector.hidden`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Clocks"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(default)]
 pub struct ShownClocks {
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
@@ -533,7 +496,7 @@ impl fmt::Display for ShownClocks {
 
 /// The horizontal axis of a space-time diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Axis"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum DiagramAxis {
     /// Every step in order, in which every cause precedes its effect.
@@ -556,7 +519,7 @@ impl DiagramAxis {
 
 /// The colour theme of a drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Shade"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum ColourTheme {
     #[default]
@@ -566,7 +529,7 @@ pub enum ColourTheme {
 
 /// The condition at which stepping stops.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Until"))]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum StopCondition {
     Decision,

@@ -6,7 +6,8 @@ use crate::diagram::words::Words;
 use crate::scene::geometry::{Point, Size};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, jagged_outline};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
-use crate::scene::text::{bold_width, capitalized, text_width};
+use crate::scene::text::{bold_width, text_width};
+use bivalent_wire::words::capitalize;
 use bivalent_wire::{DiagramAxis, ProcessView};
 
 /// The font size of process names.
@@ -78,7 +79,7 @@ impl DiagramPainter<'_> {
                 if let Some(role) =
                     process.role.as_ref().filter(|_| has_roles && camera.row_height > 46.0)
                 {
-                    let title = capitalized(&role.title);
+                    let title = capitalize(&role.title);
                     let size = ((room - 2.0) / text_width(&title, 1.0)).min(SMALL_FONT_SIZE);
                     self.write(
                         ShapeRole::AxisLabel,

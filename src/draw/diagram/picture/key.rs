@@ -7,9 +7,8 @@ use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_look;
 use crate::scene::shape::{Primitive, Shape, TextAnchor, cross, phase_check, rounded_box, zigzag};
 use crate::scene::styles::shapes::ShapeRole;
-use crate::scene::text::capitalized;
 use bivalent_wire::trace::BRANCH_TIMESTAMPS;
-use bivalent_wire::words::{Language, Phrase, quoted};
+use bivalent_wire::words::{Language, Phrase, capitalize, quoted};
 use bivalent_wire::{LabelTone, phrase, say};
 
 const FONT_SIZE: f64 = 12.0;
@@ -78,7 +77,7 @@ pub fn of_run(
     {
         let kind = run.view.kinds.iter().find(|(name, _)| *name == phase.kind);
         key.extend(
-            kind.map(|(_, title)| (Symbol::Shape(ShapeRole::PhaseArrow(nth)), capitalized(title))),
+            kind.map(|(_, title)| (Symbol::Shape(ShapeRole::PhaseArrow(nth)), capitalize(title))),
         );
     }
     let tokens = plan.arrows.iter().filter(|it| it.text.as_deref().is_some_and(is_token));

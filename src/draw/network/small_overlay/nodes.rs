@@ -5,9 +5,9 @@ use crate::scene::element::{SvgElement, circle_element, group_element, text_elem
 use crate::scene::geometry::Point;
 use crate::scene::labels::lag_label;
 use crate::scene::ring_parts::{RingPainter, Symbol};
-use crate::scene::text::capitalized;
 use bivalent_wire::routing::Transit;
 use bivalent_wire::say;
+use bivalent_wire::words::capitalize;
 
 /// A smaller node has a thin outline, and no room for the letter of its side.
 const MIN_LETTERED_RADIUS: f64 = 6.0;
@@ -145,7 +145,7 @@ impl Painter<'_> {
             }
         }
         if let Some(mark) = first {
-            self.pen.explain(Symbol::Disc("id-mark"), &capitalized(mark));
+            self.pen.explain(Symbol::Disc("id-mark"), &capitalize(mark));
         }
     }
 }

@@ -4,9 +4,9 @@ use crate::components::use_field_value;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
-use bivalent_draw::capitalized;
 use bivalent_wire::identifiers::{ADD_NODE, IdFormat, IdSpaceView, PeerView, StoredKey};
 use bivalent_wire::intervention::{Action, ProcessId};
+use bivalent_wire::words::capitalize;
 use bivalent_wire::{Answer, Command, InputView, Move, RunView, say};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -47,7 +47,7 @@ pub fn key_request(
         session.apply_actions(&[Action::Input(ProcessId(p), text)]);
         session.play_to_answer();
     });
-    (capitalized(&input.title), request)
+    (capitalize(&input.title), request)
 }
 
 #[derive(PartialEq, Properties)]

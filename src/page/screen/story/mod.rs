@@ -34,10 +34,10 @@ use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::remark::Mark;
 use crate::state::{Document, PageState};
-use bivalent_draw::capitalized;
 use bivalent_wire::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Ending;
+use bivalent_wire::words::capitalize;
 use bivalent_wire::{RunView, StepNote, Stop, StopKind, Story, VerdictStatus};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -241,7 +241,7 @@ fn heading(state: &PageState, figure: &Figure) -> (String, String) {
         Some(Document::Run(view)) => (view.title.clone(), view.about.clone()),
         Some(Document::Overlay(it)) => (it.view.title.clone(), it.view.about.clone()),
         Some(Document::History(view)) => {
-            (view.title.clone(), capitalized(view.lanes.first().map_or(&view.about, |it| &it.why)))
+            (view.title.clone(), capitalize(view.lanes.first().map_or(&view.about, |it| &it.why)))
         }
         None => Default::default(),
     };

@@ -12,6 +12,7 @@ use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
 use bivalent_history::lab;
 use bivalent_protocols::own;
+use bivalent_session::LoadError;
 use bivalent_session::outcome::story;
 use bivalent_wire::block::{Block, BlockError, BlockLines, FieldLine, Pending, unknown_setting};
 use bivalent_wire::figure::{MAX_CAPTION_CHARS, MAX_ENTRIES};
@@ -383,10 +384,9 @@ fn set_fields(
         Document::open(&partial.link()).is_err_and(|other| other == error)
     });
     let message = match &error {
-        OpenError::Link(LinkError::Scenario(ScenarioError::Setting(SettingError::Unknown {
-            name,
-            known,
-        }))) => unknown_setting(name, &[&known[..], &RUN_FIELDS].concat(), language),
+        OpenError::Run(LoadError::Link(LinkError::Scenario(ScenarioError::Setting(
+            SettingError::Unknown { name, known },
+        )))) => unknown_setting(name, &[&known[..], &RUN_FIELDS].concat(), language),
         _ => error.explain(language),
     };
     Err(BlockError { line: culprit.map_or(0, |field| field.line), message })

@@ -26,8 +26,8 @@ pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 use crate::compact::CompactSort;
 use crate::words::{Language, Phrase, concat_spaced, list};
 use crate::{
-    Counterexample, FaultBudget, PropertyResult, PropertyRow, RandomStrategy, RoundResult,
-    SearchRound, SearchScope, SearchTarget,
+    Counterexample, FaultBudget, PropertyResult, PropertyRow, RoundResult, SearchRound,
+    SearchScope, SearchTarget,
 };
 use crate::{
     FindingKind, Observations, SimulatedRuns, StuckCause, SuggestedAssumption, phrase, say,
@@ -376,7 +376,6 @@ impl SearchPortfolio {
             }
         }
         SearchRound::Random {
-            method: RandomStrategy::Episodes,
             limits: self.limits,
             from: u64::from(nth) << 16,
             work: RANDOM_BATCH_WORK_BUDGET,
@@ -620,12 +619,6 @@ impl SearchPortfolio {
         self.configurations
     }
 
-    /// Returns the fault budgets that are proved free of violations, each with its number of
-    /// states, in the order in which they were proved.
-    pub fn covered_bounds(&self) -> &[(FaultBudget, u64)] {
-        &self.covered
-    }
-
     /// Returns the runs and properties that the search covers, as of its last result.
     pub fn scope(&self) -> &SearchScope {
         &self.scope
@@ -639,11 +632,6 @@ impl SearchPortfolio {
     /// True if rounds have ended, and none of them has run this handler of a user's program.
     pub fn has_missed_handler(&self, name: &str) -> bool {
         self.unreached.iter().flatten().any(|handler| handler == name)
-    }
-
-    /// Returns the checked properties, as a list for display.
-    pub fn checked_properties(&self) -> &str {
-        &self.properties
     }
 
     /// Returns the explanation of a program's [stuck run](Self::stuck_trace), if that is the result.

@@ -155,19 +155,6 @@ impl SearchPortfolio {
         join_sentences(&sentences, language)
     }
 
-    /// Explains the rows of [`Self::covered_bounds`]. A counterexample may exist beyond them.
-    pub fn describe_coverage(&self, language: Language) -> String {
-        let unasked = if self.scope.is_program { NO_BUTTON_PRESSES } else { NO_FURTHER_REQUESTS };
-        let unasked = when(self.omits_requests, unasked, language);
-        let links = self.covered_orders().say(language);
-        let coverage = say!(
-            language,
-            "Each row holds within its own bounds, {links}{unasked}.",
-            "在各行所列的范围内，{unasked}{links}，该行的结论都成立。"
-        );
-        join_sentences(&[&coverage, &self.scope.assumptions, &self.scope.model_bounds], language)
-    }
-
     /// Describes the orders of events that an exhaustive search covers.
     fn covered_orders(&self) -> Phrase {
         match self.scope.max_faults {
@@ -175,14 +162,6 @@ impl SearchPortfolio {
             None if self.scope.is_lossless => LOSSLESS,
             None => LOSSY,
         }
-    }
-
-    /// Describes the result for a program's safety properties, once the search has ended or was
-    /// stopped.
-    pub fn describe_safety_result(&self, language: Language) -> String {
-        let excluded = self.describe_verified(language);
-        let notes = self.notes(language);
-        join_sentences(&[&self.describe_early_stop(language), &excluded, &notes], language)
     }
 
     /// Describes the search result for a program's properties other than safety; empty if it has

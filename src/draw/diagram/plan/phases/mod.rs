@@ -7,8 +7,9 @@ use super::select::arrow;
 use super::{DiagramPlan, PhaseHeading, PlanArrow, PlanNode, PlanOptions};
 use crate::diagram::camera::LEFT_PADDING;
 use crate::diagram::layout::{ArrowEnd, DiagramInput};
-use crate::scene::text::{capitalized, text_width};
+use crate::scene::text::text_width;
 use bivalent_wire::compact::CompactSort;
+use bivalent_wire::words::capitalize;
 use bivalent_wire::{
     EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView, RunView,
 };
@@ -290,7 +291,7 @@ fn headings(
     let width = options.width - END_MARGIN;
     let title = |phase: &PhaseView| {
         let kind = run.view.kinds.iter().find(|(name, _)| *name == phase.kind);
-        capitalized(kind.map_or(&phase.kind, |(_, title)| title))
+        capitalize(kind.map_or(&phase.kind, |(_, title)| title))
     };
     let least = |phase: &PhaseView| {
         if options.time.is_down() { 52.0 } else { text_width(&title(phase), 10.0) + 6.0 }

@@ -14,8 +14,8 @@ use bivalent_wire::search::schedule::SearchPortfolio;
 use bivalent_wire::search::schedule::tuning::RANDOM_BATCH_WORK_BUDGET;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    Counterexample, FaultBudget, RandomStrategy, RoundResult, SearchAssumptions, SearchRound,
-    SearchTarget, VerdictStatus,
+    Counterexample, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchTarget,
+    VerdictStatus,
 };
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -118,8 +118,8 @@ fn exhaustive(link: &str) -> RoundResult {
 }
 
 fn random(link: &str) -> Option<Counterexample> {
-    let (method, work) = (RandomStrategy::Episodes, RANDOM_BATCH_WORK_BUDGET);
-    run_round(link, SearchRound::Random { method, limits: BUDGET, from: 0, work }).finding
+    let work = RANDOM_BATCH_WORK_BUDGET;
+    run_round(link, SearchRound::Random { limits: BUDGET, from: 0, work }).finding
 }
 
 /// Checks that the exhaustive search covers every run, and that no search finds a counterexample.
@@ -601,8 +601,8 @@ fn episodes_find_a_chain_of_crashes_in_successive_rounds() {
     let assumed = "processes: assume = 4\ncrashes: assume = 2, 'stop'\n";
     let found = |rounds| {
         let link = program(&[RELIABLE, ON_TIME, assumed, rounds, FLOODING]).replace("n=3&", "n=4&");
-        let (method, work) = (RandomStrategy::Episodes, 8 * RANDOM_BATCH_WORK_BUDGET);
-        run_round(&link, SearchRound::Random { method, limits: BUDGET, from: 0, work }).finding
+        let work = 8 * RANDOM_BATCH_WORK_BUDGET;
+        run_round(&link, SearchRound::Random { limits: BUDGET, from: 0, work }).finding
     };
     assert_eq!(found("ROUNDS = 2").map(|it| it.way.matches("crash").count()), Some(2));
     assert_eq!(found("ROUNDS = 3"), None);

@@ -6,12 +6,11 @@ use crate::notation::block::imported::FileVerdicts;
 use crate::notation::block::resolver::has_property;
 use crate::what_if::failure;
 use crate::{Link, Session, open_at_link_step};
-use bivalent_draw::capitalized;
 use bivalent_wire::block::BlockError;
 use bivalent_wire::check::{CheckResult, TextCheck};
 use bivalent_wire::property::{NO_ERRORS, describe_difference};
 use bivalent_wire::what_if::{Alternative, JudgedFix};
-use bivalent_wire::words::{Language, join_sentences};
+use bivalent_wire::words::{Language, capitalize, join_sentences};
 use bivalent_wire::{
     DiagnosticView, PropertyStatus, SearchSummary, StuckCause, VerdictStatus, say,
 };
@@ -102,7 +101,7 @@ pub fn with_result(
 fn of_whole_history((description, verdicts): &FileVerdicts, language: Language) -> Status {
     let mut answers = Vec::new();
     for verdict in verdicts {
-        let model = capitalized(&verdict.title);
+        let model = capitalize(&verdict.title);
         answers.push(match verdict.status {
             VerdictStatus::Holds => say!(language, "{model}: yes.", "{model}：是。"),
             VerdictStatus::Violated => say!(language, "{model}: no.", "{model}：否。"),
@@ -110,7 +109,7 @@ fn of_whole_history((description, verdicts): &FileVerdicts, language: Language) 
         });
     }
 
-    let why = verdicts.first().map(|it| capitalized(&it.why)).unwrap_or_default();
+    let why = verdicts.first().map(|it| capitalize(&it.why)).unwrap_or_default();
     let detail = join_sentences(&[&why, description], language);
     Status::new(CheckResult::Shown, answers.join(language.gap()), detail)
 }
