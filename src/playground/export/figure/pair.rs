@@ -10,6 +10,10 @@ use bivalent_wire::presentation::ViewKind;
 const NETWORK_WIDTH: u32 = 290;
 const RING_WIDTH: u32 = 410;
 
+/// The distance by which a network moves into the margin of the table beside it. Its labels reach
+/// its edges, and would otherwise touch the figure's border.
+const NETWORK_INSET: u32 = 9;
+
 /// Returns the width of one of `views` in an article's column. A network and a table share it.
 pub fn wide_width(view: ViewKind, views: FigureViews, run: &RunView) -> u32 {
     let [whole, _] = WIDTHS;
@@ -29,8 +33,9 @@ pub fn merge(mut first: Layout, mut second: Layout, width: u32) -> Layout {
     }
     if first.size.0 + second.size.0 <= width {
         let height = first.size.1.max(second.size.1);
-        first.translate(0, (height - first.size.1) / 2);
-        second.translate(first.size.0, (height - second.size.1) / 2);
+        let inset = |layout: &Layout| if layout.class.is_empty() { 0 } else { NETWORK_INSET };
+        first.translate(inset(&first), (height - first.size.1) / 2);
+        second.translate(first.size.0 - inset(&second), (height - second.size.1) / 2);
         first.size = (width, height);
     } else {
         second.translate(0, first.size.1);
