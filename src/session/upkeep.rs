@@ -13,7 +13,7 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, join_chinese, list, spell_count};
 
 /// The maximum number of nodes that are named as doing something.
-const MAX_NAMED: u32 = 4;
+pub(crate) const MAX_NAMED: u32 = 4;
 
 /// Returns the node that an action asks to run the overlay's maintenance.
 pub(crate) fn asked_to_maintain(action: &Action, goal: Goal) -> Option<ProcessId> {

@@ -4,7 +4,7 @@ use super::{Sentence, Wording};
 use crate::outcome::repair::{Repair, convergence};
 use crate::outcome::request::affected;
 use crate::outcome::side_effects::nodes;
-use crate::upkeep::some_nodes;
+use crate::upkeep::{MAX_NAMED, some_nodes};
 use bivalent_engine::run::Upkeep;
 use bivalent_engine::sim::{Action, ProcessSet};
 use bivalent_wire::identifiers::PeerView;
@@ -117,7 +117,12 @@ impl Wording<'_> {
         let (language, action) = (self.language, self.analysis.action()?);
 
         if !repair.noticing.is_empty() && !action.is_repair() {
-            let (who, whom) = (some_nodes(repair.noticing, language), self.names(repair.silent));
+            // A count would contradict the list of changes, which lacks those that only routed a lookup.
+            let who = match repair.noticing.len() {
+                ..=MAX_NAMED => some_nodes(repair.noticing, language),
+                _ => say!(language, "other nodes", "其他节点"),
+            };
+            let whom = self.names(repair.silent);
             let is = agreeing(repair.silent.len(), "is", "are");
             return Some(say!(
                 language,
