@@ -305,6 +305,7 @@ export type Answer =
   | { link: string }
   | { file: File }
   | { figure: FigureFiles }
+  | { slides: Array<File> }
   | { judged: Array<Judgement> }
   | { attempted: Attempt }
   | { checklist: Checklist }
@@ -895,6 +896,7 @@ export type Command =
         step: number | null;
       };
     }
+  | { slides: { figure: Figure } }
   | { import: { text: string } }
   | "list"
   | "look"
@@ -1299,6 +1301,8 @@ export interface FigureFiles {
   narrow_poster: File;
   /** The height that the player needs in an article and on a phone, in pixels. */
   heights: [number, number];
+  /** The captions to list in print, one per line. */
+  captions: string;
   /** The what-ifs that the player offers. */
   what_ifs: Array<Alternative>;
   /** The warnings of the run and of its what-ifs. */

@@ -3,10 +3,10 @@
 use super::draw::{axis_parser, theme_parser};
 use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
-use super::{CommandResult, files};
+use super::{CommandResult, Report, files};
 use bivalent_playground::export::{
-    ExportWarning, Film, export, export_figure, export_history, export_overlay, figure_warnings,
-    rasterize, run_warnings,
+    ExportWarning, Film, export, export_figure, export_history, export_overlay, export_slides,
+    figure_warnings, rasterize, run_warnings,
 };
 use bivalent_playground::{Document, Link, without_hidden_events};
 use bivalent_wire::figure::GifSummary;
@@ -19,14 +19,14 @@ use bivalent_wire::{
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use indicatif::ProgressBar;
 use std::error::Error;
-use std::path::{Path, PathBuf};
+use std::path::{Path, PathBuf, is_separator};
 
 #[derive(clap::Args)]
 pub struct Arguments {
     /// The run, overlay or history: a URL, the part after its #, or a file. Without --to, a
     /// program stands for the figure that the editor shows
     pub link: String,
-    /// File format. gif, animated-svg, player, poster and panels show the figure that the link describes
+    /// File format. gif, animated-svg, player, poster, panels and slides show the figure that the link describes
     /// [default: by the extension of --out]
     #[arg(long, value_name = "FORMAT", value_parser = format_parser(), required_unless_present = "out")]
     format: Option<Format>,
@@ -41,7 +41,7 @@ pub struct Arguments {
     /// Colour theme of images and HTML pages
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
     theme: ColourTheme,
-    /// Lay a gif, animated-svg or poster out for phones: 360 pixels wide instead of 700
+    /// Lay a gif, animated-svg, poster or slides out for phones: 360 pixels wide instead of 700
     #[arg(long)]
     narrow: bool,
     /// The diagram's horizontal axis in the formats svg, png and html
@@ -57,6 +57,8 @@ enum Format {
     Player,
     /// The still picture of a figure.
     Poster,
+    /// A folder with a poster for each caption.
+    Slides,
 }
 
 impl Format {
@@ -65,6 +67,7 @@ impl Format {
         use ExportFormat as Engine;
         match self {
             Self::Gif => &["gif"],
+            Self::Slides => &[],
             Self::Poster | Self::Engine(Engine::Svg | Engine::AnimatedSvg | Engine::Panels) => {
                 &["svg"]
             }
@@ -96,7 +99,12 @@ impl Format {
 
 fn format_parser() -> impl TypedValueParser<Value = Format> {
     let engine = ExportFormat::ALL.map(|format| (format.name(), Format::Engine(format)));
-    let figure = [("gif", Format::Gif), ("player", Format::Player), ("poster", Format::Poster)];
+    let figure = [
+        ("gif", Format::Gif),
+        ("player", Format::Player),
+        ("poster", Format::Poster),
+        ("slides", Format::Slides),
+    ];
     let formats = [&engine[..], &figure].concat();
     let names: Vec<&str> = formats.iter().map(|(name, _)| *name).collect();
     PossibleValuesParser::new(names).try_map(move |name| {
@@ -120,18 +128,36 @@ pub fn export_run(arguments: &Arguments, language: Language) -> CommandResult {
         return Err("a binary format needs --out FILE".into());
     }
 
-    let is_folder = out.is_dir() && !files::is_standard_stream(out);
+    let is_slides = matches!(format, Format::Slides);
+    let names_folder = out.extension().is_none() || out.to_string_lossy().ends_with(is_separator);
+    let is_folder = (out.is_dir() || is_slides && names_folder) && !files::is_standard_stream(out);
+    if is_slides && !is_folder {
+        let advice = say!(
+            language,
+            "slides are several files: give --out FOLDER/",
+            "幻灯片包含多个文件：请指定 --out 文件夹/"
+        );
+        return Err(advice.into());
+    }
     if !is_folder {
         files::check_extension(out, format.extensions(), language)?;
     }
 
     let mut warnings = Vec::new();
-    let file = make_file(arguments, format, language, &mut warnings)?;
+    let made = make_files(arguments, format, language, &mut warnings)?;
     let notice = |ExportWarning { text, .. }| say!(language, "Warning: {text}", "警告：{text}");
-    let notices = warnings.into_iter().map(notice).chain(file.remark).collect();
+    let notices = warnings.into_iter().map(notice).collect();
 
-    let out = if is_folder { out.join(file.name) } else { out.to_owned() };
-    files::write_result(&out, file.content, notices, language)
+    if is_folder {
+        files::create_folder(out)?;
+    }
+    let mut report = Report { notices, ..Report::default() };
+    for file in made {
+        let path = if is_folder { out.join(file.name) } else { out.to_owned() };
+        report.notices.extend(file.remark);
+        report = files::write_result(&path, file.content, report.notices, language)?;
+    }
+    Ok(report)
 }
 
 /// Opens a link for drawing or exporting. A run goes to step `to`, or else to the link's step or
@@ -154,12 +180,12 @@ pub fn open_document(
     Ok(document)
 }
 
-fn make_file(
+fn make_files(
     arguments: &Arguments,
     format: Format,
     language: Language,
     warnings: &mut Vec<ExportWarning>,
-) -> Result<ExportedFile, Box<dyn Error>> {
+) -> Result<Vec<ExportedFile>, Box<dyn Error>> {
     let Arguments { axis, theme: shade, to, .. } = *arguments;
     let link = &without_hidden_events(&arguments.link, to, language)?;
     let open = || open_document(link, to, language);
@@ -171,34 +197,40 @@ fn make_file(
     if !matches!(format, Format::Engine(format) if !format.is_figure()) {
         *warnings = figure_warnings(link, to, language);
     }
-    let format = match format {
-        Format::Player => return Ok(Film::record(&figure_link()?, language)?.player_file()),
-        Format::Poster if arguments.narrow => {
-            return Ok(Film::record(&figure_link()?, language)?.narrow_poster_file(shade));
+
+    let file = match format {
+        Format::Slides => {
+            return Ok(export_slides(&figure_link()?, options, language, Some(&rasterize))?);
         }
-        Format::Poster => return Ok(Film::record(&figure_link()?, language)?.poster_file(shade)),
+        Format::Player => Film::record(&figure_link()?, language)?.player_file(),
+        Format::Poster if arguments.narrow => {
+            Film::record(&figure_link()?, language)?.narrow_poster_file(shade)
+        }
+        Format::Poster => Film::record(&figure_link()?, language)?.poster_file(shade),
         Format::Gif => {
-            return gif(
-                export_figure(&figure_link()?, ExportFormat::AnimatedSvg, options, language)?,
-                language,
-            );
+            let svg = export_figure(&figure_link()?, ExportFormat::AnimatedSvg, options, language)?;
+            gif(svg, language)?
         }
         Format::Engine(format) if format.is_figure() => {
-            return Ok(export_figure(&figure_link()?, format, options, language)?);
+            export_figure(&figure_link()?, format, options, language)?
         }
-        Format::Engine(format) => format,
+        Format::Engine(format) => {
+            let figure = FigureOptions { axis, shade, ..FigureOptions::default() };
+            match open()? {
+                Document::Run(mut run) => {
+                    *warnings = run_warnings(&run.view(language), language);
+                    export(run.as_mut(), format, figure, language, Some(&rasterize))?
+                }
+                Document::Overlay(overlay) => {
+                    export_overlay(&overlay, format, figure, language, Some(&rasterize))?
+                }
+                Document::Lab(lab) => {
+                    export_history(&lab, format, figure, language, Some(&rasterize))?
+                }
+            }
+        }
     };
-    let figure = FigureOptions { axis, shade, ..FigureOptions::default() };
-    Ok(match open()? {
-        Document::Run(mut run) => {
-            *warnings = run_warnings(&run.view(language), language);
-            export(run.as_mut(), format, figure, language, Some(&rasterize))?
-        }
-        Document::Overlay(overlay) => {
-            export_overlay(&overlay, format, figure, language, Some(&rasterize))?
-        }
-        Document::Lab(lab) => export_history(&lab, format, figure, language, Some(&rasterize))?,
-    })
+    Ok(vec![file])
 }
 
 /// Converts an animated SVG to a GIF, with a progress bar on a terminal.

@@ -226,6 +226,10 @@ impl Worker {
                 files.warnings.extend(warnings.into_iter().map(|warning| warning.text));
                 Ok(Answer::Figure(Box::new(files)))
             }
+            Command::Slides { figure } => {
+                let slides = crate::export::export_slides(&self.link()?, figure, language, None);
+                slides.map(Answer::Slides).map_err(|error| error.explain(language))
+            }
             Command::At { step, query } => self.query_at(step, *query),
             // The small engines have no search, and list what-ifs without it.
             Command::WhatIf(WhatIfCommand::List { end }) => {
@@ -360,6 +364,7 @@ impl Worker {
             | Command::Draw { .. }
             | Command::Export { .. }
             | Command::Figure { .. }
+            | Command::Slides { .. }
             | Command::WhatIf(WhatIfCommand::Record { .. })
             | Command::CheckText { .. }
             | Command::CheckFurther

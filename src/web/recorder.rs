@@ -59,6 +59,7 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
                 recording.warnings.extend(warnings.into_iter().map(|warning| warning.text));
                 recording.player = Some(text_of(&film.player_file()));
                 recording.poster = Some(text_of(&film.poster_file(theme)));
+                recording.attributes.push(("captions", film.printed_captions()));
                 title = Some(film.title);
             }
             Err(error @ ExportError::Open(_)) => return Err(error.explain(language)),

@@ -198,6 +198,7 @@ test("blocks give the command's figures from one download, change their height o
   await until(() => page.frames().every((frame) => !/recorder|embed/.test(frame.url())), "the engine to end");
   await page.emulateMedia({ media: "print" });
   assert.ok(await page.locator("#stale-read svg", { hasText: "Alice" }).isVisible());
+  assert.ok((await page.locator("bivalent-run li:visible").count()) > 1, "the captions are listed");
   await page.emulateMedia({ media: "screen" });
 
   const history = page.locator("#stale-read");

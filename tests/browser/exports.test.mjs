@@ -87,6 +87,17 @@ test("animations can be cancelled and made again, and equal the command's", NOT_
   assert.ok((await download(page)).bytes.equals(written(figure, "animated-svg", "en", "light")));
 });
 
+test("slides are an archive with an SVG and a PNG for each caption", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lang=en&tab=play#v1/commit?n=2&at=4&notes=1:First;3:Second");
+  await openShare(page, "Picture", "Slides");
+  await page.getByText("-slides.zip").waitFor();
+  await page.locator(".share-preview img").evaluate((image) => image.decode());
+  const archive = (await download(page)).bytes.toString("latin1");
+  assert.deepEqual([...new Set(archive.match(/-\d\.(svg|png)/g))], ["-1.svg", "-2.svg", "-1.png", "-2.png"]);
+  assert.deepEqual(archive.match(/>First<|>Second<|\x89PNG/g), [">First<", ">Second<", "\x89PNG", "\x89PNG"]);
+});
+
 test("the stage is saved at the current step, with its styles and without what only the page needs", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const link of [RUN, "#v1/paxos?n=50&proposers=6&at=30"]) {

@@ -227,7 +227,8 @@ test("a figure follows the page's theme, passes on a slide deck's keys, and prin
     await page.evaluate(() => (document.body.style.color = "oklch(0.9 0 0)"));
     await frame.locator(dark).waitFor();
     await frame.locator(text).click();
-    for (const key of ["PageDown", "ArrowRight"]) await page.keyboard.press(key);
+    // The first three are the browser's.
+    for (const key of ["Alt+ArrowDown", "Control+ArrowLeft", "Meta+ArrowRight", "PageDown", "ArrowRight"]) await page.keyboard.press(key);
     await until(() => page.evaluate(() => String(keys) === "34,39"), "the keys");
     await page.evaluate(() => (keys.length = document.body.style.color = ""));
     await page.emulateMedia({ media: "print" });

@@ -236,3 +236,20 @@ for (const simple of [true, false]) {
     await isAt(30);
   });
 }
+
+test("keys with Alt, Ctrl or Meta are left to the browser, wherever the focus is", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
+  const taken = await page.evaluate(() => {
+    const keys = ["ArrowLeft", "ArrowDown", "Home", "PageDown", "Enter", " ", "Delete", "f"];
+    const isTaken = (target, options) => !target.dispatchEvent(new KeyboardEvent("keydown", { ...options, bubbles: true, cancelable: true }));
+    const found = [];
+    for (const target of document.querySelectorAll("[tabindex], button")) {
+      for (const modifier of ["altKey", "ctrlKey", "metaKey"]) {
+        found.push(...keys.filter((key) => isTaken(target, { key, [modifier]: true })).map((key) => `${modifier} ${key}`));
+      }
+    }
+    return { found, plain: isTaken(document.body, { key: "ArrowRight" }) };
+  });
+  assert.deepEqual(taken, { found: [], plain: true });
+});

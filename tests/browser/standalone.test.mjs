@@ -8,7 +8,7 @@ import { command } from "./support/command.mjs";
 import { scratchFolder } from "./support/scratch.mjs";
 import { chromium, dist } from "./support/support.mjs";
 
-const BLOCK = "#v1/commit?n=3&at=8\nview: network\n2: Both vote yes.\nwhat if: What if p0 crashes?\n  after: 2\n  do: crash.0\n  at: 5";
+const BLOCK = "#v1/commit?n=3&at=8\nview: network\n2: Both vote yes.\n7: All <commit>.\nwhat if: What if p0 crashes?\n  after: 2\n  do: crash.0\n  at: 5";
 const STRICT = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self'; frame-src 'self'; img-src 'self'">`;
 
 /** Publishes a post with one figure, and opens it on a phone. `app` is the folder that the site serves at /bivalent/. */
@@ -42,6 +42,37 @@ test("a figure plays without Bivalent, and offers nothing that needs it", async 
   await assert.rejects(page.evaluate(() => document.querySelector("bivalent-run").start()), /no copy of Bivalent/);
   assert.equal(await tryButton(player).count(), 0);
   assert.deepEqual(ofApp(), ["/bivalent/embed.html"]);
+});
+
+test("without Bivalent, a script moves through the recording, and print lists all captions", async (t) => {
+  const { page, player, root } = await publish(t);
+  const call = (name, ...steps) => page.evaluate(([name, steps]) => document.querySelector("bivalent-run")[name](...steps), [name, steps]);
+  assert.equal((await call("seek", 1)).step, 1);
+  assert.equal((await call("step")).step, 2);
+  await player.locator(".captions .shown", { hasText: "Both vote yes." }).waitFor();
+  await call("play");
+  await player.getByRole("button", { name: "Pause" }).waitFor();
+  await call("pause");
+  await player.getByRole("button", { name: "Play" }).waitFor();
+  assert.equal((await call("step", 100)).step, 8);
+  await assert.rejects(call("seek", "2"), /whole number/);
+
+  // A figure that is put back into the page has no player yet.
+  const early = await page.evaluate(() => document.body.appendChild(document.querySelector("bivalent-run")).seek(3));
+  assert.equal(early.step, 3);
+
+  const captions = page.locator("bivalent-run li:visible");
+  assert.equal(await captions.count(), 0);
+  await page.emulateMedia({ media: "print" });
+  assert.deepEqual(await captions.allTextContents(), ["Both vote yes.", "All <commit>."]);
+  await page.emulateMedia({ media: "screen" });
+
+  // A published player that sends no answers still plays, and no call waits for it.
+  const file = join(root, await page.locator("bivalent-run").getAttribute("player"));
+  writeFileSync(file, readFileSync(file, "utf8").replace("canAnswer: true", ""));
+  await page.reload();
+  await player.getByRole("button", { name: "Play" }).waitFor();
+  await assert.rejects(call("seek", 1), /save the figure's files again/);
 });
 
 test("a figure fills its column, also in a parent that shrinks to fit, and never widens it", async (t) => {

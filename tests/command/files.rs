@@ -150,6 +150,42 @@ fn output_name_gives_the_format() {
 }
 
 #[test]
+fn slides_are_posters_of_one_size_for_each_caption() {
+    let folder = Folder::new("slides");
+    let link = "#v1/commit?n=2&at=4&notes=1:First;3:Second";
+    folder.run(&format!("export {link} --format slides --narrow -o deck/"), 0);
+
+    let files = fs::read_dir(folder.0.join("deck")).expect("the folder exists");
+    let mut paths: Vec<_> = files.map(|file| file.expect("the file exists").path()).collect();
+    paths.sort();
+    let [first_png, first, second_png, second] = &paths[..] else { panic!("{paths:?}") };
+
+    for (path, step, caption) in [(first, 1, ">First<"), (second, 3, ">Second<")] {
+        let slide = fs::read_to_string(path).expect("the slide is text");
+        let line = format!("export {link}&fig-poster={step} --format poster --narrow");
+        let poster = folder.run(&line, 0);
+        // The description is that of the whole figure.
+        let drawing = |svg: &str| svg.split_once("</desc>").map(|(_, rest)| rest.to_owned());
+        assert_eq!(drawing(&slide), drawing(&poster));
+        assert!(slide.contains(caption), "{slide}");
+    }
+
+    // A PNG's header ends with its width and height.
+    let header = |path: &PathBuf| fs::read(path).expect("the slide exists")[..24].to_vec();
+    assert!(header(first_png).starts_with(b"\x89PNG"));
+    assert_eq!(header(first_png), header(second_png));
+}
+
+#[test]
+fn slides_need_a_folder() {
+    let folder = Folder::new("slides-folder");
+    for out in ["", " -o -", " -o a.png", " -o a.zip"] {
+        let text = folder.run(&format!("export {RUN} --format slides{out}"), 2);
+        assert!(text.contains("--out FOLDER/"), "{out}: {text}");
+    }
+}
+
+#[test]
 fn input_is_never_overwritten() {
     let folder = Folder::new("overwrite");
     folder.write("a.py", PROGRAM);

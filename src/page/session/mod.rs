@@ -320,6 +320,7 @@ impl SessionHandle {
             | Answer::Drawing(_)
             | Answer::File(_)
             | Answer::Figure(_)
+            | Answer::Slides(_)
             | Answer::Alternatives(_)
             | Answer::Invitation(_)
             | Answer::Story(_)

@@ -1,9 +1,11 @@
-//! Exports a figure as an animated SVG, a GIF or a strip of panels.
+//! Exports a figure as an animated SVG, a GIF, a strip of panels or an archive of slides.
 //!
 //! The work runs in dedicated workers, so that the page stays usable and can cancel it: an engine
 //! makes the animated SVG, and the raster program converts that to a GIF.
 
+use super::archive::zip;
 use super::download::ExportResult;
+use super::still::png_of;
 use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
 use bivalent_wire::figure::GifSummary;
@@ -14,8 +16,9 @@ use bivalent_wire::{
 use bivalent_wire::{phrase, say};
 use js_sys::{Array, Uint8Array};
 use std::cell::OnceCell;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{MessageEvent, Worker};
 use yew::prelude::*;
 
@@ -31,6 +34,7 @@ pub enum AnimationFormat {
     /// A GIF with the layout for phones.
     NarrowGif,
     Panels,
+    Slides,
 }
 
 /// Exports the figure of `link`, and again whenever it changes. Returns the result and the
@@ -89,13 +93,12 @@ fn start(
 ) -> Option<WorkerConnection> {
     let small = format == AnimationFormat::NarrowGif;
     let figure = FigureOptions { shade, small, ..FigureOptions::default() };
-    let exported = if format == AnimationFormat::Panels {
-        ExportFormat::Panels
-    } else {
-        ExportFormat::AnimatedSvg
+    let export = match format {
+        AnimationFormat::Slides => Command::Slides { figure },
+        AnimationFormat::Panels => Command::Export { format: ExportFormat::Panels, figure },
+        _ => Command::Export { format: ExportFormat::AnimatedSvg, figure },
     };
-    let commands =
-        vec![Command::Open { link: link.to_owned() }, Command::Export { format: exported, figure }];
+    let commands = vec![Command::Open { link: link.to_owned() }, export];
     let on_answer = {
         let listener = listener.clone();
         let encoder = Rc::new(OnceCell::new());
@@ -104,11 +107,32 @@ fn start(
                 encoder.get_or_init(|| listener.require(GifWorker::start(svg, listener.clone())));
             }
             Ok(Answer::File(svg)) => listener.file.set(Some(Ok(svg))),
+            Ok(Answer::Slides(slides)) => {
+                spawn_local(pack_slides(slides, listener.clone(), Rc::downgrade(&encoder)));
+            }
             Ok(_) => {}
             Err(message) => listener.file.set(Some(Err(message))),
         }
     };
     listener.require(WorkerConnection::for_commands(listener.language, commands, on_answer))
+}
+
+/// Packs the slides with a PNG of each. Stops when `export` is dropped, which cancelling does.
+async fn pack_slides<T>(slides: Vec<ExportedFile>, listener: Listener, export: Weak<T>) {
+    let mut pngs = Vec::new();
+    for slide in &slides {
+        let png = png_of(slide, listener.language).await;
+        match png {
+            _ if export.strong_count() == 0 => return,
+            Ok(png) => pngs.push(png),
+            Err(message) => return listener.file.set(Some(Err(message))),
+        }
+        listener.percent.set(Some((100 * pngs.len() / slides.len()) as u32));
+    }
+
+    let files: Vec<&ExportedFile> = slides.iter().chain(&pngs).collect();
+    let name = slides[0].name.replace("-1.svg", "-slides.zip");
+    listener.file.set(Some(Ok(zip(name, &files))));
 }
 
 /// A worker that converts an animated SVG to a GIF; see www/raster.js.

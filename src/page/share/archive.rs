@@ -1,6 +1,8 @@
-//! Packs a few small files into a ZIP archive without compression.
+//! Packs files into a ZIP archive without compression.
 
 use bivalent_wire::{ExportedFile, FileContent};
+
+pub const MEDIA: &str = "application/zip";
 
 const VERSION: u16 = 10;
 /// 1 January 1980, so that equal files give equal archives.
@@ -23,5 +25,5 @@ pub fn zip(name: String, files: &[&ExportedFile]) -> ExportedFile {
     let counts = [0, 0, files.len() as u16, files.len() as u16].map(u16::to_le_bytes).concat();
     let end = [b"PK\x05\x06", &counts[..], &size(&directory), &size(&body), &[0; 2]].concat();
     let content = FileContent::Bytes([body, directory, end].concat());
-    ExportedFile { name, media: "application/zip".to_owned(), content, remark: None }
+    ExportedFile { name, media: MEDIA.to_owned(), content, remark: None }
 }

@@ -1,5 +1,6 @@
 //! The layout of a tab that downloads a file: its preview, its options and its button.
 
+use super::archive;
 use crate::context::use_page_context;
 use crate::platform::files;
 use bivalent_wire::words::{Language, Phrase};
@@ -107,6 +108,10 @@ pub fn theme_chips(shade: &UseStateHandle<ColourTheme>, language: Language) -> H
 
 fn preview(file: &ExportedFile) -> Html {
     let source = match &file.content {
+        // An archive is not compressed, so its first picture can be read in place.
+        FileContent::Bytes(bytes) if file.media == archive::MEDIA => {
+            files::svg_data_url(svg_in(&String::from_utf8_lossy(bytes)))
+        }
         FileContent::Bytes(bytes) => files::image_data_url(&file.media, bytes),
         FileContent::Text(text) if file.media == ExportFormat::Svg.media() => {
             files::svg_data_url(text)

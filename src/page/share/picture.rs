@@ -1,4 +1,4 @@
-//! The tab *Picture*: a figure as a PNG, a GIF, an SVG or panels for print.
+//! The tab *Picture*: a figure as a PNG, a GIF, an SVG, panels for print or slides.
 
 use super::animation::{AnimationFormat, use_animation};
 use super::download::{FilePanel, kind_chips, theme_chips};
@@ -28,7 +28,7 @@ enum Kind {
 const GIF: Kind = Kind::Animation(AnimationFormat::Gif);
 
 /// Each kind of picture with its name and its description.
-const KINDS: [(Kind, Phrase, Phrase); 5] = [
+const KINDS: [(Kind, Phrase, Phrase); 6] = [
     (
         Kind::Poster(ExportFormat::Png),
         phrase!("PNG", "PNG"),
@@ -61,6 +61,14 @@ const KINDS: [(Kind, Phrase, Phrase); 5] = [
         phrase!(
             "An SVG for print, with one panel for each caption.",
             "适合印刷的 SVG，每条说明文字对应一幅分图。"
+        ),
+    ),
+    (
+        Kind::Animation(AnimationFormat::Slides),
+        phrase!("Slides", "幻灯片"),
+        phrase!(
+            "One picture for each caption, all of one size, as SVG and PNG.",
+            "每条说明文字对应一张图片，尺寸相同，含 SVG 和 PNG。"
         ),
     ),
 ];

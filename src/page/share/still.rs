@@ -56,9 +56,7 @@ pub fn use_still(
             let (set_file, is_current) = (set_file.clone(), is_current.clone());
             spawn_local(async move {
                 let image = match svg {
-                    Ok(svg) if format == ExportFormat::Png => {
-                        png_of(&svg).await.ok_or_else(|| NO_PNG.say(language).to_owned())
-                    }
+                    Ok(svg) if format == ExportFormat::Png => png_of(&svg, language).await,
                     other => other,
                 };
                 if is_current.get() {
@@ -110,9 +108,11 @@ fn draw(
     })
 }
 
-async fn png_of(svg: &ExportedFile) -> Option<ExportedFile> {
-    let bytes = rasterize(&String::from_utf8_lossy(svg.content.bytes())).await?;
-    Some(ExportedFile {
+/// Converts an SVG file to a PNG file.
+pub async fn png_of(svg: &ExportedFile, language: Language) -> Result<ExportedFile, String> {
+    let bytes = rasterize(&String::from_utf8_lossy(svg.content.bytes())).await;
+    let bytes = bytes.ok_or_else(|| NO_PNG.say(language).to_owned())?;
+    Ok(ExportedFile {
         name: svg.name.replace(".svg", ".png"),
         media: ExportFormat::Png.media().to_owned(),
         content: FileContent::Bytes(bytes),

@@ -196,6 +196,30 @@ pub fn export_figure(
     }
 }
 
+/// Exports a poster for each caption of the figure that a link describes: as SVG, and with `raster`
+/// also as PNG.
+///
+/// # Errors
+/// Returns an error if the link cannot be opened or rasterizing fails.
+pub fn export_slides(
+    link: &str,
+    options: FigureOptions,
+    language: Language,
+    raster: Option<&Rasterizer>,
+) -> Result<Vec<ExportedFile>, ExportError> {
+    let film = Film::record(link, language)?;
+    let film = if options.small { film.into_narrow() } else { film };
+
+    let mut files = Vec::new();
+    for (svg, stem) in film.slides(options.shade) {
+        for format in [ExportFormat::Svg].into_iter().chain(raster.map(|_| ExportFormat::Png)) {
+            let name = format!("{stem}.{}", format.extension());
+            files.push(image_file(svg.clone(), name, format, language, raster)?);
+        }
+    }
+    Ok(files)
+}
+
 /// Exports an overlay network as an image or an animation.
 ///
 /// # Errors

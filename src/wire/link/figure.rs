@@ -632,6 +632,8 @@ pub struct FigureFiles {
     pub narrow_poster: ExportedFile,
     /// The height that the player needs in an article and on a phone, in pixels.
     pub heights: (u32, u32),
+    /// The captions to list in print, one per line.
+    pub captions: String,
     /// The what-ifs that the player offers.
     pub what_ifs: Vec<crate::what_if::Alternative>,
     /// The warnings of the run and of its what-ifs.

@@ -27,6 +27,9 @@ pub struct Recording {
     pub description: String,
     /// The height that the player needs in an article and on a phone, in pixels.
     pub heights: (u32, u32),
+    /// The captions to list in print, one per line.
+    #[serde(default)]
+    pub captions: String,
 }
 
 impl From<&FigureFiles> for Recording {
@@ -35,6 +38,7 @@ impl From<&FigureFiles> for Recording {
             name: files.player.name.trim_end_matches(".html").to_owned(),
             description: files.description.clone(),
             heights: files.heights,
+            captions: files.captions.clone(),
         }
     }
 }
@@ -84,10 +88,14 @@ impl Snippet<'_> {
             };
         }
         let mut fallback = String::new();
-        if let Some(Recording { name, description, heights: (height, narrow) }) = self.recording {
+        if let Some(Recording { name, description, heights, captions }) = self.recording {
+            let (height, narrow) = heights;
             let (path, query) = (escape(&address(self.folder)) + name, self.query());
             attributes +=
                 &format!(" player=\"{path}.html\" height=\"{height}\" narrow-height=\"{narrow}\"");
+            if !captions.is_empty() {
+                attributes += &format!(" captions=\"{}\"", escape(captions));
+            }
             // Unlike a style, the attribute `width` survives feed readers and strict policies.
             fallback = format!(
                 "<picture><source media=\"(max-width: 529px)\" \
@@ -188,7 +196,7 @@ fn escape(text: &str) -> String {
     for c in text.chars() {
         match c {
             '&' => escaped += "&amp;",
-            '"' | '<' | '>' | '{' | '}' | '[' | ']' | '\\' | '`' | '*' => {
+            '"' | '<' | '>' | '{' | '}' | '[' | ']' | '\\' | '`' | '*' | '\n' => {
                 escaped += &format!("&#{};", u32::from(c));
             }
             _ => escaped.push(c),
@@ -218,6 +226,7 @@ mod tests {
             name: "duel".to_owned(),
             description: "{{x}} [y]".to_owned(),
             heights: (480, 600),
+            captions: "<a>\nb".to_owned(),
         };
         let attributes =
             [("lang", "zh-Hans"), ("theme", "dark"), ("autoplay", ""), ("width", "640")];
@@ -234,7 +243,8 @@ mod tests {
         let element = format!(
             "<bivalent-run src=\"#v1/paxos?n=3&amp;at=4\" label=\"&#34;Duel&#34; &#60;b&#62;\" \
              lang=\"zh-Hans\" theme=\"dark\" autoplay width=\"640\" player=\"./duel.html\" \
-             height=\"480\" narrow-height=\"600\"><a href=\"{run}&amp;at=4\">\
+             height=\"480\" narrow-height=\"600\" captions=\"&#60;a&#62;&#10;b\">\
+             <a href=\"{run}&amp;at=4\">\
              <picture><source media=\"(max-width: 529px)\" srcset=\"./duel.narrow.svg\" />\
              <img src=\"./duel.svg\" width=\"100%\" alt=\"{alt}\" /></picture></a></bivalent-run>"
         );

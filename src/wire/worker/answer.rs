@@ -72,6 +72,8 @@ pub enum Answer {
     File(ExportedFile),
     /// The reply to `figure`.
     Figure(Box<crate::link::figure::FigureFiles>),
+    /// The reply to `slides`: at least one SVG file.
+    Slides(Vec<ExportedFile>),
     /// The result of each evaluated condition.
     Judged(Vec<ConditionResult>),
     /// The result of grading a task.

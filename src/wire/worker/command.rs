@@ -187,6 +187,8 @@ pub enum Command {
         /// The step to preview; null for the step of the still picture.
         step: Option<u32>,
     },
+    /// Draws a poster for each caption of the figure in the link of the open session.
+    Slides { figure: FigureOptions },
     /// Opens a [`ExportFormat::Json`] export or a scenario URL, replacing the open session.
     Import { text: String },
     /// Returns the protocols and their scenarios.
@@ -404,6 +406,7 @@ impl Command {
                 | Self::Link { .. }
                 | Self::Export { .. }
                 | Self::Figure { .. }
+                | Self::Slides { .. }
                 | Self::At { .. }
                 | Self::Story { .. }
                 | Self::WhatIf(

@@ -220,6 +220,21 @@ impl Film {
         self.captions.iter().map(|(start, _)| *start)
     }
 
+    /// Returns the frame of each caption, or the poster if there is none.
+    fn key_frames(&self) -> impl Iterator<Item = usize> {
+        self.stops().chain(self.captions.is_empty().then_some(self.poster))
+    }
+
+    /// Returns the captions to print below the poster, one per line. It is empty if the poster
+    /// shows the only one.
+    pub fn printed_captions(&self) -> String {
+        if self.captions.len() == 1 && self.caption_at(self.poster).0.is_some() {
+            return String::new();
+        }
+        let texts: Vec<&str> = self.captions.iter().map(|(_, text)| text.as_str()).collect();
+        texts.join("\n")
+    }
+
     /// Returns the width and height of every frame, in pixels.
     pub fn size(&self) -> (u32, u32) {
         still::size(self, &self.layouts[0], StillKind::Frame)
@@ -281,6 +296,15 @@ impl Film {
         self.file(ExportFormat::Panels, still::render_panels(self, self.narrowest(), theme))
     }
 
+    /// Returns the SVG and the file stem of a poster for each caption. All have one size and are
+    /// aligned.
+    pub(super) fn slides(&self, theme: ColourTheme) -> impl Iterator<Item = (String, String)> {
+        (1..).zip(self.key_frames()).map(move |(number, index): (u32, usize)| {
+            let svg = still::render(self, &self.layouts[0], index, StillKind::Poster, theme);
+            (svg, format!("{}-{number}", self.name))
+        })
+    }
+
     /// Returns the layout that is largest when it is scaled to fit a square.
     fn most_compact(&self) -> &Layout {
         let longer_side = |layout: &&Layout| layout.size.0.max(layout.size.1);
@@ -312,6 +336,7 @@ impl Film {
             steps: (self.first, step(self.poster), step(self.frame_count() - 1)),
             narrow_poster: self.narrow_poster_file(theme),
             heights: page::heights(self),
+            captions: self.printed_captions(),
             what_ifs: self.what_ifs.iter().map(|(what_if, _)| what_if.clone()).collect(),
             warnings: Vec::new(),
         }

@@ -227,8 +227,7 @@ pub fn render_thumbnail(film: &Film, layout: &Layout, index: usize, theme: Colou
 
 /// Renders a panel for each caption, or for the poster if there is none.
 pub fn render_panels(film: &Film, layout: &Layout, theme: ColourTheme) -> String {
-    let stops: Vec<usize> =
-        film.stops().chain(film.captions.is_empty().then_some(film.poster)).collect();
+    let stops: Vec<usize> = film.key_frames().collect();
     let columns = stops.len().div_ceil(stops.len().div_ceil(MAX_COLUMNS));
     let panel = Frame::new(film, layout.size.0);
     let Frame { width, padding, .. } = panel;
