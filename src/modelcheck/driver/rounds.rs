@@ -8,8 +8,8 @@ use super::{Driver, report};
 use crate::explore::Limits;
 use bivalent_protocols::own;
 use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, MAX_REDUCTION_BYTES, OPERATIONS_PER_WORK,
-    SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
+    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, MAX_REDUCTION_BYTES, MIN_PROOF_TIMEOUTS,
+    OPERATIONS_PER_WORK, SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{RoundResult, SearchAssumptions};
@@ -32,12 +32,18 @@ impl PausedProof {
         self.earlier.1 + self.search.current().work() + self.operations / OPERATIONS_PER_WORK
     }
 
+    /// Returns the memory that the search fills before it tries merging, which starts it again.
+    fn bytes_before_merging(&self, limits: Limits) -> u64 {
+        // The proof that earns the tick merges where the app does, so that more memory never delays it.
+        let may_earn_tick = self.search.query().faults.timeouts <= MIN_PROOF_TIMEOUTS;
+        if may_earn_tick { limits.bytes.min(Limits::ROUND.bytes) } else { limits.bytes }
+    }
+
     /// Searches until there is an outcome, or the allowed work is done.
     fn advance(&mut self, driver: &Driver) -> Result<Outcome, Phrase> {
-        // Merging is tried at the same size with any limit, so that more memory delays no proof.
         let mut limits = driver.limits;
         if !self.has_tried_merging {
-            limits.bytes = limits.bytes.min(Limits::ROUND.bytes);
+            limits.bytes = self.bytes_before_merging(limits);
         }
         self.search.allow_operations(limits.operations.saturating_sub(self.operations));
 
@@ -131,7 +137,8 @@ impl Driver<'_> {
             let mut failed = self.round_result(&proof.search, &outcome, language);
 
             // Without room for both searches, the first must free its memory.
-            let has_room = self.limits.bytes >= Limits::ROUND.bytes + MAX_REDUCTION_BYTES;
+            let spare_bytes = self.limits.bytes - proof.bytes_before_merging(self.limits);
+            let has_room = spare_bytes >= MAX_REDUCTION_BYTES;
             let unmerged = has_room.then_some(proof.search);
             let merged = start((spent.1 / WORK_PER_CALL) as usize)?;
             if merged.current().reductions().merging {
