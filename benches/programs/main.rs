@@ -2,7 +2,7 @@
 //!
 //! The programs are read from `tests/programs/textbook`. Each gets the declarations that its first
 //! comment describes, and the default search on one core. Arguments select files by name, and
-//! `schedule` selects the comparisons of that module.
+//! `schedule` and `designs` select the comparisons of those modules.
 //!
 //! Raft as a program should be searched half as fast as the built-in Raft. Interpreting takes 28% of
 //! its time, handling values 19%, and allocation 16%.
@@ -11,7 +11,9 @@
     reason = "a measurement reads the machine's clock; a run never does"
 )]
 
+mod designs;
 mod schedule;
+mod spin;
 
 use bivalent::protocols::own;
 use bivalent::session::{self, Session, link_of};
@@ -112,6 +114,10 @@ impl Share {
 fn print_row(figure: &str, measured: &str, target: &str, is_reached: bool) {
     let result = if is_reached { "ok" } else { "NOT REACHED" };
     println!("{figure:<58} {measured:>18} {target:>10}  {result}");
+}
+
+fn print_ratio(figure: &str, ratio: f64, most: f64) {
+    print_row(figure, &format!("{ratio:.2}"), &format!("<= {most:.1}"), ratio <= most);
 }
 
 /// Returns the link of a file with its declarations, or `None` if it does not compile.
@@ -225,5 +231,8 @@ fn main() {
     }
     if is_selected("schedule") {
         schedule::compare();
+    }
+    if is_selected("designs") {
+        designs::compare();
     }
 }

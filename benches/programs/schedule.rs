@@ -11,7 +11,8 @@
 //! | Finding five deep bugs of Paxos and Raft | The same search without the proof | 1.0 to 1.1 |
 //! | Proving the right fix of termination detection | Spin 6.5, which mostly compiles | 0.7 |
 
-use super::print_row;
+use super::print_ratio;
+use super::spin;
 use bivalent::session::{self, Session};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::search::schedule::SearchPortfolio;
@@ -49,18 +50,13 @@ pub fn compare() {
         print_ratio(&format!("{file}: with / without the proof"), total / (total - of_proof), 2.5);
     }
 
-    if Command::new("spin").arg("-V").output().is_err() {
-        println!("Skipping Spin, which is not installed.");
+    if !spin::is_installed() {
         return;
     }
     let start = Instant::now();
     search_automatically(&open("checker/counting.py", "&unchanged=on"), Conclusion::Verified);
-    let ratio = start.elapsed().as_secs_f64() / run_spin();
+    let ratio = start.elapsed().as_secs_f64() / spin::verify("counting.pml", &["-DN=3", "-DFIX=2"]);
     print_ratio("counting.py, unchanged: automatic / Spin with compilation", ratio, 2.0);
-}
-
-fn print_ratio(figure: &str, ratio: f64, most: f64) {
-    print_row(figure, &format!("{ratio:.2}"), &format!("<= {most:.1}"), ratio <= most);
 }
 
 fn open(file: &str, fields: &str) -> Box<Session> {
@@ -102,23 +98,5 @@ fn search_explicitly(run: &Session) -> f64 {
     let start = Instant::now();
     let output = command.output().expect("the command starts");
     assert!(matches!(output.status.code(), Some(0 | 1)), "{output:?}");
-    start.elapsed().as_secs_f64()
-}
-
-/// Returns the seconds that Spin takes from the model to the verdict.
-fn run_spin() -> f64 {
-    let scratch = Path::new(env!("CARGO_TARGET_TMPDIR"));
-    let run = |command: &mut Command| {
-        let output = command.current_dir(scratch).output().expect("the command starts");
-        assert!(output.status.success(), "{command:?}: {output:?}");
-        String::from_utf8_lossy(&output.stdout).into_owned()
-    };
-    let model = concat!(env!("CARGO_MANIFEST_DIR"), "/benches/programs/counting.pml");
-
-    let start = Instant::now();
-    run(Command::new("spin").args(["-DN=3", "-DFIX=2", "-a", model]));
-    run(Command::new("cc").args("-O2 -w -DSAFETY -o pan pan.c".split(' ')));
-    let report = run(&mut Command::new(scratch.join("pan")));
-    assert!(report.contains("errors: 0"), "{report}");
     start.elapsed().as_secs_f64()
 }
