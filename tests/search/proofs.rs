@@ -199,6 +199,32 @@ fn page_names_the_command_if_the_proof_lacks_memory() {
 }
 
 #[test]
+fn assertion_that_only_merging_would_reach_earns_no_tick() {
+    let source = "processes: assume = 2
+links: assume = 'reliable'
+crashes: assume = 0
+seen = 0
+
+def on_start():
+    if me == 0:
+        send(1, 'first')
+
+def on_first(sender):
+    seen = 1
+    send(me, 'second')
+
+def on_second(sender):
+    if seen == 0:
+        assert seen == 0
+";
+    assert_eq!(search_fully(source).conclusion, Conclusion::Unproved);
+    assert_eq!(
+        search_fully(&source.replace("seen == 0", "seen == 1")).conclusion,
+        Conclusion::Verified
+    );
+}
+
+#[test]
 fn wait_that_ends_beyond_the_budget_keeps_the_tick() {
     let ordered =
         LOCKS.replace("locks[source]", "locks['a']").replace("locks[target]", "locks['b']");

@@ -330,7 +330,7 @@ impl ExhaustiveSearch {
         let [(min_states, max_calls), later @ ..] = self.reduction_attempts else {
             return Ok(false);
         };
-        if self.current.visited_count() < *min_states {
+        if self.current.visited_count() < *min_states || !driver.may_merge() {
             return Ok(false);
         }
         self.reduction_attempts = later;
@@ -402,8 +402,10 @@ fn round(
 ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     let max_bytes = (REDUCTION_BYTES_PER_STATE * max_states as u64).min(MAX_REDUCTION_BYTES);
     let mut search = driver.new_search(query, false)?.with_memory_limit(max_bytes);
-    // A small search with global moves ends sooner than its reduction.
-    if max_states >= REDUCTION_ATTEMPTS[0].0 || !search.needs_global_reduction() {
+    // A small search with global moves ends sooner than its reduction. A program's assertions must
+    // first be reached without one: see `Driver::may_merge`.
+    let avoids_merging = search.needs_global_reduction() || driver.start().has_assertions();
+    if max_states >= REDUCTION_ATTEMPTS[0].0 || !avoids_merging {
         search.apply_reductions(Reductions::MERGING, max_states);
     }
     if !search.reductions().merging {
@@ -419,7 +421,7 @@ fn proof(
     max_calls: usize,
 ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     let mut search = driver.new_search(query, false)?;
-    if max_calls > 0 {
+    if max_calls > 0 && driver.may_merge() {
         search = search.with_memory_limit(driver.limits.bytes.min(MAX_REDUCTION_BYTES));
         search.apply_reductions(Reductions::MERGING, max_calls);
     }

@@ -32,6 +32,12 @@ impl Driver<'_> {
         own::observe(&own::scripts(self.start().engine()), language)
     }
 
+    /// False while no run has reached an assertion of the program. Merging runs the handlers in
+    /// states that no run has, after which the assertion would count as checked.
+    pub(super) fn may_merge(&self) -> bool {
+        self.observations(Language::English).unreached_assertions.is_empty()
+    }
+
     /// True if the run's program has called `now()`, in the run or in a search from it.
     pub(super) fn has_read_clock(&self) -> bool {
         own::has_read_clock(&own::scripts(self.start().engine()))
