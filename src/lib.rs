@@ -70,7 +70,7 @@ pub mod session {
     pub use bivalent_playground::{
         Condition, ConditionError, ConditionFacts, Document, Link, LinkError, MAX_STEPS, OpenError,
         RunFileError, SavedTreeError, Session, first_link, gallery, import, json, link_of, open,
-        open_at_link_step, open_at_start, plain_link, recent_events, restore, salvage, task,
+        open_at_link_step, open_at_start, open_leniently, plain_link, recent_events, restore, task,
     };
     #[cfg(feature = "cluster")]
     pub use bivalent_playground::{DistributedSearch, VisitedSet, WorkItem};

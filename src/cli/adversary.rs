@@ -1,6 +1,7 @@
 //! `adversary`: schedules messages against a protocol as in the FLP impossibility proof.
 
 use super::{CommandResult, OutputFormat, Report, text};
+use bivalent_playground::play_adversary;
 use bivalent_playground::{Link, open_at_link_step};
 use bivalent_wire::AdversaryResult;
 use bivalent_wire::say;
@@ -21,8 +22,9 @@ pub struct Arguments {
 
 pub fn run_adversary(arguments: &Arguments, language: Language) -> CommandResult {
     let mut run = open_at_link_step(Link::read(&arguments.link)?)?;
-    let resisted = run.resist(arguments.stages, language).map_err(|why| why.say(language))?;
-    let AdversaryResult { stages, steps, longest_wait, told: description, way: trace } = resisted;
+    let result =
+        play_adversary(&run, arguments.stages, language).map_err(|why| why.say(language))?;
+    let AdversaryResult { stages, steps, longest_wait, told: description, way: trace } = result;
     if !trace.is_empty() {
         run.act(&trace)?;
     }

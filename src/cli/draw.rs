@@ -59,7 +59,7 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
         }
         _ if arguments.sketch => return Err("--sketch needs the link of a run".into()),
         Document::Run(mut run) => {
-            notices.extend(run.memory_limit(language));
+            notices.extend(run.memory_limit_warning(language));
             session_svg(run.as_mut(), figure, language)
         }
         Document::Overlay(overlay) => {

@@ -53,7 +53,8 @@ pub fn search(
             sender.send(Update::Progress(progress)).is_ok() && !stop.load(Ordering::Relaxed)
         };
         let result = start.open().map_err(|error| error.to_string()).and_then(|run| {
-            run.explore_in_parallel(options, cluster, language, &mut on_progress)
+            run.driver()
+                .search_in_parallel(options, cluster, language, &mut on_progress)
                 .map_err(|why| why.say(language).to_owned())
         });
         let _ = sender.send(Update::Done(result.map(Box::new)));

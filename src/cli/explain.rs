@@ -150,8 +150,8 @@ fn checks(link: &Link, session: &mut Session, language: Language) -> String {
     let row = |(step, expected): (u32, u16)| {
         session.seek(step);
         let here = session.digest() as u16;
-        let judgement = if session.at() < step {
-            let at = session.at();
+        let judgement = if session.current_step() < step {
+            let at = session.current_step();
             say!(language, "the replay ends at step {at}", "重放在第 {at} 步结束")
         } else if here == expected {
             say!(language, "matches the replay", "与重放一致")

@@ -32,7 +32,9 @@ impl ManualPage {
     /// Returns the page that explains why `command` can fail.
     pub fn for_command(command: &Command) -> Option<Self> {
         Some(match command {
-            Command::Open { .. } | Command::Mend { .. } | Command::WhatIf(_) => Self::Links,
+            Command::Open { .. } | Command::OpenLeniently { .. } | Command::WhatIf(_) => {
+                Self::Links
+            }
             Command::Act { .. }
             | Command::Intervene { .. }
             | Command::Perform { .. }

@@ -24,7 +24,7 @@ impl Handover {
     /// engine may be able to do that.
     pub fn link(&self) -> Option<&str> {
         match &self.next {
-            Command::Open { link } | Command::Mend { link } => Some(link),
+            Command::Open { link } | Command::OpenLeniently { link } => Some(link),
             // The table of engines has the algorithms' names, and the empty one for the home page.
             Command::Challenge { ladder, .. } if ladder == HOME_LADDER => Some(""),
             Command::Challenge { ladder, .. } => Some(ladder),
@@ -47,7 +47,8 @@ impl Handover {
         let is_replaced = self.next.opens() && Worker::default().execute(self.next).is_ok();
         let journal = if is_replaced { Vec::new() } else { self.journal };
         let mut worker = Worker::default();
-        for command in [Command::Speak { language: self.language }].into_iter().chain(journal) {
+        for command in [Command::SetLanguage { language: self.language }].into_iter().chain(journal)
+        {
             // Each command has succeeded before.
             let _ = worker.execute(command);
         }
@@ -100,7 +101,7 @@ impl SmallWorker {
             | Command::Back { .. }
             | Command::Seek { .. }
             | Command::Until { .. } => {
-                let step = self.worker.run().map_or(0, |run| run.at());
+                let step = self.worker.run().map_or(0, |run| run.current_step());
                 let furthest = self.moved.map_or(step, |(furthest, _)| furthest.max(step));
                 self.moved = Some((furthest, step));
             }
@@ -152,7 +153,7 @@ mod tests {
         let mut small = after(vec![
             open("#v1/raft"),
             open("#v1/paxos?n=3"),
-            Command::Speak { language: Language::Chinese },
+            Command::SetLanguage { language: Language::Chinese },
             Command::Step { steps: 12 },
             Command::Back { steps: 8 },
             act("crash.0"),
@@ -166,20 +167,20 @@ mod tests {
         ]);
         let mut full = small.hand_over(Command::List).resume();
         let undo = std::iter::repeat_n(Command::Undo, 4);
-        for command in [Command::Look, Command::Keep, Command::Redo].into_iter().chain(undo) {
+        for command in [Command::View, Command::Save, Command::Redo].into_iter().chain(undo) {
             assert_eq!(full.execute(command.clone()), small.worker.execute(command));
         }
     }
 
     #[test]
     fn another_small_engine_keeps_the_language_and_passes_on_the_run_after_an_invalid_link() {
-        let speak = Command::Speak { language: Language::Chinese };
+        let speak = Command::SetLanguage { language: Language::Chinese };
         let mut first = after(vec![open("#v1/paxos"), speak, act("crash.1")]);
         let request = |link| Request { id: 0, command: open(link), lacks: None };
 
         let mut second = first.hand_over(open("#v1/raft?n=x")).resume_small();
         let Err(handover) = second.handle(request("#v1/raft?n=x")) else { panic!("it is invalid") };
-        assert_eq!(handover.resume().execute(Command::Look), first.worker.execute(Command::Look));
+        assert_eq!(handover.resume().execute(Command::View), first.worker.execute(Command::View));
 
         let mut second = first.hand_over(open("#v1/raft")).resume_small();
         let Ok(response) = second.handle(request("#v1/raft")) else { panic!("it is valid") };
@@ -189,7 +190,7 @@ mod tests {
     #[test]
     fn handover_names_the_link_of_saved_branches() {
         let mut small = after(vec![open("#v1/raft?n=3"), act("crash.1")]);
-        let kept = small.worker.run().expect("a run is open").keep();
+        let kept = small.worker.run().expect("a run is open").serialize_branches();
         let handover = small.hand_over(Command::Restore { kept });
         assert!(handover.link().is_some_and(|link| link.starts_with("#v1/raft")));
         assert_eq!(small.hand_over(Command::List).link(), None);
@@ -207,6 +208,6 @@ mod tests {
         let mut small = after(vec![open("#v1/paxos"), act("crash.1")]);
         let request = Request { id: 0, command: open("#v1/unknown"), lacks: None };
         let Err(handover) = small.handle(request) else { panic!("the link is unknown") };
-        assert_eq!(handover.resume().execute(Command::Look), small.worker.execute(Command::Look));
+        assert_eq!(handover.resume().execute(Command::View), small.worker.execute(Command::View));
     }
 }

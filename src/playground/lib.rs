@@ -25,10 +25,14 @@ pub use bivalent_modelcheck::explore::{DistributedSearch, VisitedSet, WorkItem};
 #[cfg(feature = "cli")]
 pub use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
 #[cfg(feature = "cli")]
+pub use bivalent_modelcheck::flp::play_adversary;
+#[cfg(feature = "cli")]
 pub use bivalent_modelcheck::{
     Cluster, EarlyStop, Network, ParallelOptions, ParallelResult, SearchProgress,
 };
-pub use bivalent_session::{Link, LinkError, RunFileError, SavedTreeError, link_of};
+pub use bivalent_session::{
+    Link, LinkError, OpenRun, RunFileError, SavedTreeError, link_of, recent_events,
+};
 pub use course::condition::{Condition, ConditionError, ConditionFacts};
 pub use course::{challenge, exercises, lesson, task};
 pub use error::OpenError;
@@ -38,7 +42,7 @@ pub use gallery::{catalog, first_link, gallery, plain_link, read_glossary, searc
 pub use notation::block::{main_blocks, to_block, without_hidden_events};
 pub use opened::Document;
 pub use session::{
-    Session, import, json, open, open_at_link_step, open_at_start, recent_events, restore, salvage,
+    Session, import, json, open, open_at_link_step, open_at_start, open_leniently, restore,
 };
 pub use what_if::failure::blocked_line;
 pub use what_if::{find_counterexample, judge_fixes, with_late_start};

@@ -3,7 +3,7 @@
 
 use super::{
     ConditionFacts, Link, LinkError, OpenError, Session, first_link, import, open_at_link_step,
-    restore, salvage,
+    open_leniently, restore,
 };
 use crate::notation::{Recognized, recognize, unrecognized};
 use crate::parts::{HISTORIES, OVERLAYS, Part, RUNS, protocols};
@@ -54,15 +54,15 @@ impl Document {
         Ok(Self::Run(open_at_link_step(Link::of_fragment(&fragment)?)?))
     }
 
-    /// Opens the readable part of a truncated or damaged scenario link.
+    /// Opens a link like [`Self::open`], or the readable part of one that is truncated or damaged.
     ///
     /// # Errors
     /// Returns the link's error if no part of it can be opened.
-    pub fn mend(link: &str) -> Result<Self, OpenError> {
-        match LinkFragment::mend(link) {
+    pub fn open_leniently(link: &str) -> Result<Self, OpenError> {
+        match LinkFragment::read_leniently(link) {
             Some(fragment) if fragment.is_large_overlay() => {
                 check_linked(&OVERLAYS)?;
-                Ok(Self::overlay(OverlaySession::mend(link)?))
+                Ok(Self::overlay(OverlaySession::open_leniently(link)?))
             }
             Some(fragment) if fragment.name() == lab::NAME => {
                 // The beginning of a history can have another verdict than the whole.
@@ -72,16 +72,16 @@ impl Document {
                     return Err(LinkError::from(error).into());
                 }
                 check_linked(&HISTORIES)?;
-                Ok(Self::Lab(Box::new(HistoryEditor::mend(&fragment)?)))
+                Ok(Self::Lab(Box::new(HistoryEditor::open_leniently(&fragment)?)))
             }
             _ => {
                 check_linked(&RUNS)?;
-                Ok(Self::Run(salvage(link)?))
+                Ok(Self::Run(open_leniently(link)?))
             }
         }
     }
 
-    /// Opens a document that was serialized by [`Document::keep`].
+    /// Opens a document that was serialized by [`Document::save`].
     ///
     /// # Errors
     /// Returns an error if the text is malformed.
@@ -223,13 +223,15 @@ impl Document {
     }
 
     /// Returns the data that the page needs to display the document.
-    pub fn look(&mut self, language: Language) -> Answer {
+    pub fn view(&mut self, language: Language) -> Answer {
         match self {
             Self::Run(run) => Answer::View(Box::new(RUNS.require(run).view(language))),
             Self::Overlay(overlay) => Answer::Overlay(OverlayAnswer::View(Box::new(
                 OVERLAYS.require(overlay).view(language),
             ))),
-            Self::Lab(editor) => Answer::Lab(Box::new(HISTORIES.require(editor).view(language))),
+            Self::Lab(editor) => {
+                Answer::History(Box::new(HISTORIES.require(editor).view(language)))
+            }
         }
     }
 
@@ -243,9 +245,9 @@ impl Document {
     }
 
     /// Serializes the document for saving. For a run this includes all its branches.
-    pub fn keep(&self) -> String {
+    pub fn save(&self) -> String {
         match self {
-            Self::Run(run) => RUNS.require(run).keep(),
+            Self::Run(run) => RUNS.require(run).serialize_branches(),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).link().write(),
             Self::Lab(editor) => HISTORIES.require(editor).link(LinkEncoding::Readable),
         }

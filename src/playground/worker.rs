@@ -156,7 +156,7 @@ impl Worker {
             _ => Some(0),
         };
         let run = self.run().ok()?;
-        let at = run.at();
+        let at = run.current_step();
         let from = changed.map_or(missing_from, |changed| changed.min(missing_from));
         let from = from.max(at.saturating_sub(EVENT_WINDOW));
         Some(LogUpdate { changed, events: run.events(from, at + EVENT_WINDOW, language) })
@@ -177,19 +177,19 @@ impl Worker {
             Command::Program { source } => {
                 let mistakes = compile_errors(&source, language);
                 if !mistakes.is_empty() {
-                    return Ok(Answer::Mistakes(mistakes));
+                    return Ok(Answer::Diagnostics(mistakes));
                 }
-                self.try_update(|run| run.program(&source))
+                self.try_update(|run| run.set_source_code(&source))
             }
 
-            Command::Attempt { task } => {
-                task::attempt(&task, self.opened()?, language).map(Answer::Attempted)
+            Command::GradeTask { task } => {
+                task::attempt(&task, self.opened()?, language).map(Answer::TaskGraded)
             }
             Command::Checklist { task } => {
                 task::checklist(&task, self.opened()?, language).map(Answer::Checklist)
             }
-            Command::Pose { from } => task::propose_tasks(self.opened()?, from, language)
-                .map(|posed| Answer::Posed(Box::new(posed))),
+            Command::SuggestTasks { from } => task::propose_tasks(self.opened()?, from, language)
+                .map(|posed| Answer::TaskSuggestions(Box::new(posed))),
             Command::Outcome { until } => {
                 task::outcome(self.opened()?, until, language).map(Answer::Outcome)
             }
@@ -198,10 +198,10 @@ impl Worker {
                 self.query(|run| Answer::Graph(Box::new(run.graph(more, language))))
             }
             Command::PlanSearch => {
-                self.query(|run| Answer::Planned(Box::new(run.plan_search(language))))
+                self.query(|run| Answer::Planned(Box::new(run.driver().plan(language))))
             }
             Command::Refine { finding } => {
-                self.query(|run| Answer::Refined(Box::new(run.refine(*finding, language))))
+                self.query(|run| Answer::Refined(Box::new(run.driver().refine(*finding, language))))
             }
             Command::Search { sought, round } => {
                 let searched = self.run()?.search(sought, round, language);
@@ -255,20 +255,20 @@ impl Worker {
     pub(crate) fn execute_basic(&mut self, command: Command) -> Result<Answer, String> {
         let language = self.language;
         match command {
-            Command::Speak { language } => {
+            Command::SetLanguage { language } => {
                 self.language = language;
                 if self.opened.is_some() { self.view() } else { Ok(Answer::Nothing) }
             }
 
             Command::Open { link } => self.replace_opened(Document::open(&link)),
-            Command::Mend { link } => self.replace_opened(Document::mend(&link)),
+            Command::OpenLeniently { link } => self.replace_opened(Document::open_leniently(&link)),
             Command::Restore { kept } => self.replace_opened(Document::restore(&kept)),
             Command::Challenge { ladder, index, link } => {
                 self.open_challenge(&ladder, index, link.as_deref())
             }
             Command::Solve => self.solve(),
 
-            Command::Look => self.view(),
+            Command::View => self.view(),
             Command::Undo => {
                 self.opened()?.undo();
                 self.view()
@@ -291,7 +291,7 @@ impl Worker {
                 self.opened()?.set(&parameter, &value, language)?;
                 self.view()
             }
-            Command::Keep => Ok(Answer::Kept(self.opened()?.keep())),
+            Command::Save => Ok(Answer::Saved(self.opened()?.save())),
             Command::Link { packed } => {
                 let form = if packed { LinkEncoding::Packed } else { LinkEncoding::Readable };
                 Ok(Answer::Link(self.opened()?.link(form)))
@@ -301,17 +301,19 @@ impl Worker {
             Command::Step { steps } => self.update(|run| {
                 run.step(steps);
             }),
-            Command::Back { steps } => self.update(|run| run.seek(run.at().saturating_sub(steps))),
+            Command::Back { steps } => {
+                self.update(|run| run.seek(run.current_step().saturating_sub(steps)))
+            }
             Command::Seek { step } => self.update(|run| run.seek(step)),
-            Command::Note { text } => self.try_update(|run| run.note(&text)),
+            Command::Note { text } => self.try_update(|run| run.set_note(&text)),
             Command::Redeliver { message, step } => {
-                self.try_update(|run| run.redeliver(&message, step))
+                self.try_update(|run| run.reschedule_delivery(&message, step))
             }
             Command::Send { from, to, sent, arrival } => {
-                self.try_update(|run| run.send((from, to), sent, arrival))
+                self.try_update(|run| run.send_message((from, to), sent, arrival))
             }
             Command::Fork { link } => self.fork(&link),
-            Command::Branch { branch } => self.try_update(|run| run.branch(branch)),
+            Command::Branch { branch } => self.try_update(|run| run.switch_to_branch(branch)),
 
             Command::Until { until, steps } => self.query(|run| {
                 let met = run.run_until(&until, steps, language);
@@ -324,16 +326,19 @@ impl Worker {
             Command::Switch { settings, is_on } => {
                 self.try_update(|run| run.switch(&settings, is_on))
             }
-            Command::Possible { acts } => self.query(|run| {
-                let why_not = |act: &String| Some(run.explain(&run.possible(act).err()?, language));
-                Answer::Possible(acts.iter().map(why_not).collect())
+            Command::CheckActions { acts } => self.query(|run| {
+                let why_not =
+                    |act: &String| Some(run.explain(&run.check_action(act).err()?, language));
+                Answer::Refusals(acts.iter().map(why_not).collect())
             }),
             Command::Events { from, to } => {
                 self.query(|run| Answer::Events(run.events(from, to, language)))
             }
             Command::Assume { assumed } => self.update(|run| run.assume(assumed)),
-            Command::Matrix => self.query(|run| Answer::Matrix(run.matrix(language))),
-            Command::SideBySide => self.query(|run| Answer::SideBySide(run.side_by_side(language))),
+            Command::Matrix => self.query(|run| Answer::Matrix(run.message_matrix(language))),
+            Command::SideBySide => {
+                self.query(|run| Answer::SideBySide(run.run_side_by_side(language)))
+            }
 
             Command::Story { link, end } => {
                 let link = Link::read(&link).map_err(|error| error.explain(language))?;
@@ -353,9 +358,9 @@ impl Worker {
             Command::List
             | Command::Import { .. }
             | Command::Program { .. }
-            | Command::Attempt { .. }
+            | Command::GradeTask { .. }
             | Command::Checklist { .. }
-            | Command::Pose { .. }
+            | Command::SuggestTasks { .. }
             | Command::Outcome { .. }
             | Command::Graph { .. }
             | Command::Search { .. }
@@ -399,7 +404,7 @@ impl Worker {
             && HISTORIES.is_linked()
             && let Some(challenge) = HistoryChallenge::find(index)
         {
-            self.replace_opened(Document::mend(link.unwrap_or(challenge.start_link())))?;
+            self.replace_opened(Document::open_leniently(link.unwrap_or(challenge.start_link())))?;
             self.history_challenge = Some(challenge);
             return self.view();
         }
@@ -462,7 +467,7 @@ impl Worker {
             }),
             Err(error) => {
                 let (line, text) = (error.line.unwrap_or(1), error.reason(self.language));
-                Ok(Answer::Mistakes(vec![DiagnosticView { line, column: 1, text }]))
+                Ok(Answer::Diagnostics(vec![DiagnosticView { line, column: 1, text }]))
             }
         }
     }
@@ -585,8 +590,8 @@ impl Worker {
 
     fn view(&mut self) -> Result<Answer, String> {
         let language = self.language;
-        let mut answer = self.opened()?.look(language);
-        if let Answer::Lab(history) = &mut answer {
+        let mut answer = self.opened()?.view(language);
+        if let Answer::History(history) = &mut answer {
             let challenge = HISTORIES.require(self.history_challenge.as_ref());
             history.challenge = challenge.and_then(|it| it.view(history, language));
             history.ladder = HistoryChallenge::ladder(language);

@@ -139,7 +139,7 @@ pub fn export_run_json(
     let events = recent_events(session, MAX_EVENTS, language);
     let RunView { title, about, broken_rules, link, step, now, digest, lanes, .. } = &view;
     let title = session.scenario().figure.title.as_ref().unwrap_or(title);
-    let stored = to_scenario_json(&session.scenario_link());
+    let stored = to_scenario_json(&session.link());
     let line = |name: &str, value: &dyn Fn() -> String| format!("  \"{name}\": {}", value());
     let fields = [
         line("format", &|| to_json(FORMAT)),

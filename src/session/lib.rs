@@ -6,6 +6,7 @@
 
 mod cited;
 mod command_number;
+mod damaged_link;
 mod event_counts;
 mod exempt;
 mod explain;
@@ -21,7 +22,6 @@ mod perform;
 mod rounds;
 mod route;
 mod run;
-mod salvage;
 mod saved;
 mod script;
 mod stored_keys;
@@ -32,13 +32,13 @@ mod until;
 mod upkeep;
 mod view;
 
+pub use damaged_link::open_leniently;
 pub use file::{RunFileError, export_run_json, import_run, recent_events};
 pub use link::{Link, LinkError, built_in_link, built_in_link_at};
 pub use outcome::blocked_reason;
 pub use perform::{PerformError, Timing, timed_gesture};
 pub use rounds::fair_rounds;
 pub use run::OpenRun;
-pub use salvage::open_readable_part;
 pub use saved::SavedTreeError;
 pub use script::chosen_steps;
 pub use trace::TracePart;

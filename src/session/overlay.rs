@@ -244,9 +244,9 @@ mod tests {
     #[test]
     fn added_node_joins_after_the_steps_so_far() {
         let mut run = open_url("#v1/chord?n=4").unwrap();
-        run.parse_and_apply("crash.0").unwrap();
+        run.act("crash.0").unwrap();
         let before = run.view(English).processes;
-        run.set_parameter(ADD_NODE, "45").unwrap();
+        run.set(ADD_NODE, "45").unwrap();
         run.step(200);
         let view = run.view(English);
         assert!(
@@ -256,7 +256,7 @@ mod tests {
                 .all(|(a, b)| (&a.name, a.status) == (&b.name, b.status))
         );
         assert!(view.name(4) == "N45" && view.overlay.unwrap().nodes[4].is_member);
-        let error = run.set_parameter(ADD_NODE, "45").unwrap_err().to_string();
+        let error = run.set(ADD_NODE, "45").unwrap_err().to_string();
         assert!(error.contains("two nodes have the identifier 45"), "{error}");
     }
 
@@ -275,7 +275,7 @@ mod tests {
     #[test]
     fn width_and_identifiers_change_together() {
         let mut run = open_url(HOMEWORK).unwrap();
-        run.set_parameter(IDENTIFIERS, "3&0, 1, 3&6").unwrap();
+        run.set(IDENTIFIERS, "3&0, 1, 3&6").unwrap();
         let names: Vec<_> = run.view(English).processes.into_iter().map(|it| it.name).collect();
         assert_eq!(names, ["N0", "N1", "N3", "N6"]);
     }

@@ -220,7 +220,7 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns an error that names the parameter and its allowed values. The run is then unchanged.
-    pub fn set_parameter(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
+    pub fn set(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
         match self.id_space() {
             _ if parameter == CLEAN_RUN => self.start_clean_run(value),
             Some(space) if parameter == ADD_NODE => self.add_node(&space, value),
@@ -239,7 +239,7 @@ impl OpenRun {
     /// impossible.
     pub fn set_source_code(&mut self, source: &str) -> Result<(), RunError> {
         let step = self.current_step();
-        self.set_parameter(own::CODE.name, &pack(source))?;
+        self.set(own::CODE.name, &pack(source))?;
         self.seek(step);
         Ok(())
     }
@@ -274,7 +274,7 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns the reason if one is not possible. The run is then unchanged.
-    pub fn parse_and_apply(&mut self, text: &str) -> Result<(), RunError> {
+    pub fn act(&mut self, text: &str) -> Result<(), RunError> {
         if let Some((interventions, end)) = parse_continuation(text) {
             return self.tree.continue_with(interventions, end);
         }
@@ -459,7 +459,7 @@ impl OpenRun {
 
     /// Returns the scenario link (the content of a shareable URL) that reopens this run at the
     /// current step.
-    pub fn scenario_link(&self) -> Link {
+    pub fn link(&self) -> Link {
         let machine = self.tree.current_run();
         let at = machine.step();
         let scenario = Scenario { at, ..self.scenario().clone() };

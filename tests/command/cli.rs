@@ -674,7 +674,7 @@ fn draw_output_is_identical_to_the_pages_drawing() {
     let mut worker = Worker::default();
     let mut drawing = None;
     for command in [
-        wire::Command::Speak { language: Language::Chinese },
+        wire::Command::SetLanguage { language: Language::Chinese },
         wire::Command::Open { link: link.to_owned() },
         wire::Command::Draw {
             link: None,

@@ -24,7 +24,8 @@ fn record(text: &str) -> RecordedHistory {
 /// Returns the explanation of the linearizability verdict, after checking that the page gives the same.
 fn why(text: &str) -> String {
     let why = record(text).judge(ConsistencyModel::Linearizable, DEFAULT_LIMIT, ENGLISH).why;
-    let Answer::Lab(lab) = Document::import(text).expect("the page opens it").look(ENGLISH) else {
+    let Answer::History(lab) = Document::import(text).expect("the page opens it").view(ENGLISH)
+    else {
         panic!("not opened as a history: {text}")
     };
     assert_eq!(lab.lanes[0].why, why);
@@ -329,7 +330,7 @@ fn run_in_a_markdown_fence_is_imported() {
         "```\n#v1/register?n=3&at=40\n```".to_owned(),
     ] {
         let Ok(Document::Run(session)) = Document::import(&text) else { panic!("{text}") };
-        assert_eq!(session.at(), import(&run).expect("it was exported").at());
+        assert_eq!(session.current_step(), import(&run).expect("it was exported").current_step());
     }
 }
 

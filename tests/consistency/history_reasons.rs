@@ -6,7 +6,7 @@ use bivalent::wire::{Answer, ConsistencyVerdictView, HistoryView, VerdictStatus}
 use bivalent::words::Language;
 
 fn view(mut document: Document, language: Language) -> HistoryView {
-    let Answer::Lab(view) = document.look(language) else { panic!("not a history") };
+    let Answer::History(view) = document.view(language) else { panic!("not a history") };
     *view
 }
 

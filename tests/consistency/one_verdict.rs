@@ -41,7 +41,7 @@ fn linearizable(operations: &[impl AsRef<str>]) -> ConsistencyVerdictView {
 }
 
 fn view(document: &mut Document) -> HistoryView {
-    let Answer::Lab(view) = document.look(English) else { panic!("not a history") };
+    let Answer::History(view) = document.view(English) else { panic!("not a history") };
     *view
 }
 
@@ -122,7 +122,7 @@ fn assert_one_verdict(text: &str) {
     }
 
     let figure = editor.figure.unwrap_or_else(|| panic!("{:?}\n{text}", editor.errors));
-    for link in [opened.link.clone(), document.keep(), figure.link] {
+    for link in [opened.link.clone(), document.save(), figure.link] {
         let reopened = open(&link);
         assert_eq!(reopened.is_excerpt, opened.is_excerpt, "{link}");
         assert_eq!(reopened.title.contains("excerpt"), opened.is_excerpt, "{link}");
@@ -175,7 +175,7 @@ fn drawing_that_loses_a_detail_of_the_file_gets_no_other_verdict() {
 fn excerpt_keeps_its_violation_and_stays_an_excerpt_until_it_is_edited() {
     let text = edn(&workload(DataModelKind::Register, 40, true));
     let mut file = Document::import(&text).expect("a history");
-    let link = file.keep();
+    let link = file.save();
     let shared = open(&link);
     assert_eq!(statuses(&shared)[..2], [Violated, Unknown]);
     assert!(shared.lanes[0].why.starts_with("client 3 read 39"), "{}", shared.lanes[0].why);
@@ -187,7 +187,7 @@ fn excerpt_keeps_its_violation_and_stays_an_excerpt_until_it_is_edited() {
             document.act(edit, English).expect(edit);
             assert_eq!(view(document).title, "Your own history");
             document.undo();
-            assert_eq!((statuses(&view(document)), document.keep()), (before, link.clone()));
+            assert_eq!((statuses(&view(document)), document.save()), (before, link.clone()));
         }
     }
 
@@ -196,7 +196,7 @@ fn excerpt_keeps_its_violation_and_stays_an_excerpt_until_it_is_edited() {
 
     let first_operation = link.find("ops=").expect("operations");
     for end in first_operation..link.len() {
-        let Ok(mut cut) = Document::mend(&link[..end]) else { continue };
+        let Ok(mut cut) = Document::open_leniently(&link[..end]) else { continue };
         assert!(!statuses(&view(&mut cut)).contains(&Holds), "{}", &link[..end]);
     }
 }

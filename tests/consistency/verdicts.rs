@@ -76,8 +76,8 @@ fn common_files_get_the_same_verdict_in_the_command_and_the_page() {
         let reason = why.split(';').next().filter(|why| why.starts_with("client "));
         assert!(reason.is_none_or(|reason| message.contains(reason)), "{name}: {message}");
         if options.is_empty() {
-            let Answer::Lab(view) =
-                imported.unwrap_or_else(|error| panic!("{name}: {error}")).look(Language::English)
+            let Answer::History(view) =
+                imported.unwrap_or_else(|error| panic!("{name}: {error}")).view(Language::English)
             else {
                 panic!("{name} is no history")
             };
@@ -336,7 +336,7 @@ fn lock_and_queue_violations_get_short_explanations() {
         ("ops=0.e1.0-9;1.d1.12-16;2.d1.12-16", "1 was dequeued more often than it was enqueued"),
     ] {
         let opened = Document::open(&format!("#v1/history?{link}"));
-        let Answer::Lab(lab) = opened.expect("it opens").look(Language::English) else {
+        let Answer::History(lab) = opened.expect("it opens").view(Language::English) else {
             panic!("{link}")
         };
         assert!(lab.lanes[0].why.contains(message), "{link}: {}", lab.lanes[0].why);
@@ -361,8 +361,8 @@ fn lost_append_is_named_in_the_explanation() {
 
 #[test]
 fn stale_reads_are_explained() {
-    let why = |link: &str| match Document::open(link).expect("it opens").look(Language::English) {
-        Answer::Lab(lab) => lab.lanes[0].why.clone(),
+    let why = |link: &str| match Document::open(link).expect("it opens").view(Language::English) {
+        Answer::History(lab) => lab.lanes[0].why.clone(),
         other => panic!("{other:?}"),
     };
     let late = "#v1/history?ops=0.w1.0-10;1.r0.15-25";
@@ -383,7 +383,7 @@ fn external_recorded_histories_open_in_the_editor_with_their_verdicts() {
         let text = fs::read_to_string(folder.join(columns[0])).expect("the history is there");
         let opened =
             Document::import(&text).unwrap_or_else(|error| panic!("{}: {error}", columns[0]));
-        let Answer::Lab(view) = { opened }.look(Language::English) else {
+        let Answer::History(view) = { opened }.view(Language::English) else {
             panic!("{} is no history", columns[0])
         };
         let status =
@@ -461,8 +461,8 @@ fn run_history_has_the_same_verdict_in_the_editor() {
         run.seek(scenario.until);
         for property in run.view(Language::English).lanes {
             let Some(history) = property.history else { continue };
-            let Answer::Lab(lab) =
-                Document::open(&history).expect("it opens").look(Language::English)
+            let Answer::History(lab) =
+                Document::open(&history).expect("it opens").view(Language::English)
             else {
                 panic!("{history} is no history")
             };

@@ -82,7 +82,7 @@ impl Player {
     fn refuses(&mut self, command: Command) -> bool {
         let link = self.view.link.clone();
         let is_error = matches!(self.ask(command), Answer::Error { .. });
-        self.send(Command::Look);
+        self.send(Command::View);
         is_error && self.view.link == link
     }
 

@@ -343,7 +343,7 @@ fn supplied_proposals_keep_the_text_and_end_with_its_next_edit() {
     assert!(failure.link.contains("task-proposals=0.1/0.1/0.1"), "{}", failure.link);
 
     let mut run = open_at_link_step(Link::read(&failure.link).expect("a link")).expect("it opens");
-    run.program(&source.replace(">= majority", "== n")).expect("a valid program");
+    run.set_source_code(&source.replace(">= majority", "== n")).expect("a valid program");
     assert!(!run.link().text().contains("task-proposals"));
 }
 

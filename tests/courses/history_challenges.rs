@@ -31,7 +31,7 @@ impl Player {
         let request = Request { id: 0, command, lacks: None };
         self.worker.handle(request, &mut |response| answer = response.answer);
 
-        let Answer::Lab(view) = answer else { return false };
+        let Answer::History(view) = answer else { return false };
         self.view = *view;
         true
     }
@@ -146,7 +146,7 @@ fn only_the_gestures_are_moves_and_any_other_edit_is_refused() {
         assert!(!player.make(edit), "{edit}");
         assert!(!player.send(Command::Act { act: edit.into() }), "{edit}");
 
-        player.send(Command::Look);
+        player.send(Command::View);
         assert_eq!(player.challenge().spent, 0);
     }
 

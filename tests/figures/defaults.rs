@@ -13,7 +13,7 @@ const PARTITION: &str = "raft?do=62:split.3-4;ask.3.command.3;114:ask.2.command.
 
 fn story_in(language: Language, link: &str, end: Option<u32>) -> Story {
     let mut worker = Worker::default();
-    ask(&mut worker, Command::Speak { language });
+    ask(&mut worker, Command::SetLanguage { language });
     match ask(&mut worker, Command::Story { link: link.to_owned(), end }) {
         Answer::Story(story) => *story,
         other => panic!("{link}: {other:?}"),

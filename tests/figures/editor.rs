@@ -28,7 +28,7 @@ fn ask(worker: &mut Worker, command: Command) -> Answer {
 /// Returns the answer after each stage of a check.
 fn stages(text: &str, language: Language) -> Vec<TextCheck> {
     let mut worker = Worker::default();
-    ask(&mut worker, Command::Speak { language });
+    ask(&mut worker, Command::SetLanguage { language });
     let mut all: Vec<TextCheck> = Vec::new();
     while all.last().is_none_or(|last| last.has_more) {
         let start = Command::CheckText { text: text.to_owned() };
@@ -330,7 +330,7 @@ fn caption_with_other_numbers_needs_a_single_step() {
 #[test]
 fn branch_of_an_edited_program_is_named_in_words() {
     let mut run = open(check(ORDER).start.as_deref().expect("a link")).expect("a valid link");
-    run.program(&ORDER.replace("10", "25")).expect("a valid program");
+    run.set_source_code(&ORDER.replace("10", "25")).expect("a valid program");
     let branches = run.view(English).branches;
     assert_eq!(branches.last().map(|it| it.title.as_str()), Some("edited program"));
 }
@@ -339,9 +339,9 @@ fn branch_of_an_edited_program_is_named_in_words() {
 fn own_note_survives_a_reload_and_a_new_seed() {
     let mut run = open("#v1/paxos").expect("a valid link");
     run.seek(4);
-    run.note("Mine.").expect("room for a note");
+    run.set_note("Mine.").expect("room for a note");
 
-    let mut reloaded = restore(&run.keep()).expect("a saved run");
+    let mut reloaded = restore(&run.serialize_branches()).expect("a saved run");
     reloaded.set("seed", "9").expect("a valid seed");
     assert_eq!(reloaded.link().scenario.notes.len(), 1);
 }

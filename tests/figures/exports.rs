@@ -89,7 +89,7 @@ fn minimal_hand_written_scenario_imports() {
     let view = import(text).expect("it can be imported").view(Language::English);
     assert_eq!((view.step, view.processes[1].status.name()), (5, "crashed"));
     let link = import("  #v1/paxos?n=3&at=4\n").expect("a link is a run too");
-    assert_eq!(link.at(), 4);
+    assert_eq!(link.current_step(), 4);
 }
 
 #[test]

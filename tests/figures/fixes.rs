@@ -95,7 +95,7 @@ fn replay(alternative: &Alternative) -> (Vec<String>, bool) {
     assert_eq!(alternative.warnings, Vec::<String>::new());
     (
         events.into_iter().map(|event| event.text).collect(),
-        run.first(VerdictStatus::Violated).is_some(),
+        run.first_property_with_status(VerdictStatus::Violated).is_some(),
     )
 }
 

@@ -131,7 +131,7 @@ fn lines_that_a_notation_reads_get_no_warning() {
 
 #[test]
 fn prose_and_python_are_not_taken_for_settings() {
-    let link = |text: &str| Document::import(text).expect(text).keep();
+    let link = |text: &str| Document::import(text).expect(text).save();
     for prose in ["Show: X is chosen", "Values: X and Y", "time: ---->", "Question 3: explain"] {
         assert_eq!(link(&format!("{prose}\n\n{TABLE}")), link(TABLE));
     }

@@ -162,6 +162,10 @@ fn setting_declared_false_accepts_true() {
     for (value, is_violated) in [("True", false), ("on", false), ("False", true)] {
         let block = resolve_with(source, &format!("a.py\nfixed: {value}"), English).expect(value);
         let run = bivalent::session::open(&block.link).expect("the link opens");
-        assert_eq!(run.first(VerdictStatus::Violated).is_some(), is_violated, "{value}");
+        assert_eq!(
+            run.first_property_with_status(VerdictStatus::Violated).is_some(),
+            is_violated,
+            "{value}"
+        );
     }
 }

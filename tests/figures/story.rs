@@ -226,7 +226,7 @@ fn link_scripts_its_faults_and_notes_but_a_plain_run_has_no_script() {
     assert_eq!(plain, Default::default());
     let mut session = open("#v1/paxos?n=3&crashes=stop&do=6:crash.0").expect("it opens");
     session.seek(2);
-    session.note("Look here").expect("there is room");
+    session.set_note("Look here").expect("there is room");
     session.intervene("crash.1").expect("it is possible");
     let view = session.view(English);
     assert_eq!(stops(&view)[..2], [(2, "Look here"), (3, "p1 crashes")]);

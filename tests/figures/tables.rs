@@ -48,7 +48,7 @@ fn a_tables_story_ends_with_what_is_chosen_at_its_last_entry() {
         let run = run(table);
         let told = story(&run);
         assert!(told.title.ends_with(title), "{table}: {}", told.title);
-        assert_eq!((told.end, &told.forecast), (run.at(), &None), "{table}");
+        assert_eq!((told.end, &told.forecast), (run.current_step(), &None), "{table}");
 
         let last = told.captions.last().expect(table);
         assert!(last.step == told.end && last.text.starts_with(caption), "{table}: {last:?}");

@@ -321,8 +321,8 @@ fn malformed_text_is_refused_at_its_line() {
 
 /// Imports a history, and returns what its link opens.
 fn history(text: &str) -> HistoryView {
-    let view = |mut document: Document| match document.look(English) {
-        Answer::Lab(view) => *view,
+    let view = |mut document: Document| match document.view(English) {
+        Answer::History(view) => *view,
         _ => panic!("`{text}` is no history"),
     };
     let imported = view(import(text).unwrap_or_else(|why| panic!("{text}\n{why}")));

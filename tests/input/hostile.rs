@@ -37,7 +37,7 @@ fn assert_link_rejected(link: &str, words: &[&str]) {
     assert_eq!(answer(&mut worker, command()), Answer::Error { message: error.to_string() });
     let before = opened(&mut worker, "#v1/paxos?seed=3&at=5");
     assert!(matches!(answer(&mut worker, command()), Answer::Error { .. }));
-    assert_eq!(view_after(&mut worker, Command::Look), before, "{shown} changed something");
+    assert_eq!(view_after(&mut worker, Command::View), before, "{shown} changed something");
 }
 
 fn assert_mentions(message: &str, words: &[&str], what: &str) {
@@ -69,7 +69,7 @@ fn assert_command_rejected(command: Command, words: &[&str]) {
         Answer::Error { message } => assert_mentions(&message, words, &what),
         other => panic!("{what} was carried out: {other:?}"),
     }
-    assert_eq!(view_after(&mut worker, Command::Look), before, "{what} changed something");
+    assert_eq!(view_after(&mut worker, Command::View), before, "{what} changed something");
 }
 
 fn assert_intervention_rejected(act: &str, words: &[&str]) {
@@ -344,7 +344,7 @@ fn inapplicable_intervention_in_a_link_is_a_no_op_with_a_warning() {
     for (warning, step) in warnings.iter().zip([2, 4, 6, 8, 9]) {
         assert_mentions(warning, &[&format!("Step {step} "), "changed nothing"], link);
     }
-    assert_eq!(session.at(), 20, "the run goes on");
+    assert_eq!(session.current_step(), 20, "the run goes on");
 }
 
 #[test]
@@ -376,7 +376,7 @@ fn commands_fail_before_a_run_is_open() {
         Command::Note { text: "hello".to_owned() },
         Command::Set { parameter: "n".to_owned(), value: "5".to_owned() },
         Command::Events { from: 0, to: 1 },
-        Command::Look,
+        Command::View,
     ] {
         match answer(&mut Worker::default(), command) {
             Answer::Error { message } => {

@@ -284,7 +284,7 @@ fn golden() -> impl Iterator<Item = (&'static str, u32, &'static str)> {
 fn golden_links_replay_to_their_recorded_digests() {
     for (link, step, digest) in golden() {
         let session = run(link, step);
-        assert_eq!(session.at(), step, "{link} ends before step {step}");
+        assert_eq!(session.current_step(), step, "{link} ends before step {step}");
         assert_eq!(format!("{:016x}", session.digest()), digest, "{link} differs at step {step}");
     }
 }
@@ -385,7 +385,7 @@ fn session_link_reopens_the_same_run_at_the_same_step() {
         for seed in 0..sample_size(1, 10) {
             let mut session =
                 run_with_interventions(&run_link(name, &format!("seed={seed}")), seed, 12);
-            session.note("why 为什么 <b>&;:%?</b> \u{202e}\u{0}").expect("there is room");
+            session.set_note("why 为什么 <b>&;:%?</b> \u{202e}\u{0}").expect("there is room");
             let link = session.link();
             for text in [link.write(), link.write_as(LinkEncoding::Packed)] {
                 let mut again = run(&text, link.scenario.at);
@@ -403,7 +403,7 @@ fn session_link_reopens_the_same_run_at_the_same_step() {
 fn notes_stay_within_the_link_limits() {
     let mut session = run("#v1/lamport?n=3", 0);
     for nth in 0..120 {
-        assert_eq!(session.note(&"长".repeat(600)).is_ok(), nth < 100);
+        assert_eq!(session.set_note(&"长".repeat(600)).is_ok(), nth < 100);
         session.step(1);
     }
     let link = session.link();
@@ -435,7 +435,8 @@ fn largest_allowed_run_survives_link_save_and_export() {
     }
     let mut session = open_at_start(link.clone()).expect("it is possible");
     // After a reload, the page restores the run from its saved state.
-    let saved = Document::restore(&session.keep()).map(|it| it.link(LinkEncoding::Packed));
+    let saved =
+        Document::restore(&session.serialize_branches()).map(|it| it.link(LinkEncoding::Packed));
     assert!(saved == Ok(link.write_as(LinkEncoding::Packed)), "what was kept is lost");
     let file = json(session.as_mut(), Language::English);
     assert!(import(&file).is_ok_and(|it| it.link().scenario == link.scenario), "the file is lost");

@@ -1,6 +1,6 @@
 //! Tests salvaging: a truncated or corrupted link still shows its readable part.
 
-use bivalent::session::{Link, Session, open, salvage};
+use bivalent::session::{Link, Session, open, open_leniently};
 use bivalent::wire::fragment::LinkEncoding;
 use bivalent::words::Language;
 use bivalent_testing::sample_size;
@@ -10,7 +10,7 @@ const LINK: &str = "#v1/paxos?n=3&seed=7&do=3:crash.0;9:recover.0;12:crash.1;20:
 
 /// Salvages a link as the page does. Returns the run or the error message.
 fn salvaged(link: &str) -> Result<Box<Session>, String> {
-    salvage(link).map_err(|error| error.to_string())
+    open_leniently(link).map_err(|error| error.to_string())
 }
 
 fn packed() -> String {

@@ -201,10 +201,10 @@ fn dragging_an_arrowhead_rewrites_the_text() {
     let text = diagram("A->>B: one|%% @caption Here.|A->>B: two|B->>A: ok");
     let mut run = part(&text, 0);
     let before = sentences(&run);
-    run.redeliver("0-1", 4).expect("a later arrival");
+    run.reschedule_delivery("0-1", 4).expect("a later arrival");
     let moved = "A->>B: one|%% @delay m1|A->>B: two|%% @deliver m1|%% @caption Here.|B->>A: ok";
     assert_eq!(file(&mut run, ExportFormat::Mermaid), diagram(moved));
-    run.redeliver("0-1", 2).expect("an earlier arrival");
+    run.reschedule_delivery("0-1", 2).expect("an earlier arrival");
     assert_eq!(sentences(&run), before);
     run.undo();
     run.undo();
@@ -398,7 +398,7 @@ proptest! {
         }
         let mut run = part(&text, 0);
         let messages = counts(&mut run)[1];
-        run.redeliver(&format!("0-{nth}"), step).ok();
+        run.reschedule_delivery(&format!("0-{nth}"), step).ok();
         let all = events(&run);
         prop_assert!(all.iter().all(|event| event.kind != EventKind::Refused));
         let sent = all.iter().flat_map(|it| &it.sends).filter(|it| it.lost.is_none());

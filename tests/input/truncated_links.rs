@@ -48,9 +48,9 @@ fn notices(link: &str) -> String {
     if let Err(error) = Question::of_link(link) {
         return error.explain(English);
     }
-    match Document::mend(link) {
+    match Document::open_leniently(link) {
         Ok(Document::Run(mut run)) => run.view_without_outcome(English).warnings.concat(),
-        Ok(mut other) => serde_json::to_string(&other.look(English)).expect("it is data"),
+        Ok(mut other) => serde_json::to_string(&other.view(English)).expect("it is data"),
         Err(error) => error.explain(English),
     }
 }
@@ -97,7 +97,9 @@ fn every_cut_of_a_sheet_or_an_editors_link_is_an_error() {
 fn cut_link_shows_only_whole_moves_and_is_never_sealed_again() {
     let whole = Link::read(RUN).expect("a valid link").scenario.interventions;
     for cut in cuts(RUN) {
-        let Ok(Document::Run(run)) = Document::mend(&cut) else { panic!("{cut} shows nothing") };
+        let Ok(Document::Run(run)) = Document::open_leniently(&cut) else {
+            panic!("{cut} shows nothing")
+        };
         assert!(whole.starts_with(&run.link().scenario.interventions), "{cut}");
         assert_eq!(LinkFragment::read(&seal(&unseal(&cut))), Err(FragmentError::CutOff), "{cut}");
     }

@@ -44,14 +44,14 @@ fn are_tables_right(view: &RunView) -> bool {
 /// Makes a move, plays to its outcome, and checks what is true of every outcome.
 #[track_caller]
 fn checked(session: &mut Session, action: &Move) -> Outcome {
-    let start = session.at();
+    let start = session.current_step();
     let outcome = play(session, action);
     let link = session.link().write();
     let place = format!("{link}\n{}", outcome.text(English));
     println!("{place}");
 
     let mut reopened = open(&link).expect(&link);
-    reopened.seek(session.at());
+    reopened.seek(session.current_step());
     let again = reopened.outcome(English).expect(&place);
     assert_eq!(reopened.digest(), session.digest(), "{place}");
     assert_eq!(
@@ -95,7 +95,7 @@ fn healed(session: &mut Session, action: &Move) -> Outcome {
 /// Presses each button in a healed overlay, and requires the result of that button.
 #[track_caller]
 fn press_every_button(session: &mut Session) {
-    let (step, view) = (session.at(), session.view(English));
+    let (step, view) = (session.current_step(), session.view(English));
     let violated = |view: &RunView| {
         view.lanes.iter().filter(|it| it.verdict == VerdictStatus::Violated).count()
     };
@@ -110,7 +110,7 @@ fn press_every_button(session: &mut Session) {
 
         let outcome = session.outcome(English).expect(&view.link);
         let place = format!("{}: {}\n{}", offered.name, outcome.link, outcome.text(English));
-        assert!(outcome.step > session.at() || is_lookup, "{place}");
+        assert!(outcome.step > session.current_step() || is_lookup, "{place}");
 
         session.seek(outcome.step);
         let after = session.view(English);
@@ -305,7 +305,7 @@ fn healing_that_fails_says_so() {
 fn loss_of_any_message_of_an_opening_is_repaired() {
     for (protocol, _) in OVERLAYS {
         let (mut session, mut dropped) = (opening(protocol), Vec::new());
-        for step in sampled(at_rest(protocol).at(), 5) {
+        for step in sampled(at_rest(protocol).current_step(), 5) {
             session.seek(step);
             for message in session.view_without_outcome(English).messages {
                 if dropped.contains(&message.id) {
@@ -326,7 +326,7 @@ fn loss_of_any_message_of_an_opening_is_repaired() {
 fn no_single_crash_makes_a_lookup_fail_unless_it_hits_the_origin() {
     for protocol in ["pastry", "chord", "one-hop", "kademlia"] {
         let (mut session, count) = (opening(protocol), node_count(protocol));
-        for index in sampled(count * at_rest(protocol).at(), 31) {
+        for index in sampled(count * at_rest(protocol).current_step(), 31) {
             let (step, p) = (1 + index / count, index % count);
             session.seek(step);
             let lookup = session.view_without_outcome(English).overlay.and_then(|it| it.lookup);
@@ -347,7 +347,7 @@ fn crash_of_a_neighbour_is_survived_once_the_repair_has_ended() {
         let count = node_count(protocol);
         for p in sampled(count, 12) {
             let mut session = at_rest(protocol);
-            let start = session.at();
+            let start = session.current_step();
             let end = play(&mut session, &gesture(&format!("crash.{p}"))).step;
 
             // The openings list their nodes in the order of the ring.
@@ -434,7 +434,7 @@ fn repair_names_each_entry_that_has_changed() {
         [("pastry", "crash.7", &pastry[..]), ("chord", "crash.8", &chord)]
     {
         let mut session = at_rest(protocol);
-        let start = session.at();
+        let start = session.current_step();
         let end = play(&mut session, &gesture(crash)).step;
 
         let mut changes = Vec::new();

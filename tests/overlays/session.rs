@@ -559,7 +559,7 @@ proptest! {
                 }
             }
         }
-        if let Ok(mut session) = OverlaySession::mend(&link) {
+        if let Ok(mut session) = OverlaySession::open_leniently(&link) {
             session.advance(500);
         }
     }
@@ -636,17 +636,17 @@ fn worker_switches_between_overlays_and_runs() {
             other => panic!("{other:?}"),
         }
     }
-    let spoken = overlay(ask(&mut worker, Command::Speak { language: Language::Chinese }));
+    let spoken = overlay(ask(&mut worker, Command::SetLanguage { language: Language::Chinese }));
     assert_eq!(spoken.verbs, killed.verbs);
     assert_ne!(spoken.about, killed.about);
     // Saving, sharing and importing all go through the link.
-    let Answer::Kept(saved) = ask(&mut worker, Command::Keep) else { panic!("it can be kept") };
+    let Answer::Saved(saved) = ask(&mut worker, Command::Save) else { panic!("it can be kept") };
     let Answer::Link(packed) = ask(&mut worker, Command::Link { packed: true }) else {
         panic!("it can be shared")
     };
     assert!(packed.starts_with("#v1z/"));
     let mut other = Worker::default();
-    ask(&mut other, Command::Speak { language: Language::Chinese });
+    ask(&mut other, Command::SetLanguage { language: Language::Chinese });
     assert_eq!(overlay(ask(&mut other, Command::Restore { kept: saved })), spoken);
     assert_eq!(overlay(ask(&mut other, Command::Open { link: packed.clone() })), spoken);
     assert_eq!(overlay(ask(&mut other, Command::Import { text: packed })), spoken);
@@ -657,7 +657,7 @@ fn worker_switches_between_overlays_and_runs() {
     assert!(matches!(gone, Answer::Error { .. }));
     let wrong = ask(&mut worker, Command::Open { link: "#v1/chord?nodes=0".to_owned() });
     assert!(matches!(wrong, Answer::Error { .. }));
-    assert!(matches!(ask(&mut worker, Command::Look), Answer::View(_)), "the run is still open");
+    assert!(matches!(ask(&mut worker, Command::View), Answer::View(_)), "the run is still open");
     let chord = overlay(ask(&mut worker, Command::Open { link: "#v1/chord".to_owned() }));
     assert_eq!((chord.name.as_str(), chord.nodes), ("chord", 64));
 }
@@ -667,7 +667,7 @@ fn damaged_link_is_salvaged_with_a_warning() {
     let mut worker = Worker::default();
     let link = "#v1/pastry?nodes=50&l=999&do=kill.3;kill.4;ki".to_owned();
     assert!(matches!(ask(&mut worker, Command::Open { link: link.clone() }), Answer::Error { .. }));
-    let salvaged = overlay(ask(&mut worker, Command::Mend { link }));
+    let salvaged = overlay(ask(&mut worker, Command::OpenLeniently { link }));
     assert_eq!(salvaged.link, "#v1/pastry?nodes=50&do=kill.3;kill.4");
     let warning = &salvaged.warnings[0];
     assert!(warning.starts_with("Part of this link could not be read"), "{warning}");

@@ -153,7 +153,7 @@ fn known_field_is_not_called_truncation() {
         ("chord?nodes=100&bug=blind", "`bug=blind` needs a small overlay"),
         ("chord?bug=odd", "`bug` must be one of"),
     ] {
-        let warnings = match Document::mend(&format!("#v1/{link}")).expect(link) {
+        let warnings = match Document::open_leniently(&format!("#v1/{link}")).expect(link) {
             Document::Run(mut run) => run.view(English).warnings,
             Document::Overlay(overlay) => overlay.view(English).warnings,
             Document::Lab(_) => Vec::new(),

@@ -49,7 +49,7 @@ fn identifiers(text: &str) -> impl Iterator<Item = &str> {
 fn poster_of_every_button_shows_what_its_title_names() {
     for protocol in OVERLAYS {
         let mut session = at_rest(protocol);
-        let rest = session.at();
+        let rest = session.current_step();
 
         for offered in session.view(English).screen.buttons {
             play(&mut session, &button(&offered.name));
@@ -211,7 +211,7 @@ fn added_node_is_a_member_in_the_next_run() {
         let space = view.overlay.as_ref().expect("an overlay");
         assert!(space.nodes.iter().all(|node| node.is_member), "{}", view.link);
         let mut reopened = open(&view.link).expect("it opens");
-        reopened.seek(session.at());
+        reopened.seek(session.current_step());
         assert_eq!(reopened.digest(), session.digest(), "{}", view.link);
         assert_eq!(names(view), before);
     }

@@ -147,7 +147,11 @@ fn every_message_lands_where_it_is_drawn() {
                 // The crash of p2 is its last event.
                 let is_last = before.events.iter().all(|it| it.0 != from || it.1 < tail);
                 let is_down = moves.ends_with("crash.2") && from == 2 && is_last;
-                assert_eq!(run.send((from, to), sent, arrival).is_err(), is_down, "{about}");
+                assert_eq!(
+                    run.send_message((from, to), sent, arrival).is_err(),
+                    is_down,
+                    "{about}"
+                );
                 if is_down {
                     assert_eq!(run.view_without_outcome(English).link, diagram.view.link);
                     continue;
@@ -190,7 +194,11 @@ fn every_arrival_moves_to_where_it_is_dragged() {
                 }
 
                 let is_before_send = x < before.events[arrow.from].1;
-                assert_eq!(run.redeliver(&arrow.id, step).is_err(), is_before_send, "{about}");
+                assert_eq!(
+                    run.reschedule_delivery(&arrow.id, step).is_err(),
+                    is_before_send,
+                    "{about}"
+                );
                 if !is_before_send {
                     let mut drawn = before.clone();
                     drawn.events[head].1 = x;
@@ -229,7 +237,7 @@ fn a_message_drawn_during_the_opening_leaves_none_in_flight() {
     for step in 0..=5 {
         let mut run = open(&format!("{OPENING}{}", MOVES[0])).expect("a valid link");
         run.seek(step);
-        run.send((1, 2), 1, 2).expect("it can be drawn");
+        run.send_message((1, 2), 1, 2).expect("it can be drawn");
         let view = run.view(English);
         assert!(view.messages.is_empty() && view.step == 7, "{}", view.link);
     }
@@ -238,8 +246,8 @@ fn a_message_drawn_during_the_opening_leaves_none_in_flight() {
 #[test]
 fn undo_returns_to_the_step_at_which_an_edit_was_made() {
     let edits: [fn(&mut Session) -> bool; 3] = [
-        |run| run.send((1, 2), 1, 2).is_ok(),
-        |run| run.redeliver("0-1", 9).is_ok(),
+        |run| run.send_message((1, 2), 1, 2).is_ok(),
+        |run| run.reschedule_delivery("0-1", 9).is_ok(),
         |run| run.perform(&Move::Gesture("drop.0-1".to_owned()), true, English).is_ok(),
     ];
 
@@ -261,7 +269,7 @@ fn a_message_to_a_missing_process_is_refused() {
     let mut run = finished(&format!("{OPENING}{}", MOVES[0]));
     let before = run.link().write();
 
-    let refusal = run.send((0, 3), 1, 2).expect_err("there are three processes");
+    let refusal = run.send_message((0, 3), 1, 2).expect_err("there are three processes");
     assert!(refusal.to_string().starts_with("there is no process p3"), "{refusal}");
     assert_eq!(run.link().write(), before);
 }
@@ -271,7 +279,7 @@ fn a_reader_gets_the_authors_result_unless_an_edit_precedes_other_events() {
     for (bug, moves) in ["none", "no-jump"].into_iter().flat_map(|bug| MOVES.map(|it| (bug, it))) {
         for (sent, arrival) in [(1, 2), (1, 99), (3, 5), (99, 99)] {
             let mut run = finished(&format!("{OPENING}{moves}&bug={bug}"));
-            run.send((1, 0), sent, arrival).expect("it can be drawn");
+            run.send_message((1, 0), sent, arrival).expect("it can be drawn");
             let link = run.link().write();
 
             let mut authors = run.outcome(English).expect("an edit has an outcome");
@@ -288,21 +296,21 @@ fn a_reader_gets_the_authors_result_unless_an_edit_precedes_other_events() {
 #[test]
 fn the_sentence_is_about_the_edited_message() {
     let mut run = finished(&format!("{OPENING}{}", MOVES[0]));
-    run.send((1, 2), 1, 2).expect("it can be drawn");
+    run.send_message((1, 2), 1, 2).expect("it can be drawn");
     assert!(reason(&run).starts_with("p1 sent the message at 1. p2 had reached 0"));
 
-    run.redeliver("1-1", 4).expect("it can be moved");
+    run.reschedule_delivery("1-1", 4).expect("it can be moved");
     assert!(reason(&run).starts_with("p1 sent the message at 1. p2 had reached 0"));
 
     // A message that is drawn before its sender's first one takes that one's number.
-    run.send((0, 2), 1, 2).expect("it can be drawn");
+    run.send_message((0, 2), 1, 2).expect("it can be drawn");
     assert!(reason(&run).starts_with("p0 sent the message at 1. p2 had reached 0"));
 }
 
 #[test]
 fn the_highlighted_event_is_that_of_the_edited_message() {
     let mut run = finished(&format!("{OPENING}{}", MOVES[0]));
-    run.send((1, 2), 1, 2).expect("it can be drawn");
+    run.send_message((1, 2), 1, 2).expect("it can be drawn");
     run.seek(u32::MAX);
 
     let view = run.view(English);
@@ -318,7 +326,7 @@ fn the_highlighted_event_is_that_of_the_edited_message() {
 #[test]
 fn a_message_drawn_across_a_partition_is_lost_and_later_ones_still_arrive() {
     let mut run = finished(&format!("{OPENING};4:split.2;join;ask.0.send.2"));
-    run.send((0, 2), 5, 6).expect("it can be drawn");
+    run.send_message((0, 2), 5, 6).expect("it can be drawn");
     assert!(reason(&run).starts_with("The lost message"));
     let link = run.view(English).link;
     assert!(link.contains("split.2;ask.0.send.2;join;ask.0.send.2;next.0-3&"), "{link}");
@@ -330,7 +338,7 @@ fn both_buttons_deliver_their_messages_even_after_a_violation() {
         for (button, arrivals) in [("send", &["0-2"][..]), ("delay", &["0-3", "0-2"])] {
             let mut run = finished(&format!("{OPENING}{}&bug={bug}", MOVES[0]));
             // A look at an earlier step erases nothing.
-            run.send((1, 2), 1, 2).expect("it can be drawn");
+            run.send_message((1, 2), 1, 2).expect("it can be drawn");
             run.seek(2);
 
             let outcome = perform(&mut run, Move::Button(button.to_owned()));

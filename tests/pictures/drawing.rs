@@ -245,7 +245,7 @@ fn assert_preview_matches_engine(link: &str, steps: u32, message: &str) -> usize
         let mut session = open(link).expect("it was opened before");
         session.seek(steps);
         let said = delivery.find_obstacle(fixture.run(), step);
-        let done = session.redeliver(message, step);
+        let done = session.reschedule_delivery(message, step);
         assert_eq!(said.is_none(), done.is_ok(), "{message} as step {step}: {said:?}, {done:?}");
         refused += u32::from(done.is_err()) as usize;
     }

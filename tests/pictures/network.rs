@@ -240,8 +240,8 @@ fn diagram_of_all_steps_has_the_labels_too() {
 #[test]
 fn internal_event_can_be_drawn_between_others() {
     let mut run = open("#v1/diagram?n=3&event-clocks=lamport&name=empty").expect("a valid link");
-    run.send((0, 1), u32::MAX, u32::MAX).expect("a message");
-    run.send((1, 1), 2, 2).expect("an event");
+    run.send_message((0, 1), u32::MAX, u32::MAX).expect("a message");
+    run.send_message((1, 1), 2, 2).expect("an event");
     let events = run.events(1, 9, Language::English).events;
     let outline = |it: &EventView| (it.process, it.sends.len(), it.received.is_some());
     let events: Vec<_> = events.iter().map(outline).collect();

@@ -227,7 +227,8 @@ fn after(algorithm: &str, moves: &[Move]) -> Option<Box<Session>> {
     let mut session = at_rest(algorithm);
     for action in moves {
         session.perform(action, true, English).ok()?;
-        let result = session.view(English).outcome.map_or(session.at(), |outcome| outcome.step);
+        let result =
+            session.view(English).outcome.map_or(session.current_step(), |outcome| outcome.step);
         session.seek(result);
     }
     Some(session)

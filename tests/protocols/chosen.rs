@@ -1,6 +1,7 @@
 //! Tests the property *one value chosen* of Paxos and Multi-Paxos.
 
 use super::verdicts::{assert_verdict, verdicts};
+use crate::support::exhaustive::explore;
 use bivalent::check::VerdictStatus::{Holds, Violated};
 use bivalent::session::open;
 use bivalent::wire::{FaultBudget, SearchRound, SearchTarget};
@@ -84,9 +85,8 @@ fn multi_paxos_chooses_per_slot() {
 
     let mut run = open("#v1/multi-paxos?n=3&bug=vote-amnesia").expect("it opens");
     let faults = FaultBudget { crashes: 1, timeouts: 2, ..FaultBudget::default() };
-    let mut search = || run.explore(SearchTarget::Violation, faults, 50_000, English).ok();
-    let found = std::iter::from_fn(&mut search).find(|it| it.told.is_some());
-    run.act(&found.and_then(|it| it.way).expect("there is a counterexample")).expect("it replays");
+    let found = explore(&run, SearchTarget::Violation, faults);
+    run.act(&found.way.expect("there is a counterexample")).expect("it replays");
     let link = run.link().text();
     assert_verdict(&link, "one-chosen", Violated, &["Both", "are chosen in slot 1"]);
     assert_verdict(&link, "one-value", Holds, &[]);
@@ -100,8 +100,7 @@ fn search_says_only_of_a_chosen_value() {
         let mut run = open(&link).expect("it opens");
         run.seek(run.link().scenario.at.max(7));
         let sought = SearchTarget::DecisionOtherThan(value);
-        let mut search = || run.explore(sought, FaultBudget::default(), 100_000, English).ok();
-        std::iter::from_fn(&mut search).find_map(|it| it.told).expect("it is searched")
+        explore(&run, sought, FaultBudget::default()).told.expect("it has ended")
     };
     let open = result(format!("{BY_HAND}&{ONE_VOTE};drop.0-6"), 1);
     assert!(open.starts_with("No run within these bounds decides"), "{open}");
@@ -154,7 +153,7 @@ fn paxos_is_safe_exactly_if_the_quorums_of_its_phases_intersect() {
         let round = SearchRound::Exhaustive { faults: FaultBudget::default(), most: 100_000 };
         let result = run.search(SearchTarget::Violation, round, English).expect("it is searched");
         assert_eq!(result.excluded.is_some(), q1 + q2 > 3, "{link}");
-        let cause = result.finding.map(|found| run.refine(found, English).finding.cause);
+        let cause = result.finding.map(|found| run.driver().refine(found, English).finding.cause);
         assert_eq!(
             cause.is_some_and(|cause| cause.contains("do not intersect")),
             q1 + q2 <= 3,

@@ -70,9 +70,13 @@ fn every_change_of_a_displayed_role_or_term_comes_first() {
         let link = run_link(protocol.info().name, "seed=3&storm=12&loss=50");
         let mut run = open(&link).expect("it opens");
         let mut before = run.view(English).processes;
-        while run.at() < 120 && before.iter().any(|it| it.role.is_some()) && run.step(1) > 0 {
+        while run.current_step() < 120
+            && before.iter().any(|it| it.role.is_some())
+            && run.step(1) > 0
+        {
             let after = run.view(English).processes;
-            let event = run.events(run.at(), run.at() + 1, English).events.remove(0);
+            let event =
+                run.events(run.current_step(), run.current_step() + 1, English).events.remove(0);
             for (old, new) in before.iter().zip(&after) {
                 let [old, new] = [old, new].map(|it| it.role.clone().map(|it| (it.title, it.term)));
                 if old == new || event.turn.is_some() || event.kind == EventKind::Refused {
@@ -200,7 +204,7 @@ fn reasons_do_not_depend_on_the_order_of_reading() {
     let switched = REASONS_WITHOUT_A_CLAUSE.iter().map(|(name, ..)| (*name, built_in(name)));
     for (name, mut run) in stormy.into_iter().chain(switched) {
         run.seek(LAST);
-        let in_order = run.events(0, run.at() + 1, English).events;
+        let in_order = run.events(0, run.current_step() + 1, English).events;
 
         for event in in_order.iter().rev().step_by(3) {
             let alone = run.events(event.step, event.step + 1, English).events.remove(0);
@@ -218,7 +222,7 @@ fn each_request_of_pbft_has_its_own_name_in_texts_and_pictures() {
     let view = run.view_without_outcome(English);
 
     let mut names = BTreeSet::new();
-    for event in run.events(0, run.at(), English).events {
+    for event in run.events(0, run.current_step(), English).events {
         for request in event.sends.iter().filter(|message| message.kind == "request") {
             let name = view.value_name(request.mark.expect("a request has a mark"));
             assert!(request.text.contains(&format!("{name}: ")), "{name}: {}", request.text);

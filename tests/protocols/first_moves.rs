@@ -140,7 +140,7 @@ fn play(protocol: &str, attempt: &Attempt) -> Option<Box<Session>> {
             if *is_at_once {
                 session.perform(&gesture, true, English).ok()?;
                 // No visitor is faster than the test request that may follow the gesture.
-                session.seek(session.at() + 1);
+                session.seek(session.current_step() + 1);
             } else {
                 perform(&mut session, gesture)?;
             }

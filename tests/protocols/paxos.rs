@@ -34,7 +34,7 @@ fn check_seed(seed: u64, sums: &mut EventCounts<&'static str>) -> Result<(), Str
     let check = || {
         let mut run = open_at_start(link).expect("a stormy scenario opens");
         run.step(3000);
-        for (name, count) in run.tally() {
+        for (name, count) in run.event_counts() {
             *sums.entry(name).or_default() += count;
         }
         let is_bad = |(property, verdict): &(&str, PropertyVerdict)| match *property {

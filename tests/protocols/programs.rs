@@ -132,7 +132,7 @@ fn fails(name: &str, header: &str) -> bool {
     let link = resolve(case, &format!("program.py\n{header}\n"), English);
     let mut run = open(&link).expect("a valid link");
     run.seek(Link::read(&link).expect("a valid link").scenario.at);
-    run.first(VerdictStatus::Violated).is_some()
+    run.first_property_with_status(VerdictStatus::Violated).is_some()
 }
 
 #[test]

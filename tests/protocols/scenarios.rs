@@ -190,7 +190,7 @@ fn no_process_decides_after_termination_is_reported_impossible() {
             );
             let mut session = open(&link).expect("it opens");
             let mut hopeless = None;
-            while session.step(1) == 1 && session.at() < 200 {
+            while session.step(1) == 1 && session.current_step() < 200 {
                 let decided =
                     session.view(English).processes.iter().filter(|p| p.decided.is_some()).count();
                 let verdicts = session.verdicts(English);
@@ -201,7 +201,12 @@ fn no_process_decides_after_termination_is_reported_impossible() {
                     hopeless.get_or_insert(decided);
                 }
                 let before = hopeless.unwrap_or(decided);
-                assert_eq!(decided, before, "{link} at step {}: it came about", session.at());
+                assert_eq!(
+                    decided,
+                    before,
+                    "{link} at step {}: it came about",
+                    session.current_step()
+                );
             }
             impossible += usize::from(hopeless.is_some());
         }

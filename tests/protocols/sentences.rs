@@ -27,7 +27,7 @@ fn story(link: &str) -> Story {
 
 fn story_up_to(link: &str, end: Option<u32>, language: Language) -> Story {
     let mut worker = Worker::default();
-    ask(&mut worker, Command::Speak { language });
+    ask(&mut worker, Command::SetLanguage { language });
     match ask(&mut worker, Command::Story { link: link.to_owned(), end }) {
         Answer::Story(story) => *story,
         other => panic!("{link}: {other:?}"),
@@ -70,7 +70,7 @@ fn random_run(seed: u64) -> Box<Session> {
     while actions_left > 0 {
         let Some(action) = random_move(&run.view(English), &mut rng) else { continue };
         if run.perform(&action, true, English).is_ok() {
-            run.seek(run.outcome(English).map_or(run.at(), |outcome| outcome.step));
+            run.seek(run.outcome(English).map_or(run.current_step(), |outcome| outcome.step));
             actions_left -= 1;
         }
     }
@@ -92,16 +92,17 @@ fn describe_random_run(seed: u64) -> String {
 /// Describes a random run that its author has stopped between its first action and its outcome.
 fn describe_stopped_run(seed: u64) -> String {
     let mut run = random_run(seed);
-    let first = run.view(English).screen.acted.first().map_or(run.at(), |first| first.step);
+    let first =
+        run.view(English).screen.acted.first().map_or(run.current_step(), |first| first.step);
     let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 1, 0);
-    run.seek(first + rng.below(run.at().saturating_sub(first) + 1));
+    run.seek(first + rng.below(run.current_step().saturating_sub(first) + 1));
 
     let mut link = run.link();
     link.checks.clear();
     let link = link.text();
 
     let told = [English, Chinese].map(|language| {
-        let Story { title, forecast, .. } = story_up_to(&link, Some(run.at()), language);
+        let Story { title, forecast, .. } = story_up_to(&link, Some(run.current_step()), language);
         format!("{title}\n{}", forecast.map(|it| it.text(language)).unwrap_or_default())
     });
     format!("{link}\n{}", told.join("\n"))
@@ -137,7 +138,7 @@ fn describe_buttons(protocol: &str) -> String {
         let labels: Vec<&str> = sequence.iter().map(|it| it.label.as_str()).collect();
         lines.push(format!("  {}", labels.join(" > ")));
         for language in [English, Chinese] {
-            let title = story_up_to(&run.link().write(), Some(run.at()), language).title;
+            let title = story_up_to(&run.link().write(), Some(run.current_step()), language).title;
             lines.push(format!("    {title}"));
         }
 

@@ -94,7 +94,7 @@ fn log_has_no_tick_while_it_has_no_leader() {
     for protocol in ["raft", "multi-paxos"] {
         let mut session = opening(protocol);
         session.perform(&Move::Button("crash-leader".to_owned()), true, English).expect(protocol);
-        let (crash, end) = (session.at(), session.outcome(English).expect(protocol).step);
+        let (crash, end) = (session.current_step(), session.outcome(English).expect(protocol).step);
 
         for step in crash..=end {
             session.seek(step);

@@ -1,5 +1,6 @@
 //! Tests that searches of user programs claim only what they have visited, and state their bounds.
 
+use crate::support::exhaustive;
 use bivalent::check::VerdictStatus;
 use bivalent::protocols::own;
 use bivalent::session::task::grade;
@@ -48,9 +49,7 @@ fn run_portfolio(run: &Session, rounds: u32) -> SearchPortfolio {
 
 /// Runs the exhaustive search without faults.
 fn exhaust(run: &mut Session) -> ExplorationStatus {
-    let go_on = || run.explore(SearchTarget::Violation, FaultBudget::default(), 100_000, English);
-    let mut pieces = std::iter::repeat_with(go_on).map(|it| it.expect("it is searched"));
-    pieces.find(|it| it.told.is_some()).expect("it ends")
+    exhaustive::explore(run, SearchTarget::Violation, FaultBudget::default())
 }
 
 fn assert_violates(mut run: Box<Session>, trace: &str) {
@@ -181,7 +180,7 @@ fn explore_warns_about_vacuous_properties_and_options() {
     for description in [out, run_portfolio(&session(&source, ""), 2).describe(English)] {
         assert!(description.contains("the search never reached `on_lost`."), "{description}");
     }
-    assert!(open("#v1/pbft").expect("the link opens").can_lie());
+    assert!(open("#v1/pbft").expect("the link opens").driver().has_byzantine_candidate());
 }
 
 #[test]
@@ -349,7 +348,7 @@ fn input_of_any_name_gives_a_counterexample_whose_link_replays() {
         assert!(link.is_ascii(), "{link}");
         let mut reopened = open(&link).expect(name);
         reopened.seek(1);
-        assert!(reopened.already_violated(English).is_some(), "{name}");
+        assert!(reopened.driver().describe_existing_violations(English).is_some(), "{name}");
     }
 }
 
@@ -410,7 +409,7 @@ fn program_that_differs_from_python_gets_no_tick() {
         ("got.append(k)\ndef unused(processes):\n    return True", "not_proved"),
     ] {
         let source = GAP.replace("[2]", "[3]").replace("got.append(k)", line);
-        assert!(!session(&source, "").program_warnings(English).is_empty(), "{line}");
+        assert!(!session(&source, "").driver().program_warnings(English).is_empty(), "{line}");
         let (_, result) = result_for(&link(&source, ""), &["--timeouts", "0"], "never_a_gap");
         assert_eq!(result, expected, "{line}");
     }
@@ -419,7 +418,7 @@ fn program_that_differs_from_python_gets_no_tick() {
 #[test]
 fn difference_that_only_the_search_meets_withholds_the_tick() {
     let source = GAP.replace("[2]", "[3]").replace("got.append(k)", "got.append(k in [True])");
-    assert_eq!(session(&source, "").program_warnings(English), []);
+    assert_eq!(session(&source, "").driver().program_warnings(English), []);
 
     let (_, out, _) = explore(&link(&source, ""), &["--timeouts", "0"]);
     assert!(out.contains("Line 7: Unlike in Python, `True`"), "{out}");

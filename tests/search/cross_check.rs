@@ -96,7 +96,11 @@ fn compare(link: &str, faults: FaultBudget) -> (bool, bool) {
     let searched = searched.unwrap_or_else(|why| panic!("{link} {faults:?}: {}", why.en));
     if let Some(finding) = &searched.finding {
         session.act(&finding.way).expect("the simulator takes the steps");
-        assert!(session.first(VerdictStatus::Violated).is_some(), "{link}: {}", finding.way);
+        assert!(
+            session.first_property_with_status(VerdictStatus::Violated).is_some(),
+            "{link}: {}",
+            finding.way
+        );
     }
     let covered = searched.excluded.unwrap_or(faults);
     assert!(searched.excluded.is_some() || searched.finding.is_some(), "{link} is too large");

@@ -229,7 +229,10 @@ fn assert_names_delay(link: &str, sentence: &str, limit: u32) {
 
     let mut run = open(link).expect("it opens");
     run.seek(scenario.at);
-    assert!(run.first(VerdictStatus::Violated).is_some(), "{limit}: {actions:?}");
+    assert!(
+        run.first_property_with_status(VerdictStatus::Violated).is_some(),
+        "{limit}: {actions:?}"
+    );
     assert_eq!(run.view(English).warnings, [""; 0]);
 
     let film = Film::record(link, English).expect("a figure");
@@ -472,7 +475,7 @@ fn counterexample_with_a_long_duration_keeps_its_advice() {
         let run = program(&format!("LONG = 30 * 60_000\n{source}def on_retry():\n    pass\n"));
 
         let found = search(&run).0.counterexample().expect("a counterexample").clone();
-        let cause = run.refine(found, English).finding.cause;
+        let cause = run.driver().refine(found, English).finding.cause;
         assert!(cause.contains(name) && cause.contains("divide all durations"), "{cause}");
         assert!(!cause.contains("slow message"), "{cause}");
     }

@@ -1,6 +1,7 @@
 //! Tests the model checker: it finds the injected bugs from the initial state, its counterexamples
 //! replay, and its state counts match stateright's.
 
+use crate::support::exhaustive::explore;
 use crate::support::rival;
 use bivalent::check::VerdictStatus;
 use bivalent::explore::{CounterexampleTrace, FaultCounts, ModelChecker, Reductions, SearchStatus};
@@ -81,14 +82,9 @@ fn rarest_paxos_bugs_are_found_within_about_a_million_configurations() {
     let two_timeouts = FaultBudget { timeouts: 2, ..FaultBudget::default() };
     let one_of_each = FaultBudget { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 };
     for (bug, faults) in [("count-by-value", two_timeouts), ("ballot-reuse", one_of_each)] {
-        let mut run = open(&format!("#v1/paxos?n=3&learn=off&bug={bug}")).expect("it opens");
-        let mut go_on = || {
-            let explored = run.explore(SearchTarget::Violation, faults, 50_000, Language::English);
-            explored.expect("it is searched")
-        };
-        let all = std::iter::repeat_with(&mut go_on).find(|it| it.told.is_some());
+        let run = open(&format!("#v1/paxos?n=3&learn=off&bug={bug}")).expect("it opens");
         let ExplorationStatus { configurations, way: trace, .. } =
-            all.expect("it goes on until it is over");
+            explore(&run, SearchTarget::Violation, faults);
         assert!(trace.is_some() && configurations < 1_100_000, "{bug}: {configurations}");
     }
 }
@@ -111,10 +107,17 @@ fn search_continues_until_it_has_a_lower_bound_on_the_counterexample() {
         ("stale-replies", timeout, 13, "13 steps. Within these bounds, no shorter run"),
         ("count-twice", duplicate, 12, "12 steps. Within these bounds, at least 11 are"),
     ] {
-        let mut run = open(&format!("#v1/paxos?n=3&learn=off&bug={bug}")).expect("it opens");
+        let run = open(&format!("#v1/paxos?n=3&learn=off&bug={bug}")).expect("it opens");
         let mut description = Vec::new();
+        let mut paused = None;
         loop {
-            let explored = run.explore(SearchTarget::Violation, faults, 200_000, Language::English);
+            let explored = run.driver().advance_exhaustive(
+                &mut paused,
+                SearchTarget::Violation,
+                faults,
+                200_000,
+                Language::English,
+            );
             let ExplorationStatus { told: news, goes_on, .. } = explored.expect("it is searched");
             description.extend(news);
             if !goes_on && !description.is_empty() {
@@ -203,7 +206,7 @@ fn random_searches_find_injected_pbft_bugs() {
         let mut run = open_at_start(Link { scenario, checks: Vec::new() }).expect("it opens");
         let trace = first_random_finding(&run, faults, 200).and_then(|found| found.way);
         run.act(&trace.unwrap_or_else(|| panic!("{bug} is not found"))).expect("it replays");
-        assert!(run.first(VerdictStatus::Violated).is_some(), "{bug}");
+        assert!(run.first_property_with_status(VerdictStatus::Violated).is_some(), "{bug}");
     }
 }
 
@@ -213,7 +216,9 @@ fn first_random_finding(
     faults: FaultBudget,
     seeds: u64,
 ) -> Option<ExplorationStatus> {
-    let search = |seed| run.wander(faults, seed, Language::English).expect("it is searched");
+    let search = |seed| {
+        run.driver().run_random_search(faults, seed, Language::English).expect("it is searched")
+    };
     (0..seeds).map(search).find(|result| result.way.is_some())
 }
 
@@ -384,10 +389,7 @@ fn explored(run: &mut Session) -> ExplorationStatus {
 }
 
 fn searched(run: &mut Session, sought: SearchTarget) -> ExplorationStatus {
-    let mut go_on = || run.explore(sought, FaultBudget::default(), 1_000_000, Language::English);
-    std::iter::repeat_with(|| go_on().expect("something can be judged"))
-        .find(|it| it.told.is_some())
-        .expect("it goes on until it is over")
+    explore(run, sought, FaultBudget::default())
 }
 
 #[test]
@@ -425,7 +427,13 @@ fn counterexamples_from_built_in_scenarios_replay() {
             let mut run = open(&scenario.link).expect("a built-in scenario opens");
             run.seek(at);
             let faults = FaultBudget { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 };
-            let explored = run.explore(SearchTarget::Violation, faults, 10_000, Language::English);
+            let explored = run.driver().advance_exhaustive(
+                &mut None,
+                SearchTarget::Violation,
+                faults,
+                10_000,
+                Language::English,
+            );
             let refused = |why: Phrase| {
                 let description = Some(why.say(Language::English).to_owned());
                 ExplorationStatus { told: description, ..ExplorationStatus::default() }
@@ -454,9 +462,14 @@ fn unsearchable_run_is_rejected_with_a_reason() {
     for (link, why) in
         [("#v1/lamport", "no property"), ("#v1/paxos?n=100&proposers=100", "too many")]
     {
-        let mut run = open(link).expect("a plain scenario opens");
-        let refused =
-            run.explore(SearchTarget::Violation, FaultBudget::default(), 1000, Language::English);
+        let run = open(link).expect("a plain scenario opens");
+        let refused = run.driver().advance_exhaustive(
+            &mut None,
+            SearchTarget::Violation,
+            FaultBudget::default(),
+            1000,
+            Language::English,
+        );
         let refused = refused.expect_err(link).say(Language::English);
         assert!(refused.contains(why), "{refused}");
     }
@@ -494,11 +507,7 @@ fn deadlocks_are_found_or_proven_absent() {
     ] {
         let mut run = open(link).expect("a plain scenario opens");
         let faults = FaultBudget { crashes, ..FaultBudget::default() };
-        let mut go_on =
-            || run.explore(SearchTarget::Violation, faults, 1_000_000, Language::English);
-        let explored = std::iter::repeat_with(|| go_on().expect("it is searched"))
-            .find(|it| it.told.is_some())
-            .expect("it is over");
+        let explored = explore(&run, SearchTarget::Violation, faults);
         let description = explored.told.unwrap_or_default();
         assert_eq!(explored.is_stuck, is_stuck, "{link}, {crashes} crashes: {description}");
         match explored.way {
@@ -520,9 +529,7 @@ fn deadlock_replays_on_fifo_links() {
     let mut run = open("#v1/attempts?n=3&rule=all&fifo=1").expect("it opens");
     run.seek(1);
     let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
-    let mut go_on = || run.explore(SearchTarget::Violation, faults, 1_000_000, Language::English);
-    let mut statuses = std::iter::repeat_with(|| go_on().expect("it is searched"));
-    let explored = statuses.find(|it| it.told.is_some()).expect("it is over");
+    let explored = explore(&run, SearchTarget::Violation, faults);
     assert!(explored.is_stuck, "{:?}", explored.told);
     run.act(&explored.way.expect("there is a trace")).expect("the trace replays");
     assert!(run.view(Language::English).quiescent);

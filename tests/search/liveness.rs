@@ -47,7 +47,7 @@ fn status_after(link: &str, found: &Counterexample, steps: u32) -> VerdictStatus
     let mut run = open(link);
     run.act(&found.way).expect("the counterexample replays");
     let mut shared = open_at_link_step(run.link()).expect("its link opens");
-    assert_eq!((shared.at(), shared.digest()), (found.last_step, run.digest()), "{link}");
+    assert_eq!((shared.current_step(), shared.digest()), (found.last_step, run.digest()), "{link}");
     shared.step(steps);
     status(&shared, &found.property)
 }

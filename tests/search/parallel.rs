@@ -126,9 +126,15 @@ fn workers_visit_the_states_of_the_sequential_search_of_a_declared_model() {
         "timers: assume = \"on time\"\n{ASSUMPTIONS}{timed}\ndef on_forget():\n    heard = 0\n"
     );
     for link in [&link_of(&timed, "3"), "chord?n=3", "kademlia?n=2"] {
-        let mut run = open(&format!("#v1/{link}&at=0")).expect("the link opens");
+        let run = open(&format!("#v1/{link}&at=0")).expect("the link opens");
         let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
-        let alone = run.explore(SearchTarget::Violation, faults, u32::MAX, Language::English);
+        let alone = run.driver().advance_exhaustive(
+            &mut None,
+            SearchTarget::Violation,
+            faults,
+            u32::MAX,
+            Language::English,
+        );
         let alone = alone.expect("it can be searched");
         let (_, shared) = common_result(&format!("{link} --crashes 1"));
         assert_eq!(shared["configurations"], alone.configurations, "{link}");
@@ -229,7 +235,8 @@ mod cluster {
 
         let run = open("#v1/raft?n=3&at=0").expect("the link opens");
         let faults = FaultBudget { timeouts: 2, ..FaultBudget::default() };
-        let mut workers = [(); 2].map(|()| run.share(faults).expect("it can be searched"));
+        let mut workers =
+            [(); 2].map(|()| run.driver().start_distributed(faults).expect("it can be searched"));
         let (mut visited, mut stack) = (VisitedSet::default(), vec![workers[0].initial_item()]);
         while let Some(item) = stack.pop() {
             if visited.insert(item.0) {

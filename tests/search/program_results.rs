@@ -301,7 +301,7 @@ fn example_without_its_show_lines_keeps_its_title() {
 fn program_that_replaces_an_example_has_its_own_title() {
     let mut run = open("#v1/own?n=3&name=lamport-clocks").expect("a valid link");
     for (source, title) in [(LOG, "Viewstamped log"), ("x = 0\n", "Your own protocol")] {
-        run.program(source).expect("a valid program");
+        run.set_source_code(source).expect("a valid program");
         assert_eq!(run.view(English).title, title);
     }
 }
@@ -322,7 +322,7 @@ fn interventions_count_as_the_users_until_the_program_changes() {
         run.seek(step);
         assert_eq!(run.view(English).script.intervened_at, expected);
     }
-    run.program(LOG).expect("a valid program");
+    run.set_source_code(LOG).expect("a valid program");
     assert_eq!(run.view(English).script.intervened_at, 0);
 
     let mut scripted = open("#v1/raft?name=leader-crashes&do=24:crash.3").expect("a valid link");

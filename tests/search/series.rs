@@ -27,7 +27,7 @@ fn open_at_end(link: &str) -> Box<Session> {
 
 /// Searches as the app does on one worker, until it has a counterexample or exceeds `max_states`.
 fn search(run: &Session, max_states: u64) -> SearchSeries {
-    let plan = run.plan_search(English);
+    let plan = run.driver().plan(English);
     let systems: Vec<_> = plan.systems.iter().map(|system| open_at_end(&system.link)).collect();
     let mut series = SearchSeries::new(plan, &SearchPortfolio::new(SearchTarget::Violation, None));
     while series.best_finding().is_none()
@@ -43,7 +43,7 @@ fn search(run: &Session, max_states: u64) -> SearchSeries {
 /// Like [`search`], but with simulated rounds, and it skips a further system that cannot be searched.
 /// Returns `None` if the first one cannot.
 fn search_as_the_page(run: &Session, max_states: u64) -> Option<SearchSeries> {
-    let plan = run.plan_search(English);
+    let plan = run.driver().plan(English);
     let systems: Vec<_> = plan.systems.iter().map(|system| open_at_end(&system.link)).collect();
     let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
     let mut series = SearchSeries::new(plan, &portfolio);
@@ -64,7 +64,7 @@ fn search_as_the_page(run: &Session, max_states: u64) -> Option<SearchSeries> {
 fn shown(run: &Session) -> ShownFinding {
     let series = search(run, 2_000_000);
     let (_, finding) = series.best_finding().expect("there is a counterexample");
-    open_at_end(&series.reported().0.link).refine(finding.clone(), English)
+    open_at_end(&series.reported().0.link).driver().refine(finding.clone(), English)
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn any_searchable_bug_in_any_first_screen_is_found() {
 fn any_bug_in_any_first_screen_has_a_scenario_to_fall_back_on() {
     let mut bugs = injected_bugs();
     bugs.retain(|(protocol, bug)| {
-        let plan = first_screen(protocol, bug).plan_search(English);
+        let plan = first_screen(protocol, bug).driver().plan(English);
         let Some(ShownFinding { finding, link }) = plan.prepared else { return true };
         let mut verdicts = open_at_end(&link).verdicts(English).into_iter();
         !verdicts.any(|(name, verdict)| {
@@ -110,7 +110,7 @@ fn search_with_any_clause_off_finds_a_failure_or_states_its_bounds() {
 
             // If the search cannot start, the page shows the prepared run at once.
             let Some(series) = search_as_the_page(&run, STATES_PER_SWITCH) else {
-                assert!(run.plan_search(English).prepared.is_some(), "{about}");
+                assert!(run.driver().plan(English).prepared.is_some(), "{about}");
                 continue;
             };
             if series.best_finding().is_some() {
@@ -136,7 +136,7 @@ fn counterexample_has_three_processes_and_plays_on_until_agreement_fails() {
         "{finding:?}"
     );
     let run = open_at_end(&link);
-    assert_eq!((run.link().scenario.processes, run.at()), (3, finding.last_step));
+    assert_eq!((run.link().scenario.processes, run.current_step()), (3, finding.last_step));
     let (name, verdict) = &run.verdicts(English)[0];
     assert_eq!((*name, verdict.status), ("agreement", VerdictStatus::Violated));
 }
@@ -221,7 +221,7 @@ fn bounds_behind_the_tick_of_a_first_screen_expose_its_textbook_bugs() {
 fn plan_changes_the_system_only_where_that_keeps_its_meaning() {
     use SystemKind::{Own, Scenario, Smallest};
     let kinds = |run: &Session| {
-        run.plan_search(English).systems.iter().map(|system| system.kind).collect::<Vec<_>>()
+        run.driver().plan(English).systems.iter().map(|system| system.kind).collect::<Vec<_>>()
     };
     for (link, expected) in [
         ("paxos", &[Smallest, Own][..]),

@@ -1,5 +1,6 @@
 //! Tests that reading the clock hides no failure, and that waiting for it is none.
 
+use crate::support::exhaustive::explore;
 use bivalent::session::open;
 use bivalent::wire::fragment::pack;
 use bivalent::wire::search::schedule::SearchPortfolio;
@@ -80,8 +81,7 @@ fn finds_failure(source: &str) -> [bool; 2] {
     let verdict = rounds.verdict();
     assert!(!matches!(verdict, Verdict::Proved { .. }), "{source}");
 
-    let advance = || run.explore(SearchTarget::Violation, faults, 100_000, English).expect(source);
-    let status = std::iter::repeat_with(advance).find(|it| it.told.is_some()).expect(source);
+    let status = explore(&run, SearchTarget::Violation, faults);
     if let Some(way) = status.way.as_ref().filter(|way| !way.is_empty()) {
         run.act(way).expect("the failure replays with the real clock");
     }

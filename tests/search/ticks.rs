@@ -77,13 +77,15 @@ fn search_automatically(run: &Session) -> SearchSummary {
 }
 
 fn search_within(run: &mut Session, faults: FaultBudget) -> ExplorationStatus {
-    run.explore(SearchTarget::Violation, faults, 100_000, English).expect("it is searched")
+    run.driver()
+        .advance_exhaustive(&mut None, SearchTarget::Violation, faults, 100_000, English)
+        .expect("it is searched")
 }
 
 #[test]
 fn search_of_an_overlay_claims_no_lost_messages() {
     for link in ["chord?ids=8,24,40", "kademlia?n=3", "one-hop?n=3", "pastry?n=3"] {
-        let scope = open(&format!("#v1/{link}")).expect(link).search_scope(English);
+        let scope = open(&format!("#v1/{link}")).expect(link).driver().scope(English);
         assert_eq!(scope.loss, LossBound::None, "{link}");
         assert!(scope.assumptions.contains("no message loss"), "{}", scope.assumptions);
     }
@@ -147,7 +149,7 @@ fn tick_of_two_phase_commit_needs_a_timeout() {
     let run = open("#v1/commit?n=3").expect("it opens");
     assert_eq!(summarize(&run, budget(1, 0)).conclusion, Conclusion::Unproved);
 
-    let summary = summarize(&run, run.early_proof().expect("it is small"));
+    let summary = summarize(&run, run.driver().early_proof().expect("it is small"));
     assert_eq!(summary.conclusion, Conclusion::Verified);
     assert!(summary.text.contains("1 timeout"), "{}", summary.text);
 }
@@ -156,7 +158,7 @@ fn tick_of_two_phase_commit_needs_a_timeout() {
 #[ignore = "slow"]
 fn tick_of_raft_says_that_it_covers_no_new_commands() {
     let run = open("#v1/raft?n=3&commands=0").expect("it opens");
-    let summary = summarize(&run, run.early_proof().expect("it is small"));
+    let summary = summarize(&run, run.driver().early_proof().expect("it is small"));
     assert_eq!(summary.conclusion, Conclusion::Verified);
     assert!(summary.text.contains("no new commands"), "{}", summary.text);
 }
@@ -164,7 +166,7 @@ fn tick_of_raft_says_that_it_covers_no_new_commands() {
 #[test]
 fn result_of_pbft_begins_with_the_runs_that_had_a_byzantine_replica() {
     let run = open("#v1/pbft").expect("it opens");
-    let scope = run.search_scope(English);
+    let scope = run.driver().scope(English);
     let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None);
     let exhaustive = RoundResult { excluded: Some(budget(0, 0)), ..RoundResult::default() };
     let byzantine = Some(FaultBudget { lies: 1, ..budget(1, 1) });

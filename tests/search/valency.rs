@@ -1,6 +1,7 @@
 //! Tests the graph of configurations: its valencies agree with `explore --other-than`, and the
 //! strategy of the FLP proof never runs out of moves.
 
+use crate::support::exhaustive::explore;
 use bivalent::session::{self, Session};
 use bivalent::wire::{FLP_LINK, FaultBudget, GraphView, SearchTarget, Valency};
 use bivalent::words::Language;
@@ -25,12 +26,9 @@ fn play(run: &mut Session, labels: &[&str]) {
 /// Returns the valency according to two searches of the kind that the command runs.
 fn explored_valency(run: &mut Session) -> Valency {
     let faults = FaultBudget { crashes: 0, timeouts: 1, duplicates: 0, lies: 0 };
-    let mut decides_other_than = |value| loop {
-        let sought = SearchTarget::DecisionOtherThan(value);
-        let status = run.explore(sought, faults, 50_000, Language::English).expect("it starts");
-        if status.told.is_some() {
-            return status.way.is_some() && !status.is_stuck;
-        }
+    let decides_other_than = |value| {
+        let status = explore(run, SearchTarget::DecisionOtherThan(value), faults);
+        status.way.is_some() && !status.is_stuck
     };
     match [decides_other_than(1), decides_other_than(0)] {
         [true, true] => Valency::Bivalent,

@@ -29,9 +29,9 @@ pub fn play(session: &mut Session, action: &Move) -> Outcome {
     let place = format!("{action:?} in {}", session.link().write());
     session.perform(action, true, English).expect(&place);
     let outcome = session.view(English).outcome.expect(&place);
-    assert!(outcome.step >= session.at(), "{place}");
+    assert!(outcome.step >= session.current_step(), "{place}");
     session.seek(outcome.step);
-    assert_eq!(session.at(), outcome.step, "{place}");
+    assert_eq!(session.current_step(), outcome.step, "{place}");
     outcome
 }
 
@@ -61,7 +61,7 @@ fn gestures(view: &RunView, seed: u64) -> Vec<Move> {
 /// Tries every button and gesture at the start, midway and at rest, and undoes it.
 fn try_everything(session: &mut Session, until: u32, crashes_each: bool) {
     session.seek(until);
-    let rest = session.at();
+    let rest = session.current_step();
     for step in [0, rest / 2, rest] {
         session.seek(step);
         let (view, before) = (session.view(English), session.link());
@@ -243,7 +243,8 @@ fn two_buttons_expose_many_switches() {
 
             let restoring = rules.restoring(&session.view(English));
             // A result judges only the latest move, so no button repeats the opening's own violation.
-            let needs_no_button = session.first(VerdictStatus::Violated).is_some();
+            let needs_no_button =
+                session.first_property_with_status(VerdictStatus::Violated).is_some();
             let buttons = exposing_buttons(&mut session, &restoring, 2);
             println!("{name} {}: {buttons:?}, or none: {needs_no_button}", switch.name);
             exposed += u32::from(needs_no_button || buttons.is_some());
@@ -264,7 +265,7 @@ fn no_result_denies_an_earlier_violation() {
             let mut session = built_in(&format!("{}/{}", algorithm.name, switch.scenario));
             let end = session.view(English).script.length;
             session.seek(end);
-            if session.first(VerdictStatus::Violated).is_none() {
+            if session.first_property_with_status(VerdictStatus::Violated).is_none() {
                 continue;
             }
 
@@ -278,7 +279,7 @@ fn no_result_denies_an_earlier_violation() {
                 let outcome = session.outcome(English).expect("an outcome");
                 let text = outcome.text(English);
                 session.seek(outcome.step);
-                if session.first(VerdictStatus::Violated).is_some() {
+                if session.first_property_with_status(VerdictStatus::Violated).is_some() {
                     let line = format!("{} {} {action:?}: {text}", algorithm.name, switch.name);
                     println!("{:?} {line}", outcome.kind);
 
@@ -427,7 +428,7 @@ fn another_number_of_processes_starts_a_clean_run() {
     assert_eq!((view.step, view.script.length, view.warnings.len()), (0, 0, 0));
     assert_eq!(view.screen.promise, "The processes must choose one value.");
     session.undo();
-    assert_eq!((session.at(), session.link().scenario.processes), (20, 5));
+    assert_eq!((session.current_step(), session.link().scenario.processes), (20, 5));
 }
 
 #[test]
@@ -444,10 +445,10 @@ fn edit_adds_only_its_own_interventions_as_one_undo_entry() {
     {
         let mut session = opening(protocol);
         session.seek(step);
-        let (step, before) = (session.at(), interventions(&session));
+        let (step, before) = (session.current_step(), interventions(&session));
 
         session.edit(&gesture("crash.1;recover.1"), English).expect(protocol);
-        assert_eq!(session.at(), step + 2, "{protocol}");
+        assert_eq!(session.current_step(), step + 2, "{protocol}");
         let after = interventions(&session);
         let own = [format!("{}:crash.1", step + 1), format!("{}:recover.1", step + 2)];
         assert!(own.iter().all(|action| after.contains(action)), "{protocol}: {after:?}");
@@ -455,7 +456,7 @@ fn edit_adds_only_its_own_interventions_as_one_undo_entry() {
         assert!(session.view(English).outcome.is_some(), "{protocol}");
 
         session.undo();
-        assert_eq!((session.at(), interventions(&session)), (step, before), "{protocol}");
+        assert_eq!((session.current_step(), interventions(&session)), (step, before), "{protocol}");
     }
 }
 

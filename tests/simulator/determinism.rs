@@ -42,7 +42,7 @@ fn links() -> impl Iterator<Item = String> {
 fn line(link: &str) -> String {
     let mut session = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     session.seek(STEPS);
-    format!("{link} {} {:016x}", session.at(), session.digest())
+    format!("{link} {} {:016x}", session.current_step(), session.digest())
 }
 
 /// Returns the first 128 bits of the SHA-256 of `text`, which a browser can also compute.

@@ -1,5 +1,6 @@
 //! Tests that each process fails only as its failure model allows.
 
+use crate::support::exhaustive::explore;
 use bivalent::session::{Session, open};
 use bivalent::wire::{FaultBudget, SearchTarget, VerdictStatus};
 use bivalent::words::{Language, LocalizedError};
@@ -52,14 +53,7 @@ fn search_respects_each_process_failure_model() {
         let mut run = open("#v1/paxos?n=3&learn=off&crashes=amnesia").expect("it opens");
         run.act(interventions).expect("models can be set at the beginning");
         let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
-        loop {
-            let explored =
-                run.explore(SearchTarget::Violation, faults, 1_000_000, Language::English);
-            let explored = explored.expect("it is small enough");
-            if explored.way.is_some() || explored.told.is_some() {
-                return explored;
-            }
-        }
+        explore(&run, SearchTarget::Violation, faults)
     };
     let trace = searched("join").way.expect("who forgets its promise breaks agreement");
     assert!(trace.contains("crash"), "{trace}");

@@ -28,7 +28,7 @@ fn unbounded_growth_names_the_limit_and_the_line() {
         ["send([0] * 5000, \"m\", 0)", "send(everyone, \"m\", big)", "deliver(big)", "log(big)"]
     {
         let session = run_to_end(&program(2, statement));
-        let message = session.memory_limit(Language::English).unwrap_or_default();
+        let message = session.memory_limit_warning(Language::English).unwrap_or_default();
         assert!(message.contains("300 MB") && message.contains("line 5"), "{statement}: {message}");
     }
 }
@@ -36,13 +36,13 @@ fn unbounded_growth_names_the_limit_and_the_line() {
 #[test]
 fn limit_ends_the_run_at_a_fixed_step_and_earlier_steps_stay_usable() {
     let mut session = run_to_end(&program(2, "send(everyone, \"m\", big)"));
-    let (end, digest) = (session.at(), session.digest());
+    let (end, digest) = (session.current_step(), session.digest());
     assert_eq!(end, 78, "the step does not depend on the platform");
     assert_eq!(session.act("crash.0"), Err(RunError::MemoryLimit));
     session.seek(end - 1);
-    assert_eq!(session.memory_limit(Language::English), None);
+    assert_eq!(session.memory_limit_warning(Language::English), None);
     session.seek(end + 1);
-    assert_eq!((session.at(), session.digest()), (end, digest));
+    assert_eq!((session.current_step(), session.digest()), (end, digest));
     session.seek(1);
     assert_eq!(session.act("crash.0"), Ok(()));
 }
@@ -58,7 +58,7 @@ fn the_view_shows_the_limit_as_its_first_warning() {
 fn the_limit_applies_within_the_start_step() {
     let source = "def on_start():\n    send([0] * 20, \"m\", [None] * 40000)\ndef on_m(sender, x):\n    pass\n";
     let session = run_to_end(&format!("#v1/own?n=100&code={}", pack(source)));
-    let message = session.memory_limit(Language::English).unwrap_or_default();
+    let message = session.memory_limit_warning(Language::English).unwrap_or_default();
     assert!(message.contains("step 0") && message.contains("in flight: 160)"), "{message}");
 }
 

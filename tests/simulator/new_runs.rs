@@ -216,7 +216,7 @@ fn moves_so_far(view: &RunView) -> Vec<(u32, &str)> {
 
 /// Returns the process, the clock and the received message of each event in a diagram, so far.
 fn drawn_events(session: &Session) -> Vec<(u32, u64, Option<String>)> {
-    let events = session.events(1, session.at() + 1, English).events.into_iter();
+    let events = session.events(1, session.current_step() + 1, English).events.into_iter();
     let drawn = events.filter_map(|it| Some((it.process?, it.clock?, it.received.map(|it| it.id))));
     drawn.collect()
 }
@@ -298,7 +298,7 @@ impl Findings {
         if session.perform(&attempt.to_move(), true, English).is_err() {
             return;
         }
-        let (step, link) = (session.at(), session.link().write());
+        let (step, link) = (session.current_step(), session.link().write());
         let mut result = check_move(session, before, attempt);
 
         session.seek(step);
@@ -320,7 +320,7 @@ impl Findings {
 
     /// Tries the second moves, midway and at the result of the first.
     fn try_second_moves(&mut self, session: &mut Session, offset: usize) {
-        let (start, stride) = (session.at(), sample_size(SECOND_STRIDE, 1));
+        let (start, stride) = (session.current_step(), sample_size(SECOND_STRIDE, 1));
         let end = session.outcome(English).expect("a move has an outcome").step.max(start);
         for step in BTreeSet::from([start.midpoint(end), end]) {
             session.seek(step);
@@ -606,7 +606,7 @@ fn drop_of_a_delivered_message_announces_a_new_run_and_is_undone_to_the_same_ste
             assert_eq!(announcement.text, "Run 2: a message is lost.", "{protocol} {drop}");
 
             session.undo();
-            assert_eq!(session.at(), end, "{protocol} {drop}");
+            assert_eq!(session.current_step(), end, "{protocol} {drop}");
             drops += 1;
         }
     }
@@ -629,7 +629,10 @@ fn crash_says_how_many_messages_it_destroys() {
 #[test]
 fn gesture_replaces_the_move_that_a_new_run_is_playing_towards() {
     let mut session = second_run_of_paxos(&button("crash-proposer"));
-    assert_eq!((session.at(), interventions(&session)), (2, vec!["15:crash.0".to_owned()]));
+    assert_eq!(
+        (session.current_step(), interventions(&session)),
+        (2, vec!["15:crash.0".to_owned()])
+    );
 
     play(&mut session, &gesture("crash.3"));
     assert_eq!(interventions(&session), ["3:crash.3"]);

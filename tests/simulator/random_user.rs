@@ -152,7 +152,7 @@ impl RandomUser {
     /// Sends a command, records it, and updates the open view.
     fn ask(&mut self, command: Command) -> Answer {
         self.requests.push(serde_json::to_string(&command).expect("a command is plain data"));
-        if let Command::Speak { language } = command {
+        if let Command::SetLanguage { language } = command {
             self.language = language;
         }
         let name = format!("{command:?}");
@@ -280,10 +280,10 @@ impl RandomUser {
         };
         let cut = self.below(view.link.len() as u32) as usize;
         match self.below(7) {
-            0 => Command::Speak { language: Language::Chinese },
-            1 => Command::Speak { language: Language::English },
+            0 => Command::SetLanguage { language: Language::Chinese },
+            1 => Command::SetLanguage { language: Language::English },
             2 => Command::Draw { link: None, step: None, figure },
-            3 => Command::Mend { link: view.link.chars().take(cut).collect() },
+            3 => Command::OpenLeniently { link: view.link.chars().take(cut).collect() },
             4 => Command::Overlay(OverlayCommand::Outline),
             5 => Command::List,
             _ => {
@@ -345,7 +345,8 @@ impl RandomUser {
     /// kind.
     fn possible(&mut self, view: &RunView) -> String {
         let interventions = self.offered(view);
-        let Answer::Possible(reasons) = self.ask(Command::Possible { acts: interventions.clone() })
+        let Answer::Refusals(reasons) =
+            self.ask(Command::CheckActions { acts: interventions.clone() })
         else {
             panic!("it is a question of what is possible")
         };
@@ -452,8 +453,8 @@ impl RandomUser {
     fn check_reopening(&mut self, view: &RunView) {
         let figure = FigureOptions::default();
         let command = match self.below(4) {
-            0 => match self.ask(Command::Keep) {
-                Answer::Kept(kept) => Command::Restore { kept },
+            0 => match self.ask(Command::Save) {
+                Answer::Saved(kept) => Command::Restore { kept },
                 other => panic!("{other:?}"),
             },
             1 => match self.ask(Command::Export { format: ExportFormat::Json, figure }) {
@@ -488,7 +489,7 @@ impl RandomUser {
     /// Returns a new worker with the same language and nothing open.
     fn fresh_worker(&self) -> Worker {
         let mut worker = Worker::default();
-        ask(&mut worker, Command::Speak { language: self.language });
+        ask(&mut worker, Command::SetLanguage { language: self.language });
         worker
     }
 }

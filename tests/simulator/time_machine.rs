@@ -150,7 +150,7 @@ fn apply(session: &mut Box<Session>, one: &UserAction) {
     match *one {
         UserAction::Seek(step) => session.seek(step),
         UserAction::Step(steps) => drop(session.step(steps)),
-        UserAction::Back(steps) => session.seek(session.at().saturating_sub(steps)),
+        UserAction::Back(steps) => session.seek(session.current_step().saturating_sub(steps)),
         UserAction::Intervene(nth) => {
             let gestures = interventions(&session.view(English));
             let _ = session.act(&gestures[nth as usize % gestures.len()]);
@@ -160,21 +160,21 @@ fn apply(session: &mut Box<Session>, one: &UserAction) {
         UserAction::Branch(nth) => {
             let branches = session.view(English).branches;
             let branch = &branches[nth as usize % branches.len()];
-            session.branch(branch.id).expect("it was offered");
+            session.switch_to_branch(branch.id).expect("it was offered");
         }
         UserAction::Look => drop(session.view(Chinese)),
         UserAction::Redeliver(nth, step) => {
             let messages = session.view(English).messages;
             if let Some(message) = messages.get(nth as usize % messages.len().max(1)) {
-                let _ = session.redeliver(&message.id, step);
+                let _ = session.reschedule_delivery(&message.id, step);
             }
         }
         UserAction::Seed(seed) => session.set("seed", &seed.to_string()).expect("any seed will do"),
         UserAction::Note(some) => {
-            let _ = session.note(if some { "look here" } else { "" });
+            let _ = session.set_note(if some { "look here" } else { "" });
         }
         UserAction::Reload => {
-            *session = restore(&session.keep()).expect("what was kept can be read")
+            *session = restore(&session.serialize_branches()).expect("what was kept can be read")
         }
     }
 }
@@ -192,11 +192,11 @@ proptest! {
         for (made, one) in moves.iter().enumerate() {
             apply(&mut session, one);
             let text = session.link().write();
-            let mut other = straight(&text, session.at());
+            let mut other = straight(&text, session.current_step());
             prop_assert_eq!(session.digest(), other.digest(), "after move {} at {}", made, text);
             prop_assert_eq!(normalized_view(&mut session), normalized_view(&mut other), "{}", text);
             prop_assert_eq!(session.verdicts(Chinese), other.verdicts(Chinese), "{}", text);
-            let at = session.at();
+            let at = session.current_step();
             prop_assert_eq!(events(&session, at), events(&other, at), "{}", text);
         }
     }
@@ -207,7 +207,7 @@ proptest! {
     ) {
         let mut session = opened(&link);
         session.seek(known);
-        let known = session.at();
+        let known = session.current_step();
         let before = events(&session, known);
         let sent = before.iter().flat_map(|event| &event.sends);
         let sent: Vec<_> = sent.filter(|passage| passage.lost.is_none()).collect();
@@ -216,10 +216,10 @@ proptest! {
         let arrives = before.iter().position(|event| {
             event.received.as_ref().is_some_and(|received| received.id == message.id)
         });
-        match session.redeliver(&message.id, to) {
-            Ok(()) if arrives == Some(to as usize) => prop_assert_eq!(session.at(), known),
+        match session.reschedule_delivery(&message.id, to) {
+            Ok(()) if arrives == Some(to as usize) => prop_assert_eq!(session.current_step(), known),
             Ok(()) => {
-                let at = session.at();
+                let at = session.current_step();
                 prop_assert!(at <= to && at > message.sent_step, "{} at {}", message.id, at);
                 let after = events(&session, at);
                 let last = after.last().and_then(|event| event.received.as_ref());
@@ -228,11 +228,11 @@ proptest! {
                 let same = (same as usize).min(before.len());
                 prop_assert_eq!(&after[..same], &before[..same], "{}", link);
                 session.undo();
-                prop_assert_eq!(session.at(), known, "it is one gesture");
+                prop_assert_eq!(session.current_step(), known, "it is one gesture");
                 prop_assert_eq!(events(&session, known), before);
             }
             Err(_) => {
-                prop_assert_eq!(session.at(), known);
+                prop_assert_eq!(session.current_step(), known);
                 prop_assert_eq!(events(&session, known), before);
             }
         }
@@ -242,7 +242,7 @@ proptest! {
     fn lamport_time_respects_causality(link in link(), known in 1..400u32) {
         let mut session = opened(&link);
         session.seek(known);
-        let all = events(&session, session.at());
+        let all = events(&session, session.current_step());
         // `tests/protocols/clocks.rs` checks the protocols whose own clocks number the events.
         let protocol = session.view(English).protocol;
         prop_assume!(!["lamport", "mutex", "total-order", "own"].contains(&protocol.as_str()));
@@ -267,12 +267,12 @@ proptest! {
     ) {
         let mut session = opened(&link);
         session.seek(known);
-        session.seek(session.at().saturating_sub(back));
-        let (at, before) = (session.at(), events(&session, session.at()));
+        session.seek(session.current_step().saturating_sub(back));
+        let (at, before) = (session.current_step(), events(&session, session.current_step()));
         let gestures = interventions(&session.view(English));
         let intervention = &gestures[nth as usize % gestures.len()];
         if session.act(intervention).is_ok() {
-            prop_assert_eq!(session.at(), at + 1);
+            prop_assert_eq!(session.current_step(), at + 1);
             session.step(50);
             prop_assert_eq!(events(&session, at), before, "{} at {} of {}", intervention, at, link);
         }
@@ -312,7 +312,7 @@ fn intervention_list_is_atomic_and_one_undo_group() {
     session.seek(4);
     let (before, view) = (session.link().write(), normalized_view(&mut session));
     session.act("cut.0-1;cut.1-0").expect("both ways are whole");
-    assert_eq!((session.at(), session.view(English).cuts), (6, vec![(0, 1), (1, 0)]));
+    assert_eq!((session.current_step(), session.view(English).cuts), (6, vec![(0, 1), (1, 0)]));
     session.undo();
     assert_eq!(
         (session.link().write(), normalized_view(&mut session)),
@@ -330,22 +330,22 @@ fn branch_is_unchanged_when_revisited() {
             let mut session = opened(&run_link(name, &format!("seed={seed}")));
             session.seek(80);
             let (root, whole) = (session.view(English).branches[0].id, events(&session, 80));
-            if session.at() == 0 {
+            if session.current_step() == 0 {
                 // This protocol takes no steps on its own, so there is no future to branch from.
                 continue;
             }
             // Some protocols finish early, so branch at a fraction of the actual length.
-            session.seek(session.at() / 3);
+            session.seek(session.current_step() / 3);
             session.act("crash.1").expect("everybody is up");
             session.step(50);
-            let end = session.at();
+            let end = session.current_step();
             let other = events(&session, end);
             let branches = session.view(English).branches;
             assert_eq!(branches.len(), 2, "{name} with seed {seed}: {branches:?}");
-            session.branch(root).expect("it is kept");
+            session.switch_to_branch(root).expect("it is kept");
             session.seek(80);
             assert_eq!(events(&session, 80), whole, "{name} with seed {seed}");
-            session.branch(branches[1].id).expect("it is kept");
+            session.switch_to_branch(branches[1].id).expect("it is kept");
             session.seek(end);
             assert_eq!(events(&session, end), other, "{name} with seed {seed}");
         }
@@ -478,7 +478,7 @@ fn branch_from_a_long_run_matches_a_straight_run() {
         session.seek(at);
         session.act("crash.1").expect("everybody is up");
         session.step(40);
-        let (link, end) = (session.link().write(), session.at());
+        let (link, end) = (session.link().write(), session.current_step());
         let other = straight(&link, end);
         assert_eq!(events(&session, end), events(&other, end), "{link}");
         session.undo();
@@ -497,7 +497,7 @@ fn crash_between_send_and_persist_exposes_the_late_persist_bug() {
     let first = |link: &str| {
         let mut session = opened(link);
         session.seek(400);
-        session.first(VerdictStatus::Violated).map(|(property, _)| property)
+        session.first_property_with_status(VerdictStatus::Violated).map(|(property, _)| property)
     };
     assert_eq!(first(&broken), Some("one-chosen"), "{broken}");
     let correct = broken.replace("bug=late-persist", "bug=none");

@@ -40,10 +40,10 @@ fn rejected_intervention_is_explained_in_the_current_language() {
     view(&mut worker, Command::Open { link: "#v1/paxos?at=5".to_owned() });
     for (language, words) in [(Language::English, "is not down"), (Language::Chinese, "没有崩溃")]
     {
-        let before = view(&mut worker, Command::Speak { language });
+        let before = view(&mut worker, Command::SetLanguage { language });
         let message = error(&mut worker, act("recover.0"));
         assert!(message.contains(words), "{message}");
-        assert_eq!(view(&mut worker, Command::Look), before);
+        assert_eq!(view(&mut worker, Command::View), before);
     }
 }
 
@@ -54,7 +54,7 @@ fn invalid_link_leaves_the_open_run_unchanged() {
     for link in ["#", "#v1/zab", "#v9/paxos", "#v1/paxos?n=0", "#v1z/AAAA"] {
         let message = error(&mut worker, Command::Open { link: link.to_owned() });
         assert!(!message.is_empty(), "{link}");
-        assert_eq!(view(&mut worker, Command::Look), before, "{link}");
+        assert_eq!(view(&mut worker, Command::View), before, "{link}");
     }
 }
 
@@ -144,7 +144,7 @@ fn possible_checks_many_interventions_at_once() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos?at=5");
     let interventions = ["crash.0", "recover.0", "crash.9", "nonsense"].map(str::to_owned).to_vec();
-    let Answer::Possible(answers) = ask(&mut worker, Command::Possible { acts: interventions })
+    let Answer::Refusals(answers) = ask(&mut worker, Command::CheckActions { acts: interventions })
     else {
         panic!("expected what is possible");
     };
@@ -197,7 +197,7 @@ fn setting_a_parameter_creates_a_branch_and_can_be_undone() {
     for (parameter, value) in [("n", "0"), ("n", "999"), ("seed", "x"), ("nothing", "1")] {
         error(&mut worker, set(parameter, value));
     }
-    assert_eq!(view(&mut worker, Command::Look).processes.len(), 5);
+    assert_eq!(view(&mut worker, Command::View).processes.len(), 5);
 }
 
 #[test]
@@ -219,7 +219,7 @@ fn note_can_be_undone_and_redone() {
 fn saved_branch_tree_is_restored_unchanged() {
     let mut worker = Worker::default();
     open_at(&mut worker, "#v1/paxos?n=5&at=12&d=0000");
-    let warned = view(&mut worker, Command::Look).warnings;
+    let warned = view(&mut worker, Command::View).warnings;
     assert_eq!(warned.len(), 1, "the check digest is of no engine");
     view(&mut worker, act("crash.0"));
     view(&mut worker, Command::Step { steps: 9 });
@@ -227,7 +227,7 @@ fn saved_branch_tree_is_restored_unchanged() {
     view(&mut worker, Command::Set { parameter: "n".to_owned(), value: "3".to_owned() });
     view(&mut worker, Command::Step { steps: 2 });
     let before = view(&mut worker, act("crash.2"));
-    let Answer::Kept(saved) = ask(&mut worker, Command::Keep) else { panic!("expected text") };
+    let Answer::Saved(saved) = ask(&mut worker, Command::Save) else { panic!("expected text") };
 
     let mut other = Worker::default();
     let after = view(&mut other, Command::Restore { kept: saved.clone() });
@@ -293,7 +293,7 @@ fn view_marks_changed_fields_with_their_previous_values() {
     view(&mut worker, Command::Open { link: "#v1/paxos".to_owned() });
     let mut changes = 0;
     for _ in 0..20 {
-        let before = view(&mut worker, Command::Look);
+        let before = view(&mut worker, Command::View);
         let after = view(&mut worker, Command::Step { steps: 1 });
         for (old, new) in before.processes.iter().zip(&after.processes) {
             for (old, new) in old.stable.iter().zip(&new.stable) {
@@ -326,7 +326,7 @@ fn import_replaces_the_open_run_only_if_the_file_is_valid() {
     let before = view(&mut worker, Command::Open { link: "#v1/paxos?n=3&at=9".to_owned() });
     for text in ["", "{", "{\"format\":\"bivalent-run\"}"] {
         error(&mut worker, Command::Import { text: text.to_owned() });
-        assert_eq!(view(&mut worker, Command::Look), before, "{text}");
+        assert_eq!(view(&mut worker, Command::View), before, "{text}");
     }
     let format = ExportFormat::Json;
     let file = ask(&mut worker, Command::Export { format, figure: FigureOptions::default() });
@@ -359,7 +359,7 @@ fn response_has_exactly_the_events_that_the_page_lacks() {
     assert_eq!(log_update(&mut worker, act("crash.0"), 13), (Some(6), vec![6]));
     assert_eq!(log_update(&mut worker, Command::Undo, 7), (Some(6), steps(6, 12)));
     assert_eq!(log_update(&mut worker, Command::Redo, 13), (Some(6), vec![6]));
-    let speak = Command::Speak { language: Language::Chinese };
+    let speak = Command::SetLanguage { language: Language::Chinese };
     assert_eq!(log_update(&mut worker, speak, 7), (Some(0), steps(0, 6)));
     let set = Command::Set { parameter: "n".to_owned(), value: "5".to_owned() };
     assert_eq!(log_update(&mut worker, set, 7), (Some(0), vec![0]));
@@ -375,7 +375,7 @@ fn history_round_trips_through_jepsen_edn_with_the_same_verdicts() {
             panic!("{} is exported", scenario.link)
         };
         let FileContent::Text(text) = file.content else { panic!("it is a text") };
-        let Answer::Lab(lab) = ask(&mut worker, Command::Import { text: text.clone() }) else {
+        let Answer::History(lab) = ask(&mut worker, Command::Import { text: text.clone() }) else {
             panic!("it can be opened again: {text}")
         };
         for expected in &scenario.expect {

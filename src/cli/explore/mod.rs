@@ -204,7 +204,7 @@ pub fn run_model_checker(
 
     let known_warnings = warnings(&run, program, &[], language);
     known_warnings.iter().for_each(|warning| print_notice(warning));
-    if faults.lies > 0 && !run.can_lie() {
+    if faults.lies > 0 && !run.driver().has_byzantine_candidate() {
         print_notice(NO_BYZANTINE_PROCESS_WARNING.say(language));
     }
 
@@ -249,7 +249,7 @@ fn search(
     language: Language,
 ) -> Result<Searched, Box<dyn Error>> {
     let (faults, target) = (arguments.faults(), arguments.target(run, language)?);
-    if target == SearchTarget::Violation && run.needs_simulation() {
+    if target == SearchTarget::Violation && run.driver().needs_simulation() {
         let has_limits = arguments.crashes.or(arguments.lies).is_some();
         let mut portfolio = SearchPortfolio::simulation_only(has_limits.then_some(faults));
         if arguments.has_state_search_option() {
@@ -264,9 +264,12 @@ fn search(
         }
         return Ok(explore_automatically(start, portfolio, target, arguments, language)?.into());
     }
-    let violated = run.already_violated(language).filter(|_| arguments.other_than.is_none());
+    let violated = run
+        .driver()
+        .describe_existing_violations(language)
+        .filter(|_| arguments.other_than.is_none());
     if let Some(description) =
-        violated.clone().filter(|_| run.search_limits(faults, language).is_err())
+        violated.clone().filter(|_| run.driver().describe_search_limits(faults, language).is_err())
     {
         let explored =
             ExplorationStatus { told: Some(description), ..ExplorationStatus::default() };
@@ -274,11 +277,11 @@ fn search(
     }
     // More faults cannot change a decision or a chosen value.
     let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
-        if run.is_final(value) || run.already_reached(target, language).is_some());
+        if run.driver().is_final(value) || run.driver().describe_start(target, language).is_some());
     if !arguments.is_manual() && !is_settled {
         let mut portfolio = SearchPortfolio::new(target, None)
             .with_simulated_rounds()
-            .with_early_proof(run.early_proof());
+            .with_early_proof(run.driver().early_proof());
         if let Some(rounds) = arguments.rounds {
             portfolio = portfolio.with_max_searches(rounds);
         }
@@ -319,7 +322,7 @@ fn shorten(
     let [crashes, timeouts, duplicates, lies] =
         [crashes, timeouts, duplicates, lies].map(|count| if count == u8::MAX { 0 } else { count });
     let faults = FaultBudget { crashes, timeouts, duplicates, lies };
-    let budget = faults.label_in(&run.search_scope(language), language);
+    let budget = faults.label_in(&run.driver().scope(language), language);
     let budget = say!(language, "Fault budget: {budget}.", "故障上限：{budget}。");
 
     // This search may run out of memory, and it omits some runs of the random and simulated rounds.
@@ -429,7 +432,7 @@ fn warnings(
         say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}")
     };
     let of_runs: Vec<_> = of_runs.iter().map(RunWarning::view).collect();
-    let mut all = run.program_warnings(language);
+    let mut all = run.driver().program_warnings(language);
     all.retain(|warning| !of_runs.contains(warning));
     all.into_iter().chain(of_runs).map(format).collect()
 }
@@ -451,10 +454,11 @@ fn explore_automatically(
         ));
     }
     let run = start.open()?;
-    let resources = arguments.resources(run.search_scope(language).is_program);
+    let resources = arguments.resources(run.driver().scope(language).is_program);
     let search = run_portfolio_search(start, portfolio, target, resources, language)?;
     let stall = search.simulated().and_then(|it| it.stall.as_ref());
-    let refined = search.counterexample().map(|found| run.refine(found.clone(), language).finding);
+    let refined =
+        search.counterexample().map(|found| run.driver().refine(found.clone(), language).finding);
     let finding = refined.as_ref();
     let trace = finding.map(|finding| &*finding.way).or(search.stuck_trace()).map(str::to_owned);
     let description = match finding {
@@ -467,7 +471,7 @@ fn explore_automatically(
         configurations: search.visited_state_count(),
         steps: finding.map_or(0, |finding| finding.steps),
         told: Some(join_sentences(
-            &[&run.already_reached(target, language).unwrap_or_default(), &description],
+            &[&run.driver().describe_start(target, language).unwrap_or_default(), &description],
             language,
         )),
         is_stuck: finding.map_or(trace.is_some(), |it| {
@@ -497,7 +501,8 @@ fn explore_automatically(
             "exchanged_bytes": 0,
         }),
     };
-    let is_unchecked = run.needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
+    let is_unchecked =
+        run.driver().needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
     let summary = Some(finding.map_or_else(|| search.summary(language), SearchSummary::of_finding));
     let notes = if finding.is_some() { description } else { search.describe_notes(language) };
     let is_inconclusive = start.property.is_some() && (stall.is_some() || is_unchecked);

@@ -63,7 +63,7 @@ pub fn explore_randomly(
     start.open()?;
     let one = |run: &mut Option<Box<Session>>, seed| {
         let Some(run) = run else { return Ok(RandomSearchTotals::default()) };
-        let explored = run.wander(faults, seed, language)?;
+        let explored = run.driver().run_random_search(faults, seed, language)?;
         let violation = explored.way.map(|_| ViolatingSeed { seed });
         let steps = explored.configurations;
         let found = violation.is_some().into();
@@ -110,14 +110,18 @@ impl RandomSearchResult {
         let [searches, steps, found] = counts.map(group_digits);
         let mut run =
             SearchStart { link: Link::read(&self.link)?, property: self.property_index }.open()?;
-        let violated = run.already_violated(language);
-        let limits = run.search_limits(self.faults, language).map_err(|why| why.say(language))?;
-        let table = run.random_search_table(self.faults, violation.map(|it| it.seed), language);
+        let violated = run.driver().describe_existing_violations(language);
+        let limits = run
+            .driver()
+            .describe_search_limits(self.faults, language)
+            .map_err(|why| why.say(language))?;
+        let table =
+            run.driver().random_search_table(self.faults, violation.map(|it| it.seed), language);
         let table = table.map_err(|why| why.say(language))?;
         let rows = if has_details { result_table::format(&table, language) } else { String::new() };
         let first = match violation {
             Some(ViolatingSeed { seed }) => {
-                let explored = run.wander(self.faults, *seed, language);
+                let explored = run.driver().run_random_search(self.faults, *seed, language);
                 let ExplorationStatus { told: description, way: trace, .. } =
                     explored.map_err(|why| why.say(language))?;
                 let link = trace.map(|trace| counterexample_link(&mut run, &trace)).transpose()?;

@@ -64,7 +64,7 @@ impl SearchReport {
     ) -> CommandResult {
         let ExplorationStatus { way, is_stuck, .. } = &self.status;
         let seeks_violation = self.target == SearchTarget::Violation;
-        let prior = run.already_violated(language).filter(|_| seeks_violation);
+        let prior = run.driver().describe_existing_violations(language).filter(|_| seeks_violation);
         let link = match way {
             Some(trace) => Some(counterexample_link(run, trace)?),
             None => prior.as_ref().map(|_| run.link().text()),
@@ -162,7 +162,7 @@ impl SearchReport {
             text.extend(["\n", fixes]);
         }
         if let Some(link) = &evidence.link {
-            let found = finding.filter(|found| found.last_step == run.at());
+            let found = finding.filter(|found| found.last_step == run.current_step());
             let link = found.map_or_else(|| link.clone(), |found| found.shared_link(link));
             text += &format!("\n{}{link}\n", line(&self.introduce_link(run, language)));
         }
@@ -185,7 +185,7 @@ impl SearchReport {
             is_stuck: *is_stuck,
             stuck_cause: stuck_cause.as_ref(),
             table: table.as_deref(),
-            scope: &run.search_scope(language),
+            scope: &run.driver().scope(language),
             simulated: simulated.as_deref(),
             samples: 0,
         };
@@ -194,7 +194,7 @@ impl SearchReport {
 
     /// Names the step of the link, and the property that fails there.
     fn introduce_link(&self, run: &mut Session, language: Language) -> String {
-        let (step, properties) = (run.at(), run.view(language).lanes);
+        let (step, properties) = (run.current_step(), run.view(language).lanes);
         let found = self.status.finding.as_ref();
         let Some(property) =
             properties.iter().find(|one| found.is_some_and(|found| found.property == one.name))

@@ -145,9 +145,12 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
             judged.why = None;
         }
         QuestionKind::Task(task) => match open(way).and_then(|mut opened| {
-            let steps = if let Document::Run(run) = &opened { run.at() } else { 0 };
-            let limit =
-                if let Document::Run(run) = &opened { run.memory_limit(language) } else { None };
+            let steps = if let Document::Run(run) = &opened { run.current_step() } else { 0 };
+            let limit = if let Document::Run(run) = &opened {
+                run.memory_limit_warning(language)
+            } else {
+                None
+            };
             // Grading a program would run it to the limit a second time.
             let mut attempt = match limit.is_some() && task.means.program.is_some() {
                 true => TaskAttempt::default(),

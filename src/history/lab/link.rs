@@ -76,7 +76,7 @@ impl HistoryEditor {
     ///
     /// # Errors
     /// Returns an error if there are too many operations or they mix object types.
-    pub fn mend(fragment: &LinkFragment) -> Result<Self, HistoryEditorError> {
+    pub fn open_leniently(fragment: &LinkFragment) -> Result<Self, HistoryEditorError> {
         let wrong = match Self::of_fragment(fragment) {
             Ok(editor) => return Ok(editor),
             Err(wrong) => wrong,

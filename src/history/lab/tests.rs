@@ -58,7 +58,7 @@ fn operations_of_one_client_never_overlap() {
     let error = open(both).expect_err("they overlap").to_string();
     assert!(error.contains("`0.w1.0-10` and `0.r0.2-8`"), "{error}");
     assert_eq!(
-        HistoryEditor::mend(&LinkFragment::read(both).expect("a link"))
+        HistoryEditor::open_leniently(&LinkFragment::read(both).expect("a link"))
             .expect("one")
             .current
             .operations
@@ -142,13 +142,16 @@ fn proposed_order_is_checked_incrementally_and_saved_in_the_link() {
 #[test]
 fn damaged_link_is_salvaged() {
     let link = LinkFragment::read("#v1/history?ops=0.w1.0-20;1.r1.5-").expect("it is a link");
-    assert_eq!(HistoryEditor::mend(&link).expect("some of it").current.operations.len(), 2);
+    assert_eq!(
+        HistoryEditor::open_leniently(&link).expect("some of it").current.operations.len(),
+        2
+    );
     let link = LinkFragment::read("#v1/history?ops=0.w1.0-20;1.r1").expect("it is a link");
-    let editor = HistoryEditor::mend(&link).expect("some of it");
+    let editor = HistoryEditor::open_leniently(&link).expect("some of it");
     assert_eq!((editor.current.operations.len(), editor.salvage_error.is_some()), (1, true));
     let link = "#v1/history?ops=0.w1.0-20;0.r1.10-30;1.r1.5-9";
-    let editor =
-        HistoryEditor::mend(&LinkFragment::read(link).expect("it is a link")).expect("some of it");
+    let editor = HistoryEditor::open_leniently(&LinkFragment::read(link).expect("it is a link"))
+        .expect("some of it");
     let view = editor.view(Language::English);
     assert_eq!(view.operations.len(), 2);
     assert!(

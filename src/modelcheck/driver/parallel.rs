@@ -220,7 +220,7 @@ impl Driver<'_> {
         if !has_room || self.program().is_some() {
             return None;
         }
-        let (link, assumed) = (self.run.scenario_link(), self.assumed);
+        let (link, assumed) = (self.run.link(), self.assumed);
         let (sender, receiver) = mpsc::channel();
         rayon::spawn(move || {
             if let Ok(run) = bivalent_session::open_at_link_step(link) {

@@ -66,7 +66,7 @@ impl Driver<'_> {
     }
 
     fn as_system(&self, kind: SystemKind, note: String) -> SearchSystem {
-        let (link, step) = (self.run.scenario_link().text(), self.run.current_step());
+        let (link, step) = (self.run.link().text(), self.run.current_step());
         SearchSystem { kind, link, step, note, proof: self.early_proof() }
     }
 
@@ -224,5 +224,5 @@ fn prepared_finding(built_in: &BuiltInScenario, language: Language) -> Option<Sh
         "这是为该缺陷准备好的场景，搜索没有找到别的反例。"
     );
     finding.cause = join_sentences(&[&finding.cause, &note], language);
-    Some(ShownFinding { finding, link: run.scenario_link().text() })
+    Some(ShownFinding { finding, link: run.link().text() })
 }

@@ -22,7 +22,7 @@ impl Driver<'_> {
     /// and finds its cause.
     pub fn refine(&self, finding: Counterexample, language: Language) -> ShownFinding {
         let Some(mut run) = self.run_after(&finding) else {
-            return ShownFinding { finding, link: self.run.scenario_link().text() };
+            return ShownFinding { finding, link: self.run.link().text() };
         };
         let mut finding = with_cause(finding, &mut run, language);
         let is_open_ended =
@@ -30,7 +30,7 @@ impl Driver<'_> {
         if is_open_ended
             && is_violation(&finding, &run)
             && let Some(more) = Driver::new(&run, self.assumed).find_main_violation()
-            && run.parse_and_apply(&more.actions_text()).is_ok()
+            && run.act(&more.actions_text()).is_ok()
         {
             let steps = more.trace.len() as u32;
             finding.way = format!("{};{}", finding.way, more.actions_text());
@@ -43,14 +43,14 @@ impl Driver<'_> {
                 ..with_cause(finding, &mut run, language)
             };
         }
-        ShownFinding { finding, link: run.scenario_link().text() }
+        ShownFinding { finding, link: run.link().text() }
     }
 
     fn run_after(&self, finding: &Counterexample) -> Option<Box<OpenRun>> {
-        let mut link = self.run.scenario_link();
+        let mut link = self.run.link();
         link.scenario.interventions.retain(|one| one.step <= self.run.current_step());
         let mut run = open_at_link_step(link).ok()?;
-        (finding.way.is_empty() || run.parse_and_apply(&finding.way).is_ok()).then_some(run)
+        (finding.way.is_empty() || run.act(&finding.way).is_ok()).then_some(run)
     }
 
     /// Looks for a short run that violates a main property, unless one is violated already.

@@ -245,7 +245,7 @@ impl Driver<'_> {
         language: Language,
     ) -> Counterexample {
         let steps = counterexample.steps() as u32;
-        let mut link = self.run.scenario_link();
+        let mut link = self.run.link();
         let start = link.scenario.at;
         link.scenario.interventions.retain(|one| one.step <= start);
         link.scenario.interventions.extend(counterexample.trace.iter().cloned());

@@ -112,7 +112,7 @@ impl Driver<'_> {
         allowed_work: u64,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        let subject = (self.run.scenario_link().write(), self.assumed, query, self.limits);
+        let subject = (self.run.link().write(), self.assumed, query, self.limits);
         let start = |max_calls| ExhaustiveSearch::new(self, query, Strategy::Proof { max_calls });
         let resumed =
             paused.take().filter(|it| it.subject == subject && it.allowed_work <= allowed_work);

@@ -59,7 +59,7 @@ impl Driver<'_> {
 
     /// Opens the run at its current step, with another value of [`TASK_CLOCK`].
     fn run_with_clock(&self, clock: &str) -> Option<Box<OpenRun>> {
-        let mut link = self.run.scenario_link();
+        let mut link = self.run.link();
         link.scenario.set(TASK_CLOCK.name, clock).ok()?;
         open_at_link_step(link).ok()
     }

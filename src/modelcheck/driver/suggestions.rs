@@ -92,7 +92,7 @@ impl Driver<'_> {
         }
         let source =
             lines.iter().fold(unpack(self.program()?).ok()?, |source, it| it.add_to(&source));
-        let mut link = self.run.scenario_link();
+        let mut link = self.run.link();
         link.checks.clear();
         link.scenario.set(own::CODE.name, &pack(&source)).ok()?;
         let run = bivalent_session::open_at_link_step(link).ok()?;

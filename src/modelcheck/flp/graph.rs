@@ -61,7 +61,7 @@ impl GraphSearch {
     /// call while [`GraphView::is_searching`] is true.
     pub fn advance(&mut self, run: &OpenRun, more: u32, language: Language) -> GraphView {
         let engine = run.tree().current_run().engine();
-        let key = (run.scenario_link().text(), engine.configuration().fingerprint(), language);
+        let key = (run.link().text(), engine.configuration().fingerprint(), language);
         let known = self.walk.take().filter(|walk| walk.key == key);
         let walk = self.walk.insert(known.unwrap_or_else(|| Walk::new(run, key)));
         let valencies = &mut self.valencies;

@@ -5,7 +5,7 @@
 //! |---|---|
 //! | `graph`, `moves` | the graph of configurations that the user walks |
 //! | `valency` | the valencies in that graph, from the model checker |
-//! | `proof`, `resist` | the strategy of the proof against any protocol, for the command |
+//! | `proof`, `play` | the strategy of the proof against any protocol, for the command |
 //! | `livelock` | a periodic schedule without a decision, for the search |
 //! | `valence` | the decision that a run reaches if one process is paused |
 #![deny(clippy::float_arithmetic)]
@@ -14,17 +14,17 @@ mod coverage;
 mod graph;
 mod livelock;
 mod moves;
-mod proof;
 #[cfg(feature = "cli")]
-mod resist;
+mod play;
+mod proof;
 mod valence;
 mod valency;
 
 pub use graph::GraphSearch;
 pub(crate) use livelock::{LOOP_REPETITIONS, livelocks};
-pub use proof::{FlpAdversary, GameRecord, GameStatus, MoveCycle};
 #[cfg(feature = "cli")]
-pub use resist::play_adversary;
+pub use play::play_adversary;
+pub use proof::{FlpAdversary, GameRecord, GameStatus, MoveCycle};
 pub use valence::{PredictedDecision, Valence};
 
 use bivalent_engine::check::Value;

@@ -117,8 +117,8 @@ impl OverlayLink {
     }
 
     /// Parses the valid part of a damaged link.
-    pub fn salvage(text: &str) -> Option<Self> {
-        let fragment = LinkFragment::mend(text)?;
+    pub fn read_leniently(text: &str) -> Option<Self> {
+        let fragment = LinkFragment::read_leniently(text)?;
         let mut link = Self::plain(OverlayKind::named(fragment.name())?);
         for (key, value) in fragment.fields() {
             let before = link.clone();

@@ -67,7 +67,7 @@ impl OverlaySession {
     ///
     /// # Errors
     /// Returns an error if no part of the link is valid.
-    pub fn mend(text: &str) -> Result<Self, OverlayError> {
+    pub fn open_leniently(text: &str) -> Result<Self, OverlayError> {
         let error = match OverlayLink::read(text) {
             Ok(link) => return Ok(Self::of(link)),
             Err(_)
@@ -78,7 +78,7 @@ impl OverlaySession {
             }
             Err(error) => error,
         };
-        let Some(link) = OverlayLink::salvage(text) else { return Err(error) };
+        let Some(link) = OverlayLink::read_leniently(text) else { return Err(error) };
         Ok(Self { damage: Some(error), ..Self::of(link) })
     }
 

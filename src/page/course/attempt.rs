@@ -20,13 +20,13 @@ pub fn use_attempt_result(
         move |(asked, language)| {
             judged.set(None);
             let engine = asked.clone().and_then(|(link, task)| {
-                let commands = vec![Command::Open { link }, Command::Attempt { task }];
+                let commands = vec![Command::Open { link }, Command::GradeTask { task }];
                 WorkerConnection::for_commands(*language, commands, move |answer| {
                     judged.set(match answer {
-                        Ok(Answer::Attempted(TaskAttempt { solved: true, worlds, .. })) => {
+                        Ok(Answer::TaskGraded(TaskAttempt { solved: true, worlds, .. })) => {
                             Some(Ok(worlds))
                         }
-                        Ok(Answer::Attempted(attempt)) => {
+                        Ok(Answer::TaskGraded(attempt)) => {
                             Some(Err(attempt.refused.unwrap_or_default()))
                         }
                         Ok(_) => None,

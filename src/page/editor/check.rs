@@ -187,7 +187,7 @@ impl Checker {
             self.worker.replace(self.connect());
         }
         let state = self.session.state();
-        self.send(Command::Speak { language: state.language });
+        self.send(Command::SetLanguage { language: state.language });
         self.send(Command::CheckText { text: state.editor.text.to_string() });
     }
 

@@ -183,7 +183,7 @@ impl WorkerConnection {
             _ => {}
         };
         let engine = Self::open(language, on_response, move |message| failing(Err(message)))?;
-        let commands = [Command::Speak { language }].into_iter().chain(commands);
+        let commands = [Command::SetLanguage { language }].into_iter().chain(commands);
         for (id, command) in (0..).zip(commands) {
             engine.send(&Request { id, command, lacks: None });
         }
@@ -222,11 +222,11 @@ mod tests {
         let is_stale = |client: &mut EngineClient, id, is_error| {
             client.complete_request(id, is_error).expect("it was asked").is_stale
         };
-        let before = ask(&mut client, Command::Look);
+        let before = ask(&mut client, Command::View);
         let opening = ask(&mut client, open());
-        let between = ask(&mut client, Command::Look);
+        let between = ask(&mut client, Command::View);
         let refused = ask(&mut client, open());
-        let after = ask(&mut client, Command::Look);
+        let after = ask(&mut client, Command::View);
         assert!(!is_stale(&mut client, before, true));
         assert!(!is_stale(&mut client, opening, false));
         assert!(is_stale(&mut client, between, true));
@@ -234,7 +234,7 @@ mod tests {
         assert!(!is_stale(&mut client, refused, true), "what could not be opened is told");
         assert!(!client.is_opening_document());
         assert!(is_stale(&mut client, after, true));
-        let now = ask(&mut client, Command::Look);
+        let now = ask(&mut client, Command::View);
         assert!(!is_stale(&mut client, now, true), "asked of what is open now");
     }
 }

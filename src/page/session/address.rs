@@ -195,8 +195,8 @@ impl SessionHandle {
         }
         let session = self.clone();
         let link = browser::url_fragment();
-        self.send_request_then(Command::Keep, move |answer| {
-            if let Answer::Kept(tree) = answer {
+        self.send_request_then(Command::Save, move |answer| {
+            if let Answer::Saved(tree) = answer {
                 session.saved_runs.borrow_mut().save(&link, tree.clone());
             }
         });

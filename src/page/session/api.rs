@@ -67,7 +67,7 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
         "invite" => {
             // The worker answers in order, so the link is open when this answer arrives.
             let opened = session.clone();
-            return session.send_request_quietly(Command::Keep, move |_| {
+            return session.send_request_quietly(Command::Save, move |_| {
                 opened.invite(move |answer| reply.settle(answer));
             });
         }
@@ -76,13 +76,13 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
             let item = gesture.get(0).as_string().unwrap_or_default();
             let step = gesture.get(1).as_f64().unwrap_or_default() as u32;
             let opened = session.clone();
-            return session.send_request_quietly(Command::Keep, move |_| {
+            return session.send_request_quietly(Command::Save, move |_| {
                 opened.touch(item, step, move |answer| reply.settle(answer));
             });
         }
         "save" => {
-            return session.send_request_quietly(Command::Keep, move |answer| match answer {
-                Answer::Kept(kept) => reply.resolve_with(&kept.into()),
+            return session.send_request_quietly(Command::Save, move |answer| match answer {
+                Answer::Saved(kept) => reply.resolve_with(&kept.into()),
                 _ => reply.reject_with("nothing is open"),
             });
         }

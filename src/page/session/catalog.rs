@@ -182,7 +182,7 @@ impl SessionHandle {
     fn play_opening(&self, opened_before: u32) {
         let player = self.clone();
         // The worker answers in order, so the run is open when this answer arrives.
-        self.send_request_then(Command::Look, move |answer| {
+        self.send_request_then(Command::View, move |answer| {
             let Answer::View(view) = answer else { return };
             let can_play = !view.quiescent && !view.by_hand && !has_graph(view.scenario.as_deref());
             let is_open = player.opened_count() > opened_before;

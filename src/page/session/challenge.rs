@@ -62,7 +62,7 @@ impl SessionHandle {
     /// Awards the stars of the first `count` challenges of the ladder that is being opened.
     fn award_first(&self, count: usize) {
         let session = self.clone();
-        self.send_request_then(Command::Look, move |answer| {
+        self.send_request_then(Command::View, move |answer| {
             let Answer::View(view) = answer else { return };
             for step in view.screen.ladder.iter().flat_map(|it| &it.steps).take(count) {
                 session.dispatch(ChallengeAction::Award(step.name.clone()));
@@ -131,7 +131,7 @@ impl SessionHandle {
         self.send_request(if has_branches {
             Command::Fork { link }
         } else {
-            Command::Mend { link }
+            Command::OpenLeniently { link }
         });
     }
 
@@ -203,7 +203,7 @@ impl SessionHandle {
                     &entry,
                 );
             }
-            Answer::Lab(view) => {
+            Answer::History(view) => {
                 enter(answer);
                 session.begin_challenge(view.challenge.as_ref().zip(view.ladder.as_ref()), &entry);
             }

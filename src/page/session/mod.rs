@@ -121,7 +121,7 @@ impl SessionHandle {
             driver: OverlayBatchSizer::default(),
         }));
         session.connect();
-        session.send_request(Command::Speak { language });
+        session.send_request(Command::SetLanguage { language });
         if browser::is_embedded() {
             session.open_embedded();
         } else {
@@ -182,7 +182,7 @@ impl SessionHandle {
             return then(self);
         }
         let session = self.clone();
-        self.send_request_then(Command::Look, move |_| then(&session));
+        self.send_request_then(Command::View, move |_| then(&session));
     }
 
     /// Like [`Self::send_request_then`], but an error is left to `then` instead of being shown.
@@ -205,7 +205,7 @@ impl SessionHandle {
         let state = self.state();
         let command = if state.reveals_answer(&command) {
             self.report_error(texts::ANSWER_REQUIRED_NOTICE.say(state.language).to_owned());
-            Command::Look
+            Command::View
         } else {
             command
         };
@@ -300,7 +300,7 @@ impl SessionHandle {
             Answer::Events(events) => self.dispatch(PageAction::Events(events)),
             Answer::Matrix(matrix) => self.dispatch(PageAction::Matrix(matrix)),
             Answer::Overlay(answer) => self.handle_overlay_response(answer),
-            Answer::Lab(lab) => self.show_history(lab),
+            Answer::History(lab) => self.show_history(lab),
             // The request was meant for the previous run.
             Answer::Error { .. } if request.is_stale => {}
             Answer::Error { message } if request.is_from_script => script::emit_error(&message),
@@ -309,14 +309,14 @@ impl SessionHandle {
                 self.dispatch(PageAction::SetToastHelp(request.help));
             }
             // The listener has dealt with these.
-            Answer::Possible(_)
+            Answer::Refusals(_)
             | Answer::Searched(_)
             | Answer::Planned(_)
             | Answer::Refined(_)
             | Answer::Graph(_)
             | Answer::Gallery(_)
             | Answer::SideBySide(_)
-            | Answer::Kept(_)
+            | Answer::Saved(_)
             | Answer::Drawing(_)
             | Answer::File(_)
             | Answer::Figure(_)
@@ -327,11 +327,11 @@ impl SessionHandle {
             | Answer::WhatIf(_)
             | Answer::Link(_)
             | Answer::Judged(_)
-            | Answer::Attempted(_)
+            | Answer::TaskGraded(_)
             | Answer::Checklist(_)
-            | Answer::Posed(_)
+            | Answer::TaskSuggestions(_)
             | Answer::Outcome(_)
-            | Answer::Mistakes(_)
+            | Answer::Diagnostics(_)
             | Answer::Checked(_)
             | Answer::Nothing => {}
         }
@@ -429,9 +429,9 @@ impl SessionHandle {
     /// Executes a command from a script and passes the answer to `then`.
     pub fn execute_for_script(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
         let command = match command {
-            Command::Speak { language } => {
+            Command::SetLanguage { language } => {
                 self.set_language(language);
-                Command::Look
+                Command::View
             }
             command => command,
         };
@@ -522,8 +522,8 @@ impl SessionHandle {
     pub fn validate_actions(&self, actions: &[Action]) {
         let acts: Vec<String> = actions.iter().map(Action::to_string).collect();
         let session = self.clone();
-        self.send_request_then(Command::Possible { acts: acts.clone() }, move |answer| {
-            if let Answer::Possible(reasons) = answer {
+        self.send_request_then(Command::CheckActions { acts: acts.clone() }, move |answer| {
+            if let Answer::Refusals(reasons) = answer {
                 let reasons = acts.into_iter().zip(reasons.iter().cloned());
                 session.dispatch(PageAction::AddRefusals(reasons.collect()));
             }
@@ -544,7 +544,7 @@ impl SessionHandle {
             self.set_query_parameter("lang", texts::language_tag(language));
         }
         self.dispatch(PageAction::SetLanguage(language));
-        self.send_request(Command::Speak { language });
+        self.send_request(Command::SetLanguage { language });
         self.load_catalog(language);
         if let Some(reading) = &self.state().course.open_lesson {
             lesson::reload_in_language(self, language, &reading.id);

@@ -167,7 +167,7 @@ impl SessionHandle {
         self.send_request_then(Command::Import { text }, move |answer| {
             let link = match answer {
                 Answer::View(view) => &view.link,
-                Answer::Lab(lab) => &lab.link,
+                Answer::History(lab) => &lab.link,
                 Answer::Error { message } => return on_error(message),
                 _ => return,
             };
@@ -254,7 +254,7 @@ impl SessionHandle {
             return self.open_single_scenario(&asked.opened, false);
         }
         self.dispatch(CourseAction::SetQuestion(Some(Box::new(asked))));
-        self.send_request(Command::Mend { link });
+        self.send_request(Command::OpenLeniently { link });
     }
 
     fn restart_worker(&self) {
@@ -270,7 +270,7 @@ impl SessionHandle {
         self.connect();
         self.dispatch(PageAction::Recover);
         let language = self.state().language;
-        self.send_request(Command::Speak { language });
+        self.send_request(Command::SetLanguage { language });
     }
 
     /// Opens a scenario or worksheet URL on the present screen, skipping any parts that cannot be
@@ -303,7 +303,7 @@ impl SessionHandle {
         self.open_scenario_url(run, false);
         let session = self.clone();
         // The worker answers in order, so the run is open when this answer arrives.
-        self.send_request_then(Command::Look, move |_| session.play_to(end));
+        self.send_request_then(Command::View, move |_| session.play_to(end));
     }
 
     /// Opens the URL of a single scenario or worksheet task, as opposed to a whole worksheet.
@@ -329,7 +329,7 @@ impl SessionHandle {
         let open = if link.is_empty() {
             Command::Open { link: String::new() }
         } else {
-            Command::Mend { link: link.clone() }
+            Command::OpenLeniently { link: link.clone() }
         };
         let plays = autoplay && !browser::prefers_reduced_motion();
         let then = if plays { Sequel::Autoplay } else { Sequel::Resume };

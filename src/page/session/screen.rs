@@ -78,7 +78,7 @@ impl SessionHandle {
 
         // A challenge hides messages, timers and verdicts, all of which the workbench must show.
         if screen == Screen::Workbench && self.state().has_challenge() {
-            self.execute_command(Command::Mend { link: self.current_scenario_url() });
+            self.execute_command(Command::OpenLeniently { link: self.current_scenario_url() });
         }
     }
 
@@ -91,7 +91,7 @@ impl SessionHandle {
 
         // The worker answers in order, so the run is open at its outcome by then.
         let session = self.clone();
-        self.send_request_then(Command::Look, move |answer| {
+        self.send_request_then(Command::View, move |answer| {
             if let Answer::View(view) = answer {
                 session.replay(start.min(view.step), view.step);
             }

@@ -44,14 +44,14 @@ impl SessionHandle {
 
         // The worker answers in order, so an action that is on its way has its outcome by then.
         let session = self.clone();
-        self.send_request_then(Command::Look, move |_| {
+        self.send_request_then(Command::View, move |_| {
             let state = session.state();
             let end = destination(&state);
             let shown = state.run_view().map(|view| view.step);
             let left = shown.filter(|shown| end.is_some_and(|end| end != *shown));
             session.pause();
 
-            let command = end.map_or(Command::Look, |step| Command::Seek { step });
+            let command = end.map_or(Command::View, |step| Command::Seek { step });
             let stopped = session.clone();
             session.send_request_then(command, move |_| {
                 stopped.dispatch(LayoutAction::OpenShare(left));

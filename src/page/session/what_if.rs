@@ -48,7 +48,7 @@ impl SessionHandle {
             // On a phone, the buttons are in a sheet that covers the picture.
             self.dispatch(LayoutAction::Close);
         }
-        let (session, open) = (self.clone(), Command::Mend { link });
+        let (session, open) = (self.clone(), Command::OpenLeniently { link });
         self.prepare(&open);
         self.send_request_then(open, move |_| session.dispatch(FigureAction::WhatIf(what_if)));
     }

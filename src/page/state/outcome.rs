@@ -66,7 +66,7 @@ pub fn verdict(view: &RunView) -> Option<&ChallengeVerdict> {
 pub fn challenge_in(answer: &Answer) -> Option<&ChallengeView> {
     match answer {
         Answer::View(view) => view.challenge.as_ref(),
-        Answer::Lab(view) => view.challenge.as_ref(),
+        Answer::History(view) => view.challenge.as_ref(),
         _ => None,
     }
 }

@@ -23,7 +23,7 @@ fn assert_breaks(visit: &mut Visit, run: &BreakingRun<'_>, property: &str) {
         return assert!(named.any(|it| it.status == Violated), "{link}: {property}");
     }
 
-    visit.send(Command::Look);
+    visit.send(Command::View);
     let step = result_step(&visit.state).expect(link);
     visit.send(Command::Seek { step });
     if run.is_pending {

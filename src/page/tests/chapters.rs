@@ -209,11 +209,11 @@ impl<'a> Check<'a> {
     }
 
     fn chinese(&mut self) {
-        self.visit.ask(Command::Speak { language: Chinese });
-        self.visit.send(Command::Look);
+        self.visit.ask(Command::SetLanguage { language: Chinese });
+        self.visit.send(Command::View);
         let translated = latest_chapters(&self.visit.view());
-        self.visit.ask(Command::Speak { language: English });
-        self.visit.send(Command::Look);
+        self.visit.ask(Command::SetLanguage { language: English });
+        self.visit.send(Command::View);
 
         let steps = |all: &[Stop]| Vec::from_iter(all.iter().map(|it| (it.step, is_explained(it))));
         let is_same = steps(&translated) == steps(&self.chapters);

@@ -28,7 +28,7 @@ struct Page {
 impl Page {
     fn at(screen: Screen, link: &str) -> Self {
         let mut page = Self::default();
-        page.send(Command::Mend { link: link.to_owned() });
+        page.send(Command::OpenLeniently { link: link.to_owned() });
         page.dispatch(PageAction::Enter(screen));
         page
     }
@@ -64,7 +64,7 @@ impl Page {
                 self.dispatch(TabAction::MoveToWorkbench);
                 self.dispatch(PageAction::Enter(Screen::Workbench));
                 if self.state.has_challenge() {
-                    self.send(Command::Mend { link: self.link() });
+                    self.send(Command::OpenLeniently { link: self.link() });
                 }
             }
             Route::Move(screen) => self.dispatch(PageAction::Enter(screen)),
@@ -90,7 +90,7 @@ impl Page {
         self.dispatch(TabAction::Switch(tab));
         self.dispatch(PageAction::Enter(screen));
         if subject == Subject::Link {
-            return self.send(Command::Mend { link });
+            return self.send(Command::OpenLeniently { link });
         }
 
         let link = Some(link).filter(|link| !link.is_empty());

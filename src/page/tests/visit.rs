@@ -122,7 +122,7 @@ impl Visit {
     pub fn find_counterexample(&mut self) {
         let view = self.view();
         let open = |link: &str| open_at_link_step(Link::read(link).unwrap()).unwrap();
-        let plan = open(&view.link).plan_search(English);
+        let plan = open(&view.link).driver().plan(English);
         let systems: Vec<_> = plan.systems.iter().map(|system| open(&system.link)).collect();
         let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
         let mut series = SearchSeries::new(plan, &portfolio);
@@ -133,7 +133,8 @@ impl Visit {
         }
 
         let (system, found) = (series.reported().0, series.best_finding().unwrap().1);
-        let ShownFinding { finding, link } = open(&system.link).refine(found.clone(), English);
+        let ShownFinding { finding, link } =
+            open(&system.link).driver().refine(found.clone(), English);
         self.send(match system.kind {
             SystemKind::Own => Command::Act { act: finding.way.clone() },
             _ => Command::Fork { link },

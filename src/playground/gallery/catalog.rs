@@ -179,7 +179,7 @@ fn all_hold(scenario: &ScenarioView) -> bool {
 }
 
 fn parameters(link: &str, language: Language) -> Vec<ParameterView> {
-    match Document::open(link).map(|mut document| document.look(language)) {
+    match Document::open(link).map(|mut document| document.view(language)) {
         Ok(Answer::View(view)) => view.parameters,
         Ok(Answer::Overlay(OverlayAnswer::View(view))) => view.parameters,
         _ => Vec::new(),

@@ -309,10 +309,10 @@ fn simulate(model: &FailureMode, column: &Column, seed: u32) -> Option<(String, 
     // An initially dead process takes no step.
     let is_dead = model.crashes.ends_with("lost");
     run.step(if is_dead { 0 } else { rng.below(length) });
-    run.apply(&[(model.fail)(ProcessId(p), &mut rng)]).ok()?;
+    run.apply_actions(&[(model.fail)(ProcessId(p), &mut rng)]).ok()?;
     if let Some(returns) = model.recover {
         run.step(1 + rng.below(length));
-        run.apply(&[returns(ProcessId(p))]).ok()?;
+        run.apply_actions(&[returns(ProcessId(p))]).ok()?;
     }
     run.step(MAX_STEPS_PER_PHASE);
     let outcome = outcome_for_others(run.as_mut(), p);
@@ -349,7 +349,7 @@ fn outcome_for_others(run: &mut Session, p: u32) -> VerdictStatus {
 fn amnesia_link(column: &Column) -> Option<String> {
     let mut run = open(&format!("{}&crashes=amnesia", column.link)).ok()?;
     run.act(column.amnesia_counterexample?).ok()?;
-    let is_broken = run.first(VerdictStatus::Violated).is_some();
+    let is_broken = run.first_property_with_status(VerdictStatus::Violated).is_some();
     is_broken.then(|| run.link().text())
 }
 

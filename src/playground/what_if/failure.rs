@@ -61,7 +61,7 @@ pub fn mark_missed_goals(run: &Session, view: &mut RunView, language: Language) 
 
     // A program that waits for its first button has not begun.
     let has_buttons = !run.machine().protocol().inputs(&scenario.settings).is_empty();
-    if has_buttons && run.at() == 0 {
+    if has_buttons && run.current_step() == 0 {
         return;
     }
 

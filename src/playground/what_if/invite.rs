@@ -70,7 +70,7 @@ fn with_differences(
     for offer in candidates {
         run.seek(shown);
         let is_crash = matches!(offer.act.parse::<Action>(), Ok(Action::Crash(_)));
-        let looks_impossible = is_crash && run.possible(&offer.act).is_err();
+        let looks_impossible = is_crash && run.check_action(&offer.act).is_err();
         if looks_impossible || offers.iter().any(|known| known.label == offer.label) {
             continue;
         }
@@ -91,7 +91,7 @@ fn with_differences(
 fn offer(run: &mut Session, step: u32, action: &Action, language: Language) -> Option<Offer> {
     run.seek(step);
     let act = action.to_string();
-    run.possible(&act).ok()?;
+    run.check_action(&act).ok()?;
     let (label, _) = wording::fault(action, &run.network_view(language), language)?;
     let is_planned = |it: &Intervention| it.step == step + 1 && it.action == *action;
     (!run.link().scenario.interventions.iter().any(is_planned)).then_some(Offer {

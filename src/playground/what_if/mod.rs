@@ -55,8 +55,8 @@ fn ending(document: &mut Document, figure: &Figure, language: Language) -> Endin
     if let Ok(run) = document.run(language) {
         return ending_of_run(run, figure, language);
     }
-    match document.look(language) {
-        Answer::Lab(history) => Ending::of_history(&history, figure),
+    match document.view(language) {
+        Answer::History(history) => Ending::of_history(&history, figure),
         _ => Ending::default(),
     }
 }
@@ -107,7 +107,7 @@ pub(crate) fn list_unverified(
 pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternatives, String> {
     let figure = Figure::of_link(link);
     let mut document = open_at(link, end, language)?;
-    let what_ifs = offered(&document.look(language), &figure);
+    let what_ifs = offered(&document.view(language), &figure);
     let original = document.link(LinkEncoding::Readable);
     let fields = read(&original, language)?;
     if what_ifs.is_empty() {
@@ -172,7 +172,7 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
 fn offered(view: &Answer, figure: &Figure) -> Vec<WhatIf> {
     figure.what_ifs.clone().unwrap_or_else(|| match view {
         Answer::View(run) => run.script.what_ifs_until(run.step).to_vec(),
-        Answer::Lab(history) => history.what_ifs.clone(),
+        Answer::History(history) => history.what_ifs.clone(),
         _ => Vec::new(),
     })
 }

@@ -57,7 +57,7 @@ fn of_runs(
         && theirs.interventions.last().map(|it| &it.action)
             == ours.interventions.iter().rfind(|it| it.step == ours.at).map(|it| &it.action);
     changed.seek(if has_played || is_scripted { least } else { least.max(changed.ending_step()) });
-    let end = changed.at();
+    let end = changed.current_step();
 
     let [before, after] =
         [&*original, &*changed].map(|it| it.events(1, shared + 1, language).events);

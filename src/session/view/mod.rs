@@ -130,7 +130,7 @@ impl OpenRun {
             branches: self.branches(language),
             can_undo: self.tree.can_undo(),
             can_redo: self.tree.can_redo(),
-            link: self.scenario_link().text(),
+            link: self.link().text(),
             warnings: self.warnings(language),
             notes: self.scenario().notes.iter().map(note).collect(),
             parameters: parameter_views(self.scenario(), language),

@@ -302,7 +302,7 @@ impl Replay {
 
         let apply = |act: &str| {
             let mut run = open(self.run.scenario().clone())?;
-            run.parse_and_apply(act).ok()?;
+            run.act(act).ok()?;
             Self::of(&run)
                 .filter(|after| match after.outcome.kind {
                     OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::Safe => true,
@@ -342,7 +342,7 @@ impl Replay {
     /// Checks the actions that are offered where an overlay's maintenance is paused.
     fn check_resumption(&self, act: &str) -> Result<(), FalseClaim> {
         let resumed = open(self.run.scenario().clone()).and_then(|mut run| {
-            run.parse_and_apply(act).ok()?;
+            run.act(act).ok()?;
             run.outcome(English)
         });
         let resumes = resumed.is_some_and(|it| it.repair != Some(RepairResult::Paused));

@@ -50,7 +50,7 @@ pub fn check_explanations<P: Protocol + ProtocolText>(
 pub fn check_page_texts(scenario: &Scenario) -> Result<(), FalseClaim> {
     let link = Link { scenario: scenario.clone(), checks: Vec::new() };
     let Ok(mut session) = open_at_link_step(link) else { return Ok(()) };
-    let last = session.at();
+    let last = session.current_step();
     // An overlay can have a node named `1`, which `1 crashes` then refers to.
     let is_one_a_name =
         session.view_without_outcome(Language::English).processes.iter().any(|it| it.name == "1");

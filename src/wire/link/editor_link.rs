@@ -23,7 +23,9 @@ impl EditorLink {
         let is_editors = |fragment: &LinkFragment| fragment.name() == NAME;
         let fragment = match LinkFragment::read(link) {
             Ok(fragment) => Some(fragment).filter(is_editors)?,
-            Err(error) => return LinkFragment::mend(link).filter(is_editors).map(|_| Err(error)),
+            Err(error) => {
+                return LinkFragment::read_leniently(link).filter(is_editors).map(|_| Err(error));
+            }
         };
 
         let fix = fragment.field("fix").and_then(|fix| decode(fix, MAX_TITLE_CHARS));

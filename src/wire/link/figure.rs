@@ -404,7 +404,7 @@ impl Figure {
     /// Returns the figure of a link, skipping invalid fields. Opening the link reports them.
     pub fn of_link(link: &str) -> Self {
         let mut figure = Self::default();
-        if let Some(fragment) = LinkFragment::mend(link) {
+        if let Some(fragment) = LinkFragment::read_leniently(link) {
             for (key, value) in fragment.fields().filter(|(key, _)| Self::has_field(key)) {
                 figure.set(key, value).ok();
             }

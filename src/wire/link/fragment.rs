@@ -126,7 +126,7 @@ impl LinkFragment {
     }
 
     /// Parses the readable part of a truncated or damaged scenario URL.
-    pub fn mend(text: &str) -> Option<Self> {
+    pub fn read_leniently(text: &str) -> Option<Self> {
         if text.len() > MAX_LENGTH {
             return None;
         }

@@ -49,7 +49,8 @@ pub enum Answer {
         met: bool,
     },
     /// For each user action that was checked, why it is not possible; null if it is.
-    Possible(Vec<Option<String>>),
+    #[serde(rename = "possible")]
+    Refusals(Vec<Option<String>>),
     /// The result of one bounded search for a counterexample.
     Searched(Box<RoundResult>),
     /// The systems to search.
@@ -63,7 +64,8 @@ pub enum Answer {
     /// The same scenario under two protocols; empty if no second protocol has this scenario.
     SideBySide(Vec<crate::SideBySideRun>),
     /// The serialized tree of branches, to be saved.
-    Kept(String),
+    #[serde(rename = "kept")]
+    Saved(String),
     /// A run's space-time diagram, as SVG text.
     Drawing(String),
     /// The URL fragment, including `#`, that reopens the run, in the requested encoding.
@@ -77,21 +79,25 @@ pub enum Answer {
     /// The result of each evaluated condition.
     Judged(Vec<ConditionResult>),
     /// The result of grading a task.
-    Attempted(TaskAttempt),
+    #[serde(rename = "attempted")]
+    TaskGraded(TaskAttempt),
     /// The conditions of a task.
     Checklist(TaskChecklist),
     /// The tasks that the open session would solve.
-    Posed(Box<TaskSuggestions>),
+    #[serde(rename = "posed")]
+    TaskSuggestions(Box<TaskSuggestions>),
     /// The result of continuing the run without further user actions.
     Outcome(RunOutcomeView),
     /// The answer to a command for an overlay network: its view, if it was opened or changed.
     Overlay(OverlayAnswer),
     /// The open history of operations.
-    Lab(Box<HistoryView>),
+    #[serde(rename = "lab")]
+    History(Box<HistoryView>),
     /// Done, without a result.
     Nothing,
     /// The diagnostics of a program that was rejected. Nothing changed.
-    Mistakes(Vec<DiagnosticView>),
+    #[serde(rename = "mistakes")]
+    Diagnostics(Vec<DiagnosticView>),
     /// The command failed and changed nothing. Scripts get a rejected JavaScript `Promise` instead.
     #[cfg_attr(test, ts(skip))]
     Error {

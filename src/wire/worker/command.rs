@@ -18,8 +18,9 @@ pub enum Command {
     /// Opens a scenario URL or its fragment, replacing the open session. An empty text opens the
     /// gallery's first scenario.
     Open { link: String },
-    /// Opens the readable part of a truncated or damaged scenario URL, replacing the open session.
-    Mend { link: String },
+    /// Opens a link like `open`. If it is truncated or damaged, opens its readable part with a warning.
+    #[serde(rename = "mend")]
+    OpenLeniently { link: String },
     /// Takes up to `steps` steps.
     Step { steps: u32 },
     /// Goes back by `steps` steps.
@@ -94,7 +95,8 @@ pub enum Command {
     },
     /// Checks which of the given user actions are possible at the current step, and why the others
     /// are not.
-    Possible {
+    #[serde(rename = "possible")]
+    CheckActions {
         /// The actions to check, such as `crash.0`, in the syntax of the `act` command.
         acts: Vec<String>,
     },
@@ -102,7 +104,8 @@ pub enum Command {
     /// grammar is documented in `docs/conditions.md`.
     Judge { conditions: Vec<String> },
     /// Grades the open session against the exercise task encoded in a URL.
-    Attempt {
+    #[serde(rename = "attempt")]
+    GradeTask {
         /// The URL that encodes the task.
         task: String,
     },
@@ -113,7 +116,8 @@ pub enum Command {
         task: String,
     },
     /// Returns the tasks that the open session would solve, to help an author write one.
-    Pose {
+    #[serde(rename = "pose")]
+    SuggestTasks {
         /// The step after which the task begins; for an overlay network, the number of user actions
         /// before it. Null means the step before the first user action.
         from: Option<u32>,
@@ -130,7 +134,8 @@ pub enum Command {
     /// comparison.
     SideBySide,
     /// Serializes the tree of branches, so that the caller can save it.
-    Keep,
+    #[serde(rename = "keep")]
+    Save,
     /// Opens a saved tree of branches, replacing the open session.
     Restore {
         /// The serialized tree of branches, as returned by the `keep` command.
@@ -149,7 +154,8 @@ pub enum Command {
         value: String,
     },
     /// Sets the language.
-    Speak { language: Language },
+    #[serde(rename = "speak")]
+    SetLanguage { language: Language },
     /// Returns the events of a range of steps.
     Events {
         from: u32,
@@ -194,7 +200,8 @@ pub enum Command {
     /// Returns the protocols and their scenarios.
     List,
     /// Returns the view of the open session without changing it.
-    Look,
+    #[serde(rename = "look")]
+    View,
     /// A command for the open peer-to-peer overlay network.
     Overlay(OverlayCommand),
     /// Replaces the source of a user-written protocol and replays the run up to the current step.
@@ -356,7 +363,7 @@ impl Command {
         matches!(
             self,
             Self::Open { .. }
-                | Self::Mend { .. }
+                | Self::OpenLeniently { .. }
                 | Self::Restore { .. }
                 | Self::Import { .. }
                 | Self::Challenge { .. }
@@ -386,21 +393,21 @@ impl Command {
     pub fn moves(&self) -> bool {
         !matches!(
             self,
-            Self::Possible { .. }
+            Self::CheckActions { .. }
                 | Self::Search { .. }
                 | Self::Assume { .. }
                 | Self::PlanSearch
                 | Self::Refine { .. }
                 | Self::Graph { .. }
                 | Self::Judge { .. }
-                | Self::Attempt { .. }
+                | Self::GradeTask { .. }
                 | Self::Checklist { .. }
-                | Self::Pose { .. }
+                | Self::SuggestTasks { .. }
                 | Self::Outcome { .. }
                 | Self::Matrix
                 | Self::SideBySide
-                | Self::Keep
-                | Self::Speak { .. }
+                | Self::Save
+                | Self::SetLanguage { .. }
                 | Self::Events { .. }
                 | Self::Draw { .. }
                 | Self::Link { .. }
@@ -417,7 +424,7 @@ impl Command {
                 | Self::CheckText { .. }
                 | Self::CheckFurther
                 | Self::List
-                | Self::Look
+                | Self::View
         )
     }
 }

@@ -221,8 +221,8 @@ fn use_task_options(
         let session = page.session.clone();
         let posed = posed.setter();
         move |(_, from, _)| {
-            session.send_request_then(Command::Pose { from: *from }, move |answer| {
-                if let Answer::Posed(now) = answer {
+            session.send_request_then(Command::SuggestTasks { from: *from }, move |answer| {
+                if let Answer::TaskSuggestions(now) = answer {
                     posed.set(Some((**now).clone()));
                 }
             });

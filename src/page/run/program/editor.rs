@@ -176,7 +176,7 @@ impl ProgramEditor {
             if self.edits.borrow().count == count {
                 self.edits.borrow_mut().is_pending = false;
                 self.diagnostics.set(match answer {
-                    Answer::Mistakes(found) => Some(found.clone()),
+                    Answer::Diagnostics(found) => Some(found.clone()),
                     _ => None,
                 });
             }

@@ -63,7 +63,7 @@ impl Judgement {
 
         let win = challenge.verdict.as_ref().filter(|it| it.is_solved && it.step <= step);
         let conclusion = win
-            .filter(|_| matches!(answer, Answer::Lab(_)))
+            .filter(|_| matches!(answer, Answer::History(_)))
             .map(|win| join_sentences(&[&win.headline, &win.text], language));
         let listed = if challenge.start > 0 { acted } else { &[] };
         Self {

@@ -254,7 +254,7 @@ impl SessionHandle {
     /// Plays a run that has just started again on the simple screen, once the worker has answered.
     pub fn play_restarted_run(&self) {
         let session = self.clone();
-        self.send_request_then(Command::Look, move |_| {
+        self.send_request_then(Command::View, move |_| {
             if session.state().is_simple() && !browser::prefers_reduced_motion() {
                 session.play_from(None);
             }

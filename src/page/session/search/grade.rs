@@ -29,7 +29,7 @@ pub fn start(session: &SessionHandle, request: SearchRequest, task: String) {
     let language = session.state().language;
     let commands = vec![
         Command::Open { link: request.view.link.clone() },
-        Command::Attempt { task: task.clone() },
+        Command::GradeTask { task: task.clone() },
     ];
     let grading = Grading { session: session.clone(), request: IdentityRc::new(request), task };
     grading.report(SearchStatus::Running { percent: 0 });
@@ -69,8 +69,8 @@ impl Grading {
     fn receive(&self, answer: Result<Answer, String>) {
         match answer {
             _ if !self.is_wanted() => {}
-            Ok(Answer::Attempted(attempt)) if attempt.solved => self.accept(),
-            Ok(Answer::Attempted(attempt)) => self.refuse(attempt),
+            Ok(Answer::TaskGraded(attempt)) if attempt.solved => self.accept(),
+            Ok(Answer::TaskGraded(attempt)) => self.refuse(attempt),
             Ok(_) => {}
             Err(error) => self.report(SearchStatus::Failed(error)),
         }

@@ -38,7 +38,7 @@ pub struct SearchOptions {
 /// Starts a search for a counterexample to the open run, or to the program in the editor.
 pub fn find_counterexample(session: &SessionHandle) {
     let edit = session.unapplied_program().map(|source| Command::Program { source });
-    search_after(session, edit.unwrap_or(Command::Look));
+    search_after(session, edit.unwrap_or(Command::View));
 }
 
 /// Executes a command, and searches the run that it leads to.
@@ -47,7 +47,7 @@ pub fn search_after(session: &SessionHandle, command: Command) {
 }
 
 pub fn search_with(session: &SessionHandle, options: SearchOptions) {
-    start_search(session, Command::Look, options);
+    start_search(session, Command::View, options);
 }
 
 fn start_search(session: &SessionHandle, command: Command, options: SearchOptions) {
@@ -65,7 +65,7 @@ fn start_search(session: &SessionHandle, command: Command, options: SearchOption
     let searching = session.clone();
     session.send_request_then(command, move |answer| match answer {
         Answer::View(view) => search_view(&searching, view, options),
-        Answer::Mistakes(_) => {
+        Answer::Diagnostics(_) => {
             searching.report_error(HAS_ERRORS.say(searching.state().language).to_owned())
         }
         _ => {}
@@ -135,7 +135,7 @@ fn show_finding(
     }
     let command = match is_own {
         // A run that has already ended without progress needs no further action.
-        true if finding.steps == 0 => Command::Look,
+        true if finding.steps == 0 => Command::View,
         true => Command::Act { act: finding.way.clone() },
         false => Command::Fork { link },
     };

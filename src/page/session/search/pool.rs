@@ -100,7 +100,7 @@ pub fn start(session: &SessionHandle, request: SearchRequest, series: Option<Sea
             system: None,
             job: None,
         };
-        worker.send(Command::Speak { language });
+        worker.send(Command::SetLanguage { language });
         Some(worker)
     };
     let most = if browser::has_coarse_pointer() { MAX_WORKERS_ON_PHONE } else { MAX_WORKERS };

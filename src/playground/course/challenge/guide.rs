@@ -31,7 +31,7 @@ impl Challenge {
         let steps = &events[end - length..];
         let telling = steps.iter().find(|event| !event.sends.is_empty()).or(steps.first())?;
 
-        let mut copy = open_at_link_step(run.scenario_link()).ok()?;
+        let mut copy = open_at_link_step(run.link()).ok()?;
         copy.seek(telling.step);
         copy.explain_in(view, language);
         Some(())

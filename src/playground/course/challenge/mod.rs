@@ -18,7 +18,7 @@ pub(crate) use history::{
 };
 pub(crate) use moves::NOT_ALLOWED;
 
-use crate::{Link, OpenError, Session, open_at_link_step, salvage};
+use crate::{Link, OpenError, Session, open_at_link_step, open_leniently};
 use attempt::Attempt;
 use bivalent_engine::run::{Intervention, Scenario};
 use bivalent_engine::sim::Action;
@@ -102,7 +102,7 @@ impl Challenge {
         self.first_messages = network.messages;
 
         if let Some(link) = attempt {
-            session = salvage(link)?;
+            session = open_leniently(link)?;
         }
         session.set_challenge(self);
         Ok(session)

@@ -68,7 +68,7 @@ impl Challenge {
         run.seek(run.current_step().max(self.start.at));
 
         // A run skips an impossible action in silence, so a copy tries the visitor's first.
-        let copy = open_at_link_step(run.scenario_link());
+        let copy = open_at_link_step(run.link());
         let mut copy = copy.map_err(|_| PerformError::Unavailable(NOT_ALLOWED))?;
         copy.apply_actions(&actions)?;
         if self.is_stepped() {

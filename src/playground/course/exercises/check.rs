@@ -35,8 +35,8 @@ fn check_exercise(exercise: &Exercise) -> Result<(), String> {
         ExerciseKind::Quiz { until, interventions, expected, .. } => {
             if let (Document::Run(run), Some(step)) = (&mut opened, until) {
                 run.seek(step);
-                if run.at() != step {
-                    return Err(format!("ends at step {}, before step {step}", run.at()));
+                if run.current_step() != step {
+                    return Err(format!("ends at step {}, before step {step}", run.current_step()));
                 }
             }
             for act in interventions.iter().flat_map(|acts| acts.split(';')) {

@@ -62,7 +62,7 @@ pub fn propose_tasks(
         begins.drain(1..begins.len() - MAX_STARTING_POINTS + 1);
     }
     let now = opened.facts(language);
-    let at = if let Document::Run(run) = opened { run.at() } else { 0 };
+    let at = if let Document::Run(run) = opened { run.current_step() } else { 0 };
     let [first, then, end] = facts_without_interventions(&start, at, language);
     let holds = |condition: &Condition, facts: &Option<ConditionFacts>| {
         facts.as_ref().is_some_and(|facts| condition.holds(facts))
@@ -118,9 +118,9 @@ fn facts_without_interventions(
         None => [None, None, None],
         Some(Document::Run(mut run)) => {
             let first = ConditionFacts::of(&mut run);
-            run.seek(at.max(run.at()));
+            run.seek(at.max(run.current_step()));
             let then = ConditionFacts::of(&mut run);
-            run.seek(run.at() + IDLE_STEPS);
+            run.seek(run.current_step() + IDLE_STEPS);
             [Some(first), Some(then), Some(ConditionFacts::of(&mut run))]
         }
         Some(mut other) => {

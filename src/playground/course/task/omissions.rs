@@ -83,7 +83,7 @@ fn contains_number(value: &ProgramValue, number: &str) -> bool {
 /// Returns the deliveries of a run up to its current step.
 fn deliveries(run: &Session) -> Vec<(ProcessId, ProgramValue)> {
     let log = run.machine().log();
-    let effects = (0..=run.at()).flat_map(|step| log.effects(step));
+    let effects = (0..=run.current_step()).flat_map(|step| log.effects(step));
     let all = effects.filter_map(|effect| match effect {
         LoggedEffect::Output(p, AnyOutput::Own(Output::Delivered(value))) => {
             Some((*p, value.clone()))

@@ -24,7 +24,7 @@ pub fn outcome(
     let mut copy =
         Document::open(&opened.link(LinkEncoding::Readable)).map_err(|it| it.explain(language))?;
     let Document::Run(run) = &mut copy else { return Ok(RunOutcomeView::default()) };
-    let at = run.at();
+    let at = run.current_step();
     let end = at.saturating_add(MAX_STEPS_AHEAD);
     run.seek(until.unwrap_or(end).clamp(at, end));
     let view = run.view_without_outcome(language);
@@ -61,6 +61,6 @@ mod tests {
             outcome(&opened, None, Language::English).expect("it is a run");
         assert!(step > 10 && decided.as_deref() == Some("1"), "{step} {text}");
         let run = opened.run(Language::English).expect("it is a run");
-        assert_eq!(run.at(), 2);
+        assert_eq!(run.current_step(), 2);
     }
 }

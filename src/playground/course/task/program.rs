@@ -28,7 +28,7 @@ pub fn ordinary_run(start: &Link, solution: &Link) -> Option<Box<Session>> {
     let code = own::is_user_program(&solution.scenario).then(|| code_of(solution))?;
     let link = with_program(start, code, &settings_of(start, |_, value| value))?;
     let mut run = open_at_link_step(link).ok()?;
-    run.seek(run.at() + ORDINARY_RUN_STEPS);
+    run.seek(run.current_step() + ORDINARY_RUN_STEPS);
     Some(run)
 }
 
@@ -111,7 +111,7 @@ impl<'a> ProgramTask<'a> {
             let starter = with_program(&self.start, code_of(&self.start), settings);
             let links = starter.zip(with_program(&self.start, code, settings));
             let (starter, solution) = links.ok_or(NO_TASK.say(language))?;
-            let reads_clocks = self.open(&solution)?.search_scope(language).reads_clocks;
+            let reads_clocks = self.open(&solution)?.driver().scope(language).reads_clocks;
             Ok::<_, String>(Trial::new(starter, solution, reads_clocks, changes))
         };
 
@@ -162,7 +162,7 @@ impl<'a> ProgramTask<'a> {
 
     fn start_search(&self, trial: Trial) -> Result<Search, Refusal> {
         let mut start = self.open(&trial.solution)?;
-        if let Some(why) = start.already_violated(self.language) {
+        if let Some(why) = start.driver().describe_existing_violations(self.language) {
             let property = crate::what_if::failure::violated(&start).unwrap_or_default();
             return Err(Refusal::of_run(&start, property, trial.explain(why, self.language)));
         }

@@ -30,7 +30,7 @@ impl Refusal {
         let timing = finding.timing.map(|it| it.describe(language)).unwrap_or_default();
         Self {
             why: join_sentences(&[&finding.told, &finding.why, &timing], language),
-            failure: Some(Box::new(start.refine(finding.clone(), language))),
+            failure: Some(Box::new(start.driver().refine(finding.clone(), language))),
         }
     }
 
@@ -43,8 +43,8 @@ impl Refusal {
         let finding = Counterexample {
             headline: why.clone(),
             told: why.clone(),
-            steps: run.at(),
-            last_step: run.at(),
+            steps: run.current_step(),
+            last_step: run.current_step(),
             property: property.to_owned(),
             kind: if is_violated { FindingKind::Violation } else { FindingKind::Stall },
             is_liveness: !is_violated,
@@ -62,13 +62,13 @@ impl Refusal {
         violated: Option<&str>,
         language: Language,
     ) -> Self {
-        if let Some((name, step)) = run.first(VerdictStatus::Violated)
+        if let Some((name, step)) = run.first_property_with_status(VerdictStatus::Violated)
             && violated == Some(name)
         {
             run.seek(step);
         }
 
-        let step = run.at();
+        let step = run.current_step();
         let properties = run.view_without_outcome(language).lanes;
         let failed = properties.iter().find(|property| match violated {
             Some(name) => property.name == name,

@@ -219,7 +219,7 @@ impl ProgramTask<'_> {
         let mut steps = 0;
         for seed in 0..MAX_SEEDS {
             let mut run = self.play(trial, &trial.solution, seed)?;
-            steps += run.at();
+            steps += run.current_step();
             let mut refusal = self.judge(kind, &mut run);
 
             let may_be_copy = kind == WorldKind::Inputs && refusal.is_some();
@@ -257,10 +257,10 @@ impl ProgramTask<'_> {
             _ = run.act(&format!("clock.{number}.{SKEW_MILLIS}.0"));
         }
         let is_paused = kind == WorldKind::Slow && run.act(&format!("pause.{number}")).is_ok();
-        run.seek(run.at() + ORDINARY_RUN_STEPS);
+        run.seek(run.current_step() + ORDINARY_RUN_STEPS);
 
         if is_paused && run.act(&format!("resume.{number}")).is_ok() {
-            run.seek(run.at() + STEPS_AFTER_PAUSE);
+            run.seek(run.current_step() + STEPS_AFTER_PAUSE);
         }
         Ok(run)
     }
@@ -269,7 +269,7 @@ impl ProgramTask<'_> {
     /// its world demands.
     fn judge(&self, kind: WorldKind, run: &mut Session) -> Option<Refusal> {
         let language = self.language;
-        if let Some(why) = run.memory_limit(language).filter(|_| kind == WorldKind::Given) {
+        if let Some(why) = run.memory_limit_warning(language).filter(|_| kind == WorldKind::Given) {
             return Some(why.into());
         }
 
@@ -277,7 +277,8 @@ impl ProgramTask<'_> {
         let is_untimed = matches!(kind, WorldKind::Slow | WorldKind::Racing);
         let counts = |name: &&str| self.requires(name) || *name == NO_ERRORS && !is_untimed;
         let violation = |run: &Session| {
-            let first = run.first(VerdictStatus::Violated).map(|(name, _)| name);
+            let first =
+                run.first_property_with_status(VerdictStatus::Violated).map(|(name, _)| name);
             let verdicts = run.verdicts(language).into_iter();
             let all = verdicts.filter(|(_, it)| it.status == VerdictStatus::Violated);
             all.map(|(name, _)| name).filter(counts).min_by_key(|name| Some(*name) != first)
@@ -287,7 +288,7 @@ impl ProgramTask<'_> {
         let mut is_missed = violation(run).is_none() && !is_untimed && !is_reached(run);
         // Faults may delay the goal beyond the end of an ordinary run.
         if is_missed && !matches!(kind, WorldKind::Given | WorldKind::Alone) {
-            run.seek(run.at() + STEPS_TO_RECOVER - ORDINARY_RUN_STEPS);
+            run.seek(run.current_step() + STEPS_TO_RECOVER - ORDINARY_RUN_STEPS);
             is_missed = !is_reached(run);
         }
 
@@ -318,7 +319,7 @@ impl ProgramTask<'_> {
     /// its decision must also depend on which process is down.
     fn keeps_own_proposals(&self, run: &Session, base: &Trial, seed: u64) -> Result<bool, String> {
         let mut unchanged = self.play(base, &base.solution, seed)?;
-        unchanged.seek(run.at());
+        unchanged.seek(run.current_step());
         if decisions(run).is_empty() || decisions(run) != decisions(&unchanged) {
             return Ok(false);
         }

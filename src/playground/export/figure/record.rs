@@ -222,7 +222,7 @@ fn record_run(
     language: Language,
 ) -> Result<Recording, FilmError> {
     session.seek(story.end);
-    let (first, _) = range(figure, session.at())?;
+    let (first, _) = range(figure, session.current_step())?;
     let whole = session.view(language);
     check_properties(figure, &whole.lanes)?;
     let views = story.views();

@@ -56,7 +56,7 @@ impl Steps {
         language: Language,
         english_code: Option<&str>,
     ) -> Self {
-        let (first, last) = (block.figure.from.unwrap_or(0), run.at());
+        let (first, last) = (block.figure.from.unwrap_or(0), run.current_step());
         let end = last.min(first + MAX_COMPARED) + 1;
         let describe = |run: &Session, language| run.events(first.min(last), end, language).events;
         let english = match (language, english_code) {

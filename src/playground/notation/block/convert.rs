@@ -83,7 +83,7 @@ fn block_of(mut document: Document, language: Language) -> Option<String> {
         block.set_link_field("n", "");
     }
     // The figure of a whole trace grows when its author adds lines.
-    if run.trace().is_some_and(|trace| [0, trace.last_step()].contains(&run.at())) {
+    if run.trace().is_some_and(|trace| [0, trace.last_step()].contains(&run.current_step())) {
         block.remove_at();
     }
     let Some(program) = run.view_without_outcome(language).program else {

@@ -64,7 +64,8 @@ impl Program {
 
     /// Returns the runtime error of `run`, if it has one other than a failed assertion.
     pub fn runtime_error(&self, run: &mut Session, language: Language) -> Option<BlockError> {
-        run.first(VerdictStatus::Violated).filter(|(name, _)| *name == NO_ERRORS)?;
+        run.first_property_with_status(VerdictStatus::Violated)
+            .filter(|(name, _)| *name == NO_ERRORS)?;
         if !run.has_runtime_error() {
             return None;
         }

@@ -167,7 +167,7 @@ impl Resolver {
             }
             SearchEnd::NoFailure(result) if self.is_lenient || self.source.is_bare() => {
                 // No search proves a program that has read its clock, so its fixes may still matter.
-                let keeps_fixes = run.search_scope(language).reads_clocks;
+                let keeps_fixes = run.driver().scope(language).reads_clocks;
                 self.show_possible_run(result.status == VerdictStatus::Holds, keeps_fixes);
                 Ok(Finding::NoFailure(result))
             }
@@ -252,7 +252,7 @@ impl Resolver {
         let run = open_at_end(&mut self.block, self.language)?;
         let mut scenario = run.link().scenario;
         scenario.notes.clear();
-        let told = story(scenario, Some(run.at()), self.figure_language);
+        let told = story(scenario, Some(run.current_step()), self.figure_language);
         Ok(told.map_err(|error| OpenError::from(error).explain(self.language))?.captions)
     }
 
@@ -402,10 +402,10 @@ fn open_at_end(block: &mut Block, language: Language) -> Result<Box<Session>, St
     }
     let scripted = last_intervention(&run).max(block.figure.from.unwrap_or(0));
     run.seek(scripted + MAX_UNSCRIPTED_STEPS);
-    if let Some((_, step)) = run.first(VerdictStatus::Violated) {
+    if let Some((_, step)) = run.first_property_with_status(VerdictStatus::Violated) {
         run.seek(step.max(scripted));
     }
-    block.set_link_field("at", &run.at().to_string());
+    block.set_link_field("at", &run.current_step().to_string());
     Ok(run)
 }
 

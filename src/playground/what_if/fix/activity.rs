@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 /// them before it fails. This moves the run to an earlier step.
 pub fn working_variables(original: &mut Session) -> Option<BTreeSet<usize>> {
     let variables = variables_of_failure(original)?;
-    let end = original.at();
+    let end = original.current_step();
     for step in 0..end {
         original.seek(step);
         if failure::violated(original).is_some() {

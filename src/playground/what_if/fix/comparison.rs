@@ -21,7 +21,7 @@ pub fn lower(
     language: Language,
 ) -> Result<FixCheck, String> {
     let lowered = |result| Ok(FixCheck { result, ..proof });
-    let (end, failed_assertion) = (original.at(), failure::assertion(original));
+    let (end, failed_assertion) = (original.current_step(), failure::assertion(original));
     let observed = fixed.portfolio.observations();
 
     // An empty program violates nothing. A runtime error in the original stands in for a property.

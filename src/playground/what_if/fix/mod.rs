@@ -209,7 +209,7 @@ pub(crate) fn judge(
     }
 
     let mut link = run.link();
-    link.scenario.interventions.retain(|intervention| intervention.step <= run.at());
+    link.scenario.interventions.retain(|intervention| intervention.step <= run.current_step());
     let written = read(&link.write(), language)?;
     let check =
         FixCheck { digest: digest(&link.scenario) as u32, revision: FixCheck::REVISION, ..check };
@@ -222,7 +222,7 @@ pub(crate) fn judge(
         what_if.changes.retain(|(changed, _)| changed != key);
         what_if.changes.push((key.to_owned(), written.field(key).unwrap_or("off").to_owned()));
     }
-    what_if.set_judged_run(written.field("do").unwrap_or_default(), run.at(), check);
+    what_if.set_judged_run(written.field("do").unwrap_or_default(), run.current_step(), check);
     Ok(what_if)
 }
 

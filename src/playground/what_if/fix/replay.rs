@@ -49,7 +49,7 @@ impl SentMessages {
     /// Adds the messages of the current step.
     fn add_step(&mut self, run: &Session) {
         let log = run.machine().log();
-        for effect in log.effects(run.at()) {
+        for effect in log.effects(run.current_step()) {
             let LoggedEffect::Sent { id, to, message, .. } = effect else { continue };
             let channel = Channel { from: id.from, to: *to, kind: log.protocol().kind(message).0 };
             let position = match self.keys.get(&MessageId { copy: 0, ..*id }) {
@@ -91,21 +91,22 @@ pub fn follow(original: &mut Session, run: &mut Session) {
 /// Continues a run until a property is violated or nothing more happens. A run that goes on forever
 /// ends as soon as no message is in transit and its goals are reached.
 pub fn settle(run: &mut Session) {
-    let start = run.at();
+    let start = run.current_step();
     let mut calm = None;
     while failure::violated(run).is_none() && !run.machine().is_over() {
         let is_silent = run.machine().engine().configuration().buffer.is_empty();
         if is_silent && failure::open_goals(run).is_empty() {
-            calm.get_or_insert(run.at());
+            calm.get_or_insert(run.current_step());
         }
-        if run.at() >= start + MAX_SETTLING_STEPS || run.step(1) == 0 {
+        if run.current_step() >= start + MAX_SETTLING_STEPS || run.step(1) == 0 {
             return run.seek(calm.unwrap_or(start + MAX_ADDED_STEPS));
         }
     }
 }
 
 fn order_of(run: &mut Session) -> (Vec<OrderedStep>, SentMessages) {
-    let (end, interventions) = (run.at().min(MAX_STEPS), run.link().scenario.interventions);
+    let (end, interventions) =
+        (run.current_step().min(MAX_STEPS), run.link().scenario.interventions);
     let (mut order, mut sent) = (Vec::new(), SentMessages::default());
     run.seek(0);
     sent.add_step(run);
@@ -249,7 +250,7 @@ impl Replay<'_> {
 
     /// Takes one step. Returns false if it is impossible, or if the replay has ended.
     fn take(&mut self, action: Action) -> bool {
-        if self.run.at() >= MAX_STEPS || failure::violated(self.run).is_some() {
+        if self.run.current_step() >= MAX_STEPS || failure::violated(self.run).is_some() {
             return false;
         }
         // Clocks advance only in a step that needs no intervention.
@@ -262,7 +263,7 @@ impl Replay<'_> {
             return false;
         }
         let is_taken =
-            if is_next { self.run.step(1) == 1 } else { self.run.apply(&[action]).is_ok() };
+            if is_next { self.run.step(1) == 1 } else { self.run.apply_actions(&[action]).is_ok() };
         if is_taken {
             self.sent.add_step(self.run);
         }

@@ -33,7 +33,7 @@ impl OriginalFailure {
     pub fn of(run: &Session) -> Self {
         let log = run.machine().log();
         let mut faults = FaultBudget::default();
-        for record in (1..=run.at()).filter_map(|step| log.step_record(step)) {
+        for record in (1..=run.current_step()).filter_map(|step| log.step_record(step)) {
             let count = match &record.event {
                 Event::Fire { .. } => &mut faults.timeouts,
                 Event::Intervention(action) => match **action {
@@ -57,7 +57,7 @@ impl OriginalFailure {
         let language = Language::English;
         let has_many = self.faults.timeouts > MIN_PROOF_TIMEOUTS && self.property.is_some();
         // The search of a program with a clock ends with its simulation, and so finds no other run.
-        if !has_many || forces_timer(run) || start.search_scope(language).reads_clocks {
+        if !has_many || forces_timer(run) || start.driver().scope(language).reads_clocks {
             return self.faults;
         }
 
@@ -166,7 +166,7 @@ impl Searched {
 /// True if a run has fired a timer regardless of its deadline, up to its current step.
 pub fn forces_timer(run: &Session) -> bool {
     let mut interventions = run.link().scenario.interventions;
-    interventions.retain(|it| it.step <= run.at());
+    interventions.retain(|it| it.step <= run.current_step());
     run.driver().forces_timer(&interventions)
 }
 
@@ -234,14 +234,14 @@ pub fn search_for_failure(
 ) -> Result<FailureSearch, String> {
     let link = open(link, language)?.run(language)?.link();
     let start = open_at_link_step(link).map_err(|error| error.explain(language))?;
-    let is_from_start = start.at() == 0 && start.link().scenario.interventions.is_empty();
+    let is_from_start = start.current_step() == 0 && start.link().scenario.interventions.is_empty();
 
     let mut searched = Searched::of(start, FaultBudget::default(), on_progress, language)?;
     let (observed, is_exhausted) =
         (searched.portfolio.observations(), searched.portfolio.is_exhausted());
     let found = searched.portfolio.counterexample().filter(|found| found.is_conclusive());
     let end = if let Some(found) = found {
-        SearchEnd::Failure(searched.start.refine(found.clone(), language).link)
+        SearchEnd::Failure(searched.start.driver().refine(found.clone(), language).link)
     } else if failure::violated(&searched.start).is_some() {
         SearchEnd::Failure(searched.start.link().text())
     } else if searched.verdict.conclusion() == Conclusion::Suspected {

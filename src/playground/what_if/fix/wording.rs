@@ -201,7 +201,7 @@ fn describe_doubt(check: FixCheck, run: &Session, language: Language) -> Option<
 
     let row = check.open_property.checked_sub(1)? as usize;
     let start = Link { scenario: at_start(&run.link().scenario), checks: Vec::new() };
-    let scope = open_at_start(start).ok()?.search_scope(language);
+    let scope = open_at_start(start).ok()?.driver().scope(language);
     let reason = scope.properties.get(row).map(|it| it.explain(language));
     let of_clock = || {
         let reason = say!(

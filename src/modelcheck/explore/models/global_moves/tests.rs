@@ -143,7 +143,7 @@ fn refute(link: &str) -> Counterexample {
 
 fn replayed(link: &str, actions: &str) -> Box<OpenRun> {
     let mut run = open(link);
-    run.parse_and_apply(actions).expect("every action is possible");
+    run.act(actions).expect("every action is possible");
     run
 }
 

@@ -16,7 +16,7 @@ use bivalent_wire::overlay::OVERLAY_NAMES;
 ///
 /// # Errors
 /// Returns the original error if no part of the URL can be opened.
-pub fn open_readable_part(text: &str) -> Result<Box<OpenRun>, LoadError> {
+pub fn open_leniently(text: &str) -> Result<Box<OpenRun>, LoadError> {
     let error = match Link::read(text) {
         Ok(link) => match open_link(link.clone(), None) {
             Ok(mut session) => {
@@ -73,8 +73,9 @@ fn last_intervention_step(link: &Link) -> u32 {
 /// Parses the readable fields of a damaged scenario URL, and its user actions up to the first
 /// unreadable one.
 fn parse_damaged(text: &str) -> Option<Link> {
-    let fragment =
-        LinkFragment::mend(text).filter(|it| !it.is_large_overlay())?.with_words_of_runs();
+    let fragment = LinkFragment::read_leniently(text)
+        .filter(|it| !it.is_large_overlay())?
+        .with_words_of_runs();
     let mut link = default_link(fragment.name()).ok()?;
     let form = fragment.form;
     let mut is_cut = false;
