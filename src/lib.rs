@@ -1,6 +1,21 @@
 //! A deterministic simulator and model checker for distributed algorithms.
 //!
-//! A run is a link: the same link gives the same events, natively and in every browser.
+//! # Write a protocol and check it
+//!
+//! 1. Implement [`sim::Process`], a state machine that reacts to messages and timers. It performs no
+//!    I/O: it only records what to send and to persist in its [`sim::Effects`].
+//! 2. Implement [`run::Protocol`], which creates the processes, and a [`check::Monitor`] for each
+//!    property.
+//! 3. Give the initial state to an [`explore::ModelChecker`]. It tries every order of messages and
+//!    faults within your bounds, and returns a counterexample if a property can fail.
+//!
+//! This is `examples/election.rs`, which finds that a vote must survive a crash:
+//!
+#![doc = concat!("```no_run\n", include_str!("../examples/election.rs"), "```")]
+//!
+//! # Run a built-in protocol
+//!
+//! A link determines a run: the same link gives the same events, natively and in every browser.
 //!
 //! ```
 //! use bivalent::session;
@@ -15,18 +30,20 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! # Public interface
+//! # Modules
 //!
 //! | module | use |
 //! |---|---|
-//! | [`session`] | open, step, inspect and model-check a run |
+//! | [`sim`], [`check`], [`run`] | write processes, properties and protocols, and simulate them |
+//! | [`explore`] | model-check a protocol |
+//! | [`session`] | open a link, and step, inspect and model-check its run |
 //! | [`history`] | read a history of operations and check its consistency |
-//! | [`wire`] | the commands and views that the page and the engine exchange |
-//! | [`words`] | languages and localised text |
-//! | [`worker`] | serve the page's commands |
 //! | [`export`] | write a run as SVG, PNG, text, HTML or JSON |
+//! | [`wire`], [`worker`] | the commands and views that the page and the engine exchange, and their server |
+//! | [`words`] | languages and localized text |
 //!
-//! The other re-exports exist for the tests and benchmarks, and may change.
+//! These modules and the items in the two examples keep working in later versions. All other items
+//! may change.
 //!
 //! # Crates
 //!
@@ -55,30 +72,20 @@
 //! | `page/` | the user interface, in Yew; it uses only `wire` and `draw` |
 //! | `web/` | entry points of the WebAssembly programs: page, embed and worker |
 
-pub use bivalent_history as history;
-pub use bivalent_playground::{export, worker};
-pub use bivalent_wire as wire;
-pub use bivalent_wire::{phrase, say, words};
+#[doc(inline)]
+pub use {
+    bivalent_engine::{check, run, sim},
+    bivalent_history as history,
+    bivalent_modelcheck::explore,
+    bivalent_playground as session,
+    bivalent_playground::{export, worker},
+    bivalent_wire as wire,
+    bivalent_wire::{phrase, say, words},
+};
 
-/// Opens runs, overlays and histories from links and files.
-pub mod session {
-    #[cfg(feature = "cli")]
-    pub use bivalent_playground::{
-        Cluster, EarlyStop, Network, ParallelOptions, ParallelResult, Reductions, SearchProgress,
-        SearchStrategy,
-    };
-    pub use bivalent_playground::{
-        Condition, ConditionError, ConditionFacts, Document, Link, LinkError, MAX_STEPS, OpenError,
-        RunFileError, SavedTreeError, Session, first_link, gallery, import, json, link_of, open,
-        open_at_link_step, open_at_start, open_leniently, plain_link, recent_events, restore, task,
-    };
-    #[cfg(feature = "cluster")]
-    pub use bivalent_playground::{DistributedSearch, VisitedSet, WorkItem};
-}
-
+// The tests and benchmarks use these.
 pub use bivalent_draw as draw;
-pub use bivalent_engine::{check, run, sim};
-pub use bivalent_modelcheck::{explore, flp};
+pub use bivalent_modelcheck::flp;
 pub use bivalent_overlay as overlay;
 #[cfg(feature = "cli")]
 pub use bivalent_playground::{exercises, lesson};
