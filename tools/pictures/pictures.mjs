@@ -120,7 +120,7 @@ function older(commit) {
     for (const name of readdirSync(target)) {
       if (["debug", "page", "release", "wasm32-unknown-unknown"].includes(name)) symlinkSync(join(target, name), join(tree, "target", name));
     }
-    execFileSync("bash", ["tools/build/dist.sh"], { cwd: tree, stdio: "inherit" });
+    execFileSync("make", ["dist"], { cwd: tree, stdio: "inherit" });
     renameSync(join(tree, "dist"), built);
   } finally {
     git("worktree", "remove", "--force", tree);
