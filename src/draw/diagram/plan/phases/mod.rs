@@ -11,7 +11,7 @@ use crate::scene::text::text_width;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::capitalize;
 use bivalent_wire::{
-    EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView, RunView,
+    Emphasis, EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView, RunView,
 };
 use evidence::Evidence;
 use std::collections::{BTreeMap, BTreeSet};
@@ -123,6 +123,12 @@ fn is_win(view: &RunView) -> bool {
     verdict.is_some_and(|it| it.is_solved && it.step == view.step)
 }
 
+/// Returns the last step that the verdict cites, while the view shows a violation.
+fn violating_step(view: &RunView) -> Option<u32> {
+    let is_shown = matches!(view.emphasis(), Some(Emphasis::Violation(_)));
+    view.failure().filter(|_| is_shown)?.witness.iter().copied().max()
+}
+
 pub fn arrange(
     run: DiagramInput<'_>,
     events: &[&EventView],
@@ -136,6 +142,7 @@ pub fn arrange(
         .or_else(equivocated)
         .or(focused)
         .or_else(|| named(run.view.script.attempt.as_deref()))
+        .or_else(|| instances.at(events, violating_step(run.view)?, false))
         .or_else(|| instances.at(events, run.view.step, true))
         .unwrap_or(0);
     let (name, figure) = instances.all.get(instance).copied().unwrap_or_default();
