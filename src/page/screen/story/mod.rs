@@ -27,7 +27,6 @@ use crate::figure::shared::ShownPictures;
 use crate::figure::story::use_story;
 use crate::figure::verdict_chip;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
-use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::shell::header::use_tab_title;
 use crate::shell::workbench_layout::LayoutProps;
@@ -89,8 +88,6 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
         }
         None => (Html::default(), views.clone()),
     };
-
-    use_scrolling_with_run(state.run_view().map(|run| run.step), figure.poster);
 
     let has_played = use_mut_ref(|| false);
     if is_run && story.is_none() {
@@ -169,21 +166,6 @@ pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
             }
         </main>
     }
-}
-
-/// Keeps the current step of a tall diagram in view, once the reader has left the opening step.
-/// Until then the title stays in view. Beside a second picture, scrolling would hide that one.
-#[hook]
-fn use_scrolling_with_run(step: Option<u32>, poster: Option<u32>) {
-    let linked_step = *use_memo((), |()| step);
-    let has_moved = use_mut_ref(|| false);
-
-    use_effect_with(step, move |step| {
-        *has_moved.borrow_mut() |= *step != linked_step && *step != poster;
-        if *has_moved.borrow() {
-            browser::scroll_to_selector(".card-picture:only-child .current-step", ".story");
-        }
-    });
 }
 
 /// Returns the figure's pictures. An overlay's route stands beside its ring, unless the link names views.
