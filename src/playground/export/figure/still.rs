@@ -307,7 +307,8 @@ impl<'a> Still<'a> {
         self.verdicts(corner, width - 2.0 * padding);
 
         let top = picture_top + f64::from(layout.size.1);
-        let number = self.film.caption_at(self.index).0;
+        // A caption's letter refers to the progress bar, which a poster lacks.
+        let number = self.film.caption_at(self.index).0.filter(|_| kind == StillKind::Frame);
         if let Some(number) = number {
             self.stop(Point::new(padding + 10.0, top + 15.0), number, true);
         }
