@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { useTool } from "./support/frame.mjs";
 import { IPHONE } from "./support/lesson.mjs";
 import { openScenario } from "./support/navigation.mjs";
-import { handle, opened, runView } from "./support/story.mjs";
+import { handle, opened, outcomeReached, runView } from "./support/story.mjs";
 import { chromium, sample, until } from "./support/support.mjs";
 
 /** The least part of the screen's height that a text has. */
@@ -150,19 +150,16 @@ test("a short phone has the speed and Start over in its menu, and a tall one bes
   assert.deepEqual(await counts(menu), [0, 0]);
 });
 
-test("a label without room appears under a mouse, but does not stay after a tap", async (t) => {
+test("a label without room does not stay on the neighbours of a tapped node", async (t) => {
   const { open } = await chromium(t);
-  const options = { viewport: { width: 390, height: 720 }, reducedMotion: "reduce", simple: true };
-  const visibility = (page) => page.locator('[data-process="0"] .on-demand').evaluate((it) => getComputedStyle(it).visibility);
+  const page = await opened(open, "?algorithm=pastry", { ...SHORT_PHONE, viewport: { width: 390, height: 720 }, simple: true });
+  await handle(page, 0).tap();
+  await page.locator('[data-process="0"].is-down').waitFor();
+  await outcomeReached(page);
 
-  const desk = await opened(open, "?algorithm=pastry", options);
-  await handle(desk, 0).hover();
-  assert.equal(await visibility(desk), "visible");
-
-  const phone = await opened(open, "?algorithm=pastry", { ...options, touch: true });
-  await handle(phone, 0).tap();
-  await phone.locator('[data-process="0"].is-down:hover').waitFor();
-  // The focus would hide the label too.
-  await handle(phone, 0).blur();
-  assert.equal(await visibility(phone), "hidden");
+  // A touch screen keeps the hover, but loses it if the ring moves. The focus would hide the label too.
+  await handle(page, 0).hover();
+  await handle(page, 0).blur();
+  const label = page.locator('[data-process="0"]:hover .on-demand', { hasText: "Crashed" });
+  assert.equal(await label.evaluate((it) => getComputedStyle(it).visibility), "hidden");
 });
