@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { MAX_SLIP, centreOf, click, drag, fingerStroke, mouseStroke, random, towards } from "./support/hand.mjs";
-import { IPHONE, LESSONS, beat, beats, part } from "./support/lesson.mjs";
+import { LESSONS, beat, beats, part } from "./support/lesson.mjs";
 import { FINGER, MOUSE, challengeOf, settle, win } from "./support/moves.mjs";
 import { closeShare, sharedText } from "./support/sharing.mjs";
 import { handle, menu, opened, outcomeReached, runView } from "./support/story.mjs";
 import { chromium, isDraft, ready, sample, until } from "./support/support.mjs";
 
 const DESK = { simple: true, reducedMotion: "reduce", viewport: { width: 1366, height: 768 } };
-const PHONE = { ...DESK, viewport: { width: 390, height: 664 }, ...IPHONE };
+const PHONE = { ...DESK, viewport: { width: 390, height: 664 }, touch: true };
 const HANDS = [
   { name: "mouse", device: DESK, input: MOUSE, stroke: mouseStroke },
   { name: "finger", device: PHONE, input: FINGER, stroke: fingerStroke },
