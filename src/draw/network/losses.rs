@@ -40,9 +40,6 @@ const MAX_LABELS: usize = 6;
 /// Higher counts are not exact, because a view counts only recent losses.
 const MAX_COUNT: u32 = 99;
 
-/// The most links whose losses a view lists: `MAX_LINKS` in `src/session/view/traffic.rs`.
-const MAX_LISTED_LINKS: usize = 24;
-
 /// The widest name of a message that a label repeats.
 const MAX_NAME_WIDTH: f64 = 56.0;
 
@@ -115,7 +112,7 @@ impl LossMark {
     fn text(&self, view: &RunView, language: Language) -> String {
         let (title, count, verb) = (&self.loss.title, self.loss.count, self.verb(language));
         if count > 1 {
-            let is_partial = count > MAX_COUNT || view.losses.len() >= MAX_LISTED_LINKS;
+            let is_partial = count > MAX_COUNT || view.losses.len() >= LossView::MAX_LINKS;
             let count = format!("{}{}", count.min(MAX_COUNT), if is_partial { "+" } else { "" });
             say!(language, "{count} {verb}", "{verb} {count} 条")
         } else if self.value.is_none() && bold_width(title, FONT_SIZE) <= MAX_NAME_WIDTH {

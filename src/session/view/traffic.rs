@@ -10,9 +10,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The number of recent steps whose losses are counted.
 const LOSS_STEPS: u32 = 2000;
 
-/// The maximum number of links whose losses a view lists.
-const MAX_LINKS: usize = 24;
-
 /// Returns the recent losses by link. A loss is forgotten when its receiver restarts, or when the
 /// crash or the cut that caused it ends. One at a crashed receiver counts only from the step `since` on.
 pub(super) fn losses(
@@ -44,7 +41,7 @@ pub(super) fn losses(
             if let Some(later) = losses.iter_mut().find(|loss| (loss.from, loss.to) == link) {
                 later.count += 1;
                 later.is_dropped &= is_dropped;
-            } else if losses.len() < MAX_LINKS {
+            } else if losses.len() < LossView::MAX_LINKS {
                 losses.push(LossView {
                     from: id.from.0,
                     to: to.0,

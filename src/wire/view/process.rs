@@ -212,3 +212,8 @@ pub struct LossView {
     /// The proposed value that it carried, if any.
     pub mark: Option<u32>,
 }
+
+impl LossView {
+    /// The maximum number of links whose losses a view lists.
+    pub const MAX_LINKS: usize = 24;
+}
