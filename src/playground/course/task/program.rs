@@ -69,6 +69,8 @@ struct Search {
     trial: Trial,
     start: Box<Session>,
     portfolio: SearchPortfolio,
+    /// True if the next round simulates slow messages.
+    awaits_delays: bool,
 }
 
 impl<'a> ProgramTask<'a> {
@@ -170,29 +172,31 @@ impl<'a> ProgramTask<'a> {
         start.assume(SearchAssumptions::of_task(self.faults));
         let portfolio = SearchPortfolio::new(SearchTarget::Violation, Some(self.faults))
             .with_max_searches(SEARCHES_PER_TASK_CHECK);
-        Ok(Search { trial, start, portfolio })
+        Ok(Search { trial, start, portfolio, awaits_delays: false })
     }
 
     /// Runs the next round of a search. Returns false if the search has ended.
-    fn run_round(&self, Search { trial, start, portfolio }: &mut Search) -> Result<bool, String> {
-        let language = self.language;
-        let Some((nth, round)) = portfolio.assign_next_search() else { return Ok(false) };
-        let searched = start.search(SearchTarget::Violation, round, language);
-        portfolio.record_result(nth, searched.map_err(|why| why.say(language).to_owned())?);
-
-        // The first round has no faults, and gives the shortest counterexamples. Delays mean nothing
-        // to a racing clock.
-        let is_due = nth == 0 && portfolio.counterexample().is_none();
-        if is_due && trial.world.kind != WorldKind::Racing && !portfolio.covers_all_delays() {
+    fn run_round(&self, search: &mut Search) -> Result<bool, String> {
+        let (Search { trial, start, portfolio, awaits_delays }, language) = (search, self.language);
+        if std::mem::take(awaits_delays) {
             let required: Vec<_> = self.condition.properties().collect();
             let result = start.driver().simulate_solution(&required, self.faults, language);
             portfolio.record_result(DELAY_ROUND, result);
+        } else {
+            let Some((nth, round)) = portfolio.assign_next_search() else { return Ok(false) };
+            let searched = start.search(SearchTarget::Violation, round, language);
+            portfolio.record_result(nth, searched.map_err(|why| why.say(language).to_owned())?);
+
+            // The first round has no faults, and gives the shortest counterexamples. Delays mean
+            // nothing to a racing clock.
+            *awaits_delays =
+                nth == 0 && trial.world.kind != WorldKind::Racing && !portfolio.covers_all_delays();
         }
         Ok(portfolio.counterexample().is_none())
     }
 
     /// Returns the refusal that a finished search supports, if any.
-    fn refute(&self, Search { trial, start, portfolio }: &Search) -> Option<Refusal> {
+    fn refute(&self, Search { trial, start, portfolio, .. }: &Search) -> Option<Refusal> {
         let language = self.language;
         let is_racing = trial.world.kind == WorldKind::Racing;
         match (portfolio.verdict(), portfolio.counterexample()) {
