@@ -410,10 +410,12 @@ fn checklist_of_a_program_describes_its_ordinary_run() {
     let all = exercises(Language::English);
     let task = &all.named("follow-the-message").expect("it exists").link;
     let right = include_str!("../../src/protocols/programs/lamport-clocks/program.py");
-    for (source, is_met) in [(starter_program(task), false), (right.to_owned(), true)] {
+    for (source, status) in
+        [(starter_program(task), VerdictStatus::Violated), (right.to_owned(), VerdictStatus::Holds)]
+    {
         let mut opened = Document::open(&program_link(&source)).expect("a valid link");
         let goals = checklist(task, &mut opened, Language::English).expect("a valid task").goals;
-        assert_eq!(goals[0].status == VerdictStatus::Holds, is_met);
+        assert_eq!(goals[0].status, status);
     }
 }
 

@@ -42,7 +42,15 @@ impl Condition {
 
     fn describe(&self, facts: &ConditionFacts, vocabulary: &Vocabulary) -> Vec<ChecklistItem> {
         let check = |clause: &Clause| {
-            let is_met = facts.holds(&clause.fact) != clause.negated;
+            let status = match &clause.fact {
+                fact if facts.holds(fact) != clause.negated => VerdictStatus::Holds,
+                Fact::Property(name, VerdictStatus::Holds)
+                    if facts.holds(&Fact::Property(name.clone(), VerdictStatus::Violated)) =>
+                {
+                    VerdictStatus::Violated
+                }
+                _ => VerdictStatus::Pending,
+            };
             let current = match &clause.fact {
                 Fact::Compare(Quantity::Number(_), _, quantity) | Fact::Compare(quantity, ..) => {
                     facts.value(quantity)
@@ -51,7 +59,7 @@ impl Condition {
             };
             ChecklistItem {
                 text: vocabulary.clause(clause),
-                status: if is_met { VerdictStatus::Holds } else { VerdictStatus::Pending },
+                status,
                 current: current.map(|value| u32::try_from(value).unwrap_or(u32::MAX)),
             }
         };
