@@ -24,7 +24,7 @@ test("only the full engine contains the interpreter and the model checker", (t) 
 
   // Panic messages name their source file.
   const full = engines.filter((name) => !small.includes(name));
-  for (const folder of ["src/language/interpreter", "src/modelcheck/explore"]) {
+  for (const folder of ["src/python/interpreter", "src/modelcheck/explore"]) {
     assert.deepEqual(engines.filter((name) => readFileSync(join(dist, name)).includes(folder)), full, folder);
   }
 });

@@ -1,5 +1,5 @@
 // @ts-check
-// The words of the language. A test in src/language compares them with the interpreter's.
+// The words of the language. A test in src/python compares them with the interpreter's.
 
 /** @param {string} text */
 const words = (text) => text.trim().split(/\s+/);

@@ -7,7 +7,7 @@ use super::process::ScriptProcess;
 use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use bivalent_language::{Problem, Program, Value};
+use bivalent_python::{Problem, Program, Value};
 use bivalent_wire::words::{Language, Phrase, list, verbatim};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;

@@ -5,7 +5,7 @@ use super::messages::Output;
 use super::process::ScriptProcess;
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use bivalent_language::Value;
+use bivalent_python::Value;
 use bivalent_wire::words::{Language, Phrase, verbatim};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;

@@ -7,7 +7,7 @@ use super::process::{Disk, ScriptProcess};
 use super::properties::is_exempt;
 use bivalent_engine::run::{Cause, KeyStep, Step, Trace, Trigger};
 use bivalent_engine::sim::ProcessId;
-use bivalent_language::{
+use bivalent_python::{
     Diagnostic, Effect, Faults, FlowEvent, FlowGraph, KeyEvent, Process, Program, Stimulus, Witness,
 };
 use bivalent_wire::property::{AGREEMENT, NO_ERRORS, VALIDITY};

@@ -10,7 +10,7 @@ use bivalent_engine::check::{
 use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of,
 };
-use bivalent_language::{Count, Problem, Program};
+use bivalent_python::{Count, Problem, Program};
 use bivalent_wire::property::{AGREEMENT, TERMINATION, VALIDITY};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};

@@ -5,7 +5,7 @@ use super::process::ScriptProcess;
 use super::properties::{describe_diagnostic, quoted_title};
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId};
-use bivalent_language::{Assertion, Diagnostic, Process, Program};
+use bivalent_python::{Assertion, Diagnostic, Process, Program};
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::words::{Language, Phrase, list, verbatim};
 use bivalent_wire::{phrase, say};

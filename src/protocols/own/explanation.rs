@@ -1,7 +1,7 @@
 //! The sentences that explain a program's violation.
 
 use bivalent_engine::sim::ProcessId;
-use bivalent_language::{Comparison, Finding, FlowEvent, Message, Value, Witness, answered_kind};
+use bivalent_python::{Comparison, Finding, FlowEvent, Message, Value, Witness, answered_kind};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list, verbatim};
 use std::collections::BTreeSet;

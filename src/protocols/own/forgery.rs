@@ -3,7 +3,7 @@
 
 use super::messages::{InternedName, Message};
 use bivalent_engine::sim::{ForgeError, MessageField};
-use bivalent_language::Value;
+use bivalent_python::Value;
 use std::sync::Arc;
 
 /// The maximum number of fields of a message, and of numbers in one field, that can be forged. Each

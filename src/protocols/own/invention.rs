@@ -5,7 +5,7 @@
 
 use super::forgery::map_leaves;
 use super::message_syntax;
-use bivalent_language::{Effect, Message, Process, Stimulus, Storage, Value, operation_count};
+use bivalent_python::{Effect, Message, Process, Stimulus, Storage, Value, operation_count};
 use std::collections::{BTreeSet, VecDeque};
 
 /// The limits of a sample run.

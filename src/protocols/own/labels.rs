@@ -6,7 +6,7 @@ use super::process::ScriptProcess;
 use super::program::{identifier_title, title};
 use bivalent_engine::check::ReadWriteEvent;
 use bivalent_engine::run::{Step, Trigger};
-use bivalent_language::{AwaitTimer, Program};
+use bivalent_python::{AwaitTimer, Program};
 use bivalent_wire::words::{Language, Phrase, join_chinese, verbatim};
 use bivalent_wire::{EventLabel, say};
 

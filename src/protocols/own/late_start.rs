@@ -6,7 +6,7 @@
 
 use super::process::ScriptProcess;
 use bivalent_engine::run::Parameter;
-use bivalent_language::{Effect, Reaction, Stimulus};
+use bivalent_python::{Effect, Reaction, Stimulus};
 use bivalent_wire::phrase;
 use bivalent_wire::what_if::WhatIf;
 

@@ -4,7 +4,7 @@
 //! request and the reply of a call end with its number, as in `get.call-0`.
 
 use super::messages::Message;
-use bivalent_language::{self as language, Program, Value};
+use bivalent_python::{self as language, Program, Value};
 use std::str::Split;
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! The messages, timers, inputs, outputs and interned names of user-written programs.
 
 use bivalent_engine::check::{ConsensusEvent, ReadWriteEvent, StampedEvent};
-use bivalent_language::{self as language, Diagnostic, Program, TimerKeys, Value};
+use bivalent_python::{self as language, Diagnostic, Program, TimerKeys, Value};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::fmt;

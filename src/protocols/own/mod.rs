@@ -1,4 +1,4 @@
-//! User-written protocols, in the language of [`bivalent_language`].
+//! User-written protocols, in the language of [`bivalent_python`].
 //!
 //! The program is stored in the scenario URL as the parameter `code`, so it can be run, branched,
 //! model checked and shared like any built-in protocol. The manual is `docs/own-protocol.md`.
@@ -50,7 +50,7 @@ use bivalent_engine::run::{
     SettingError, StateEntry, Step, TextSyntax, Trace,
 };
 use bivalent_engine::sim::{GlobalState, Process, ProcessId};
-use bivalent_language::{self as language, Quorum, Storage, Waiting};
+use bivalent_python::{self as language, Quorum, Storage, Waiting};
 use bivalent_wire::fragment::unpack;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, VERBATIM_MARK, verbatim};
@@ -66,7 +66,7 @@ use properties::{UserProperty, describe_diagnostic};
 use std::collections::BTreeSet;
 
 pub use assumptions::{changed_assumption, scenario_of};
-pub use bivalent_language::{
+pub use bivalent_python::{
     Value as ProgramValue, Wait, in_language as source_in_language, operation_count,
 };
 pub use labels::label_of_ignored;
@@ -302,7 +302,7 @@ pub fn waits_for_conditions(code: &str) -> bool {
 }
 
 /// Returns the declarations of a user-written program, or `None` if it has errors.
-pub fn declarations(code: &str) -> Option<bivalent_language::Declarations> {
+pub fn declarations(code: &str) -> Option<bivalent_python::Declarations> {
     load_program(code).program.as_ref().ok().map(|program| program.declarations.clone())
 }
 

@@ -5,7 +5,7 @@ use super::properties::quoted_title;
 use super::script_of;
 use crate::AnyProcess;
 use bivalent_engine::sim::{Engine, Process};
-use bivalent_language::{Assertion, Difference};
+use bivalent_python::{Assertion, Difference};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Observations, RunWarning, UnreachedAssertion};
 use std::collections::BTreeSet;

@@ -14,7 +14,7 @@ use bivalent_engine::sim::{
     Context, Digest, EffectSource, Effects, ForgeError, GlobalState, LocalState, MessageField,
     Process, ProcessId, ProcessSet, StateSize, SystemModel, Time,
 };
-use bivalent_language::{self as language, AwaitTimer, Effect, Program, Reaction, Stimulus};
+use bivalent_python::{self as language, AwaitTimer, Effect, Program, Reaction, Stimulus};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use std::hash::{Hash, Hasher};

@@ -3,7 +3,7 @@
 
 use super::messages::InternedName;
 use bivalent_engine::run::{InputSpec, Parameter};
-use bivalent_language::{self as language, Diagnostic, Program, Value, Variable};
+use bivalent_python::{self as language, Diagnostic, Program, Value, Variable};
 use bivalent_wire::fragment::unpack;
 use bivalent_wire::words::{Language, Phrase, join_chinese};
 use bivalent_wire::{DiagnosticView, ParameterGroup, phrase, say};

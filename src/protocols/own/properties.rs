@@ -6,7 +6,7 @@ use super::process::ScriptProcess;
 use super::{diagnostic_view, truncated};
 use bivalent_engine::check::{GoalKind, Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use bivalent_language::{
+use bivalent_python::{
     Diagnostic, Faults, FlowGraph, Process, Program, ProgramProperty, TemporalOperator,
     TruthValues, Value, translation,
 };

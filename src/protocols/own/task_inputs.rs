@@ -8,7 +8,7 @@ use bivalent_engine::run::{
     option_names,
 };
 use bivalent_engine::sim::{ProcessId, Time};
-use bivalent_language::{Clock, SuppliedInputs};
+use bivalent_python::{Clock, SuppliedInputs};
 use bivalent_wire::phrase;
 
 pub const TASK_PROPOSALS: Parameter = Parameter::new_text(

@@ -3,7 +3,7 @@
 use super::messages::Message;
 use super::process::ScriptProcess;
 use bivalent_engine::sim::ProcessId;
-use bivalent_language::{self as language, Wait};
+use bivalent_python::{self as language, Wait};
 
 /// Returns the waits for locks that can never end. `in_transit` has each message after its sender
 /// and its receiver.

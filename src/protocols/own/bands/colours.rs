@@ -4,7 +4,7 @@ use super::arrows::Label;
 use super::segments::Segment;
 use super::subject::Subject;
 use super::writing::{Identity, Word};
-use bivalent_language::Value;
+use bivalent_python::Value;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::{BandSegment, BandToken, MessageTokens, TokenChange, TokenForm};
 use std::collections::BTreeSet;

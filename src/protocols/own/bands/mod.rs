@@ -13,7 +13,7 @@ mod writing;
 
 use super::messages::Message;
 use super::process::ScriptProcess;
-use bivalent_language::{Process, Value};
+use bivalent_python::{Process, Value};
 use bivalent_wire::words::Language;
 use bivalent_wire::{BandFailure, ProcessStatus, TimerMark, ValueBands};
 use colours::Palette;

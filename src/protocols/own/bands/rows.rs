@@ -2,7 +2,7 @@
 //! its cell, these are the ones to show.
 
 use super::Recording;
-use bivalent_language::{Families, Family, FamilyPart, Value};
+use bivalent_python::{Families, Family, FamilyPart, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 

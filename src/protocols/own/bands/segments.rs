@@ -3,7 +3,7 @@
 use super::writing::{Identity, Word, Writer};
 use super::{Failure, RecordedState, Recording};
 use crate::own::picture::{badge, is_leader};
-use bivalent_language::{Storage, Value};
+use bivalent_python::{Storage, Value};
 use bivalent_wire::words::verbatim;
 use bivalent_wire::{ProcessStatus, TokenChange, TokenForm, say};
 

@@ -7,7 +7,7 @@
 use super::rows::ChangingFields;
 use super::{Failure, RecordedState, Recording};
 use crate::own::properties::is_exempt;
-use bivalent_language::{
+use bivalent_python::{
     Families, Family, Faults, FlowGraph, Program, ProgramProperty, Shown, Value,
 };
 use std::collections::BTreeSet;

@@ -4,7 +4,7 @@ use super::rows::{Field, fields};
 use super::subject::Subject;
 use crate::own::picture::label_of;
 use crate::own::truncated;
-use bivalent_language::{Family, FamilyPart, HeldLock, Value};
+use bivalent_python::{Family, FamilyPart, HeldLock, Value};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, VALUE_MARK, verbatim};
 use bivalent_wire::{BandToken, TokenForm, say};

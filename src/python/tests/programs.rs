@@ -1,7 +1,7 @@
 //! Tests that the built-in examples are correct and that their exercises are not.
 
 use crate::harness::{Simulator, example_source, exercise_source, library_names};
-use bivalent_language::{Process, Quorum, Stimulus};
+use bivalent_python::{Process, Quorum, Stimulus};
 use bivalent_testing::sample_size;
 
 #[test]
@@ -198,7 +198,7 @@ fn editor_and_manual_list_every_built_in_name() {
         let missing: Vec<&str> = library_names().filter(|name| !words.contains(name)).collect();
         assert_eq!(missing, [""; 0]);
     }
-    for (subject, _, options) in bivalent_language::DECLARATION_SUBJECTS {
+    for (subject, _, options) in bivalent_python::DECLARATION_SUBJECTS {
         assert!(editor.contains(&format!("{subject}: {options:?},")), "{subject}");
     }
 }

@@ -1,7 +1,7 @@
 //! Tests the errors, warnings and lines of programs that await. `cpython` tests their meaning.
 
 use crate::harness::format_diagnostics;
-use bivalent_language::{Effect, Message, Process, Stimulus, Value, compile};
+use bivalent_python::{Effect, Message, Process, Stimulus, Value, compile};
 
 /// Returns a program whose `on_start` has this body from line 2 on, with a handler and helpers.
 fn program(body: &str) -> String {

@@ -2,7 +2,7 @@
 //! programs and their schedules, runs them, and describes the format of its output. `tasks.py` does
 //! the same for locks and tasks, in asyncio's event loop.
 
-use bivalent_language::{Effect, Message, Process, Stimulus, TimerKeys, Value, compile};
+use bivalent_python::{Effect, Message, Process, Stimulus, TimerKeys, Value, compile};
 use std::process::Command;
 use std::sync::Arc;
 

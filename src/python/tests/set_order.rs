@@ -1,6 +1,6 @@
 //! Tests that a result which depends on the order of a set gets a warning, and no other does.
 
-use bivalent_language::{Effect, Faults, Process, Stimulus, compile};
+use bivalent_python::{Effect, Faults, Process, Stimulus, compile};
 
 const HEAD: &str = "trace = ''
 last = None

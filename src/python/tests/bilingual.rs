@@ -1,6 +1,6 @@
 //! Tests the choice of one language in comments and strings.
 
-use bivalent_language::in_language;
+use bivalent_python::in_language;
 use bivalent_wire::words::Language::{Chinese, English};
 
 #[test]

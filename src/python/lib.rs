@@ -9,7 +9,7 @@
 //! In an `async def`, `await call(to, "KIND", ...)` sends a message and waits for the result of its handler.
 //!
 //! ```
-//! use bivalent_language::{Effect, Process, Stimulus, compile};
+//! use bivalent_python::{Effect, Process, Stimulus, compile};
 //!
 //! let program = compile(
 //!     "seen: disk = 0\n\
@@ -28,7 +28,7 @@
 //! let received = receiver.react(Stimulus::Receive(0, message.clone()));
 //! assert_eq!(received.effects, [Effect::Persist(receiver.disk())]);
 //! assert_eq!(received.lines, Some((6, 7)));
-//! # Ok::<(), Vec<bivalent_language::Diagnostic>>(())
+//! # Ok::<(), Vec<bivalent_python::Diagnostic>>(())
 //! ```
 //!
 //! # Version 1

@@ -1,6 +1,6 @@
 //! Tests each kind of difference from Python: its warning, and that following its advice works.
 
-use bivalent_language::{Process, Stimulus, compile, in_language};
+use bivalent_python::{Process, Stimulus, compile, in_language};
 use bivalent_wire::words::Language;
 use std::path::Path;
 

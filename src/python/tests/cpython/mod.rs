@@ -5,7 +5,7 @@ mod edges;
 mod sharing;
 
 use crate::harness::format_diagnostics;
-use bivalent_language::{Process, Stimulus, Value, compile};
+use bivalent_python::{Process, Stimulus, Value, compile};
 
 /// Returns the `repr` of an expression's value, or `error` after a runtime error.
 fn evaluate(expression: &str) -> String {

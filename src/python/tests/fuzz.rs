@@ -3,7 +3,7 @@
 use crate::harness::{
     EXAMPLES, body_diagnostics, example_source, format_diagnostics, library_names,
 };
-use bivalent_language::{
+use bivalent_python::{
     Faults, FlowGraph, MAX_MEMORY, Message, Process, Program, Shown, Stimulus, Value, compile,
 };
 use bivalent_testing::sample_size;

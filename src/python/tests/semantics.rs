@@ -1,7 +1,7 @@
 //! Tests the semantics that CPython cannot confirm: the differences, and the effects.
 
 use crate::harness::{Simulator, body_diagnostics, format_diagnostics};
-use bivalent_language::{Effect, Faults, Process, Stimulus, compile, operation_count};
+use bivalent_python::{Effect, Faults, Process, Stimulus, compile, operation_count};
 use std::path::Path;
 
 /// The differences that the manual lists.

@@ -1,7 +1,7 @@
 //! Checks that programs that share and change objects compute what CPython computes. `sharing.py`
 //! generates the programs and runs them.
 
-use bivalent_language::{Effect, Process, Stimulus, Value, compile};
+use bivalent_python::{Effect, Process, Stimulus, Value, compile};
 use std::process::Command;
 
 /// The number of predefined variables, which come first.

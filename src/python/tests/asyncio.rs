@@ -2,7 +2,7 @@
 //! of execution with asyncio's.
 
 use crate::harness::format_diagnostics;
-use bivalent_language::{Effect, Process, Stimulus, compile};
+use bivalent_python::{Effect, Process, Stimulus, compile};
 
 /// Returns a program whose `on_start` has this body from line 2 on.
 fn program(body: &str) -> String {

@@ -2,7 +2,7 @@
 //! them, and records CPython's results.
 
 use crate::harness::library_names;
-use bivalent_language::{Process, Stimulus, Value, compile};
+use bivalent_python::{Process, Stimulus, Value, compile};
 
 const CASES: &str = include_str!("edges.golden");
 

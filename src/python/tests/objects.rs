@@ -1,7 +1,7 @@
 //! Tests what CPython cannot confirm about objects: copies, limits, and the equality of states.
 
 use crate::harness::{body_diagnostics, format_diagnostics};
-use bivalent_language::{Effect, Message, Process, Stimulus, Value, compile};
+use bivalent_python::{Effect, Message, Process, Stimulus, Value, compile};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 fn new_process(source: &str) -> Process {

@@ -1,6 +1,6 @@
 //! Tests what a restart restores, and the warnings about variables on disk.
 
-use bivalent_language::{Process, Stimulus, Value, compile};
+use bivalent_python::{Process, Stimulus, Value, compile};
 
 /// Returns a process that has handled the input `go`.
 fn after_go(source: &str, settings: &[Value]) -> Process {

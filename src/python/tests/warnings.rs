@@ -1,7 +1,7 @@
 //! Tests the warnings about properties that check nothing, and about differences from Python.
 
 use crate::harness::{EXAMPLES, example_source};
-use bivalent_language::{Faults, Process, compile};
+use bivalent_python::{Faults, Process, compile};
 
 fn find_warnings(source: &str) -> String {
     let program = compile(source).expect("a warning does not reject the program");

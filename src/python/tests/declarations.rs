@@ -1,7 +1,7 @@
 //! Tests of declarations, fault attributes, client operations and keyed timers.
 
 use crate::harness::format_diagnostics;
-use bivalent_language::{
+use bivalent_python::{
     Count, CrashModel, Effect, Faults, Problem, Process, Stimulus, Value, compile,
 };
 use bivalent_wire::words::Language;

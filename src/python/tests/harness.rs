@@ -1,6 +1,6 @@
 //! Test helpers: a minimal simulator for programs, and formatted diagnostics.
 
-use bivalent_language::{
+use bivalent_python::{
     Diagnostic, Effect, Faults, Message, Process, Stimulus, Value, compile, in_language,
 };
 use bivalent_wire::words::Language;
