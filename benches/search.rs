@@ -17,8 +17,8 @@
 mod variants;
 
 use bivalent::explore::{FaultCounts, ModelChecker, Reductions, SearchStatus};
-use bivalent::protocols::own;
 use bivalent::protocols::paxos::Paxos;
+use bivalent::protocols::python;
 use bivalent::run::{Protocol, Scenario, TimeMachine};
 use bivalent::session::link_of;
 use bivalent::wire::SearchTarget;
@@ -260,18 +260,18 @@ fn compare_sequential_searches() {
 fn program_arguments(source: &str, options: &str) -> String {
     let lines: Vec<_> = source.lines().filter(|it| !it.starts_with("processes:")).collect();
     let source = lines.join("\n") + "\nprocesses: assume = 5\n";
-    let link = link_of(own::scenario_of(&source).expect("it fits in a link"));
+    let link = link_of(python::scenario_of(&source).expect("it fits in a link"));
     format!("{link} --crashes 1 {options}")
 }
 
 fn compare_declared_searches() {
     print_heading("Reliable broadcast as a program, with liveness, on two threads");
-    let broadcast = include_str!("../src/protocols/programs/reliable-broadcast/program.py");
+    let broadcast = include_str!("../src/protocols/cases/reliable-broadcast/program.py");
     for (name, options) in [("no reduction", "--reduce none"), ("merged", "--reduce merging")] {
         explore(&program_arguments(broadcast, options), 1, 2).print(name);
     }
     // Processes divide only a search for safety violations.
-    let flooding = include_str!("../src/protocols/programs/flooding/program.py");
+    let flooding = include_str!("../src/protocols/cases/flooding/program.py");
     let arguments = program_arguments(flooding, "--reduce merging --property agreement");
     compare_workers("Flooding consensus as a program, with merging", &arguments, false);
 }

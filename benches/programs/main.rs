@@ -15,7 +15,7 @@ mod designs;
 mod schedule;
 mod spin;
 
-use bivalent::protocols::own;
+use bivalent::protocols::python;
 use bivalent::session::{self, Session, link_of};
 use bivalent::wire::SearchTarget;
 use bivalent::wire::search::schedule::SearchPortfolio;
@@ -126,10 +126,10 @@ fn link(folder: &Path, file: &str, parameters: &str) -> Option<String> {
     let source = fs::read_to_string(folder.join(file)).expect("a readable program");
     let declarations = DECLARATIONS.iter().find(|(start, _)| file.starts_with(start));
     let source = format!("{source}\n{}\n", declarations.expect("a known algorithm").1);
-    if !own::compile_errors(&source, Language::English).is_empty() {
+    if !python::compile_errors(&source, Language::English).is_empty() {
         return None;
     }
-    let mut scenario = own::scenario_of(&source).expect("a program that fits in a link");
+    let mut scenario = python::scenario_of(&source).expect("a program that fits in a link");
     for (name, value) in parameters.split('&').filter_map(|field| field.split_once('=')) {
         scenario.set(name, value).expect("a valid parameter");
     }

@@ -3,7 +3,7 @@
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::exercises::exercises;
 use bivalent_playground::gallery;
-use bivalent_protocols::programs::{CASES, Case};
+use bivalent_protocols::cases::{CASES, Case};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip};
 use bivalent_wire::{ExerciseList, ExerciseTopic, ExerciseView, ProtocolView, ScenarioView};

@@ -10,7 +10,7 @@ use bivalent_playground::export::{
 };
 use bivalent_playground::notation::fences::Fence;
 use bivalent_playground::{Link, link_of, main_blocks};
-use bivalent_protocols::own::{compile_errors, compile_warnings, scenario_of};
+use bivalent_protocols::python::{compile_errors, compile_warnings, scenario_of};
 use bivalent_wire::block::{Block, BlockError, FixComment, is_bare_program, starts_function};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::say;

@@ -15,7 +15,7 @@ const REQUIRED_FILES: [&str; 3] = ["program.py", "en.md", "zh-Hans.md"];
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Entry {
-    /// A group of `src/protocols/programs/groups.toml`.
+    /// A group of `src/protocols/cases/groups.toml`.
     pub group: String,
     /// The place in the group. Lower positions come first.
     pub position: u32,
@@ -169,10 +169,10 @@ pub fn cases_to_rust(root: &Path) -> Result<String, Error> {
         let Some(group) = groups.iter().position(|group| group.name == entry.group) else {
             return Err(Error::new(&path, format!("there is no group `{}`", entry.group)));
         };
-        let (program, fields) = (included(&format!("programs/{name}/program.py")), entry.to_rust());
-        let [en, zh] = ["en", "zh-Hans"].map(|tag| included(&format!("programs/{name}/{tag}.md")));
+        let (program, fields) = (included(&format!("cases/{name}/program.py")), entry.to_rust());
+        let [en, zh] = ["en", "zh-Hans"].map(|tag| included(&format!("cases/{name}/{tag}.md")));
         let exercise = folder.join(EXERCISE).is_file();
-        let exercise = option(exercise.then(|| included(&format!("programs/{name}/{EXERCISE}"))));
+        let exercise = option(exercise.then(|| included(&format!("cases/{name}/{EXERCISE}"))));
         let texts = format!("article: Phrase {{ en: {en}, zh: {zh} }}, exercise: {exercise}");
         let case = format!("Case {{ name: {name:?}, program: {program}, {texts}, {fields} }}");
         cases.push(((group, entry.position), case));

@@ -11,7 +11,7 @@ use crate::gallery::{
 };
 use crate::lesson::ParsedLesson;
 use crate::parts::EngineTable;
-use bivalent_protocols::programs::{CASES, Case, GROUPS};
+use bivalent_protocols::cases::{CASES, Case, GROUPS};
 use bivalent_wire::block::{Block, fenced};
 use bivalent_wire::catalog::CaseBlock;
 use bivalent_wire::what_if::WhatIf;

@@ -12,7 +12,7 @@ use crate::parts::{HISTORIES, OVERLAYS, RUNS};
 use crate::{Condition, Document, Link, OpenError, Session, gallery, task, what_if};
 use bivalent_engine::run::RunError;
 use bivalent_history::lab;
-use bivalent_protocols::own::compile_errors;
+use bivalent_protocols::python::compile_errors;
 use bivalent_wire::DiagnosticView;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::overlay::OverlayCommand;

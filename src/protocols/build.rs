@@ -10,10 +10,10 @@ use bivalent_content::screen::Screen;
 use bivalent_content::{Content, folders_with, generate, read, translate};
 
 fn main() {
-    translate::<Groups>("programs/groups.toml", "case_groups.rs");
+    translate::<Groups>("cases/groups.toml", "case_groups.rs");
     translate::<Ladders>("ladders.toml", "ladders.rs");
     translate::<Challenges>("challenges.toml", "challenges.rs");
-    generate("programs", "cases.rs", cases_to_rust);
+    generate("cases", "cases.rs", cases_to_rust);
     generate("", "content.rs", |root| {
         let mut source = String::new();
         for name in folders_with(root, "scenarios.toml")? {

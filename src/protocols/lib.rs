@@ -9,6 +9,7 @@
 mod any;
 pub mod attempts;
 pub mod ben_or;
+pub mod cases;
 pub mod chandra_toueg;
 pub mod chord;
 pub mod commit;
@@ -21,14 +22,13 @@ pub mod memory;
 pub mod multi_paxos;
 pub mod mutual_exclusion;
 pub mod one_hop;
-pub mod own;
 pub mod pastry;
 pub mod paxos;
 pub mod pbft;
 pub mod peers;
 pub mod physical_clocks;
 pub mod primary_backup;
-pub mod programs;
+pub mod python;
 pub mod raft;
 pub mod register;
 pub mod ring;
@@ -98,7 +98,7 @@ registry! {
     pastry::Pastry Arc Inline Pastry,
     one_hop::OneHop Arc Inline Pastry,
     kademlia::Kademlia Arc Inline Chord,
-    own::Own Arc Inline,
+    python::Python Arc Inline,
 }
 
 impl AnyProtocol {

@@ -2,7 +2,7 @@
 
 use crate::OpenRun;
 use bivalent_engine::sim::{FailureModel, Process, ProcessId};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
@@ -12,7 +12,7 @@ impl OpenRun {
         let engine = self.tree.current_run().engine();
         let configuration = engine.configuration();
         // In an overlay, a node that may not crash has merely not joined yet.
-        let is_program = own::is_user_program(self.scenario());
+        let is_program = python::is_user_program(self.scenario());
         let is_exempt = |p: &ProcessId| {
             let is_declared = is_program && !configuration.state_of(*p).process.may_crash();
             is_declared || engine.failure_model_of(*p) == FailureModel::Correct

@@ -3,7 +3,7 @@
 use crate::OpenRun;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, RunState, TimeMachine};
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::property::{is_assumption, main_properties};
 
 /// A property that has failed, and the step at which it did.
@@ -62,7 +62,7 @@ impl Failure {
     /// Returns the liveness property of a user's program that is false, if the run has ended.
     pub fn missed_goal(machine: &TimeMachine<AnyProtocol>) -> Option<Self> {
         let has_ended = machine.is_over() && machine.engine().is_quiescent() && machine.step() > 0;
-        if !has_ended || machine.protocol().info().name != own::ABOUT.name {
+        if !has_ended || machine.protocol().info().name != python::ABOUT.name {
             return None;
         }
         let property = machine.state().monitors().iter().position(|monitor| {

@@ -36,7 +36,7 @@
 use crate::link::{Link, LinkError};
 use crate::{LoadError, OpenRun, open_at_link_step};
 use bivalent_history::FileKind;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::fragment::FragmentError;
 use bivalent_wire::words::Language;
@@ -287,7 +287,7 @@ fn to_link(stored: &ScenarioJson) -> Result<Link, LinkError> {
     let mut fields: Vec<(&str, String)> =
         stored.parameters.iter().map(|(name, value)| (name.as_str(), value.clone())).collect();
     // The program comes first, because it defines which other parameters exist.
-    fields.compact_sort_by_key(|(name, _)| *name != own::CODE.name);
+    fields.compact_sort_by_key(|(name, _)| *name != python::CODE.name);
     fields.extend(stored.name.iter().map(|name| ("name", name.clone())));
     fields.push(("do", stored.r#do.join(";")));
     fields.push(("at", stored.at.to_string()));

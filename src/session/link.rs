@@ -28,7 +28,7 @@ use bivalent_engine::run::{
     Scenario, ScenarioError, letter_for_verb, verb_for_letter,
 };
 use bivalent_history::lab;
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
 use bivalent_wire::overlay::OVERLAY_NAMES;
@@ -376,7 +376,7 @@ fn parse_step(field: &'static str, text: &str) -> Result<u32, LinkError> {
 
 /// Returns the URL fragment that opens a built-in scenario at step 0.
 pub fn built_in_link(built_in: &BuiltInScenario, language: Language) -> String {
-    let scenario = own::in_language(&built_in.scenario, language);
+    let scenario = python::in_language(&built_in.scenario, language);
     built_in_link_at(&BuiltInScenario { scenario, ..built_in.clone() }, 0)
 }
 

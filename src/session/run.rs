@@ -16,7 +16,7 @@ use bivalent_engine::run::{
     InputError, Intervention, MAX_STEPS, Protocol, RunError, RunTree, Scenario,
 };
 use bivalent_engine::sim::{Action, Configuration, MessageId};
-use bivalent_protocols::{AnyProcess, AnyProtocol, own};
+use bivalent_protocols::{AnyProcess, AnyProtocol, python};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::pack;
 use bivalent_wire::identifiers::{ADD_NODE, IDENTIFIERS};
@@ -239,7 +239,7 @@ impl OpenRun {
     /// impossible.
     pub fn set_source_code(&mut self, source: &str) -> Result<(), RunError> {
         let step = self.current_step();
-        self.set(own::CODE.name, &pack(source))?;
+        self.set(python::CODE.name, &pack(source))?;
         self.seek(step);
         Ok(())
     }

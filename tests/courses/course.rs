@@ -301,7 +301,7 @@ fn new_task_gets_the_worlds_that_its_solution_passes() {
 #[test]
 #[ignore = "more"]
 fn solution_with_one_proposer_is_told_who_does_not_propose() {
-    let right = include_str!("../../src/protocols/programs/paxos/program.py");
+    let right = include_str!("../../src/protocols/cases/paxos/program.py");
     let source = right.replace("if decided is None:", "if decided is None and me == 0:");
     let why = grade("write-the-acceptor", &source).refused.unwrap_or_default();
     assert!(why.contains("p1 did not reach a call of `propose`"), "{why}");
@@ -310,7 +310,7 @@ fn solution_with_one_proposer_is_told_who_does_not_propose() {
 #[test]
 #[ignore = "more"]
 fn proposals_that_differ_only_between_runs_do_not_count() {
-    let source = include_str!("../../src/protocols/programs/paxos/exercise.py")
+    let source = include_str!("../../src/protocols/cases/paxos/exercise.py")
         .replace("if decided is None:", "if decided is None and me == 0:")
         .replace("propose(me + 1)", "propose(proposed or choice([1, 2]))");
     let why = grade("write-the-acceptor", &source).refused.unwrap_or_default();
@@ -320,7 +320,7 @@ fn proposals_that_differ_only_between_runs_do_not_count() {
 #[test]
 #[ignore = "more"]
 fn commit_protocol_may_abort_after_a_deadline_but_not_commit() {
-    let starter = include_str!("../../src/protocols/programs/two-phase-commit/exercise.py");
+    let starter = include_str!("../../src/protocols/cases/two-phase-commit/exercise.py");
     for deadline in [500, 2_000, 5_000, 60_000, 600_000] {
         let rule = format!("len(votes) == n or len(votes) >= majority and now() > {deadline}");
         let commits =
@@ -349,7 +349,7 @@ fn supplied_proposals_keep_the_text_and_end_with_its_next_edit() {
 
 #[test]
 fn total_order_solution_must_deliver_the_requested_messages() {
-    let right = include_str!("../../src/protocols/programs/lamport-order/program.py");
+    let right = include_str!("../../src/protocols/cases/lamport-order/program.py");
     let changed = |old: &str, new: &str| {
         assert!(right.contains(old), "{old}");
         right.replace(old, new)
@@ -371,7 +371,7 @@ fn total_order_solution_must_deliver_the_requested_messages() {
 #[test]
 #[ignore = "more"]
 fn right_commit_protocol_counts_with_fixed_votes_or_with_a_timeout() {
-    let right = include_str!("../../src/protocols/programs/two-phase-commit/program.py");
+    let right = include_str!("../../src/protocols/cases/two-phase-commit/program.py");
     let fixed_votes = right.replace("choice([0, 1]) if may_veto else 1", "1");
     let named_vote = fixed_votes.replace("propose(1)", "vote = 1\n        propose(vote)");
     let impatient = right.replace(
@@ -390,7 +390,7 @@ fn right_commit_protocol_counts_with_fixed_votes_or_with_a_timeout() {
 #[test]
 #[ignore = "more"]
 fn hybrid_clock_counts_as_a_lamport_clock() {
-    let right = include_str!("../../src/protocols/programs/lamport-clocks/program.py");
+    let right = include_str!("../../src/protocols/cases/lamport-clocks/program.py");
     let source = right.replace("max(clock, number) + 1", "max(clock + 1, number + 1, now())");
     assert_ne!(source, right);
     assert_eq!(grade("follow-the-message", &source).refused, None);
@@ -399,7 +399,7 @@ fn hybrid_clock_counts_as_a_lamport_clock() {
 #[test]
 #[ignore = "slow"]
 fn total_order_solution_may_deliver_texts() {
-    let right = include_str!("../../src/protocols/programs/lamport-order/program.py");
+    let right = include_str!("../../src/protocols/cases/lamport-order/program.py");
     let source = right.replace("deliver(first[2])", "deliver(f\"p{first[1]} says {first[2]}\")");
     assert_ne!(source, right);
     assert_eq!(grade("same-order-for-everybody", &source).refused, None);
@@ -409,7 +409,7 @@ fn total_order_solution_may_deliver_texts() {
 fn checklist_of_a_program_describes_its_ordinary_run() {
     let all = exercises(Language::English);
     let task = &all.named("follow-the-message").expect("it exists").link;
-    let right = include_str!("../../src/protocols/programs/lamport-clocks/program.py");
+    let right = include_str!("../../src/protocols/cases/lamport-clocks/program.py");
     for (source, status) in
         [(starter_program(task), VerdictStatus::Violated), (right.to_owned(), VerdictStatus::Holds)]
     {

@@ -94,7 +94,7 @@ fn replace_word(text: &str, old: &str, new: &str) -> String {
 
 /// Returns the starter (`exercise`) or the solution (`program`) in a folder of shipped programs.
 pub fn shipped_program(folder: &str, file: &str) -> String {
-    let path = format!("{}/src/protocols/programs/{folder}/{file}.py", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/src/protocols/cases/{folder}/{file}.py", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(&path).expect(&path)
 }
 

@@ -1,7 +1,7 @@
 //! Tests bare programs, and the check that the editor runs on its text.
 
 use bivalent::export::{fix_verdicts, resolve_block};
-use bivalent::protocols::programs::{CASES, Case};
+use bivalent::protocols::cases::{CASES, Case};
 use bivalent::session::{open, restore};
 use bivalent::wire::block::fenced;
 use bivalent::wire::check::{CheckResult, CheckedFigure, TextCheck};

@@ -392,7 +392,7 @@ fn search_of_a_slow_fix_ends_within_its_operations() {
     use bivalent::wire::search::schedule::tuning::{
         MAX_PROGRAM_OPERATIONS, OPERATIONS_PER_FIX_CHECK,
     };
-    use bivalent_protocols::own::operation_count;
+    use bivalent_protocols::python::operation_count;
 
     let source = "processes: assume = 3
 links: assume = 'lossy'

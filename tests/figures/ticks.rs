@@ -4,7 +4,7 @@ use bivalent::export::{fix_verdicts, resolve_block};
 use bivalent::wire::VerdictStatus::{Holds, Unknown};
 use bivalent::wire::what_if::JudgedFix;
 use bivalent::words::Language::{self, Chinese, English};
-use bivalent_protocols::own::operation_count;
+use bivalent_protocols::python::operation_count;
 
 const LOCK: &str = include_str!("lock.py");
 const SEATS: &str = include_str!("../../src/page/session/first-example.py");

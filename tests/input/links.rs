@@ -529,7 +529,7 @@ fn packed_link_with_200_interventions_is_under_1000_characters() {
 
 #[test]
 fn links_survive_autolinks_that_drop_final_punctuation() {
-    let source = include_str!("../../src/protocols/programs/ricart-agrawala/program.py");
+    let source = include_str!("../../src/protocols/cases/ricart-agrawala/program.py");
     let mut variants = (0..2000).map(|number| pack(&format!("{source}# {number}\n")));
     let code = variants.find(|packed| packed.ends_with('_')).expect("such a program");
     for given in [

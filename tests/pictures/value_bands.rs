@@ -3,7 +3,7 @@
 use super::whole_diagram::{count, draw, load, word_faults};
 use crate::protocols::calls::{RACES, counterexample};
 use bivalent::draw::{ArrowEnd, DiagramPicture, Point, Primitive, ShapeRole};
-use bivalent::protocols::own::compile_errors;
+use bivalent::protocols::python::compile_errors;
 use bivalent::session::{gallery, open};
 use bivalent::wire::fragment::pack;
 use bivalent::wire::{BandToken, EventView, RunView, TokenChange, TokenForm, ValueBands};

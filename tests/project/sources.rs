@@ -44,7 +44,7 @@ fn protocols() -> Vec<PathBuf> {
     let all = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols");
     let entries = fs::read_dir(all).expect("the protocols can be read");
     let is_protocol = |path: &PathBuf| {
-        path.is_dir() && !["any", "peers", "programs", "shared"].contains(&&*name(path))
+        path.is_dir() && !["any", "cases", "peers", "shared"].contains(&&*name(path))
     };
     entries.filter_map(|entry| Some(entry.ok()?.path())).filter(is_protocol).collect()
 }

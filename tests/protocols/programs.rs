@@ -1,9 +1,9 @@
-//! Tests every case in `src/protocols/programs`: its failure, its fixes and its translation.
+//! Tests every case in `src/protocols/cases`: its failure, its fixes and its translation.
 
 use bivalent::check::VerdictStatus;
 use bivalent::export::{Film, figure_warnings, fix_verdicts, resolve_block};
-use bivalent::protocols::own::source_in_language;
-use bivalent::protocols::programs::{CASES, Case};
+use bivalent::protocols::cases::{CASES, Case};
+use bivalent::protocols::python::source_in_language;
 use bivalent::session::{Link, link_of, open};
 use bivalent::wire::ColourTheme;
 use bivalent::wire::block::Block;
@@ -20,7 +20,7 @@ const MAX_LINES: usize = 70;
 const LONG_PROGRAMS: [&str; 2] = ["raft-log", "three-phase-commit"];
 
 fn path(case: &Case, file: &str) -> PathBuf {
-    [env!("CARGO_MANIFEST_DIR"), "src/protocols/programs", case.name, file].iter().collect()
+    [env!("CARGO_MANIFEST_DIR"), "src/protocols/cases", case.name, file].iter().collect()
 }
 
 fn read(case: &Case, file: &str) -> Result<String, String> {

@@ -6,7 +6,7 @@ use bivalent::wire::fragment::pack;
 use bivalent::wire::{EventView, RunView};
 use bivalent::words::Language::English;
 
-const COINS: &str = include_str!("../../src/protocols/programs/snapshot/program.py");
+const COINS: &str = include_str!("../../src/protocols/cases/snapshot/program.py");
 
 /// Example 2.2 of the paper. p is in state A (0) or B (1), and q in C (0) or D (1). A process that
 /// leaves its first state sends a token, which returns the other process to its first state.

@@ -2,7 +2,7 @@
 
 use crate::support::exhaustive;
 use bivalent::check::VerdictStatus;
-use bivalent::protocols::own;
+use bivalent::protocols::python;
 use bivalent::session::task::grade;
 use bivalent::session::{Document, Session, open};
 use bivalent::wire::fragment::{pack, unpack};
@@ -202,9 +202,10 @@ fn explore_reports_a_violation_at_the_start_and_exits_with_1() {
 #[test]
 #[ignore = "slow"]
 fn wrong_paxos_acceptors_do_not_solve_the_task() {
-    let start = own::exercise_on("paxos").expect("there is one").scenario;
-    let start = link(&unpack(start.settings.text_value(&own::CODE)).expect("it is a program"), "");
-    let right = include_str!("../../src/protocols/programs/paxos/program.py");
+    let start = python::exercise_on("paxos").expect("there is one").scenario;
+    let start =
+        link(&unpack(start.settings.text_value(&python::CODE)).expect("it is a program"), "");
+    let right = include_str!("../../src/protocols/cases/paxos/program.py");
     for (old, new) in [
         ("        promised = number\n        accepted", "        accepted"),
         ("        promised = number\n        send", "        send"),
@@ -304,7 +305,7 @@ fn result_states_every_bound_and_omission() {
 
 #[test]
 fn program_with_declared_crashes_is_searched_with_reductions() {
-    let source = include_str!("../../src/protocols/programs/two-phase-commit/program.py");
+    let source = include_str!("../../src/protocols/cases/two-phase-commit/program.py");
     let link = link(&format!("crashes: assume = 1, 'recover'\n{source}"), "");
     let [all, merged] = ["none", "merging"].map(|reductions| {
         let (code, out, _) = explore(&link, &["--crashes", "1", "--reduce", reductions, "--json"]);

@@ -6,7 +6,7 @@ use bivalent::explore::{
     Check, CounterexampleKind, FaultCounts, ModelChecker, Reductions, SearchStatus,
 };
 use bivalent::protocols::AnyProtocol;
-use bivalent::protocols::own::Own;
+use bivalent::protocols::python::Python;
 use bivalent::run::{Protocol, RunState, Scenario, TimeMachine};
 use bivalent::session::Link;
 use bivalent::sim::{Action, Event, KeyedRng, Process, ProcessId, TimerId};

@@ -2,7 +2,7 @@
 //! that the search has proven for that budget, under any link type and crash model.
 
 use bivalent::check::VerdictStatus;
-use bivalent::protocols::own::Own;
+use bivalent::protocols::python::Python;
 use bivalent::run::{RunState, TimeMachine};
 use bivalent::session::{Link, open};
 use bivalent::sim::{Action, KeyedRng, ProcessId, ProcessStatus, TimerId};

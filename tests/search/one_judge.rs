@@ -2,8 +2,8 @@
 #![cfg(feature = "cli")]
 
 use bivalent::export::{fix_verdicts, resolve_block};
-use bivalent::protocols::own::source_in_language;
-use bivalent::protocols::programs::CASES;
+use bivalent::protocols::cases::CASES;
+use bivalent::protocols::python::source_in_language;
 use bivalent::wire::VerdictStatus::{self, Holds, Unknown, Violated};
 use bivalent::wire::block::FixComment;
 use bivalent::wire::check::CheckResult;
@@ -190,7 +190,7 @@ fn each_shipped_program_gets_one_verdict() {
         settings.map(|(name, value)| (name.to_owned(), python(value))).collect()
     };
     for case in sample(CASES) {
-        let catalog = root().join("src/protocols/programs").join(case.name).join("catalog.toml");
+        let catalog = root().join("src/protocols/cases").join(case.name).join("catalog.toml");
         let Entry { fixes, false_fixes, .. } = bivalent_content::read(&catalog).expect("an entry");
         let mut fixes: Vec<_> = fixes.iter().chain(&false_fixes).map(read_fix).collect();
 

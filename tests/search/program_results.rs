@@ -285,7 +285,7 @@ fn failing_show_line_is_only_a_warning() {
 
 #[test]
 fn example_without_its_show_lines_keeps_its_title() {
-    let source = include_str!("../../src/protocols/programs/ring-election/program.py");
+    let source = include_str!("../../src/protocols/cases/ring-election/program.py");
     let title = |source: &str| {
         open(&format!("#v1/own?n=3&code={}&name=ring-election", pack(source)))
             .expect("a valid link")

@@ -3,8 +3,8 @@
 //!
 //! The fixes of the cases are judged in `tests/protocols/programs.rs`.
 
-use bivalent::protocols::own::{self, Own};
-use bivalent::protocols::programs::{CASES, Case};
+use bivalent::protocols::cases::{CASES, Case};
+use bivalent::protocols::python::{self, Own};
 use bivalent::run::{Protocol, Scenario};
 use bivalent::session::{Link, link_of, open};
 use bivalent::wire::fragment::{pack, unpack};
@@ -65,7 +65,7 @@ fn assert_correct(programs: impl Iterator<Item = (String, Scenario)>) {
 }
 
 fn scenario_of(source: &str) -> Scenario {
-    own::scenario_of(source).expect("the program fits in a link")
+    python::scenario_of(source).expect("the program fits in a link")
 }
 
 /// Returns the built-in examples, which include the model solutions of the exercises.
@@ -97,7 +97,7 @@ fn programs_in(text: &str) -> Vec<Scenario> {
 }
 
 fn is_wrong_on_purpose(scenario: &Scenario) -> bool {
-    let source = unpack(scenario.settings.text_value(&own::CODE)).expect("a program");
+    let source = unpack(scenario.settings.text_value(&python::CODE)).expect("a program");
     let lacks_fifo_links = source.contains("def on_marker") && !scenario.fifo;
     let has_too_few_generals = source.contains("# Byzantine generals") && scenario.processes < 4;
     lacks_fifo_links
@@ -164,7 +164,7 @@ fn programs_and_fixes() -> BTreeMap<String, String> {
         all.push((name.to_owned(), figure_of(case)));
         all.extend(case.exercise.map(|source| (format!("{name} exercise"), scenario_of(source))));
 
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols/programs");
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols/cases");
         let entry: Entry = bivalent_content::read(&folder.join(name).join("catalog.toml"))
             .expect("the build has read it");
         for fix in entry.fixes.iter().chain(&entry.false_fixes) {
@@ -184,7 +184,7 @@ fn programs_and_fixes() -> BTreeMap<String, String> {
 /// Returns the link of a program that also logs the time of each start.
 fn with_logged_time(link: &str) -> String {
     let scenario = Link::read(link).expect("a valid link").scenario;
-    let code = scenario.settings.text_value(&own::CODE);
+    let code = scenario.settings.text_value(&python::CODE);
     let mut source = unpack(code).expect("a program");
     if !source.contains("def on_start():") {
         source += "\ndef on_start():\n";
@@ -194,9 +194,9 @@ fn with_logged_time(link: &str) -> String {
     source.insert_str(body, "    log(f\"started at {now()}\")\n");
 
     let mut logged = scenario.clone();
-    logged.set(own::CODE.name, &pack(&source)).expect("the program fits in a link");
+    logged.set(python::CODE.name, &pack(&source)).expect("the program fits in a link");
     for (parameter, value) in scenario.settings.all_values() {
-        if parameter.name != own::CODE.name {
+        if parameter.name != python::CODE.name {
             logged.set(parameter.name, &value).expect("the program keeps its settings");
         }
     }

@@ -16,7 +16,7 @@ import { header, pageStyle } from "./header.mjs";
 
 /** @import { Case, Fix, Language, Objection, RealCode } from "./case-tiles.mjs" */
 
-const SOURCES = "src/protocols/programs";
+const SOURCES = "src/protocols/cases";
 const ARTICLES = "target/case-articles";
 const OBJECTIONS = "target/case-objections";
 const FOLDER = "target/cases";

@@ -3,7 +3,7 @@
 use super::tasks::Task;
 use bivalent_playground::task::{LinkInterventions, grade};
 use bivalent_playground::{Document, Link};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, join_sentences, list};
@@ -192,7 +192,7 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
 
 /// Returns the source of the user-defined protocol in a scenario URL, without comments.
 fn program(link: &str) -> Option<String> {
-    own::without_comments(Link::read(link).ok()?.scenario.settings.text_value(&own::CODE))
+    python::without_comments(Link::read(link).ok()?.scenario.settings.text_value(&python::CODE))
 }
 
 /// Opens a solution URL for grading. The error is an empty string if the run is too long.

@@ -5,7 +5,7 @@ use crate::explore::checks_liveness;
 use crate::simulation::delays::{DeclaredFaults, DelayEffort, DelayOptions, DelaySearch};
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::Timing;
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::property::{NO_ERRORS, describe_deadlock};
 use bivalent_wire::search::schedule::tuning::{
     DELAYED_RUNS, DELAYED_RUNS_OF_TASK, DELAYED_RUNS_WITH_CLOCKS, DISTURBED_STEPS,
@@ -88,7 +88,7 @@ impl Driver<'_> {
         faults: FaultBudget,
         language: Language,
     ) -> RoundResult {
-        let scripts = own::scripts(self.start().engine());
+        let scripts = python::scripts(self.start().engine());
         let properties = scripts.first().map_or(&[][..], |it| &it.program().properties[..]);
         let counts = |name: &str| {
             let is_own = properties.iter().any(|it| *it.name == *name && it.operator.is_safety());

@@ -155,7 +155,7 @@ impl Driver<'_> {
         // Only another process of the cluster may have taken the step that reads the clock.
         let may_read_clock = self.system_model().reads_clocks;
         if may_read_clock && cluster.sum(snapshot.states, self.has_read_clock().into()) > 0 {
-            for script in bivalent_protocols::own::scripts(self.start().engine()) {
+            for script in bivalent_protocols::python::scripts(self.start().engine()) {
                 script.inner.observations().note_clock_reading();
             }
         }

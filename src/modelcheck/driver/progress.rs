@@ -10,7 +10,7 @@ use crate::explore::{
     Obstacle, Replay, Waits, checks_liveness,
 };
 use bivalent_engine::sim::{Action, Process};
-use bivalent_protocols::own::{self, Wait};
+use bivalent_protocols::python::{self, Wait};
 use bivalent_wire::property::{NO_DEADLOCK, NO_ERRORS, as_noun, describe_deadlock};
 use bivalent_wire::search::schedule::tuning::{
     MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_STANDALONE_BYTES,
@@ -221,7 +221,7 @@ impl Driver<'_> {
 
     /// True if the run has a program with an `async with`.
     pub(super) fn takes_locks(&self) -> bool {
-        own::scripts(self.start().engine()).first().is_some_and(|it| it.program().takes_locks())
+        python::scripts(self.start().engine()).first().is_some_and(|it| it.program().takes_locks())
     }
 
     /// Checks that no task waits for a lock forever. Other endless waits may be long polls.
@@ -280,8 +280,8 @@ impl Driver<'_> {
         language: Language,
     ) {
         // Without faults, nothing else blocks a handler.
-        let may_block = self.program().is_some_and(own::waits_for_conditions);
-        let scripts = own::scripts(self.start().engine());
+        let may_block = self.program().is_some_and(python::waits_for_conditions);
+        let scripts = python::scripts(self.start().engine());
         let may_delay_reply = scripts.first().is_some_and(|it| it.program().calls_async_handler());
         if !may_block
             || !may_delay_reply

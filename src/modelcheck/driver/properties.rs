@@ -7,7 +7,7 @@ use crate::explore::{Check, CounterexampleTrace, SearchStatus, checks_liveness};
 use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, Recovery};
-use bivalent_protocols::{AnyProcess, own};
+use bivalent_protocols::{AnyProcess, python};
 use bivalent_wire::PropertyResult::{self, Holds, NotChecked, NotProved, Reached, Refuted};
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::search::schedule::tuning::{
@@ -132,7 +132,7 @@ impl Driver<'_> {
     /// Returns the result of an exhaustive search that gave the algorithm nothing to do.
     fn vacuous_conclusion(&self, evidence: Evidence) -> Option<Conclusion> {
         let Evidence::Exhausted(search, presses) = evidence else { return None };
-        if self.program().is_some_and(own::has_no_handler) {
+        if self.program().is_some_and(python::has_no_handler) {
             return Some((NotChecked, Some(NO_HANDLER)));
         }
         let makes_requests = presses > 0 && !self.buttons().is_empty();
@@ -140,7 +140,7 @@ impl Driver<'_> {
             return Some((NotProved, Some(NO_REQUEST)));
         }
         let is_empty = match self.program() {
-            Some(code) => own::misses_all_handlers(code, &search.current().reached_handlers()),
+            Some(code) => python::misses_all_handlers(code, &search.current().reached_handlers()),
             None => {
                 search.current().visited_count() <= 1
                     && self.start().engine().configuration().buffer.is_empty()

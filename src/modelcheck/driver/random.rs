@@ -7,7 +7,7 @@ use super::report::property_list;
 use crate::explore::{EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{KeyedRng, Timing};
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::search::schedule::tuning::{
     EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS, LOCKSTEP_PER_MILLE,
     MAX_BOUNDED_SEARCH_BYTES, MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS,
@@ -52,9 +52,10 @@ impl Driver<'_> {
         let mut work = 0;
         while counterexamples.len() < MAX_COUNTEREXAMPLES_PER_BATCH && work < max_work.into() {
             let seed = first_seed.wrapping_add(searched.samples.into());
-            let operations_before = own::operation_count();
+            let operations_before = python::operation_count();
             let (search, sampled) = self.random_search(query, seed)?;
-            let program_work = (own::operation_count() - operations_before) / OPERATIONS_PER_WORK;
+            let program_work =
+                (python::operation_count() - operations_before) / OPERATIONS_PER_WORK;
             work += WORK_PER_SAMPLE + sampled.work.max(program_work);
             handlers.extend(search.reached_handlers());
             searched.samples += 1;

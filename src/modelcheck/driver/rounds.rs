@@ -6,7 +6,7 @@ use super::properties::Evidence;
 use super::query::Query;
 use super::{Driver, report};
 use crate::explore::Limits;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::search::schedule::tuning::{
     DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, MAX_REDUCTION_BYTES, MIN_PROOF_TIMEOUTS,
     OPERATIONS_PER_WORK, SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
@@ -48,10 +48,10 @@ impl PausedProof {
         self.search.allow_operations(limits.operations.saturating_sub(self.operations));
 
         while self.work() < self.allowed_work {
-            let before = own::operation_count();
+            let before = python::operation_count();
             let more = STATES_PER_MEMORY_CHECK.min(limits.states);
             let outcome = self.search.advance(driver, more)?.outcome;
-            self.operations += own::operation_count() - before;
+            self.operations += python::operation_count() - before;
             match outcome {
                 Outcome::Running if self.search.current().has_reached(limits) => {
                     return Ok(Outcome::OutOfMemory);

@@ -5,7 +5,7 @@ use super::properties::Evidence;
 use crate::explore::ModelChecker;
 use bivalent_engine::run::{InputSpec, Protocol};
 use bivalent_engine::sim::{Action, Timing};
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     DiagnosticView, LossBound, Observations, PropertyResult, PropertyRow, RunWarning, SearchScope,
@@ -22,14 +22,14 @@ impl Driver<'_> {
     /// those that the run and its searches have met.
     pub fn program_warnings(&self, language: Language) -> Vec<DiagnosticView> {
         let mut all =
-            self.program().map(|code| own::compile_warnings(code, language)).unwrap_or_default();
+            self.program().map(|code| python::compile_warnings(code, language)).unwrap_or_default();
         all.extend(self.observations(language).warnings.iter().map(RunWarning::view));
         all
     }
 
     /// Returns what the run's program has observed, in the run and in all searches from it.
     pub fn observations(&self, language: Language) -> Observations {
-        own::observe(&own::scripts(self.start().engine()), language)
+        python::observe(&python::scripts(self.start().engine()), language)
     }
 
     /// False while no run has reached an assertion of the program. Merging runs the handlers in
@@ -40,13 +40,13 @@ impl Driver<'_> {
 
     /// True if the run's program has called `now()`, in the run or in a search from it.
     pub(super) fn has_read_clock(&self) -> bool {
-        own::has_read_clock(&own::scripts(self.start().engine()))
+        python::has_read_clock(&python::scripts(self.start().engine()))
     }
 
     /// The source of the user's program as encoded in the URL, if the run has one.
     pub(super) fn program(&self) -> Option<&str> {
         let scenario = &self.run.tree().current_branch().scenario;
-        own::is_user_program(scenario).then(|| scenario.settings.text_value(&own::CODE))
+        python::is_user_program(scenario).then(|| scenario.settings.text_value(&python::CODE))
     }
 
     /// The requests that clients can make.
@@ -139,7 +139,7 @@ impl Driver<'_> {
     /// The names of the program's handlers that never ran. `reached` holds the first line of each
     /// handler that did.
     pub(super) fn unreached_handlers(&self, reached: &BTreeSet<u32>) -> Vec<String> {
-        let handlers = self.program().map(own::event_handlers).unwrap_or_default().into_iter();
+        let handlers = self.program().map(python::event_handlers).unwrap_or_default().into_iter();
         handlers.filter(|(line, _)| !reached.contains(line)).map(|(_, name)| name).collect()
     }
 }

@@ -5,7 +5,7 @@ use crate::explore::{CounterexampleTrace, SearchStatus};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{Action, Engine, MessageId, ProcessId, ProcessSet};
-use bivalent_protocols::{AnyProcess, AnyProtocol, own};
+use bivalent_protocols::{AnyProcess, AnyProtocol, python};
 use bivalent_wire::fragment::{pack, unpack};
 use bivalent_wire::search::schedule::tuning::{
     DEFAULT_FAULT_BUDGET, MAX_REDUCTION_BYTES, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,
@@ -94,7 +94,7 @@ impl Driver<'_> {
             lines.iter().fold(unpack(self.program()?).ok()?, |source, it| it.add_to(&source));
         let mut link = self.run.link();
         link.checks.clear();
-        link.scenario.set(own::CODE.name, &pack(&source)).ok()?;
+        link.scenario.set(python::CODE.name, &pack(&source)).ok()?;
         let run = bivalent_session::open_at_link_step(link).ok()?;
         let mut monitors = run.tree().current_run().state().monitors().iter();
         let index = monitors.position(|it| {
@@ -120,14 +120,15 @@ impl Driver<'_> {
             SearchStatus::Exhausted if self.buttons().is_empty() => return Some(None),
             _ => drop(search),
         }
-        let (mut work, operations) = (0, own::operation_count());
+        let (mut work, operations) = (0, python::operation_count());
         for seed in 0.. {
             let (_, sampled) = self.random_search(query, seed).ok()?;
             if let Some(found) = sampled.counterexample {
                 return found.map(Some);
             }
             work += WORK_PER_SAMPLE + sampled.work;
-            if work.max((own::operation_count() - operations) / OPERATIONS_PER_WORK) >= MAX_WORK {
+            if work.max((python::operation_count() - operations) / OPERATIONS_PER_WORK) >= MAX_WORK
+            {
                 break;
             }
         }
@@ -141,7 +142,9 @@ impl Driver<'_> {
         counterexample: &CounterexampleTrace,
         language: Language,
     ) -> Vec<SuggestedAssumption> {
-        let Some(declared) = self.program().and_then(own::declarations) else { return Vec::new() };
+        let Some(declared) = self.program().and_then(python::declarations) else {
+            return Vec::new();
+        };
         let mut faults = self.faults_in(counterexample);
         faults.reordering = faults.reordering && !self.survives_fifo(counterexample);
         let suggest = |faults: &[Phrase], line: String| {

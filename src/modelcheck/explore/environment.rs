@@ -6,7 +6,7 @@ use bivalent_engine::sim::{
     Context, CrashRetention, CrashSemantics, Effect, Engine, FailureModel, LocalEvent, Process,
     ProcessId, ProcessSet, ProcessState, ProcessStatus, RecoveredState, Recovery,
 };
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -75,7 +75,7 @@ impl Environment {
 
     /// True once a user's program has executed more operations than the search allows.
     pub fn is_out_of_operations(&self) -> bool {
-        own::operation_count() > self.max_operations
+        python::operation_count() > self.max_operations
     }
 
     pub fn reached_handlers(&self) -> MutexGuard<'_, BTreeSet<u32>> {

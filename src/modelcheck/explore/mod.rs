@@ -44,7 +44,7 @@ pub use shrinking::{ShrinkableMove, shrink_list};
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{InputSpec, Intervention, Protocol, RunState, format_actions};
 use bivalent_engine::sim::{Action, KeyedRng, Process, ProcessId};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_statespace::{Explorer, InitialState, Progress, TransitionTables};
 use bivalent_wire::intervention::format_continuation;
 use bivalent_wire::property::ASSUMPTIONS;
@@ -280,7 +280,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Lets a user's program execute `count` operations on this thread from now on.
     pub(crate) fn allow_operations(&mut self, count: u64) {
-        let max = own::operation_count().saturating_add(count);
+        let max = python::operation_count().saturating_add(count);
         self.model.cache.environment.max_operations = max;
         if let Some(search) = &mut self.declared {
             search.space.system.cache.environment.max_operations = max;
@@ -572,7 +572,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     fn shrink_and_replay(&self, mut trace: Vec<Move<P::Process>>) -> Option<CounterexampleTrace> {
         let mut environment = self.model.cache.environment.clone();
-        environment.max_operations = own::operation_count() + MAX_PROGRAM_OPERATIONS;
+        environment.max_operations = python::operation_count() + MAX_PROGRAM_OPERATIONS;
         // A counterexample drops messages only if it needs to.
         if environment.is_lossy_fifo {
             environment.is_lossy_fifo = false;

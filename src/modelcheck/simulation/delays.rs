@@ -13,7 +13,7 @@ use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{
     Action, KeyedRng, Process, ProcessId, ProcessStatus, Schedule, Time, Timing,
 };
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::search::schedule::tuning::{
     ADDED_RUNS, ADDED_RUNS_ON_TIME, DISTURBED_STEPS, MAX_BRIEF_DELAY_MS, MAX_SIMULATED_DELAY_MS,
@@ -114,7 +114,7 @@ impl<'a> DelaySearch<'a> {
         Self {
             start,
             options,
-            max_operations: own::operation_count() + MAX_SIMULATED_OPERATIONS,
+            max_operations: python::operation_count() + MAX_SIMULATED_OPERATIONS,
             added_operations: 0,
             longest_timer: Time(0),
             misses_goal_without_faults: false,
@@ -144,7 +144,7 @@ impl<'a> DelaySearch<'a> {
     }
 
     fn is_spent(&self) -> bool {
-        own::operation_count() - self.added_operations > self.max_operations
+        python::operation_count() - self.added_operations > self.max_operations
     }
 
     /// Simulates further runs with one size of delay. Returns true if one ends the search.
@@ -161,11 +161,11 @@ impl<'a> DelaySearch<'a> {
                 hurries_others: HURRIES_OTHERS[seed as usize % HURRIES_OTHERS.len()],
                 ..self.generator(seed, level, max_latency)
             };
-            let before = own::operation_count();
+            let before = python::operation_count();
             if self.try_generator(generator) {
                 return true;
             }
-            self.added_operations += own::operation_count() - before;
+            self.added_operations += python::operation_count() - before;
         }
         false
     }
@@ -365,7 +365,7 @@ impl<'a> DelaySearch<'a> {
         if !self.options.requires_locks {
             return None;
         }
-        let scripts = own::scripts(run.engine());
+        let scripts = python::scripts(run.engine());
         let script = scripts.iter().find(|it| !it.inner.deadlocked_waits().is_empty())?;
         let line = script.inner.deadlocked_waits().first()?.line;
 
@@ -388,7 +388,7 @@ impl<'a> DelaySearch<'a> {
         if has_faults {
             return None;
         }
-        let scripts = own::scripts(run.engine());
+        let scripts = python::scripts(run.engine());
         let line = scripts.iter().find_map(|script| script.inner.lock_wait_line())?;
         self.options.requires_locks.then_some(Failure::Deadlock { line })
     }

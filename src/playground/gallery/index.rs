@@ -6,7 +6,7 @@ use crate::challenge::history_challenges;
 use crate::exercises::exercises;
 use crate::lesson::plain_text;
 use bivalent_history::lab;
-use bivalent_protocols::programs::{CASES, Case};
+use bivalent_protocols::cases::{CASES, Case};
 use bivalent_protocols::shared::challenge::LADDERS;
 use bivalent_wire::catalog::{
     Algorithm, Catalog, EntryKind, PAPERS_ABOUT, PAPERS_TITLE, SearchEntry, SearchIndex, normalize,

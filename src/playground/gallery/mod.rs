@@ -25,7 +25,7 @@ use bivalent_history::lab;
 use bivalent_overlay::open::overlays;
 use bivalent_protocols::attempts::Attempts;
 use bivalent_protocols::shared::screen::OPENING;
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_session::{built_in_link, built_in_link_at};
 use bivalent_wire::overlay::OVERLAY_NAMES;
 use bivalent_wire::words::Language;
@@ -93,7 +93,7 @@ fn protocol_view(protocol: AnyProtocol, language: Language) -> ProtocolView {
         paper: (*paper).to_owned(),
         scenarios: scenarios.iter().map(|one| scenario(protocol, one, language)).collect(),
         milestones: milestone(protocol.info(), language).into_iter().collect(),
-        exercise: own::exercise_on(name).map(|one| built_in_link(&one, language)),
+        exercise: python::exercise_on(name).map(|one| built_in_link(&one, language)),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::Session;
 use bivalent_engine::run::Protocol;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, VerdictStatus, say};
 
@@ -42,7 +42,7 @@ pub fn blocked_line(run: &Session) -> Option<u32> {
     }
     let all = run.machine().engine().configuration();
     let mut running = all.process_ids().map(|p| all.state_of(p)).filter(|it| !it.status.is_down());
-    running.find_map(|it| own::script_of(&it.process)?.inner.lock_wait_line())
+    running.find_map(|it| python::script_of(&it.process)?.inner.lock_wait_line())
 }
 
 fn has_ended(run: &Session) -> bool {
@@ -55,7 +55,7 @@ fn has_ended(run: &Session) -> bool {
 pub fn mark_missed_goals(run: &Session, view: &mut RunView, language: Language) {
     let missed = missed_goals(run);
     let scenario = run.link().scenario;
-    if missed.is_empty() || !own::is_user_program(&scenario) {
+    if missed.is_empty() || !python::is_user_program(&scenario) {
         return;
     }
 

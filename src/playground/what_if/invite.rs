@@ -4,7 +4,7 @@ use super::{ending_of_run, list, open, wording};
 use crate::{Link, Session};
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId, ProcessId};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::what_if::{Alternative, Invitation, Offer};
 use bivalent_wire::words::Language;
@@ -48,7 +48,7 @@ pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitat
             alternatives.iter().filter_map(|it| first_fault(run, it, language)).collect();
         // A program models only the faults that its author had in mind. Another fault would break
         // the model, and say nothing about the real system.
-        if !own::is_user_program(&run.link().scenario) {
+        if !python::is_user_program(&run.link().scenario) {
             all.extend(candidates(run, step, whole.step, language));
         }
         offers = with_differences(run, all, step, language);

@@ -1,6 +1,6 @@
 //! The challenges of the first screens, and their ladders. `docs/content.md` has the format.
 
-use crate::{AnyProtocol, own, parts};
+use crate::{AnyProtocol, parts, python};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
@@ -124,7 +124,7 @@ pub struct RepairSpec {
 
 impl ChallengeSpec {
     fn named(name: &str) -> Option<&'static Self> {
-        let of_pages = if parts::own::PART.is_linked() { PAGE_CHALLENGES } else { &[] };
+        let of_pages = if parts::python::PART.is_linked() { PAGE_CHALLENGES } else { &[] };
         let screens = AnyProtocol::linked().filter_map(AnyProtocol::screen);
         let of_screens = screens.flat_map(|screen| screen.challenges);
         of_screens.chain(of_pages).find(|spec| spec.name == name || spec.replaces.contains(&name))
@@ -134,8 +134,8 @@ impl ChallengeSpec {
     pub fn start_link(&self) -> String {
         match self.program {
             // The program keeps both languages, so that one link serves every reader.
-            Some(source) if parts::own::PART.is_linked() => {
-                self.start.replacen('?', &format!("?{}={}&", own::CODE.name, pack(source)), 1)
+            Some(source) if parts::python::PART.is_linked() => {
+                self.start.replacen('?', &format!("?{}={}&", python::CODE.name, pack(source)), 1)
             }
             _ => self.start.to_owned(),
         }

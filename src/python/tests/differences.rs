@@ -216,7 +216,7 @@ fn runtime_warning_names_the_line_of_its_expression() {
 
 #[test]
 fn shipped_programs_do_not_differ_from_python() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols/programs");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols/cases");
     let folders = std::fs::read_dir(root).expect("a folder").flatten();
     let files =
         folders.flat_map(|it| ["program.py", "exercise.py"].map(|name| it.path().join(name)));

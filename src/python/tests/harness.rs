@@ -7,7 +7,7 @@ use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The folders of `src/protocols/programs` whose programs the editor offers.
+/// The folders of `src/protocols/cases` whose programs the editor offers.
 pub const EXAMPLES: [&str; 11] = [
     "lamport-clocks",
     "ring-election",
@@ -23,7 +23,7 @@ pub const EXAMPLES: [&str; 11] = [
 ];
 
 fn english_source(name: &str, file: &str) -> String {
-    let path = format!("{}/../protocols/programs/{name}/{file}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../protocols/cases/{name}/{file}", env!("CARGO_MANIFEST_DIR"));
     in_language(&std::fs::read_to_string(&path).expect(&path), Language::English)
 }
 

@@ -7,7 +7,7 @@ use crate::OpenRun;
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_protocols::{AnyProcess, AnyProtocol, own, parts};
+use bivalent_protocols::{AnyProcess, AnyProtocol, parts, python};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{OutcomeKind, ProcessStatus, RunView, say};
 
@@ -23,10 +23,10 @@ impl OpenRun {
     /// Returns a line of the run's program whose warning withholds the tick.
     pub fn difference_line(&self) -> Option<u32> {
         // The flag keeps the compiler out of the small engines.
-        if !parts::own::PART.is_linked() || *self.protocol() != AnyProtocol::Own {
+        if !parts::python::PART.is_linked() || *self.protocol() != AnyProtocol::Python {
             return None;
         }
-        own::warning_line(&own::scripts(self.tree().current_run().engine()))
+        python::warning_line(&python::scripts(self.tree().current_run().engine()))
     }
 
     /// Adds the progress of the pending goals to a view, and marks the unproved properties.

@@ -3,7 +3,7 @@
 use super::roles;
 use bivalent_engine::run::{LogReader, LoggedEffect, Protocol, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Action, Event, ProcessId, RecoveredState};
-use bivalent_protocols::{AnyProtocol, AnyReason, own};
+use bivalent_protocols::{AnyProtocol, AnyReason, python};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     EventKind, EventLabel, EventView, GridView, PhaseView, RoleKind, StatusChange, say,
@@ -30,7 +30,7 @@ pub(super) fn labels(
     }
     for effect in log.effects(event.step) {
         if let LoggedEffect::Ignored(p, AnyReason::Own(reason)) = effect {
-            let label = own::label_of_ignored(reason, language);
+            let label = python::label_of_ignored(reason, language);
             labels.extend(label.map(|label| EventLabel { process: p.0, ..label }));
         }
     }

@@ -4,7 +4,7 @@ use super::describe;
 use super::parameters::parameter_views;
 use crate::OpenRun;
 use bivalent_engine::run::{Branch, BranchCause, describe_action};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::BranchView;
 use bivalent_wire::words::Language;
 use bivalent_wire::{phrase, say};
@@ -87,7 +87,7 @@ impl OpenRun {
             BranchCause::Set { .. } if self.trace().is_some() => {
                 say!(language, "edited text", "编辑文本")
             }
-            BranchCause::Set { parameter, .. } if parameter == own::CODE.name => {
+            BranchCause::Set { parameter, .. } if parameter == python::CODE.name => {
                 say!(language, "edited program", "编辑程序")
             }
             BranchCause::Set { parameter, value } => {

@@ -2,21 +2,21 @@
 
 use bivalent_engine::run::{LogReader, LoggedEffect, Protocol, ProtocolText, describe_action};
 use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId};
-use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol, own};
+use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol, python};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, VALUE_MARK, VERBATIM_MARK, capitalize};
 use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange};
 
-/// True if the choice of `p` at `step` only stands for its start. See [`own::LATE_START`].
+/// True if the choice of `p` at `step` only stands for its start. See [`python::LATE_START`].
 fn is_late_start(log: LogReader<'_, AnyProtocol>, step: u32, p: ProcessId) -> bool {
     let runs_handler = |event: &Event<AnyProcess>| match event {
         Event::Choose { process, .. } => *process == p,
         Event::Intervention(action) => matches!(**action, Action::Recover(q, _) if q == p),
         _ => false,
     };
-    let script = own::script_of(log.current_state().state_of(p).process);
+    let script = python::script_of(log.current_state().state_of(p).process);
     let mut earlier = (1..step).filter_map(|step| log.step_record(step));
     script.is_some_and(|it| it.starts_late) && !earlier.any(|it| runs_handler(&it.event))
 }

@@ -5,7 +5,7 @@ use crate::OpenRun;
 use crate::timely::TIMELY;
 use bivalent_engine::run::{LogReader, Protocol};
 use bivalent_engine::sim::{Action, Event, MessageId, ProcessId};
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{describe_latency, say};
 
@@ -82,7 +82,7 @@ pub(super) fn describe_delay(
     if !matches!(**action, Action::Delay(delayed, _) if delayed == id) {
         return None;
     }
-    own::script_of(log.current_state().state_of(id.from).process)?;
+    python::script_of(log.current_state().state_of(id.from).process)?;
 
     let millis = log.scheduled_latency(id, step)?.0 / 1000;
     let time = describe_latency(millis as u32, language);

@@ -32,7 +32,7 @@ use bivalent_engine::sim::{
 };
 use bivalent_history::lab;
 use bivalent_protocols::shared::screen::OPENING;
-use bivalent_protocols::{AnyProcess, AnyProtocol, own};
+use bivalent_protocols::{AnyProcess, AnyProtocol, python};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::fragment::{self, FragmentError};
 use bivalent_wire::presentation::ViewKind;
@@ -157,7 +157,7 @@ impl OpenRun {
             ..stage
         };
         self.add_progress(&mut view, language);
-        if let Some(name) = own::program_name(self.scenario(), language) {
+        if let Some(name) = python::program_name(self.scenario(), language) {
             view.algorithm = name;
         }
         if has_graph(view.scenario.as_deref()) {
@@ -420,13 +420,13 @@ impl OpenRun {
             |name: &str| self.protocol().scenarios().into_iter().find(|one| one.name == name);
         let heading = |scenario: &Scenario| {
             let usual = (title.say(language).to_owned(), summary.say(language).to_owned());
-            own::heading(scenario, language)
+            python::heading(scenario, language)
                 .map_or(usual, |(title, about)| (verbatim(title), verbatim(about)))
         };
         let name = now.name.as_deref().filter(|name| *name != OPENING);
         let Some(original) = name.and_then(built_in) else {
-            let comment = own::first_comment(now, language);
-            return match comment.filter(|_| own::heading(now, language).is_none()) {
+            let comment = python::first_comment(now, language);
+            return match comment.filter(|_| python::heading(now, language).is_none()) {
                 Some(comment) => (verbatim(comment), summary.say(language).to_owned()),
                 None => heading(now),
             };
@@ -435,14 +435,15 @@ impl OpenRun {
         let invites = original.invites;
         let is_like = |it: &Scenario| it.parts_from(now).is_none_or(|step| invites && step > 0);
         if is_like(&original.scenario)
-            || own::with_equivalent_program(&original.scenario, now).is_some_and(|it| is_like(&it))
+            || python::with_equivalent_program(&original.scenario, now)
+                .is_some_and(|it| is_like(&it))
         {
             let title = original.title.say(language);
             let about = original.about.say(language);
             return (title.to_owned(), about.to_owned());
         }
-        if own::is_user_program(now)
-            && own::with_equivalent_program(&original.scenario, now).is_none()
+        if python::is_user_program(now)
+            && python::with_equivalent_program(&original.scenario, now).is_none()
         {
             return heading(&Scenario { name: None, ..now.clone() });
         }

@@ -4,8 +4,8 @@ use crate::OpenRun;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{LoggedEffect, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Action, Event, MessageId, Process, ProcessId, Time};
-use bivalent_protocols::own::bands::{Failure, RecordedMessage, RecordedState, Recording};
-use bivalent_protocols::own::{self, messages::Output};
+use bivalent_protocols::python::bands::{Failure, RecordedMessage, RecordedState, Recording};
+use bivalent_protocols::python::{self, messages::Output};
 use bivalent_protocols::{AnyMessage, AnyOutput, AnyProcess, AnyProtocol, AnyStable, parts};
 use bivalent_wire::words::Language;
 use bivalent_wire::{TimerMark, ValueBands};
@@ -29,7 +29,7 @@ pub(crate) struct BandCache {
 impl OpenRun {
     /// Returns the bands of a program's run, unless the current step lies beyond the limits.
     pub(super) fn value_bands(&mut self, language: Language) -> Option<ValueBands> {
-        if !parts::own::PART.is_linked() || !own::is_user_program(self.scenario()) {
+        if !parts::python::PART.is_linked() || !python::is_user_program(self.scenario()) {
             return None;
         }
         let branch = Some((self.tree.current_branch().id, language));
@@ -140,7 +140,7 @@ impl BandCache {
 
     /// True if the variables of a process differ from those that were last recorded.
     fn has_new_variables(&self, p: ProcessId, process: &AnyProcess) -> bool {
-        let AnyProcess::Own(script) = process else { return false };
+        let AnyProcess::Python(script) = process else { return false };
         let recorded = self.recording.state_after(self.recording.last, p.0);
         recorded.is_some_and(|it| it.script.inner.variables() != script.process.inner.variables())
     }
@@ -151,10 +151,10 @@ impl BandCache {
         for effect in log.effects(step) {
             if let LoggedEffect::Sent { id, to, message, .. }
             | LoggedEffect::Lost { id, to, message, origin: None, .. } = effect
-                && let AnyMessage::Own(message) = message
+                && let AnyMessage::Python(message) = message
             {
                 let (id, to, message) =
-                    (id.to_string(), to.0, own::messages::Message::clone(message));
+                    (id.to_string(), to.0, python::messages::Message::clone(message));
                 let latency = None;
                 self.recording.messages.push(RecordedMessage { step, id, to, message, latency });
             }
@@ -173,10 +173,10 @@ impl BandCache {
 
     fn record_state(&mut self, machine: &TimeMachine<AnyProtocol>, p: ProcessId) {
         let (step, state) = (machine.step(), machine.engine().configuration().state_of(p));
-        let AnyProcess::Own(script) = &state.process else { return };
+        let AnyProcess::Python(script) = &state.process else { return };
         let script = script.process.clone();
         let delivered = machine.log().effects(step).iter().filter_map(|effect| match effect {
-            LoggedEffect::Output(by, AnyOutput::Own(Output::Delivered(value))) if *by == p => {
+            LoggedEffect::Output(by, AnyOutput::Python(Output::Delivered(value))) if *by == p => {
                 Some(value.clone())
             }
             _ => None,

@@ -19,7 +19,7 @@ impl Challenge {
         self.choose_pictures(view, attempt);
 
         // Only the full engine has the challenges that need these.
-        if parts::own::PART.is_linked() {
+        if parts::python::PART.is_linked() {
             if view.challenge.as_ref().is_some_and(|challenge| challenge.accepts(Gesture::Bit)) {
                 offer_bits(view, language);
             }

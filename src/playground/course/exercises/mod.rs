@@ -16,7 +16,7 @@ use crate::Link;
 use crate::gallery::algorithms::algorithms;
 use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_protocols::shared::content::{Exercise, ExerciseKind, QuizAnswer};
-use bivalent_protocols::{AnyProtocol, own};
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     AnswerKey, AnswerOption, ExerciseList, ExerciseTopic, ExerciseView, Question, QuestionKind,
@@ -37,10 +37,10 @@ fn start_link(exercise: &Exercise, language: Language) -> String {
 /// Returns the link of a built-in program, positioned after the interventions of its scenario.
 fn program_link(name: &str, language: Language) -> String {
     let built_in =
-        AnyProtocol::from_name(own::ABOUT.name).map(|own| own.scenarios()).unwrap_or_default();
+        AnyProtocol::from_name(python::ABOUT.name).map(|own| own.scenarios()).unwrap_or_default();
     let found = built_in.into_iter().find(|one| one.name == name);
     let Some(found) = found else { return String::new() };
-    let scenario = own::in_language(&found.scenario, language);
+    let scenario = python::in_language(&found.scenario, language);
     let at = scenario.interventions.len() as u32;
     Link { scenario: Scenario { name: None, at, ..scenario }, checks: Vec::new() }.write()
 }

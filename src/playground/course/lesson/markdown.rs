@@ -1,7 +1,7 @@
 //! Converts a lesson's Markdown to HTML. Raw HTML in the input is rejected.
 
 use super::error::LessonError;
-use bivalent_protocols::programs::CASES;
+use bivalent_protocols::cases::CASES;
 use bivalent_protocols::shared::challenge::LADDERS;
 use pulldown_cmark::{CowStr, Event, LinkType, Options, Parser, Tag, TagEnd, html};
 use pulldown_latex::config::DisplayMode;

@@ -5,7 +5,7 @@ use super::{assignment, grade_run, parse_condition, program};
 use crate::{Document, Link};
 use bivalent_engine::run::Parameter;
 use bivalent_history::lab;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{
@@ -145,15 +145,15 @@ fn program_rules(
     let begin = read(start)?.scenario;
     let mut now = read(link)?.scenario;
     let mut rules = Vec::new();
-    if own::is_user_program(&begin) && own::is_user_program(&now) {
+    if python::is_user_program(&begin) && python::is_user_program(&now) {
         let wanted =
-            own::property_sources(begin.settings.text_value(&own::CODE)).unwrap_or_default();
+            python::property_sources(begin.settings.text_value(&python::CODE)).unwrap_or_default();
         if !wanted.is_empty() {
-            let present =
-                own::property_sources(now.settings.text_value(&own::CODE)).unwrap_or_default();
+            let present = python::property_sources(now.settings.text_value(&python::CODE))
+                .unwrap_or_default();
             rules.push(rule(SAME_PROPERTIES.say(language), wanted.is_subset(&present)));
         }
-        let is_declared = |(it, _): &(&Parameter, String)| !own::ABOUT.parameters.contains(it);
+        let is_declared = |(it, _): &(&Parameter, String)| !python::ABOUT.parameters.contains(it);
         for (parameter, value) in begin.settings.all_values().filter(is_declared) {
             let name = parameter.name;
             let is_kept = now.set(name, &value).is_ok();

@@ -5,7 +5,7 @@
 use super::program::code_of;
 use crate::{Link, open_at_link_step};
 use bivalent_engine::sim::{Action, ProcessId};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::fragment::unpack;
 use std::collections::BTreeSet;
 
@@ -92,7 +92,7 @@ impl Proposals {
             }
             let mut run = start.with_random_schedule(seed);
             _ = (0..STEPS).all(|_| run.step());
-            let scripts = (0..).zip(own::scripts(run.engine()));
+            let scripts = (0..).zip(python::scripts(run.engine()));
             let made: Vec<_> =
                 scripts.filter_map(|(p, it)| Some((p, it.inner.proposal()?))).collect();
             all.has_conflict |= made.iter().any(|(_, value)| *value != made[0].1);

@@ -7,7 +7,7 @@ use crate::{Session, recent_events};
 use bivalent_engine::run::LoggedEffect;
 use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_protocols::AnyOutput;
-use bivalent_protocols::own::{ProgramValue, messages::Output};
+use bivalent_protocols::python::{ProgramValue, messages::Output};
 use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EventKind, EventView, phrase, say};
@@ -85,7 +85,7 @@ fn deliveries(run: &Session) -> Vec<(ProcessId, ProgramValue)> {
     let log = run.machine().log();
     let effects = (0..=run.current_step()).flat_map(|step| log.effects(step));
     let all = effects.filter_map(|effect| match effect {
-        LoggedEffect::Output(p, AnyOutput::Own(Output::Delivered(value))) => {
+        LoggedEffect::Output(p, AnyOutput::Python(Output::Delivered(value))) => {
             Some((*p, value.clone()))
         }
         _ => None,

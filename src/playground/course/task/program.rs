@@ -9,7 +9,7 @@ use super::rules::broken_rule;
 use super::worlds::Trial;
 use crate::{Condition, Link, Session, open_at_link_step};
 use bivalent_engine::run::Parameter;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::search::schedule::{DELAY_ROUND, SEARCHES_PER_TASK_CHECK, SearchPortfolio};
 use bivalent_wire::words::{Language, LocalizedError, join_sentences, list};
@@ -25,7 +25,7 @@ type Settings = Vec<(&'static str, String)>;
 /// Returns the ordinary run of the program in `solution` at its last step, as the task that begins
 /// at `start` runs it.
 pub fn ordinary_run(start: &Link, solution: &Link) -> Option<Box<Session>> {
-    let code = own::is_user_program(&solution.scenario).then(|| code_of(solution))?;
+    let code = python::is_user_program(&solution.scenario).then(|| code_of(solution))?;
     let link = with_program(start, code, &settings_of(start, |_, value| value))?;
     let mut run = open_at_link_step(link).ok()?;
     run.seek(run.current_step() + ORDINARY_RUN_STEPS);
@@ -33,13 +33,13 @@ pub fn ordinary_run(start: &Link, solution: &Link) -> Option<Box<Session>> {
 }
 
 pub(super) fn code_of(link: &Link) -> &str {
-    link.scenario.settings.text_value(&own::CODE)
+    link.scenario.settings.text_value(&python::CODE)
 }
 
 /// Returns the settings of the program in `link`. `choose` gets each with its value there.
 pub(super) fn settings_of(link: &Link, choose: fn(&Parameter, String) -> String) -> Settings {
     let all = link.scenario.settings.all_values();
-    let of_program = all.filter(|(parameter, _)| !own::ABOUT.parameters.contains(parameter));
+    let of_program = all.filter(|(parameter, _)| !python::ABOUT.parameters.contains(parameter));
     of_program.map(|(parameter, value)| (parameter.name, choose(parameter, value))).collect()
 }
 
@@ -47,7 +47,7 @@ pub(super) fn settings_of(link: &Link, choose: fn(&Parameter, String) -> String)
 fn with_program(start: &Link, code: &str, settings: &Settings) -> Option<Link> {
     let mut scenario = start.scenario.clone();
     scenario.name = None;
-    scenario.set(own::CODE.name, code).ok()?;
+    scenario.set(python::CODE.name, code).ok()?;
     settings.iter().try_for_each(|(name, value)| scenario.set(name, value)).ok()?;
 
     // Reading the link applies the declarations of the program, and any of them implies a size.
@@ -82,7 +82,7 @@ impl<'a> ProgramTask<'a> {
         language: Language,
     ) -> Result<Self, String> {
         let start = Link::read(start).map_err(|error| error.explain(language))?;
-        let faults = means.program.filter(|_| own::is_user_program(&start.scenario));
+        let faults = means.program.filter(|_| python::is_user_program(&start.scenario));
         let faults = faults.ok_or(NO_TASK.say(language))?;
         Ok(Self { start, condition, faults, worlds: means.worlds, language })
     }
@@ -247,8 +247,8 @@ pub(super) mod tests {
 
     #[test]
     fn commit_program_with_a_constant_outcome_is_rejected() {
-        let scenario = own::exercise_on("commit").expect("there is one").scenario;
-        let source = unpack(scenario.settings.text_value(&own::CODE)).expect("it is a program");
+        let scenario = python::exercise_on("commit").expect("there is one").scenario;
+        let source = unpack(scenario.settings.text_value(&python::CODE)).expect("it is a program");
         let start = Link { scenario: Scenario { at: 0, ..scenario }, checks: Vec::new() }.write();
         let condition = "termination is holds".parse().expect("it is a condition");
         let source = source.replace(">= majority", "== n and all(votes.values())");

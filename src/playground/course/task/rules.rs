@@ -2,14 +2,14 @@
 
 use super::program::{code_of, settings_of};
 use crate::Link;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::fragment::unpack;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
 /// Describes a rule that a solution breaks, with the part of its text that does.
 pub fn broken_rule(start: &Link, solution: &Link, language: Language) -> Option<String> {
-    if !own::is_user_program(&solution.scenario) {
+    if !python::is_user_program(&solution.scenario) {
         return Some(say!(
             language,
             "The task requires a program, but this is not one.",
@@ -17,11 +17,11 @@ pub fn broken_rule(start: &Link, solution: &Link, language: Language) -> Option<
         ));
     }
     let code = code_of(solution);
-    let Some(properties) = own::property_sources(code) else {
+    let Some(properties) = python::property_sources(code) else {
         return Some(describe_first_error(code, language));
     };
 
-    let required = own::property_sources(code_of(start)).unwrap_or_default();
+    let required = python::property_sources(code_of(start)).unwrap_or_default();
     if let Some((name, _)) = required.difference(&properties).next() {
         return Some(say!(
             language,
@@ -29,7 +29,7 @@ pub fn broken_rule(start: &Link, solution: &Link, language: Language) -> Option<
             "函数 `{name}` 定义了题目的性质，必须保持原样。"
         ));
     }
-    if let Some(subject) = own::changed_assumption(&start.scenario, code) {
+    if let Some(subject) = python::changed_assumption(&start.scenario, code) {
         return Some(say!(
             language,
             "The program must make the same assumptions as the task's program. Undo the change to `{subject}: assume`.",
@@ -46,7 +46,7 @@ pub fn broken_rule(start: &Link, solution: &Link, language: Language) -> Option<
 }
 
 fn describe_first_error(code: &str, language: Language) -> String {
-    let errors = own::compile_errors(&unpack(code).unwrap_or_default(), language);
+    let errors = python::compile_errors(&unpack(code).unwrap_or_default(), language);
     let (line, text) = errors.first().map_or((1, ""), |it| (it.line, it.text.as_str()));
     say!(
         language,

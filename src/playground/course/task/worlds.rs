@@ -9,7 +9,7 @@ use super::program::{ProgramTask, code_of};
 use super::refusal::Refusal;
 use crate::{ConditionFacts, Link, Session};
 use bivalent_engine::sim::{Process, ProcessId, Timing};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::search::schedule::tuning::{ORDINARY_RUN_STEPS, STEPS_TO_RECOVER};
 use bivalent_wire::words::{Language, list};
@@ -114,7 +114,7 @@ impl ProgramTask<'_> {
     /// True if the task has what a world changes, and its assumptions allow that change.
     fn applies(&self, World { kind, number }: World, base: &Trial) -> Result<bool, String> {
         let run = self.open(&base.starter)?;
-        let scripts = own::scripts(run.machine().state().engine());
+        let scripts = python::scripts(run.machine().state().engine());
         let script = scripts.get(number as usize);
 
         Ok(match kind {
@@ -149,7 +149,7 @@ impl ProgramTask<'_> {
             WorldKind::Given => return Ok(Some(trial)),
             WorldKind::Proposals => {
                 let each = base.proposals.by_process(&base.starter);
-                trial.set(own::TASK_PROPOSALS.name, &own::format_proposals(&each))?;
+                trial.set(python::TASK_PROPOSALS.name, &python::format_proposals(&each))?;
                 if let Some((p, value)) = base.proposals.silent_process(&trial.solution) {
                     return Err(describe_silence(p, value, language));
                 }
@@ -163,7 +163,7 @@ impl ProgramTask<'_> {
                 let first = inputs::first_fresh_value(&base.solution, world.number);
                 let proposals = base.proposals.of_set(world.number, first, &base.starter);
                 let each: Vec<_> = proposals.iter().map(|value| vec![*value]).collect();
-                trial.set(own::TASK_PROPOSALS.name, &own::format_proposals(&each))?;
+                trial.set(python::TASK_PROPOSALS.name, &python::format_proposals(&each))?;
                 for link in [&mut trial.starter, &mut trial.solution] {
                     inputs::replace_requests(link, world.number, first);
                 }
@@ -182,7 +182,7 @@ impl ProgramTask<'_> {
             }
             WorldKind::Slow => {
                 if base.reads_clocks {
-                    trial.set(own::TASK_CLOCK.name, own::FAST_CLOCK)?;
+                    trial.set(python::TASK_CLOCK.name, python::FAST_CLOCK)?;
                 }
                 say!(
                     language,
@@ -191,7 +191,7 @@ impl ProgramTask<'_> {
                 )
             }
             WorldKind::Racing => {
-                trial.set(own::TASK_CLOCK.name, own::RACING_CLOCK)?;
+                trial.set(python::TASK_CLOCK.name, python::RACING_CLOCK)?;
                 say!(
                     language,
                     "If `now()` jumps far ahead between two steps",
@@ -203,7 +203,7 @@ impl ProgramTask<'_> {
 
         let absent = trial.absent();
         if !absent.is_empty() {
-            trial.set(own::TASK_ABSENT.name, &absent.join("."))?;
+            trial.set(python::TASK_ABSENT.name, &absent.join("."))?;
             trial.set("crashes", "stop")?;
         }
         Ok(Some(trial))
@@ -308,7 +308,7 @@ impl ProgramTask<'_> {
     /// True if the task's goal names a property, or its program defines it. Other properties may
     /// rightly fail after a wait: a commit protocol may abort, although nobody has voted for that.
     pub(super) fn requires(&self, property: &str) -> bool {
-        let defined = own::property_sources(code_of(&self.start)).unwrap_or_default();
+        let defined = python::property_sources(code_of(&self.start)).unwrap_or_default();
         let is_defined = defined.iter().any(|(name, _)| name == property);
         let is_goal = self.condition.properties().any(|name| name == property);
         (is_defined || is_goal) && property != NO_ERRORS
@@ -335,7 +335,7 @@ impl ProgramTask<'_> {
 }
 
 fn decisions(run: &Session) -> Vec<u32> {
-    let scripts = own::scripts(run.machine().state().engine());
+    let scripts = python::scripts(run.machine().state().engine());
     scripts.iter().filter_map(|it| it.inner.decision()).collect()
 }
 

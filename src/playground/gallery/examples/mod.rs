@@ -3,8 +3,8 @@
 //! Only the command contains them. The page gets them as links in the catalog.
 
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
-use bivalent_protocols::own::{self, Own};
-use bivalent_protocols::programs::{CASES, Case, ListedAlgorithm};
+use bivalent_protocols::cases::{CASES, Case, ListedAlgorithm};
+use bivalent_protocols::python::{self, Own};
 use bivalent_session::link_of;
 use bivalent_wire::catalog::{Algorithm, Catalog, compact};
 use bivalent_wire::words::{Language, Phrase};
@@ -38,12 +38,12 @@ pub(super) fn example_programs() -> impl Iterator<Item = ExampleProgram> {
 impl ExampleProgram {
     /// Returns the source with its comments in `language`. The first is the title of its runs.
     fn source(&self, language: Language) -> String {
-        let text = own::source_in_language(self.case.program, language);
+        let text = python::source_in_language(self.case.program, language);
         format!("# {}\n{text}", self.case.title.say(language))
     }
 
     fn scenario_with_bug(&self, language: Language) -> Scenario {
-        let text = own::source_in_language(self.case.program, language);
+        let text = python::source_in_language(self.case.program, language);
         let task = FIND_THE_BUG.say(language).replace('\n', "\n# ");
         let source = format!("# {}\n# {task}\n\n{text}", self.title_with_bug(language));
         let mut scenario = scenario(&format!("{}-bug", self.case.name), &source);
@@ -106,7 +106,7 @@ impl ExampleProgram {
 }
 
 fn scenario(name: &str, source: &str) -> Scenario {
-    let scenario = own::scenario_of(source).expect("an example fits in a link");
+    let scenario = python::scenario_of(source).expect("an example fits in a link");
     Scenario { name: Some(name.to_owned()), ..scenario }
 }
 
@@ -154,7 +154,7 @@ fn milestone(example: ExampleProgram, language: Language) -> Option<MilestoneVie
 
 /// Adds the example programs to the scenarios and papers of *Your own protocol*.
 pub fn with_example_programs(mut gallery: Gallery, language: Language) -> Gallery {
-    for protocol in gallery.protocols.iter_mut().filter(|it| it.name == own::ABOUT.name) {
+    for protocol in gallery.protocols.iter_mut().filter(|it| it.name == python::ABOUT.name) {
         protocol.scenarios.extend(example_programs().map(|it| it.view(language)));
         protocol.scenarios.extend(example_programs().map(|it| it.view_with_bug(language)));
         protocol.milestones.extend(example_programs().filter_map(|it| milestone(it, language)));
@@ -165,7 +165,7 @@ pub fn with_example_programs(mut gallery: Gallery, language: Language) -> Galler
 /// Removes the scenarios that are programs, and the links of the examples in the index.
 pub fn without_examples((mut gallery, mut catalog): (Gallery, Catalog)) -> (Gallery, Catalog) {
     let is_example = |name: &str| example_programs().any(|it| it.case.name == name);
-    for protocol in gallery.protocols.iter_mut().filter(|it| it.name == own::ABOUT.name) {
+    for protocol in gallery.protocols.iter_mut().filter(|it| it.name == python::ABOUT.name) {
         protocol.scenarios.clear();
     }
     catalog.algorithms.iter_mut().filter(|it| is_example(&it.name)).for_each(|it| it.link.clear());

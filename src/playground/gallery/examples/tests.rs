@@ -61,9 +61,9 @@ fn examples_compile_without_warnings_and_their_ordinary_runs_succeed() {
     for language in [Language::English, Language::Chinese] {
         for example in example_programs() {
             let correct = example.source(language);
-            assert_eq!(own::compile_errors(&correct, language), [], "{correct}");
+            assert_eq!(python::compile_errors(&correct, language), [], "{correct}");
             let code = bivalent_wire::fragment::pack(&correct);
-            assert_eq!(own::compile_warnings(&code, language), [], "{correct}");
+            assert_eq!(python::compile_warnings(&code, language), [], "{correct}");
             let ScenarioView { link, title, expect: expected, .. } = example.view(language);
             assert_eq!(crate::open(&link).expect("a valid link").view(language).title, title);
             assert!(expected.iter().all(|it| it.verdict == VerdictStatus::Holds), "{expected:?}");
@@ -124,7 +124,7 @@ fn programs_in_lessons_run_like_the_examples() {
     let www = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www");
     let program = |code: &str| digest(&format!("#v1/own?n=4&code={code}"));
     let [generals, ring] = ["generals", "self-stabilizing-ring"]
-        .map(|name| program(example(name).settings.text_value(&own::CODE)));
+        .map(|name| program(example(name).settings.text_value(&python::CODE)));
     for (file, expected) in
         [("lessons/liars/en.md", [&generals, &generals]), ("lessons/faults/en.md", [&ring, &ring])]
     {

@@ -1,7 +1,7 @@
 //! Finds the steps that captions name by their text.
 
 use crate::Session;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::block::{Block, BlockError, CaptionLine, StepName};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::first_sentence;
@@ -64,7 +64,7 @@ impl Steps {
             (_, None) => describe(run, Language::English),
             (_, Some(code)) => {
                 let mut translated = block.clone();
-                translated.set_link_field(own::CODE.name, code);
+                translated.set_link_field(python::CODE.name, code);
                 let events = crate::open(&translated.link()).map(|mut run| {
                     run.seek(last);
                     describe(&run, Language::English)

@@ -3,7 +3,7 @@
 use super::imported::ImportedBlock;
 use crate::Document;
 use crate::notation::{fences, markdown};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_session::outcome::story;
 use bivalent_wire::EditorLink;
 use bivalent_wire::block::{Block, Subject, link_in, starts_function, starts_with_settings};
@@ -97,7 +97,7 @@ fn block_of(mut document: Document, language: Language) -> Option<String> {
     };
 
     let scenario = run.link().scenario;
-    let plain = own::scenario_of(&program.source).ok()?;
+    let plain = python::scenario_of(&program.source).ok()?;
     let is_plain = scenario.changed() == plain.changed()
         && scenario.interventions.is_empty()
         && block.figure.fields().is_empty();

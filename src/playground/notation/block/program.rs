@@ -2,7 +2,7 @@
 
 use crate::{Link, Session};
 use bivalent_engine::check::VerdictStatus;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::block::{BlockError, ProgramLine, ProgramSource};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::property::NO_ERRORS;
@@ -35,20 +35,20 @@ impl Program {
     }
 
     pub fn errors(&self, language: Language) -> Vec<BlockError> {
-        let errors = own::compile_errors(&self.source, language);
+        let errors = python::compile_errors(&self.source, language);
         errors.iter().map(|it| self.locate(it.line, &it.text)).collect()
     }
 
     /// Returns the link that runs it with its texts in `texts`. An error is in `language`.
     pub fn link(&self, texts: Language, language: Language) -> Result<String, BlockError> {
-        let scenario = own::scenario_of(&own::source_in_language(&self.source, texts))
+        let scenario = python::scenario_of(&python::source_in_language(&self.source, texts))
             .map_err(|error| BlockError { line: self.line, message: error.explain(language) })?;
         Ok(Link { scenario, checks: Vec::new() }.write())
     }
 
     /// Returns the link's field `code` with the texts in `language`.
     pub fn code(&self, language: Language) -> String {
-        pack(&own::source_in_language(&self.source, language))
+        pack(&python::source_in_language(&self.source, language))
     }
 
     /// Returns the compiler's warnings about the program with its texts in `texts`, and those `of_runs`.
@@ -58,7 +58,7 @@ impl Program {
         of_runs: &[DiagnosticView],
         language: Language,
     ) -> Vec<BlockError> {
-        let warnings = own::compile_warnings(&self.code(texts), language);
+        let warnings = python::compile_warnings(&self.code(texts), language);
         warnings.iter().chain(of_runs).map(|it| self.locate(it.line, &it.text)).collect()
     }
 
@@ -89,9 +89,10 @@ pub fn link_warnings(
     of_runs: &[DiagnosticView],
     language: Language,
 ) -> Vec<BlockError> {
-    let link = Link::read(link).ok().filter(|link| own::is_user_program(&link.scenario));
+    let link = Link::read(link).ok().filter(|link| python::is_user_program(&link.scenario));
     let Some(link) = link else { return Vec::new() };
-    let warnings = own::compile_warnings(link.scenario.settings.text_value(&own::CODE), language);
+    let warnings =
+        python::compile_warnings(link.scenario.settings.text_value(&python::CODE), language);
     let locate = |DiagnosticView { line: number, text, .. }| BlockError {
         line,
         message: say!(

@@ -11,7 +11,7 @@ use crate::{Document, LinkError, OpenError, Session};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
 use bivalent_history::lab;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_session::LoadError;
 use bivalent_session::outcome::story;
 use bivalent_wire::block::{Block, BlockError, BlockLines, FieldLine, Pending, unknown_setting};
@@ -311,7 +311,7 @@ impl Resolver {
     pub fn add_warnings_of_fixes(&mut self, what_ifs: &[WhatIf]) {
         let checks = what_ifs.iter().filter_map(WhatIf::check).filter(|it| it.warning_line > 0);
         let warnings = checks
-            .filter_map(|it| own::run_warning(it.warning_line, it.warning_kind, self.language));
+            .filter_map(|it| python::run_warning(it.warning_line, it.warning_kind, self.language));
         self.run_warnings.extend(warnings);
     }
 

@@ -4,7 +4,7 @@
 use super::imported::{FileVerdicts, ImportedBlock};
 use super::resolver::has_property;
 use crate::{Link, open_at_start};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::block::{
     BlockError, BlockLines, FixComment, first_comment, is_bare_program, key_and_value,
     leading_settings, link_in, starts_program,
@@ -128,7 +128,7 @@ fn editor_link(text: &str) -> Option<(usize, ReadLink)> {
 
 /// Returns the lines that a bare program implies: its title, its search and its fixes.
 fn default_header(source: &str, language: Language) -> Result<Vec<Line>, BlockError> {
-    let translated = own::source_in_language(source, language);
+    let translated = python::source_in_language(source, language);
     let shortened = |text: &str| text.chars().take(MAX_TITLE_CHARS).collect::<String>();
     let mut header = Vec::new();
     if let Some((line, title)) = first_comment(&translated) {
@@ -141,7 +141,7 @@ fn default_header(source: &str, language: Language) -> Result<Vec<Line>, BlockEr
         for (line, text) in (1..).zip(translated.lines()) {
             let Some(fix) = FixComment::of(text) else { continue };
             // The compiler warns about a setting that no link can change, and the other fixes remain.
-            if !own::is_changeable_setting(fix.setting) {
+            if !python::is_changeable_setting(fix.setting) {
                 continue;
             }
             let value = opposite(fix, language).map_err(|message| BlockError { line, message })?;
@@ -163,7 +163,7 @@ fn is_overridden(line: &str, written: &[Line]) -> bool {
 }
 
 fn declares_property(source: &str) -> bool {
-    let Ok(scenario) = own::scenario_of(source) else { return false };
+    let Ok(scenario) = python::scenario_of(source) else { return false };
     open_at_start(Link { scenario, checks: Vec::new() }).is_ok_and(|run| has_property(&run))
 }
 

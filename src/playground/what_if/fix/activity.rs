@@ -30,7 +30,7 @@ pub fn working_variables(original: &mut Session) -> Option<BTreeSet<usize>> {
 fn variables_of_failure(run: &Session) -> Option<BTreeSet<usize>> {
     let name = failure::property(run)?;
     let all = run.machine().engine().configuration();
-    let AnyProcess::Own(script) = &all.state_of(all.process_ids().next()?).process else {
+    let AnyProcess::Python(script) = &all.state_of(all.process_ids().next()?).process else {
         return None;
     };
     let program = script.process.program();
@@ -47,7 +47,7 @@ fn variables_of_failure(run: &Session) -> Option<BTreeSet<usize>> {
 fn has_changed(run: &Session, variables: &BTreeSet<usize>) -> bool {
     let all = run.machine().engine().configuration();
     all.process_ids().any(|p| {
-        let AnyProcess::Own(script) = &all.state_of(p).process else { return false };
+        let AnyProcess::Python(script) = &all.state_of(p).process else { return false };
         variables.iter().any(|index| !script.process.inner.has_initial_value(*index))
     })
 }

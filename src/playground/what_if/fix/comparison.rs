@@ -6,7 +6,7 @@ use super::{activity, failure};
 use crate::Session;
 use crate::notation::block::has_property;
 use bivalent_modelcheck::explore::{Check, Deadlock};
-use bivalent_protocols::own::Wait;
+use bivalent_protocols::python::Wait;
 use bivalent_wire::FaultBudget;
 use bivalent_wire::search::schedule::tuning::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::what_if::{FixCheck, FixResult};

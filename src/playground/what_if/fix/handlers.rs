@@ -1,7 +1,7 @@
 //! The handlers that a search never reached, as the bits that a link stores.
 
 use crate::Session;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::search::schedule::SearchPortfolio;
 
 /// Returns the bits of the handlers that no round has run.
@@ -18,8 +18,8 @@ pub fn names(run: &Session, bits: u32) -> Vec<String> {
 /// Returns the bit and the name of each of the program's first 32 handlers.
 fn with_bits(run: &Session) -> impl Iterator<Item = (u32, String)> {
     let scenario = run.link().scenario;
-    let handlers = if own::is_user_program(&scenario) {
-        own::event_handlers(scenario.settings.text_value(&own::CODE))
+    let handlers = if python::is_user_program(&scenario) {
+        python::event_handlers(scenario.settings.text_value(&python::CODE))
     } else {
         Vec::new()
     };

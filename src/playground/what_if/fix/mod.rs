@@ -20,7 +20,7 @@ use super::{cannot_play, failure, read};
 use crate::{Link, Session, open_at_link_step, open_at_start};
 use bivalent_engine::run::Scenario;
 use bivalent_engine::sim::digest_of;
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError};
@@ -133,7 +133,7 @@ pub(crate) fn judge(
     language: Language,
 ) -> Result<WhatIf, String> {
     // Opening the link reports its errors.
-    let original = Link::read(original).ok().filter(|link| own::is_user_program(&link.scenario));
+    let original = Link::read(original).ok().filter(|link| python::is_user_program(&link.scenario));
     let Some(original) = original else { return Ok(what_if) };
     let fields = read(&original.write(), language)?;
     let question = what_if.question.clone();
@@ -258,7 +258,7 @@ fn conclude(
 }
 
 fn is_fix(original: &Scenario, changed: &Scenario) -> bool {
-    own::is_user_program(original) && changed.settings != original.settings
+    python::is_user_program(original) && changed.settings != original.settings
 }
 
 fn judged() -> MutexGuard<'static, BTreeSet<u128>> {

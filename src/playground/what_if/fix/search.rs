@@ -8,7 +8,7 @@ use super::{OnProgress, describe, failure, handlers};
 use crate::what_if::open;
 use crate::{Session, open_at_link_step, open_at_start};
 use bivalent_engine::sim::{Action, Event};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::search::schedule::tuning::{
     DEFAULT_FAULT_BUDGET, MIN_PROOF_TIMEOUTS, OPERATIONS_PER_FIX_CHECK, SEARCHES_PER_FIX_CHECK,
     STATES_PER_FIX_CHECK,
@@ -190,7 +190,7 @@ pub fn with_late_start(start: &Session) -> Option<Box<Session>> {
     let mut link = start.link();
     link.checks.clear();
     link.scenario.interventions.clear();
-    link.scenario.set(own::LATE_START.name, "on").ok()?;
+    link.scenario.set(python::LATE_START.name, "on").ok()?;
 
     // A property need not hold before `on_start` has run.
     open_at_start(link).ok().filter(|late| failure::violated(late).is_none())
@@ -300,14 +300,14 @@ fn run_rounds(
     let (mut operations, mut simulated_steps) = (0, 0);
 
     while let Some((nth, round)) = portfolio.assign_next_search() {
-        let before = own::operation_count();
+        let before = python::operation_count();
         let result = driver.run_search_round(&mut proof, SearchTarget::Violation, round, language);
         let result = result.map_err(|why| why.say(language).to_owned())?;
 
         // The simulation has its own limits, and must not use up those of a proof.
         match nth {
             DELAY_ROUND => simulated_steps = result.configurations,
-            _ => operations += own::operation_count() - before,
+            _ => operations += python::operation_count() - before,
         }
         portfolio.record_result(nth, result);
 

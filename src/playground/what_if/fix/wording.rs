@@ -5,7 +5,7 @@ use super::{at_start, failure, handlers};
 use crate::{Link, Session, link_of, open_at_start};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Process, ProcessId, Recovery};
-use bivalent_protocols::{own, parts};
+use bivalent_protocols::{parts, python};
 use bivalent_wire::property::{
     as_noun, describe_deadlock, describe_difference, describe_unanswered_call,
     describe_unreached_assertion,
@@ -23,7 +23,7 @@ pub fn describe(
     language: Language,
 ) -> JudgedFix {
     // Only programs have fixes. The flag keeps the model checker out of the small engines.
-    let result = parts::own::PART.require(check.result);
+    let result = parts::python::PART.require(check.result);
 
     let headline = match result {
         FixResult::HoldsInAllRuns => phrase!("No run breaks it.", "任何运行都不会出错。"),
@@ -195,7 +195,7 @@ fn describe_evidence(check: FixCheck, run: &Session, language: Language) -> Stri
 /// Says what keeps the search from proving a program, if more work would not change that.
 fn describe_doubt(check: FixCheck, run: &Session, language: Language) -> Option<String> {
     if check.warning_line > 0 {
-        let warning = own::run_warning(check.warning_line, check.warning_kind, language)?;
+        let warning = python::run_warning(check.warning_line, check.warning_kind, language)?;
         return Some(warning.describe(language));
     }
 

@@ -182,7 +182,7 @@ impl Narrator<'_> {
     /// Names the algorithm with its injected bugs, so that nobody takes them for its own.
     fn subject(&self) -> String {
         let (language, scenario) = (self.language, self.run.scenario());
-        let own = bivalent_protocols::own::heading(scenario, language).map(|(title, _)| title);
+        let own = bivalent_protocols::python::heading(scenario, language).map(|(title, _)| title);
         let algorithm = verbatim(own.as_ref().unwrap_or(&self.view.algorithm));
         // The rule itself stands below the title.
         if let Some(rule) = &self.view.off_rule

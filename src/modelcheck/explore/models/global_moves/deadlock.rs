@@ -17,7 +17,7 @@ use crate::explore::rules::{Rules, UNLIMITED};
 use crate::explore::{Check, FaultCounts, Limits, ModelChecker, Obstacle, TargetKind};
 use bivalent_engine::run::{InputSpec, RunState, format_actions};
 use bivalent_engine::sim::{KeyedRng, ProcessId};
-use bivalent_protocols::own::{self, Wait};
+use bivalent_protocols::python::{self, Wait};
 use bivalent_protocols::{AnyMessage, AnyProtocol};
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
@@ -67,7 +67,7 @@ impl ModelChecker<AnyProtocol> {
 
         let rules = Rules::new(&start, budget, TargetKind::Nontermination);
         let mut environment = Environment::from_engine(start.engine(), TargetKind::Violation);
-        environment.max_operations = own::operation_count().saturating_add(limits.operations);
+        environment.max_operations = python::operation_count().saturating_add(limits.operations);
         let processes = start.engine().configuration().process_count();
         let requests = ClientRequests::from_buttons(start.protocol(), buttons, processes);
         let system = System::new(&start, environment, rules, (&requests, max_presses));
@@ -215,7 +215,7 @@ impl WaitGraph<'_> {
         let state = State::read(&self.graph.nodes[end].words);
         let is_cause = |(p, wait): &&Waiter| {
             let process = &self.system.cache.process_state(state.locals[p.0 as usize]).process;
-            own::script_of(process).and_then(|it| it.inner.lock_wait_line()) == Some(wait.line)
+            python::script_of(process).and_then(|it| it.inner.lock_wait_line()) == Some(wait.line)
         };
         let (_, wait) = endless(end).iter().find(is_cause).or(endless(end).first())?;
 
@@ -274,15 +274,15 @@ impl WaitGraph<'_> {
     fn waiters_of(&self, state: &State) -> Vec<Waiter> {
         let cache = &self.system.cache;
         let processes = state.locals.iter().map(|local| &cache.process_state(*local).process);
-        let scripts: Vec<_> = processes.filter_map(own::script_of).collect();
+        let scripts: Vec<_> = processes.filter_map(python::script_of).collect();
 
         let Waits::Selected(must_end) = self.waits else {
             let in_transit = state.messages.iter().filter_map(|it| {
                 let envelope = cache.envelope(it.id);
-                let AnyMessage::Own(message) = &envelope.message else { return None };
+                let AnyMessage::Python(message) = &envelope.message else { return None };
                 Some((envelope.from, envelope.to, &**message))
             });
-            return own::deadlocked_waits(&scripts, &in_transit.collect::<Vec<_>>());
+            return python::deadlocked_waits(&scripts, &in_transit.collect::<Vec<_>>());
         };
 
         let mut all = Vec::new();

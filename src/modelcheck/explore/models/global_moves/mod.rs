@@ -42,7 +42,7 @@ use crate::explore::{
     RandomSearchResult, Reductions, SearchStatus, TargetKind,
 };
 use bivalent_engine::run::{Protocol, RunState};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_statespace::Progress;
 use bivalent_wire::search::schedule::tuning::{
     MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, STATES_PER_MEMORY_CHECK, WORK_PER_EPISODE_STEP,
@@ -187,7 +187,8 @@ impl<P: Protocol> ModelChecker<P> {
         system: &mut System<P>,
         trace: Trace,
     ) -> Option<CounterexampleTrace> {
-        system.cache.environment.max_operations = own::operation_count() + MAX_PROGRAM_OPERATIONS;
+        system.cache.environment.max_operations =
+            python::operation_count() + MAX_PROGRAM_OPERATIONS;
         let trace = replayer::shrink(system, trace);
         replay::replay(start, system, &trace)
     }

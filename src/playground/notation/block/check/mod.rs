@@ -10,7 +10,7 @@ use super::{block_diagnostics, locate_figure_error, located_figure_warnings, wit
 use crate::Link;
 use crate::export::Film;
 use crate::what_if::{Effort, FixError, OnProgress, judge, with_what_ifs};
-use bivalent_protocols::own;
+use bivalent_protocols::python;
 use bivalent_wire::block::BlockError;
 use bivalent_wire::check::{CheckedFigure, TextCheck};
 use bivalent_wire::figure::Figure;
@@ -164,8 +164,8 @@ impl TextChecker {
 
 /// Returns the program that a link runs.
 fn source_in(link: &str) -> Option<String> {
-    let link = Link::read(link).ok().filter(|link| own::is_user_program(&link.scenario))?;
-    unpack(link.scenario.settings.text_value(&own::CODE)).ok()
+    let link = Link::read(link).ok().filter(|link| python::is_user_program(&link.scenario))?;
+    unpack(link.scenario.settings.text_value(&python::CODE)).ok()
 }
 
 /// Converts messages for the editor, which shows those about the whole text below its first line.

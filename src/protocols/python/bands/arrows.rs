@@ -2,7 +2,7 @@
 
 use super::writing::{Identity, Word, Writer, is_collection, is_self_explanatory};
 use super::{RecordedMessage, Recording};
-use crate::own::messages::Message;
+use crate::python::messages::Message;
 use bivalent_python::{Family, ResultUse, Value, answered_kind};
 use bivalent_wire::{TokenForm, describe_latency, say};
 use std::collections::{BTreeMap, BTreeSet};

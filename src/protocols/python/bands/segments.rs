@@ -2,7 +2,7 @@
 
 use super::writing::{Identity, Word, Writer};
 use super::{Failure, RecordedState, Recording};
-use crate::own::picture::{badge, is_leader};
+use crate::python::picture::{badge, is_leader};
 use bivalent_python::{Storage, Value};
 use bivalent_wire::words::verbatim;
 use bivalent_wire::{ProcessStatus, TokenChange, TokenForm, say};

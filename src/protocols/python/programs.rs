@@ -1,14 +1,14 @@
 //! The built-in example programs and exercises.
 
-use super::{CODE, Own, source_in_language};
-use crate::shared::content::own::SCENARIOS;
+use super::{CODE, Python, source_in_language};
+use crate::shared::content::python::SCENARIOS;
 use bivalent_engine::run::{BuiltInScenario, Protocol, RunSpec, Scenario, ScenarioSpec};
 use bivalent_wire::fragment::{pack, unpack};
 use bivalent_wire::words::Language;
 use std::sync::OnceLock;
 
 /// The program of a link that has none.
-const DEFAULT_PROGRAM: &str = include_str!("../programs/lamport-clocks/program.py");
+const DEFAULT_PROGRAM: &str = include_str!("../cases/lamport-clocks/program.py");
 
 pub(super) fn default_source(language: Language) -> String {
     source_in_language(DEFAULT_PROGRAM, language)
@@ -16,7 +16,7 @@ pub(super) fn default_source(language: Language) -> String {
 
 /// Returns the scenario with the default program.
 pub fn default_scenario() -> Scenario {
-    let about = Own.info();
+    let about = Python.info();
     let mut scenario = Scenario::new(about.name, about.parameters);
     let set = scenario.set(CODE.name, &pack(&default_source(Language::English)));
     debug_assert!(set.is_ok(), "{set:?}");
@@ -28,7 +28,7 @@ fn built_in(spec: &ScenarioSpec) -> BuiltInScenario {
     let code = pack(&source_in_language(spec.program.unwrap_or_default(), Language::English));
     BuiltInScenario::new(spec, &|run: &RunSpec| {
         let settings = [&[(CODE.name, &*code)], run.settings].concat();
-        Own.scripted_scenario(&settings, run.interventions, run.until)
+        Python.scripted_scenario(&settings, run.interventions, run.until)
     })
 }
 
@@ -58,7 +58,7 @@ pub fn exercise_on(protocol: &str) -> Option<BuiltInScenario> {
 /// programs are unchanged.
 pub fn in_language(scenario: &Scenario, language: Language) -> Scenario {
     let mut scenario = scenario.clone();
-    if !crate::parts::own::PART.is_linked() {
+    if !crate::parts::python::PART.is_linked() {
         return scenario;
     }
     let code = scenario.settings.text_value(&CODE);
@@ -76,7 +76,7 @@ pub fn in_language(scenario: &Scenario, language: Language) -> Scenario {
 
 /// Returns `original` with the program of `now`, if the two differ only in comments and `show` lines.
 pub fn with_equivalent_program(original: &Scenario, now: &Scenario) -> Option<Scenario> {
-    if !crate::parts::own::PART.is_linked() || !super::is_user_program(now) {
+    if !crate::parts::python::PART.is_linked() || !super::is_user_program(now) {
         return None;
     }
     let [before, code] = [original, now].map(|it| it.settings.text_value(&CODE));

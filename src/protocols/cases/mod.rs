@@ -3,7 +3,7 @@
 //! Every folder here is a case, which `build.rs` finds. The web app contains none of these
 //! constants: it gets what it needs from the files that the command writes.
 
-use crate::own::source_in_language;
+use crate::python::source_in_language;
 use bivalent_wire::block::program_file;
 use bivalent_wire::words::{Language, Phrase};
 

@@ -81,7 +81,7 @@ pub use task_inputs::{
 pub use waits::deadlocked_waits;
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Own;
+pub struct Python;
 
 pub const CODE: Parameter = Parameter::new_text(
     "code",
@@ -124,7 +124,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     milestone: None,
 };
 
-impl Protocol for Own {
+impl Protocol for Python {
     type Process = ScriptProcess;
 
     fn info(&self) -> &ProtocolInfo {
@@ -209,7 +209,7 @@ impl Protocol for Own {
 pub fn script_of(process: &crate::AnyProcess) -> Option<&ScriptProcess> {
     match process {
         // The flag keeps the interpreter out of the small engines.
-        crate::AnyProcess::Own(script) if crate::parts::own::PART.is_linked() => {
+        crate::AnyProcess::Python(script) if crate::parts::python::PART.is_linked() => {
             Some(&script.process)
         }
         _ => None,
@@ -225,7 +225,7 @@ pub fn is_user_program(scenario: &Scenario) -> bool {
 /// named program, the comment's first line is the title. A line of the form `English | Chinese` is
 /// shown in `language`.
 pub fn heading(scenario: &Scenario, language: Language) -> Option<(String, String)> {
-    if !crate::parts::own::PART.is_linked() || !is_user_program(scenario) {
+    if !crate::parts::python::PART.is_linked() || !is_user_program(scenario) {
         return None;
     }
     let loaded = load_program(scenario.settings.text_value(&CODE));
@@ -233,7 +233,7 @@ pub fn heading(scenario: &Scenario, language: Language) -> Option<(String, Strin
         loaded.program.as_ref().ok().and_then(|it| it.show_line(language::Shown::Title)).and_then(
             |_| {
                 picture::title(
-                    &Own.process(ProcessId(0), scenario.processes, &scenario.settings).inner,
+                    &Python.process(ProcessId(0), scenario.processes, &scenario.settings).inner,
                     language,
                 )
             },
@@ -256,7 +256,7 @@ pub fn program_name(scenario: &Scenario, language: Language) -> Option<String> {
 
 /// Returns the comment on the first line of a user's program, which the editor takes as its title.
 pub fn first_comment(scenario: &Scenario, language: Language) -> Option<String> {
-    if !crate::parts::own::PART.is_linked() || !is_user_program(scenario) {
+    if !crate::parts::python::PART.is_linked() || !is_user_program(scenario) {
         return None;
     }
     let loaded = load_program(scenario.settings.text_value(&CODE));
@@ -388,7 +388,7 @@ fn unused_variables(process: &language::Process) -> BTreeSet<&'static str> {
     unused.map(|(_, (variable, _))| identifier_title(&variable.name).en).collect()
 }
 
-impl ProtocolText for Own {
+impl ProtocolText for Python {
     fn process_summary(
         &self,
         script: &ScriptProcess,

@@ -39,7 +39,7 @@ pub fn load_program(code: &str) -> Arc<LoadedProgram> {
     static CACHE: Mutex<Vec<(Arc<str>, Arc<LoadedProgram>)>> = Mutex::new(Vec::new());
 
     // The flag keeps the parser and the interpreter out of the small engines, whoever calls this.
-    let code = crate::parts::own::PART.require(code);
+    let code = crate::parts::python::PART.require(code);
 
     let mut read = CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     let index = read.iter().position(|(known, _)| **known == *code);

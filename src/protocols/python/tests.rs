@@ -1,28 +1,28 @@
 //! Tests of user-written programs as protocols.
 
-use super::{CODE, Own};
+use super::{CODE, Python};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Pending, Violated};
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::words::Language;
 
-fn run(source: &str, steps: u32) -> TimeMachine<Own> {
-    let mut scenario = Own.default_scenario();
+fn run(source: &str, steps: u32) -> TimeMachine<Python> {
+    let mut scenario = Python.default_scenario();
     scenario.set(CODE.name, &pack(source)).expect("it is packed as the page does it");
-    let mut machine = TimeMachine::new(Own, &scenario).expect("nothing is asked of a process");
+    let mut machine = TimeMachine::new(Python, &scenario).expect("nothing is asked of a process");
     machine.seek(steps);
     machine
 }
 
-fn status(machine: &TimeMachine<Own>, property: &str) -> Option<VerdictStatus> {
+fn status(machine: &TimeMachine<Python>, property: &str) -> Option<VerdictStatus> {
     machine.state().statuses().find(|(name, _)| *name == property).map(|(_, status)| status)
 }
 
 #[test]
 fn built_in_programs_have_their_expected_verdicts() {
-    for built_in in Own.scenarios() {
+    for built_in in Python.scenarios() {
         let mut machine =
-            TimeMachine::new(Own, &built_in.scenario).expect("it asks what can be asked");
+            TimeMachine::new(Python, &built_in.scenario).expect("it asks what can be asked");
         machine.seek(built_in.scenario.at);
         assert_eq!(machine.step(), built_in.scenario.at, "{}", built_in.name);
         let statuses: Vec<_> = machine.state().statuses().collect();
@@ -94,7 +94,7 @@ fn syntax_error_violates_no_errors_and_disables_other_monitors() {
 
 #[test]
 fn program_settings_are_parameters_until_the_program_changes() {
-    let mut scenario: Scenario = Own.default_scenario();
+    let mut scenario: Scenario = Python.default_scenario();
     let set = |scenario: &mut Scenario, source: &str| scenario.set(CODE.name, &pack(source));
     set(&mut scenario, "patience: setting = 5\n").expect("it is a program");
     scenario.set("patience", "7").expect("the program has it");
@@ -120,9 +120,9 @@ fn clock_condition_tracks_causality_through_unstamped_messages() {
 }
 
 /// Runs a source file with its declared defaults and the given interventions.
-fn run_declared(source: &str, interventions: &str, steps: u32) -> TimeMachine<Own> {
-    let scenario = Own.scripted_scenario(&[(CODE.name, &pack(source))], interventions, steps);
-    let mut machine = TimeMachine::new(Own, &scenario).expect("valid inputs");
+fn run_declared(source: &str, interventions: &str, steps: u32) -> TimeMachine<Python> {
+    let scenario = Python.scripted_scenario(&[(CODE.name, &pack(source))], interventions, steps);
+    let mut machine = TimeMachine::new(Python, &scenario).expect("valid inputs");
     machine.seek(steps);
     assert!(super::compile_errors(source, Language::English).is_empty(), "{source}");
     machine
@@ -130,11 +130,11 @@ fn run_declared(source: &str, interventions: &str, steps: u32) -> TimeMachine<Ow
 
 #[test]
 fn declarations_are_defaults_that_follow_edits() {
-    let mut scenario = Own.default_scenario();
+    let mut scenario = Python.default_scenario();
     let mut edit = |name: &str, value: &str| {
         let value = if name == CODE.name { pack(value) } else { value.to_owned() };
         scenario.set(name, &value).expect("a valid parameter");
-        Own.settle(&mut scenario, &[name]).expect("no contradiction");
+        Python.settle(&mut scenario, &[name]).expect("no contradiction");
         let written = scenario.changed().into_iter().filter(|(name, _)| *name != CODE.name);
         written.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("&")
     };

@@ -6,7 +6,7 @@
 
 use super::rows::ChangingFields;
 use super::{Failure, RecordedState, Recording};
-use crate::own::properties::is_exempt;
+use crate::python::properties::is_exempt;
 use bivalent_python::{
     Families, Family, Faults, FlowGraph, Program, ProgramProperty, Shown, Value,
 };

@@ -2,8 +2,8 @@
 
 use super::rows::{Field, fields};
 use super::subject::Subject;
-use crate::own::picture::label_of;
-use crate::own::truncated;
+use crate::python::picture::label_of;
+use crate::python::truncated;
 use bivalent_python::{Family, FamilyPart, HeldLock, Value};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, VALUE_MARK, verbatim};
