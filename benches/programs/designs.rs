@@ -4,10 +4,10 @@
 use super::{print_ratio, print_row, spin};
 use bivalent::session;
 use bivalent::wire::fragment::pack;
-use bivalent::wire::search::schedule::SearchPortfolio;
-use bivalent::wire::search::schedule::tuning::MAX_BOUNDED_SEARCH_BYTES;
 use bivalent::wire::{Conclusion, SearchRound, SearchTarget};
 use bivalent::words::Language::English;
+use bivalent_portfolio::SearchPortfolio;
+use bivalent_portfolio::tuning::MAX_BOUNDED_SEARCH_BYTES;
 use std::fs;
 use std::path::Path;
 use std::process::Command;

@@ -6,7 +6,7 @@ use super::print_notice;
 use super::seeds::interrupt_flag;
 use super::start::SearchStart;
 use bivalent_playground::Session;
-use bivalent_wire::search::schedule::SearchPortfolio;
+use bivalent_portfolio::SearchPortfolio;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{SearchRound, SearchTarget, say};
 use std::error::Error;

@@ -1,5 +1,5 @@
-//! Everything that both the page and the engine need: their messages and views, the syntax of links,
-//! and the schedule of the search.
+//! Everything that both the page and the engine need: their messages and views, and the syntax of
+//! links.
 //!
 //! A [`Request`] carries a [`Command`] to the engine, and a [`Response`] brings the [`Answer`]
 //! back. The embed's script interface and the browser tests use the same types. The page learns
@@ -10,7 +10,7 @@ pub mod intervention;
 mod link;
 mod navigation;
 mod overlays;
-pub mod search;
+mod search;
 mod support;
 mod text;
 #[cfg(test)]
@@ -51,17 +51,19 @@ pub use overlays::node_names;
 pub use overlays::overlay;
 pub use overlays::routing;
 pub use overlays::size as overlay_size;
+pub use search::budget::{DEFAULT_FAULT_BUDGET, FaultBudget, UNLIMITED};
 pub use search::explore::{
-    Counterexample, ExplorationStatus, FaultBudget, RoundResult, SearchAssumptions, SearchRound,
-    SearchScope, SearchTarget, StuckCause, SuggestedAssumption,
+    Counterexample, ExplorationStatus, RoundResult, SearchAssumptions, SearchRound, SearchScope,
+    SearchTarget, StuckCause, SuggestedAssumption,
 };
 pub use search::judge::{Doubt, SearchEvidence, Verdict};
 pub use search::observations::{Observations, RunWarning, UnreachedAssertion};
+pub use search::plan::{SearchPlan, SearchSystem, ShownFinding, SystemKind};
 pub use search::result_table::{
     Coverage, FaultRow, LossBound, PropertyResult, PropertyRow, ResultTable,
 };
 pub use search::simulation::{FindingKind, SimulatedRuns, TimingCause, describe_latency};
-pub use search::summary::{Conclusion, SearchSummary};
+pub use search::summary::{Conclusion, SearchSummary, describe_unreached_handlers};
 pub use search::valence::AdversaryResult;
 pub use support::compact;
 pub use support::identity_rc::IdentityRc;

@@ -5,8 +5,8 @@ use super::harmless_edits::{FAST_TASKS, SLOW_TASKS, shipped_program};
 use bivalent::exercises::exercises;
 use bivalent::session::task::{attempt, checklist, propose_tasks};
 use bivalent::session::{Document, Link, open_at_link_step};
+use bivalent::wire::ShownFinding;
 use bivalent::wire::fragment::{LinkFragment, pack, unpack};
-use bivalent::wire::search::series::ShownFinding;
 use bivalent::wire::{
     FaultBudget, Question, QuestionKind, TaskAttempt, TaskWorlds, VerdictStatus, World,
 };

@@ -389,9 +389,7 @@ fn the_code_of_a_fix_marks_its_test_and_keeps_the_handlers_that_advance_it() {
 #[test]
 #[ignore = "slow"]
 fn search_of_a_slow_fix_ends_within_its_operations() {
-    use bivalent::wire::search::schedule::tuning::{
-        MAX_PROGRAM_OPERATIONS, OPERATIONS_PER_FIX_CHECK,
-    };
+    use bivalent_portfolio::tuning::{MAX_PROGRAM_OPERATIONS, OPERATIONS_PER_FIX_CHECK};
     use bivalent_protocols::python::operation_count;
 
     let source = "processes: assume = 3

@@ -6,12 +6,12 @@ use bivalent::protocols::python;
 use bivalent::session::task::grade;
 use bivalent::session::{Document, Session, open};
 use bivalent::wire::fragment::{pack, unpack};
-use bivalent::wire::search::schedule::{SEARCHES_PER_PROGRAM_CHECK, SearchPortfolio};
 use bivalent::wire::{
     ExplorationStatus, FaultBudget, PropertyResult, SearchTarget, TaskAttempt, TaskRestrictions,
     TaskSpec,
 };
 use bivalent::words::Language::English;
+use bivalent_portfolio::{SEARCHES_PER_PROGRAM_CHECK, SearchPortfolio};
 use serde_json::Value;
 use std::process::Command;
 

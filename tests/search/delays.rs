@@ -5,12 +5,12 @@ use bivalent::export::{Film, fix_verdicts, resolve_block};
 use bivalent::session::{Link, Session, open};
 use bivalent::wire::figure::Figure;
 use bivalent::wire::fragment::{LinkFragment, pack};
-use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::{
     BandToken, ColourTheme, Conclusion, PropertyResult, SearchRound, SearchTarget, Verdict,
     VerdictStatus, describe_latency,
 };
 use bivalent::words::Language::English;
+use bivalent_portfolio::SearchPortfolio;
 
 const LEASE: &str = include_str!("../programs/designs/lease.py");
 const ORPHAN: &str = include_str!("../programs/designs/orphan.py");

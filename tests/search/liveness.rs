@@ -2,13 +2,14 @@
 //! safety properties of clocks and memories.
 
 use bivalent::session::{Link, Session, open_at_link_step};
+use bivalent::wire::DEFAULT_FAULT_BUDGET;
 use bivalent::wire::fragment::pack;
-use bivalent::wire::search::schedule::tuning::{DEFAULT_FAULT_BUDGET, MIN_SIMULATED_ROUNDS};
 use bivalent::wire::{
     Counterexample, FaultBudget, FindingKind, RoundResult, SearchAssumptions, SearchRound,
     SearchTarget, VerdictStatus,
 };
 use bivalent::words::Language;
+use bivalent_portfolio::tuning::MIN_SIMULATED_ROUNDS;
 
 fn open(link: &str) -> Box<Session> {
     let link = Link::read(&format!("#v1/{link}")).expect("the link is valid");

@@ -7,9 +7,9 @@ use crate::support::variants::{
 };
 use bivalent::session::{Session, open};
 use bivalent::wire::fragment::pack;
-use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::{Counterexample, FaultBudget, SearchRound, SearchTarget, VerdictStatus};
 use bivalent::words::Language;
+use bivalent_portfolio::SearchPortfolio;
 
 fn assert_bugs_are_found(is_selected: fn(&str) -> bool) {
     let mut bugs = searchable_bugs();

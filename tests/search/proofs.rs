@@ -4,14 +4,14 @@ use bivalent::explore::Limits;
 use bivalent::session::{Link, open, open_at_link_step};
 use bivalent::sim::KeyedRng;
 use bivalent::wire::fragment::pack;
-use bivalent::wire::search::schedule::SearchPortfolio;
-use bivalent::wire::search::series::SearchSeries;
 use bivalent::wire::{
     Conclusion, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchSummary,
     SearchTarget,
 };
 use bivalent::words::Language::English;
 use bivalent_modelcheck::Driver;
+use bivalent_portfolio::SearchPortfolio;
+use bivalent_portfolio::series::SearchSeries;
 use bivalent_testing::sample_size;
 
 const COUNTER: &str = include_str!("../programs/checker/count-256.py");

@@ -4,11 +4,12 @@ use crate::simulator::actions::opening;
 use crate::support::variants::{injected_bugs, max_states, searchable_bugs};
 use bivalent::protocols::AnyProtocol;
 use bivalent::session::{Link, Session, gallery, open, open_at_link_step, open_at_start};
-use bivalent::wire::search::schedule::SearchPortfolio;
-use bivalent::wire::search::series::{SearchSeries, ShownFinding, SystemKind};
 use bivalent::wire::{Conclusion, SearchRound, SearchTarget, VerdictStatus};
+use bivalent::wire::{ShownFinding, SystemKind};
 use bivalent::words::Language::English;
 use bivalent_playground::catalog;
+use bivalent_portfolio::SearchPortfolio;
+use bivalent_portfolio::series::SearchSeries;
 
 /// The states after which the search with a clause off must have a counterexample or bounds to state.
 const STATES_PER_SWITCH: u64 = 200_000;

@@ -3,9 +3,9 @@
 use crate::support::exhaustive::explore;
 use bivalent::session::open;
 use bivalent::wire::fragment::pack;
-use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::{FaultBudget, SearchTarget, Verdict};
 use bivalent::words::Language::English;
+use bivalent_portfolio::SearchPortfolio;
 
 const MODEL: &str = "processes: assume = 2\nlinks: assume = 'reliable'\ncrashes: assume = 0\n";
 

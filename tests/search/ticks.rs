@@ -2,12 +2,12 @@
 
 use bivalent::session::{Session, open};
 use bivalent::wire::fragment::pack;
-use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::wire::{
     Conclusion, ExplorationStatus, FaultBudget, LossBound, RoundResult, SearchRound, SearchSummary,
     SearchTarget,
 };
 use bivalent::words::Language::English;
+use bivalent_portfolio::SearchPortfolio;
 
 /// A process reads its clock, waits five seconds, and reads it again.
 const WAIT: &str = r#"processes: assume = 1

@@ -8,7 +8,7 @@ import { chromium, ready } from "../../tests/browser/support/support.mjs";
 const BIVALENT = process.env.BIVALENT ?? "target/release/bivalent";
 const LINKS = ["#v1/paxos?n=3", "#v1/raft?n=3", "#v1/pbft"];
 
-/** The fault budget and the work of a round, as in src/wire/search/schedule/tuning.rs. */
+/** The fault budget and the work of a round, as in src/portfolio/tuning.rs. */
 const LIMITS = { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
 const WORK = 100_000;
 const ROUNDS = 10;

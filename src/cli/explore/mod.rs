@@ -14,9 +14,9 @@ use super::{CommandResult, OutputFormat, Report, exhaustive, print_notice, text}
 use bivalent_playground::{
     EarlyStop, ParallelOptions, Reductions, SearchStrategy, Session, with_late_start,
 };
+use bivalent_portfolio::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
+use bivalent_portfolio::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
 use bivalent_wire::say;
-use bivalent_wire::search::schedule::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
-use bivalent_wire::search::schedule::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
 use bivalent_wire::words::{Language, join_sentences, one_of};
 use bivalent_wire::{
     DiagnosticView, ExplorationStatus, FaultBudget, RunWarning, SearchSummary, SearchTarget,

@@ -5,7 +5,7 @@ use crate::explore::{FaultCounts, max_faults, system_model};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Goal, Protocol, ProtocolText};
 use bivalent_engine::sim::{CrashModel, Recovery, SystemModel, Timing};
-use bivalent_wire::search::schedule::tuning::{
+use bivalent_portfolio::tuning::{
     EARLY_PROOF_PROCESSES, MAX_INVENTED_MESSAGES, RANDOM_ROUNDS_FACTOR,
 };
 use bivalent_wire::words::{Language, Phrase, join_sentences};

@@ -5,12 +5,12 @@ use crate::explore::checks_liveness;
 use crate::simulation::delays::{DeclaredFaults, DelayEffort, DelayOptions, DelaySearch};
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::Timing;
-use bivalent_protocols::{AnyProtocol, python};
-use bivalent_wire::property::{NO_ERRORS, describe_deadlock};
-use bivalent_wire::search::schedule::tuning::{
+use bivalent_portfolio::tuning::{
     DELAYED_RUNS, DELAYED_RUNS_OF_TASK, DELAYED_RUNS_WITH_CLOCKS, DISTURBED_STEPS,
     MAX_SIMULATED_DELAY_MS,
 };
+use bivalent_protocols::{AnyProtocol, python};
+use bivalent_wire::property::{NO_ERRORS, describe_deadlock};
 use bivalent_wire::words::Language;
 use bivalent_wire::{FaultBudget, RoundResult, SearchTarget, StuckCause, describe_latency, say};
 

@@ -7,14 +7,14 @@ use super::query::Query;
 #[cfg(feature = "cli")]
 use crate::explore::SearchStrategy;
 use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker, Reductions, SearchStatus};
-use bivalent_protocols::AnyProtocol;
 #[cfg(feature = "cli")]
-use bivalent_wire::search::schedule::tuning::MAX_REQUESTED_REDUCTION_CALLS;
-use bivalent_wire::search::schedule::tuning::{
+use bivalent_portfolio::tuning::MAX_REQUESTED_REDUCTION_CALLS;
+use bivalent_portfolio::tuning::{
     MAX_BOUNDED_SEARCH_BYTES, MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_REDUCTION_BYTES,
     MAX_REDUCTION_CALLS, MAX_STANDALONE_BYTES, PROGRAM_REDUCTION_ATTEMPTS, REDUCTION_ATTEMPTS,
     REDUCTION_BYTES_PER_STATE,
 };
+use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{FaultBudget, SearchTarget};
 

@@ -3,9 +3,8 @@
 use super::Driver;
 use super::query::Query;
 use crate::explore::{ModelChecker, Reductions, SearchStatus};
-use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, LIVENESS_CALLS_PER_STATE, MAX_LIVENESS_BYTES, liveness_bytes,
-};
+use bivalent_portfolio::tuning::{LIVENESS_CALLS_PER_STATE, MAX_LIVENESS_BYTES, liveness_bytes};
+use bivalent_wire::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Counterexample, ExplorationStatus, FaultBudget, SearchTarget, say};
 

@@ -2,7 +2,7 @@
 //!
 //! A search is either *standalone* ([`Driver::advance_exhaustive`]: one fault budget, resumed until
 //! it ends) or a *search round* ([`Driver::run_search_round`]: one of a sequence of bounded
-//! searches with growing budgets). [`bivalent_wire::search::schedule`] schedules the rounds, and its
+//! searches with growing budgets). [`bivalent_portfolio`] schedules the rounds, and its
 //! `tuning` module holds the budgets of both.
 //!
 //! | file | contents |
@@ -60,10 +60,10 @@ pub use rounds::PausedProof;
 use crate::explore::Limits;
 use crate::simulation::delays::DelayEffort;
 use bivalent_engine::run::RunState;
+use bivalent_portfolio::tuning::MAX_LIVENESS_STATES;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::search::schedule::tuning::MAX_LIVENESS_STATES;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     ExplorationStatus, FaultBudget, Observations, RoundResult, SearchAssumptions, SearchRound,

@@ -10,9 +10,9 @@
 use super::Driver;
 use super::exhaustive::{ExhaustiveSearch, Outcome, Resources, Snapshot};
 use crate::explore::{ModelChecker, Reductions, SearchStrategy};
+use bivalent_portfolio::tuning::MAX_LIVENESS_STATES;
 use bivalent_protocols::AnyProtocol;
 use bivalent_statespace::Cluster;
-use bivalent_wire::search::schedule::tuning::MAX_LIVENESS_STATES;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExplorationStatus, FaultBudget, SearchTarget, say};
 use std::sync::Arc;

@@ -7,9 +7,9 @@ use bivalent_engine::run::{BuiltInScenario, ParameterKind, Protocol, Scenario};
 use bivalent_engine::sim::Process;
 use bivalent_session::{Link, OpenRun, link_of, open_at_link_step};
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::search::series::{SearchPlan, SearchSystem, ShownFinding, SystemKind};
 use bivalent_wire::words::{Language, join_sentences, list};
 use bivalent_wire::{Counterexample, FindingKind, say};
+use bivalent_wire::{SearchPlan, SearchSystem, ShownFinding, SystemKind};
 
 /// The fewest servers that tolerate a crash. A Byzantine one needs one more.
 const FEWEST_SERVERS: u32 = 3;

@@ -10,11 +10,9 @@ use crate::explore::{
     Obstacle, Replay, Waits, checks_liveness,
 };
 use bivalent_engine::sim::{Action, Process};
+use bivalent_portfolio::tuning::{MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_STANDALONE_BYTES};
 use bivalent_protocols::python::{self, Wait};
 use bivalent_wire::property::{NO_DEADLOCK, NO_ERRORS, as_noun, describe_deadlock};
-use bivalent_wire::search::schedule::tuning::{
-    MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_STANDALONE_BYTES,
-};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{
     ExplorationStatus, FaultBudget, Observations, PropertyResult, PropertyRow, RoundResult,

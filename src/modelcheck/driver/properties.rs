@@ -7,12 +7,12 @@ use crate::explore::{Check, CounterexampleTrace, SearchStatus, checks_liveness};
 use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, Recovery};
+use bivalent_portfolio::tuning::{
+    MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK,
+};
 use bivalent_protocols::{AnyProcess, python};
 use bivalent_wire::PropertyResult::{self, Holds, NotChecked, NotProved, Reached, Refuted};
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::search::schedule::tuning::{
-    MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK,
-};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Coverage, FaultBudget, PropertyRow, ResultTable, SearchTarget, phrase, say};
 

@@ -8,9 +8,9 @@ use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::run::{ProtocolText, RunState};
 use bivalent_engine::sim::{GlobalState, Process, ProcessId, Timing};
+use bivalent_portfolio::tuning::{MAX_MESSAGES_IN_FLIGHT, MAX_OVERLAY_NODES};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::property::{AGREEMENT, TERMINATION};
-use bivalent_wire::search::schedule::tuning::{MAX_MESSAGES_IN_FLIGHT, MAX_OVERLAY_NODES};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FaultBudget, SearchTarget, VerdictStatus, phrase};
 

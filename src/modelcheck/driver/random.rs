@@ -7,12 +7,12 @@ use super::report::property_list;
 use crate::explore::{EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{KeyedRng, Timing};
-use bivalent_protocols::{AnyProtocol, python};
-use bivalent_wire::search::schedule::tuning::{
+use bivalent_portfolio::tuning::{
     EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS, LOCKSTEP_PER_MILLE,
     MAX_BOUNDED_SEARCH_BYTES, MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS,
     MAX_REQUESTS_PER_PROCESS, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,
 };
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::words::{Language, Phrase};
 #[cfg(feature = "cli")]
 use bivalent_wire::{Coverage, ExplorationStatus, ResultTable, say};

@@ -4,11 +4,12 @@ use super::Driver;
 use crate::explore::{CounterexampleTrace, SearchStatus};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::Protocol;
+use bivalent_portfolio::tuning::MAX_REDUCTION_BYTES;
 use bivalent_session::{OpenRun, open_at_link_step};
+use bivalent_wire::DEFAULT_FAULT_BUDGET;
+use bivalent_wire::ShownFinding;
 use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::property::{is_assumption, main_properties};
-use bivalent_wire::search::schedule::tuning::{DEFAULT_FAULT_BUDGET, MAX_REDUCTION_BYTES};
-use bivalent_wire::search::series::ShownFinding;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Counterexample, FaultBudget, SearchTarget};
 

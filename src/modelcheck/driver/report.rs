@@ -1,4 +1,4 @@
-//! The results of a search as text. [`bivalent_wire::search::schedule`] adds the summary of a whole
+//! The results of a search as text. [`bivalent_portfolio`] adds the summary of a whole
 //! sequence of searches.
 
 use super::Driver;
@@ -9,12 +9,11 @@ use bivalent_engine::check::{
 };
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{Action, Event, FailureModel, Process, Recovery};
+use bivalent_portfolio::{describe_omitted_runs, describe_unchecked_properties};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::{Link, OpenRun, describe};
+use bivalent_wire::describe_unreached_handlers;
 use bivalent_wire::property::{TERMINATION, is_assumption};
-use bivalent_wire::search::schedule::{
-    describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
-};
 use bivalent_wire::words::{
     Language, first_sentence, group_digits, join_sentences, property_name, property_names,
 };

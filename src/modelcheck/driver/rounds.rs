@@ -6,11 +6,12 @@ use super::properties::Evidence;
 use super::query::Query;
 use super::{Driver, report};
 use crate::explore::Limits;
-use bivalent_protocols::python;
-use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, MAX_REDUCTION_BYTES, MIN_PROOF_TIMEOUTS,
-    OPERATIONS_PER_WORK, SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
+use bivalent_portfolio::tuning::{
+    EXHAUSTIVE_SEARCH_LIMITS, MAX_REDUCTION_BYTES, MIN_PROOF_TIMEOUTS, OPERATIONS_PER_WORK,
+    SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
 };
+use bivalent_protocols::python;
+use bivalent_wire::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{RoundResult, SearchAssumptions};
 

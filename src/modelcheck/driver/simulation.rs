@@ -5,11 +5,11 @@ use crate::explore::{Check, ModelChecker};
 use crate::simulation::{Finding, Simulation};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Guarantee, Protocol, Scenario};
-use bivalent_wire::property::is_assumption;
-use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, MAX_FAIR_STATES, RANDOM_SEARCHES_PER_SIMULATED_ROUND,
-    SIMULATED_ROUND_STEPS,
+use bivalent_portfolio::tuning::{
+    MAX_FAIR_STATES, RANDOM_SEARCHES_PER_SIMULATED_ROUND, SIMULATED_ROUND_STEPS,
 };
+use bivalent_wire::DEFAULT_FAULT_BUDGET;
+use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{
     FaultBudget, RoundResult, SearchAssumptions, SearchTarget, SimulatedRuns, say,

@@ -8,11 +8,11 @@ use super::Driver;
 use crate::explore::Replay;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::sim::{Action, MessageId, TimerId, Timing};
+use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::python::{RACING_CLOCK, STOPPED_CLOCK, TASK_CLOCK};
 use bivalent_session::{OpenRun, open_at_link_step};
 use bivalent_wire::RoundResult;
-use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::words::Phrase;
 
 impl Driver<'_> {

@@ -1,7 +1,7 @@
 //! The result of a check, and the resources that it may use.
 
+use bivalent_portfolio::tuning::{MAX_BOUNDED_SEARCH_BYTES, MAX_PROGRAM_OPERATIONS};
 use bivalent_wire::phrase;
-use bivalent_wire::search::schedule::tuning::{MAX_BOUNDED_SEARCH_BYTES, MAX_PROGRAM_OPERATIONS};
 use bivalent_wire::words::Phrase;
 
 /// The result of a check within a fault budget. It has no default, so that a check which stops

@@ -44,15 +44,15 @@ pub use shrinking::{ShrinkableMove, shrink_list};
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{InputSpec, Intervention, Protocol, RunState, format_actions};
 use bivalent_engine::sim::{Action, KeyedRng, Process, ProcessId};
+use bivalent_portfolio::tuning::{
+    MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP, WORK_PER_GLOBAL_STATE,
+};
 use bivalent_protocols::python;
 use bivalent_statespace::{Explorer, InitialState, Progress, TransitionTables};
 use bivalent_wire::intervention::format_continuation;
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::property::describe_violation;
 use bivalent_wire::say;
-use bivalent_wire::search::schedule::tuning::{
-    MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP, WORK_PER_GLOBAL_STATE,
-};
 use bivalent_wire::words::{Language, Phrase, property_name};
 use cache::Cache;
 use environment::Environment;

@@ -8,7 +8,7 @@ use bivalent_engine::sim::{
     CrashModel, CrashRetention, CrashSemantics, FailureModel, Process, ProcessId, ProcessSet,
     ProcessStatus, Recovery, SystemModel, Timing,
 };
-use bivalent_wire::search::schedule::tuning::MAX_INVENTED_MESSAGES;
+use bivalent_portfolio::tuning::MAX_INVENTED_MESSAGES;
 
 /// The count of a kind of fault that is not limited.
 pub const UNLIMITED: u8 = u8::MAX;

@@ -2,7 +2,7 @@
 
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_wire::search::schedule::tuning::MAX_SHRINK_MOVES;
+use bivalent_portfolio::tuning::MAX_SHRINK_MOVES;
 
 /// A way to try out what remains of a counterexample.
 pub trait Replayer {

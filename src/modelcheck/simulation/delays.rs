@@ -13,12 +13,12 @@ use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{
     Action, KeyedRng, Process, ProcessId, ProcessStatus, Schedule, Time, Timing,
 };
-use bivalent_protocols::{AnyProtocol, python};
-use bivalent_wire::property::TERMINATION;
-use bivalent_wire::search::schedule::tuning::{
+use bivalent_portfolio::tuning::{
     ADDED_RUNS, ADDED_RUNS_ON_TIME, DISTURBED_STEPS, MAX_BRIEF_DELAY_MS, MAX_SIMULATED_DELAY_MS,
     MAX_SIMULATED_OPERATIONS, ORDINARY_RUN_STEPS, STEPS_TO_RECOVER,
 };
+use bivalent_protocols::{AnyProtocol, python};
+use bivalent_wire::property::TERMINATION;
 use std::collections::BTreeSet;
 
 /// The shortest latency that is slower than an ordinary message.

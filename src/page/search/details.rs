@@ -8,7 +8,7 @@ use crate::glossary;
 use crate::session::SessionHandle;
 use crate::session::search::{SearchOptions, search_with};
 use crate::state::{PageAction, PageState, SearchGoal, SearchRequest, SearchState, SearchStatus};
-use bivalent_wire::search::schedule::SearchPortfolio;
+use bivalent_portfolio::SearchPortfolio;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{FaultRow, PropertyRow, ResultTable, phrase, say};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The search for a counterexample: what was asked, and how far it has come.
 
 use super::{PageState, TaskSearch, current_branch_id};
-use bivalent_wire::search::series::SearchSeries;
+use bivalent_portfolio::series::SearchSeries;
 use bivalent_wire::{Counterexample, FaultBudget, IdentityRc, RunView};
 
 /// The kind of run that a search looks for.

@@ -15,12 +15,13 @@ use crate::state::{
 };
 use bivalent_playground::worker::Worker;
 use bivalent_playground::{Link, catalog, gallery, open_at_link_step, plain_link};
+use bivalent_portfolio::SearchPortfolio;
+use bivalent_portfolio::series::SearchSeries;
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::rules::Switch;
-use bivalent_wire::search::schedule::SearchPortfolio;
-use bivalent_wire::search::series::{SearchSeries, ShownFinding, SystemKind};
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{Answer, Command, Gallery, RunView, SearchTarget};
+use bivalent_wire::{ShownFinding, SystemKind};
 use std::cell::RefCell;
 use std::sync::LazyLock;
 

@@ -1,6 +1,6 @@
 //! Results of grading a run against a task, and suggestions for task authors.
 
-use crate::search::series::ShownFinding;
+use crate::search::plan::ShownFinding;
 use crate::{TaskWorlds, VerdictStatus};
 use serde::{Deserialize, Serialize};
 

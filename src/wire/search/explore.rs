@@ -1,7 +1,9 @@
 //! Parameters and results of the model checker's search for a counterexample.
 
+use crate::words::Language;
 use crate::{
-    FindingKind, LossBound, Observations, PropertyRow, ResultTable, SimulatedRuns, TimingCause,
+    FaultBudget, FindingKind, LossBound, Observations, PropertyRow, ResultTable, SimulatedRuns,
+    TimingCause, say,
 };
 use serde::{Deserialize, Serialize};
 
@@ -15,22 +17,6 @@ pub enum SearchTarget {
     Violation,
     /// A decision for any value other than the given one.
     DecisionOtherThan(u32),
-}
-
-/// The fault budget of a search. Messages may always be late or lost.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(default)]
-pub struct FaultBudget {
-    /// The maximum number of crashes with recovery.
-    pub crashes: u8,
-    /// The maximum number of timers that fire.
-    pub timeouts: u8,
-    /// The maximum number of duplicated messages.
-    pub duplicates: u8,
-    /// The maximum number of Byzantine actions by one process.
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub lies: u8,
 }
 
 /// Assumptions that restrict the runs of a search, besides its fault budget.
@@ -314,4 +300,81 @@ pub struct SuggestedAssumption {
     pub told: String,
     /// The line to add to the program. It replaces a declaration of the same name.
     pub line: String,
+}
+
+impl Counterexample {
+    /// False if this run merely misses a goal, and would hide the violation of another property.
+    pub fn may_replace(&self, other: &Self) -> bool {
+        !self.is_liveness || other.is_liveness || self.property == other.property
+    }
+
+    /// Returns a sentence saying that fixing the injected bug prevents the violation, if it does.
+    pub fn describe_bug_fix_effect(&self, language: Language) -> Option<String> {
+        // The description of a stall already has the comparison.
+        (self.is_rule_at_fault && self.kind != FindingKind::Stall).then(|| {
+            if self.is_liveness {
+                return say!(language, "Without the bug, the run recovers from the same faults.", "去掉这个缺陷后，运行能从同样的故障中恢复。");
+            }
+            say!(
+                language,
+                "Without the bug, the same steps violate no property, as far as they can be replayed.",
+                "去掉这个缺陷后，同样的步骤只要还能执行，就不会违反任何性质。"
+            )
+        })
+    }
+
+    /// Describes the counterexample in full: the violation, its cause, the faults that it needs,
+    /// and whether fixing the injected bug prevents it.
+    pub fn full_description(&self, language: Language) -> String {
+        let Self { told: description, why, faults, .. } = self;
+        let faults = match &faults[..] {
+            [] if self.is_liveness => String::new(),
+            [] => say!(
+                language,
+                " No fault is needed: message delays are enough.",
+                "不需要任何故障：消息延迟就够了。"
+            ),
+            faults => faults.iter().map(|fault| format!(" {fault}")).collect(),
+        };
+        let rule = self
+            .describe_bug_fix_effect(language)
+            .map(|rule| format!(" {rule}"))
+            .unwrap_or_default();
+        let assumptions =
+            [&self.background, &self.assumptions].into_iter().filter(|it| !it.is_empty()).cloned();
+        let notes = assumptions.chain(self.suggestions.iter().map(|it| it.describe(language)));
+        let notes: String = notes.map(|it| format!(" {it}")).collect();
+        let gap = if why.is_empty() { "" } else { " " };
+        let timing =
+            self.timing.map(|it| format!(" {}", it.describe(language))).unwrap_or_default();
+        format!("{description}{gap}{why}{timing}{faults}{rule}{notes}")
+    }
+}
+
+impl SuggestedAssumption {
+    /// Returns the sentence together with its line.
+    pub fn describe(&self, language: Language) -> String {
+        let Self { told, line } = self;
+        say!(language, "{told} `{line}`.", "{told}`{line}`。")
+    }
+
+    /// Returns a program with the line added after its last declaration or its opening comments, or
+    /// in place of the declaration of the same name.
+    pub fn add_to(&self, source: &str) -> String {
+        fn subject(line: &str) -> Option<&str> {
+            let (name, rest) = line.split_once(':')?;
+            let is_name = name.trim_end().bytes().all(|byte| byte.is_ascii_lowercase());
+            (is_name && rest.trim_start().starts_with("assume")).then(|| name.trim_end())
+        }
+        let mut lines: Vec<&str> = source.lines().collect();
+        match lines.iter().position(|line| subject(line) == subject(&self.line)) {
+            Some(index) => lines[index] = &self.line,
+            None => {
+                let last = lines.iter().rposition(|line| subject(line).is_some());
+                let comments = lines.iter().take_while(|line| line.starts_with('#')).count();
+                lines.insert(last.map_or(comments, |index| index + 1), &self.line);
+            }
+        }
+        lines.join("\n") + "\n"
+    }
 }

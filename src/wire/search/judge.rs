@@ -3,7 +3,7 @@
 //! The app, the command, the editor, figures, fixes and programming tasks all call
 //! [`SearchEvidence::judge`]. They only word its verdict.
 
-use super::schedule::UNLIMITED;
+use super::budget::UNLIMITED;
 use crate::property::NO_ERRORS;
 use crate::{
     Conclusion, Counterexample, Coverage, FaultBudget, LossBound, PropertyResult, PropertyRow,

@@ -1,6 +1,6 @@
 //! The result of a search in two lines: its outcome, and then its cause or its reach.
 
-use super::schedule::{UNLIMITED, describe_unreached_handlers};
+use super::budget::UNLIMITED;
 use crate::property::{AGREEMENT, NO_ERRORS, as_noun, describe_unanswered_call};
 use crate::words::{Language, Phrase, first_sentence, group_digits, join_sentences, list, one_of};
 use crate::{
@@ -411,4 +411,17 @@ fn name_faults(selected: [bool; 3], language: Language) -> impl Iterator<Item = 
         .into_iter()
         .zip(selected)
         .filter_map(move |(kind, is_selected)| is_selected.then_some(kind.say(language)))
+}
+
+/// Returns a warning that names the handlers of a user's program that a search never ran, if there
+/// are any.
+pub fn describe_unreached_handlers(handlers: &[String], language: Language) -> String {
+    match list(language, handlers.iter().map(|name| format!("`{name}`"))) {
+        names if names.is_empty() => names,
+        names => say!(
+            language,
+            "Warning: the search never reached {names}.",
+            "警告：搜索从未执行到 {names}。"
+        ),
+    }
 }

@@ -4,7 +4,7 @@ use crate::course::task::{RunOutcomeView, TaskAttempt, TaskChecklist, TaskSugges
 use crate::navigation::gallery::Gallery;
 use crate::overlays::overlay::OverlayAnswer;
 use crate::search::explore::RoundResult;
-use crate::search::series::{SearchPlan, ShownFinding};
+use crate::search::plan::{SearchPlan, ShownFinding};
 use crate::view::events::{EventBatch, MessageMatrix};
 use crate::view::graph::GraphView;
 use crate::view::history::HistoryView;

@@ -5,8 +5,8 @@ use bivalent::run::{ParameterKind, Protocol, Scenario};
 use bivalent::session::{Link, Session, open, open_at_start, plain_link};
 use bivalent::wire::SearchTarget;
 use bivalent::wire::overlay::OVERLAY_NAMES;
-use bivalent::wire::search::schedule::SearchPortfolio;
 use bivalent::words::Language;
+use bivalent_portfolio::SearchPortfolio;
 
 /// The states within which one worker must find an injected bug.
 const MAX_STATES: u64 = 2_000_000;

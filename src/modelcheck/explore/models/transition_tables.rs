@@ -8,10 +8,10 @@ use crate::explore::moves::{LinkMessage, Move, MoveKind};
 use crate::explore::requests::ClientRequests;
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{Process, ProcessId, ProcessStatus, digest_of};
+use bivalent_portfolio::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_statespace::{
     FaultCounts, Id, InitialState, Model, StepOutcome, TraceStep, TransitionTables,
 };
-use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_wire::words::Phrase;
 use std::rc::Rc;
 

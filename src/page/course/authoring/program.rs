@@ -7,7 +7,7 @@ use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
 use crate::platform::client::WorkerConnection;
 use crate::share::ShareTarget;
-use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
+use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{
     Answer, Command, FaultBudget, Question, RunView, TaskRestrictions, TaskWorlds, VerdictStatus,

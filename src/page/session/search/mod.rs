@@ -11,11 +11,12 @@ use crate::state::{
     IdentityRc, LayoutAction, OpenQuestion, PageAction, SearchGoal, SearchRequest, SearchState,
     SearchStatus, current_branch_id,
 };
+use bivalent_portfolio::series::SearchSeries;
 use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::search::series::{SearchSeries, ShownFinding, SystemKind};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, FaultBudget, RunView, phrase};
+use bivalent_wire::{ShownFinding, SystemKind};
 
 const HAS_ERRORS: Phrase =
     phrase!("Fix the program's errors before searching.", "请先改正程序中的错误，再搜索。");

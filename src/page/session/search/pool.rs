@@ -8,13 +8,12 @@ use crate::platform::browser;
 use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, PageAction, SearchGoal, SearchRequest, SearchState, SearchStatus};
-use bivalent_wire::search::schedule::tuning::MIN_SIMULATED_ROUNDS;
-use bivalent_wire::search::schedule::{SEARCHES_PER_TASK_CHECK, SearchPortfolio};
-use bivalent_wire::search::series::{
-    Job, SearchPlan, SearchSeries, SearchSystem, ShownFinding, SystemKind,
-};
+use bivalent_portfolio::series::{Job, SearchSeries};
+use bivalent_portfolio::tuning::MIN_SIMULATED_ROUNDS;
+use bivalent_portfolio::{SEARCHES_PER_TASK_CHECK, SearchPortfolio};
 use bivalent_wire::words::{Phrase, join_sentences};
 use bivalent_wire::{Answer, Command, Request, Response, SearchAssumptions, SearchTarget, phrase};
+use bivalent_wire::{SearchPlan, SearchSystem, ShownFinding, SystemKind};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 

@@ -9,9 +9,9 @@ use super::rules::broken_rule;
 use super::worlds::Trial;
 use crate::{Condition, Link, Session, open_at_link_step};
 use bivalent_engine::run::Parameter;
+use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
+use bivalent_portfolio::{DELAY_ROUND, SEARCHES_PER_TASK_CHECK, SearchPortfolio};
 use bivalent_protocols::python;
-use bivalent_wire::search::schedule::tuning::ORDINARY_RUN_STEPS;
-use bivalent_wire::search::schedule::{DELAY_ROUND, SEARCHES_PER_TASK_CHECK, SearchPortfolio};
 use bivalent_wire::words::{Language, LocalizedError, join_sentences, list};
 use bivalent_wire::{
     FaultBudget, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt, TaskRestrictions,

@@ -1,8 +1,8 @@
 //! The reason why a program does not solve its task, with the run that shows it.
 
 use crate::{Condition, Session};
+use bivalent_wire::ShownFinding;
 use bivalent_wire::property::as_noun;
-use bivalent_wire::search::series::ShownFinding;
 use bivalent_wire::words::{Language, join_sentences};
 use bivalent_wire::{Counterexample, FindingKind, TaskAttempt, VerdictStatus, say};
 

@@ -1,8 +1,8 @@
 //! Tests of the example programs.
 
 use super::*;
+use bivalent_portfolio::SearchPortfolio;
 use bivalent_wire::SearchTarget;
-use bivalent_wire::search::schedule::SearchPortfolio;
 
 /// The number of search rounds within which every bug is found.
 const ROUNDS: u32 = 12;

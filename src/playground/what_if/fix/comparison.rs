@@ -7,8 +7,8 @@ use crate::Session;
 use crate::notation::block::has_property;
 use bivalent_modelcheck::explore::{Check, Deadlock};
 use bivalent_protocols::python::Wait;
+use bivalent_wire::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::FaultBudget;
-use bivalent_wire::search::schedule::tuning::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::what_if::{FixCheck, FixResult};
 use bivalent_wire::words::Language;
 

@@ -1,8 +1,8 @@
 //! The handlers that a search never reached, as the bits that a link stores.
 
 use crate::Session;
+use bivalent_portfolio::SearchPortfolio;
 use bivalent_protocols::python;
-use bivalent_wire::search::schedule::SearchPortfolio;
 
 /// Returns the bits of the handlers that no round has run.
 pub fn unreached(run: &Session, portfolio: &SearchPortfolio) -> u32 {

@@ -8,12 +8,12 @@ use super::{OnProgress, describe, failure, handlers};
 use crate::what_if::open;
 use crate::{Session, open_at_link_step, open_at_start};
 use bivalent_engine::sim::{Action, Event};
-use bivalent_protocols::python;
-use bivalent_wire::search::schedule::tuning::{
-    DEFAULT_FAULT_BUDGET, MIN_PROOF_TIMEOUTS, OPERATIONS_PER_FIX_CHECK, SEARCHES_PER_FIX_CHECK,
-    STATES_PER_FIX_CHECK,
+use bivalent_portfolio::tuning::{
+    MIN_PROOF_TIMEOUTS, OPERATIONS_PER_FIX_CHECK, SEARCHES_PER_FIX_CHECK, STATES_PER_FIX_CHECK,
 };
-use bivalent_wire::search::schedule::{DELAY_ROUND, SearchPortfolio};
+use bivalent_portfolio::{DELAY_ROUND, SearchPortfolio};
+use bivalent_protocols::python;
+use bivalent_wire::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{

@@ -17,10 +17,10 @@ use crate::explore::rules::{Rules, UNLIMITED};
 use crate::explore::{Check, FaultCounts, Limits, ModelChecker, Obstacle, TargetKind};
 use bivalent_engine::run::{InputSpec, RunState, format_actions};
 use bivalent_engine::sim::{KeyedRng, ProcessId};
+use bivalent_portfolio::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_protocols::python::{self, Wait};
 use bivalent_protocols::{AnyMessage, AnyProtocol};
 use bivalent_wire::property::NO_ERRORS;
-use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
 use std::collections::BTreeSet;
 
 /// The number of moves for which a run is followed beyond the budget, to see a wait end.

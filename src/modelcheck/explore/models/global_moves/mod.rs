@@ -42,12 +42,12 @@ use crate::explore::{
     RandomSearchResult, Reductions, SearchStatus, TargetKind,
 };
 use bivalent_engine::run::{Protocol, RunState};
-use bivalent_protocols::python;
-use bivalent_statespace::Progress;
-use bivalent_wire::search::schedule::tuning::{
+use bivalent_portfolio::tuning::{
     MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, STATES_PER_MEMORY_CHECK, WORK_PER_EPISODE_STEP,
     liveness_bytes,
 };
+use bivalent_protocols::python;
+use bivalent_statespace::Progress;
 use exhaustive::{HAS_CRASH, HAS_TIMEOUT};
 use fairness::{Ending, Trace};
 use path::Path;

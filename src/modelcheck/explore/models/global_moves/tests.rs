@@ -7,11 +7,11 @@ use crate::explore::episodes::tests::sample_runs;
 use crate::explore::{FaultCounts, ModelChecker};
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{Action, MessageId, ProcessId, TimerId, digest_of};
+use bivalent_portfolio::SearchPortfolio;
+use bivalent_portfolio::tuning::RANDOM_BATCH_WORK_BUDGET;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::{Link, OpenRun, open_at_link_step};
 use bivalent_wire::fragment::pack;
-use bivalent_wire::search::schedule::SearchPortfolio;
-use bivalent_wire::search::schedule::tuning::RANDOM_BATCH_WORK_BUDGET;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     Counterexample, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchTarget,

@@ -13,7 +13,7 @@ use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{
     Digest, Effect, LocalEvent, Process, ProcessId, ProcessSet, ProcessState, ProcessStatus,
 };
-use bivalent_wire::search::schedule::tuning::MAX_REQUESTS_PER_PROCESS;
+use bivalent_portfolio::tuning::MAX_REQUESTS_PER_PROCESS;
 use std::hash::Hash;
 use std::rc::Rc;
 

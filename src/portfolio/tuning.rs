@@ -6,13 +6,9 @@
 //!
 //! After changing a constant, run the slow tests of `search`, as `docs/testing.md` describes.
 
-use crate::FaultBudget;
+use bivalent_wire::FaultBudget;
 
 // The schedule of the portfolio.
-
-/// The fault budget of a search for counterexamples when none is given.
-pub const DEFAULT_FAULT_BUDGET: FaultBudget =
-    FaultBudget { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
 
 /// The limits of successive exhaustive searches: (total faults, maximum states). Each entry gives
 /// one search for every fault budget with at most that total.

@@ -1,10 +1,10 @@
 //! Merges the results of a portfolio's rounds into one table.
 
-use super::SearchPortfolio;
-use crate::compact::CompactSort;
-use crate::property::NO_DEADLOCK;
-use crate::words::Language;
-use crate::{
+use crate::SearchPortfolio;
+use bivalent_wire::compact::CompactSort;
+use bivalent_wire::property::NO_DEADLOCK;
+use bivalent_wire::words::Language;
+use bivalent_wire::{
     Coverage, FaultBudget, PropertyResult, PropertyRow, ResultTable, SearchRound, SearchTarget, say,
 };
 

@@ -11,9 +11,10 @@
 //!
 //! A simulated run that merely misses a goal is never shown instead of a violation of safety.
 
-use super::tuning::PREFERRED_ROUNDS;
-use super::{SearchPortfolio, StuckRun, UNLIMITED};
-use crate::{Counterexample, FindingKind, PropertyResult, RoundResult, SearchRound};
+use crate::tuning::PREFERRED_ROUNDS;
+use crate::{SearchPortfolio, StuckRun};
+use bivalent_wire::UNLIMITED;
+use bivalent_wire::{Counterexample, FindingKind, PropertyResult, RoundResult, SearchRound};
 
 /// The numbers of the rounds of simulated delays. Like the proof's, they lie outside the sequence.
 pub const DELAY_ROUND: u32 = u32::MAX - 1;

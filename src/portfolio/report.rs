@@ -1,9 +1,12 @@
 //! Describes the result and bounds of a search that found no counterexample.
 
-use super::{SearchPortfolio, UNLIMITED};
-use crate::words::{Language, Phrase, group_digits, join_sentences, list, one_of};
-use crate::{PropertyResult, PropertyRow, SearchBounds, SearchScope, SearchSummary, SearchTarget};
-use crate::{ResultTable, SearchEvidence, Verdict, phrase, say};
+use crate::SearchPortfolio;
+use bivalent_wire::UNLIMITED;
+use bivalent_wire::words::{Language, Phrase, group_digits, join_sentences, list, one_of};
+use bivalent_wire::{
+    PropertyResult, PropertyRow, SearchBounds, SearchScope, SearchSummary, SearchTarget,
+};
+use bivalent_wire::{ResultTable, SearchEvidence, Verdict, phrase, say};
 
 const NO_FURTHER_REQUESTS: Phrase =
     phrase!(", as long as no further request is made", "只要不再有新的请求，");
@@ -60,19 +63,6 @@ pub fn describe_unchecked_properties(scope: &SearchScope, language: Language) ->
             language,
             "The search for counterexamples does not check {titles}.",
             "反例搜索不检查{titles}。"
-        ),
-    }
-}
-
-/// Returns a warning that names the handlers of a user's program that a search never ran, if there
-/// are any.
-pub fn describe_unreached_handlers(handlers: &[String], language: Language) -> String {
-    match list(language, handlers.iter().map(|name| format!("`{name}`"))) {
-        names if names.is_empty() => names,
-        names => say!(
-            language,
-            "Warning: the search never reached {names}.",
-            "警告：搜索从未执行到 {names}。"
         ),
     }
 }

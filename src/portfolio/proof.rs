@@ -3,12 +3,12 @@
 //! Exhaustive search wins on some programs and random search on others, so the two take turns of
 //! similar length. The proof covers three growing fault budgets, and a tick needs the first.
 
-use super::SearchPortfolio;
-use super::simulated::Simulating;
-use super::tuning::{
+use crate::SearchPortfolio;
+use crate::simulated::Simulating;
+use crate::tuning::{
     DOUBLE_PROOF_WORK_ROUND, MIN_PROOF_TIMEOUTS, PREFERRED_ROUNDS, PROOF_WORK_PER_ROUND,
 };
-use crate::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchTarget};
+use bivalent_wire::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchTarget};
 
 /// The number of every round of the proof. It lies outside the sequence of the other rounds, whose
 /// numbers are their seeds.
@@ -34,18 +34,6 @@ impl Proof {
     /// Returns the number of the last other round whose counterexample is preferred to the proof's.
     pub fn last_preferred_round(&self) -> u32 {
         self.after_round.max(PREFERRED_ROUNDS - 1)
-    }
-}
-
-impl FaultBudget {
-    /// Returns the smallest budget that includes both.
-    fn union(self, other: Self) -> Self {
-        Self {
-            crashes: self.crashes.max(other.crashes),
-            timeouts: self.timeouts.max(other.timeouts),
-            duplicates: self.duplicates.max(other.duplicates),
-            lies: self.lies.max(other.lies),
-        }
     }
 }
 

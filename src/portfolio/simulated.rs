@@ -1,8 +1,8 @@
 //! The place of simulated rounds in the portfolio.
 
-use super::SearchPortfolio;
-use super::tuning::{MIN_SIMULATED_ROUNDS, SIMULATED_ROUND_INTERVAL};
-use crate::{FaultBudget, SearchRound, SearchTarget, SimulatedRuns};
+use crate::SearchPortfolio;
+use crate::tuning::{MIN_SIMULATED_ROUNDS, SIMULATED_ROUND_INTERVAL};
+use bivalent_wire::{FaultBudget, SearchRound, SearchTarget, SimulatedRuns};
 
 /// The rounds that are simulated.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

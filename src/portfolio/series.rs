@@ -4,64 +4,18 @@
 //! system may have a counterexample that the smaller one lacks. An injected bug may show in neither,
 //! but it does in the scenario that was written for it.
 
-use super::schedule::SearchPortfolio;
-use super::schedule::tuning::{HEAD_START_ROUNDS, MAX_COMPARISON_ROUNDS, MAX_SHORT_TRACE_STEPS};
-use crate::words::{Language, Phrase, join_sentences};
-use crate::{
-    Conclusion, Counterexample, FaultBudget, RoundResult, SearchRound, SearchSummary, phrase, say,
+use crate::SearchPortfolio;
+use crate::tuning::{HEAD_START_ROUNDS, MAX_COMPARISON_ROUNDS, MAX_SHORT_TRACE_STEPS};
+use bivalent_wire::words::{Language, Phrase, join_sentences};
+use bivalent_wire::{
+    Conclusion, Counterexample, FaultBudget, RoundResult, SearchPlan, SearchRound, SearchSummary,
+    SearchSystem, ShownFinding, SystemKind, phrase, say,
 };
-use serde::{Deserialize, Serialize};
 
 const USE_THE_COMMAND: Phrase = phrase!(
     "The command `bivalent explore` can go further, because it has more memory.",
     "命令 `bivalent explore` 可用的内存更多，能搜索得更远。"
 );
-
-/// The relation of a searched system to the open run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "snake_case")]
-pub enum SystemKind {
-    /// The open run itself.
-    #[default]
-    Own,
-    /// The same algorithm with the fewest processes that tolerate a fault.
-    Smallest,
-    /// A built-in scenario.
-    Scenario,
-}
-
-/// A run from which a search starts.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct SearchSystem {
-    pub kind: SystemKind,
-    pub link: String,
-    pub step: u32,
-    /// The way in which it differs from the open run, as a sentence. Empty for that run.
-    pub note: String,
-    /// The faults with which an exhaustive search should run early.
-    pub proof: Option<FaultBudget>,
-}
-
-/// The systems in which to look for a counterexample to the open run.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct SearchPlan {
-    /// At least one system, the most promising first.
-    pub systems: Vec<SearchSystem>,
-    /// The injected bug's own scenario, for a search that finds nothing.
-    pub prepared: Option<ShownFinding>,
-    pub has_bug: bool,
-}
-
-/// A counterexample, with the link of the run that shows it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ShownFinding {
-    pub finding: Counterexample,
-    pub link: String,
-}
 
 /// One round in one system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -227,7 +181,7 @@ impl SearchSeries {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{SearchScope, SearchTarget};
+    use bivalent_wire::{SearchScope, SearchTarget};
 
     fn series() -> SearchSeries {
         let systems = [SystemKind::Smallest, SystemKind::Own]

@@ -12,6 +12,7 @@
 mod delays;
 mod proof;
 mod report;
+pub mod series;
 mod simulated;
 mod table;
 pub mod tuning;
@@ -19,17 +20,17 @@ pub mod tuning;
 pub use delays::DELAY_ROUND;
 pub use report::{
     NO_BYZANTINE_PROCESS_WARNING, describe_omitted_runs, describe_unchecked_properties,
-    describe_unreached_handlers,
 };
 pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 
-use crate::compact::CompactSort;
-use crate::words::{Language, Phrase, concat_spaced, list};
-use crate::{
+use bivalent_wire::compact::CompactSort;
+use bivalent_wire::words::{Language, Phrase, concat_spaced, list};
+use bivalent_wire::{
     Counterexample, FaultBudget, PropertyResult, PropertyRow, RoundResult, SearchRound,
     SearchScope, SearchTarget,
 };
-use crate::{
+use bivalent_wire::{DEFAULT_FAULT_BUDGET, UNLIMITED};
+use bivalent_wire::{
     FindingKind, Observations, SimulatedRuns, StuckCause, SuggestedAssumption, phrase, say,
 };
 use delays::{Delays, MORE_DELAYS_ROUND};
@@ -38,20 +39,11 @@ use simulated::Simulating;
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use tuning::{
-    DEFAULT_FAULT_BUDGET, EARLY_PROOF_ROUND, EARLY_PROOF_STATES, EXHAUSTIVE_SEARCH_LIMITS,
+    EARLY_PROOF_ROUND, EARLY_PROOF_STATES, EXHAUSTIVE_SEARCH_LIMITS,
     EXHAUSTIVE_STATES_PER_RANDOM_BATCH, HEAD_START_ROUNDS, MAX_SEARCHES, MAX_SHORT_TRACE_STEPS,
     PREFERRED_ROUNDS, RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION,
     SEARCHES_FOR_SHORTER_TRACE,
 };
-
-/// A fault count that means "any number": this kind of fault has no effect or cannot occur.
-pub(super) const UNLIMITED: u8 = u8::MAX;
-
-const CRASHES: Phrase = phrase!("crashes", "崩溃");
-const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
-const DUPLICATES: Phrase = phrase!("duplicated messages", "重复的消息");
-const LIES: Phrase = phrase!("Byzantine actions", "拜占庭行为");
-const BYZANTINE: Phrase = phrase!("Byzantine processes", "拜占庭节点");
 
 /// Schedules a sequence of bounded searches for a counterexample, called rounds, and merges their
 /// results.
@@ -130,155 +122,6 @@ impl StuckRun {
     }
 }
 
-impl FaultBudget {
-    /// Returns the total number of faults, ignoring unlimited kinds.
-    fn sum(self) -> u8 {
-        let counts = [self.crashes, self.timeouts, self.duplicates, self.lies];
-        counts.into_iter().filter(|count| *count < UNLIMITED).fold(0, u8::saturating_add)
-    }
-
-    /// True if `other` allows at least as many faults of every kind.
-    pub fn is_within(self, other: Self) -> bool {
-        self.crashes <= other.crashes
-            && self.timeouts <= other.timeouts
-            && self.duplicates <= other.duplicates
-            && self.lies <= other.lies
-    }
-
-    /// Restricts the budget to the largest one that a declared system model allows. In place of the
-    /// default budget, the declared numbers of crashes and Byzantine processes apply in full.
-    pub fn within_model(self, max: Self) -> Self {
-        let is_default = self == DEFAULT_FAULT_BUDGET;
-        let limit =
-            |count: u8, max| if is_default && max < UNLIMITED { max } else { count.min(max) };
-        Self {
-            crashes: limit(self.crashes, max.crashes),
-            timeouts: limit(self.timeouts, max.timeouts),
-            duplicates: limit(self.duplicates, max.duplicates),
-            lies: limit(self.lies, max.lies),
-        }
-    }
-
-    /// Describes the budget: `with at most 2 timeouts`. Unlimited kinds are omitted.
-    pub fn describe_limits(self, language: Language) -> String {
-        self.describe_limits_in(&SearchScope::default(), language)
-    }
-
-    /// Like [`Self::describe_limits`], for a search with the given scope.
-    pub fn describe_limits_in(self, scope: &SearchScope, language: Language) -> String {
-        let Self { crashes, timeouts, duplicates, lies } = self;
-        let kinds = [
-            (
-                crashes,
-                CRASHES,
-                say!(language, "one crash", "一次崩溃"),
-                say!(language, "{crashes} crashes", "{crashes} 次崩溃"),
-            ),
-            (
-                timeouts,
-                TIMEOUTS,
-                say!(language, "one timeout", "一次超时"),
-                say!(language, "{timeouts} timeouts", "{timeouts} 次超时"),
-            ),
-            (
-                duplicates,
-                DUPLICATES,
-                say!(language, "one duplicated message", "一条重复的消息"),
-                say!(language, "{duplicates} duplicated messages", "{duplicates} 条重复的消息"),
-            ),
-            match scope.max_faults {
-                Some(_) => (
-                    lies,
-                    BYZANTINE,
-                    say!(language, "one Byzantine process", "一个拜占庭节点"),
-                    say!(language, "{lies} Byzantine processes", "{lies} 个拜占庭节点"),
-                ),
-                None => (
-                    lies,
-                    LIES,
-                    say!(language, "one Byzantine action", "一次拜占庭行为"),
-                    say!(
-                        language,
-                        "{lies} Byzantine actions by one process",
-                        "同一进程的 {lies} 次拜占庭行为"
-                    ),
-                ),
-            },
-        ];
-        let possible = || kinds.iter().filter(|(count, ..)| *count < UNLIMITED);
-        let some = possible().filter(|(count, ..)| *count > 0);
-        let some: Vec<&str> =
-            some.map(|(count, _, one, more)| if *count == 1 { &**one } else { &**more }).collect();
-        if some.is_empty() {
-            let none = list(language, possible().map(|(_, kind, ..)| kind.say(language)));
-            return match none.is_empty() {
-                true => none,
-                false => say!(language, "without {none}", "没有{none}"),
-            };
-        }
-        let some = list(language, some);
-        match language {
-            Language::English => format!("with at most {some}"),
-            Language::Chinese => concat_spaced("最多有", &some),
-        }
-    }
-
-    /// Describes the budget as a label: `1 crash, 2 timeouts`. Unlimited kinds are omitted.
-    pub fn label(self, language: Language) -> String {
-        self.label_in(&SearchScope::default(), language)
-    }
-
-    /// Like [`Self::label`], for a search with the given scope.
-    pub fn label_in(self, scope: &SearchScope, language: Language) -> String {
-        match self.counts_in(scope, language).join(phrase!(", ", "，").say(language)) {
-            label if label.is_empty() => say!(language, "Message order only", "只改变消息顺序"),
-            label => label,
-        }
-    }
-
-    /// Describes each kind of fault that the budget allows a limited number of: `2 timeouts`.
-    pub(super) fn counts_in(self, scope: &SearchScope, language: Language) -> Vec<String> {
-        let kinds = [
-            (self.crashes, "crash", CRASHES, "次崩溃"),
-            (self.timeouts, "timeout", TIMEOUTS, "次超时"),
-            (self.duplicates, "duplicate", phrase!("duplicates", "重复"), "次重复"),
-            match scope.max_faults {
-                Some(_) => (self.lies, "Byzantine process", BYZANTINE, "个拜占庭节点"),
-                None => (self.lies, "Byzantine action", LIES, "次拜占庭行为"),
-            },
-        ];
-        let some = kinds.into_iter().filter(|(count, ..)| (1..UNLIMITED).contains(count));
-        let some = some.map(|(count, one, many, chinese)| match language {
-            Language::English if count == 1 => format!("1 {one}"),
-            Language::English => format!("{count} {}", many.en),
-            Language::Chinese => format!("{count} {chinese}"),
-        });
-        some.collect()
-    }
-
-    /// Returns all budgets within `limits` that have at most `most` faults in total, smallest
-    /// first.
-    fn up_to(most: u8, limits: Self) -> Vec<Self> {
-        let counts = |limit: u8| (0..=limit.min(most)).rev();
-        let mut all: Vec<Self> = counts(limits.timeouts)
-            .flat_map(|timeouts| counts(limits.crashes).map(move |crashes| (timeouts, crashes)))
-            .flat_map(|so_far| {
-                counts(limits.duplicates).map(move |duplicates| (so_far, duplicates))
-            })
-            .flat_map(|so_far| counts(limits.lies).map(move |lies| (so_far, lies)))
-            .map(|(((timeouts, crashes), duplicates), lies)| Self {
-                crashes,
-                timeouts,
-                duplicates,
-                lies,
-            })
-            .filter(|faults| faults.sum() <= most)
-            .collect();
-        all.compact_sort_by_key(|faults| faults.sum());
-        all
-    }
-}
-
 impl SearchPortfolio {
     /// Creates a search within `limits`. Without limits, it uses a default budget and runs until it
     /// is stopped.
@@ -351,7 +194,7 @@ impl SearchPortfolio {
     }
 
     /// Returns the number of the next bounded search to assign.
-    pub(super) fn next_round(&self) -> u32 {
+    pub(crate) fn next_round(&self) -> u32 {
         self.next
     }
 
@@ -652,83 +495,6 @@ impl SearchPortfolio {
     pub fn stuck_trace(&self) -> Option<&str> {
         let stall = self.simulated().and_then(|it| it.stall.as_ref());
         stall.map(|it| &*it.way).or(self.stuck().map(|stuck| stuck.trace.as_str()))
-    }
-}
-
-impl Counterexample {
-    /// False if this run merely misses a goal, and would hide the violation of another property.
-    fn may_replace(&self, other: &Self) -> bool {
-        !self.is_liveness || other.is_liveness || self.property == other.property
-    }
-
-    /// Returns a sentence saying that fixing the injected bug prevents the violation, if it does.
-    pub fn describe_bug_fix_effect(&self, language: Language) -> Option<String> {
-        // The description of a stall already has the comparison.
-        (self.is_rule_at_fault && self.kind != FindingKind::Stall).then(|| {
-            if self.is_liveness {
-                return say!(language, "Without the bug, the run recovers from the same faults.", "去掉这个缺陷后，运行能从同样的故障中恢复。");
-            }
-            say!(
-                language,
-                "Without the bug, the same steps violate no property, as far as they can be replayed.",
-                "去掉这个缺陷后，同样的步骤只要还能执行，就不会违反任何性质。"
-            )
-        })
-    }
-
-    /// Describes the counterexample in full: the violation, its cause, the faults that it needs,
-    /// and whether fixing the injected bug prevents it.
-    pub fn full_description(&self, language: Language) -> String {
-        let Self { told: description, why, faults, .. } = self;
-        let faults = match &faults[..] {
-            [] if self.is_liveness => String::new(),
-            [] => say!(
-                language,
-                " No fault is needed: message delays are enough.",
-                "不需要任何故障：消息延迟就够了。"
-            ),
-            faults => faults.iter().map(|fault| format!(" {fault}")).collect(),
-        };
-        let rule = self
-            .describe_bug_fix_effect(language)
-            .map(|rule| format!(" {rule}"))
-            .unwrap_or_default();
-        let assumptions =
-            [&self.background, &self.assumptions].into_iter().filter(|it| !it.is_empty()).cloned();
-        let notes = assumptions.chain(self.suggestions.iter().map(|it| it.describe(language)));
-        let notes: String = notes.map(|it| format!(" {it}")).collect();
-        let gap = if why.is_empty() { "" } else { " " };
-        let timing =
-            self.timing.map(|it| format!(" {}", it.describe(language))).unwrap_or_default();
-        format!("{description}{gap}{why}{timing}{faults}{rule}{notes}")
-    }
-}
-
-impl SuggestedAssumption {
-    /// Returns the sentence together with its line.
-    pub fn describe(&self, language: Language) -> String {
-        let Self { told, line } = self;
-        say!(language, "{told} `{line}`.", "{told}`{line}`。")
-    }
-
-    /// Returns a program with the line added after its last declaration or its opening comments, or
-    /// in place of the declaration of the same name.
-    pub fn add_to(&self, source: &str) -> String {
-        fn subject(line: &str) -> Option<&str> {
-            let (name, rest) = line.split_once(':')?;
-            let is_name = name.trim_end().bytes().all(|byte| byte.is_ascii_lowercase());
-            (is_name && rest.trim_start().starts_with("assume")).then(|| name.trim_end())
-        }
-        let mut lines: Vec<&str> = source.lines().collect();
-        match lines.iter().position(|line| subject(line) == subject(&self.line)) {
-            Some(index) => lines[index] = &self.line,
-            None => {
-                let last = lines.iter().rposition(|line| subject(line).is_some());
-                let comments = lines.iter().take_while(|line| line.starts_with('#')).count();
-                lines.insert(last.map_or(comments, |index| index + 1), &self.line);
-            }
-        }
-        lines.join("\n") + "\n"
     }
 }
 
