@@ -88,7 +88,7 @@ pub use bivalent_draw as draw;
 pub use bivalent_modelcheck::flp;
 pub use bivalent_overlay as overlay;
 #[cfg(feature = "cli")]
-pub use bivalent_playground::{exercises, lesson};
+pub use bivalent_playground::{course::exercises, course::lesson};
 pub use bivalent_protocols as protocols;
 #[cfg(feature = "cli")]
 pub use bivalent_validation::{papers, refute};

@@ -3,7 +3,7 @@
 
 use super::{print_ratio, print_row, spin};
 use bivalent::session;
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{Conclusion, SearchRound, SearchTarget};
 use bivalent::words::Language::English;
 use bivalent_portfolio::SearchPortfolio;

@@ -14,7 +14,7 @@
 use super::print_ratio;
 use super::spin;
 use bivalent::session::{self, Session};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{Conclusion, SearchRound, SearchTarget};
 use bivalent::words::Language::English;
 use bivalent_portfolio::SearchPortfolio;

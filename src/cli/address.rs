@@ -2,7 +2,7 @@
 //! of a sentence.
 
 use bivalent_playground::{Document, Link, LinkError, catalog, gallery};
-use bivalent_wire::fragment::{query_value, unseal, without_final_punctuation};
+use bivalent_wire::link::fragment::{query_value, unseal, without_final_punctuation};
 use bivalent_wire::words::Language::English;
 
 /// Returns the link that an address stands for. Any other text is returned unchanged.

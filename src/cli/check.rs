@@ -7,7 +7,7 @@ use bivalent_history::{
     ConsistencyModel, DEFAULT_LIMIT, DataModelKind, Evidence, RecordedHistory, read,
 };
 use bivalent_playground::Document;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::{Language, LocalizedError, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
 use bivalent_wire::{phrase, say};

@@ -4,8 +4,8 @@ use super::text::replace_controls;
 use bivalent_playground::notation::fences::Fence;
 use bivalent_protocols::python::{compile_errors, compile_warnings};
 use bivalent_wire::DiagnosticView;
-use bivalent_wire::block::{BlockError, starts_program};
-use bivalent_wire::fragment::pack;
+use bivalent_wire::link::block::{BlockError, starts_program};
+use bivalent_wire::link::fragment::pack;
 use bivalent_wire::words::Language;
 use unicode_width::UnicodeWidthStr;
 

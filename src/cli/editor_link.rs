@@ -2,9 +2,9 @@
 
 use super::program::{BlockRun, link_of_text};
 use bivalent_playground::{Document, to_block};
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
-use bivalent_wire::what_if::WhatIf;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{EditorLink, say};
 use std::error::Error;

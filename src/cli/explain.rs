@@ -2,7 +2,7 @@
 
 use super::{CommandResult, Report, text};
 use bivalent_playground::{Link, LinkError, Session, open_at_start};
-use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ParameterView, RunView};

@@ -9,8 +9,8 @@ use bivalent_playground::export::{
     figure_warnings, rasterize, run_warnings,
 };
 use bivalent_playground::{Document, Link, without_hidden_events};
-use bivalent_wire::figure::GifSummary;
-use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::link::figure::GifSummary;
+use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{

@@ -1,10 +1,10 @@
 //! The verdicts on the fixes of a program, as `explore` and `markdown` print them.
 
 use bivalent_playground::export::fix_verdicts;
-use bivalent_wire::block::BlockLines;
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::what_if::JudgedFix;
+use bivalent_wire::link::block::BlockLines;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::link::what_if::JudgedFix;
 use bivalent_wire::words::{Language, join_sentences};
 use bivalent_wire::{VerdictStatus, say};
 use serde::Serialize;

@@ -6,7 +6,7 @@ use super::{editor_link, files, print_notice};
 use bivalent_history::FileKind;
 use bivalent_playground::Document;
 use bivalent_playground::notation::recognize;
-use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{RunView, say};
 use std::error::Error;

@@ -2,10 +2,10 @@
 
 use super::files::{self, read_text};
 use super::{CommandResult, Report};
+use bivalent_playground::course::lesson::{ParsedLesson, check, read};
 use bivalent_playground::export::link_svg;
-use bivalent_playground::lesson::{ParsedLesson, check, read};
 use bivalent_playground::static_data::{DataFile, LANGUAGES, data_files};
-use bivalent_playground::{exercises, failure_tables};
+use bivalent_playground::{course::exercises, failure_tables};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, FailureCell, FigureOptions, Lesson};
 use std::error::Error;

@@ -1,7 +1,7 @@
 //! `list`: prints the gallery of protocols, scenarios, exercises and cases.
 
 use super::{CommandResult, OutputFormat, Report, text};
-use bivalent_playground::exercises::exercises;
+use bivalent_playground::course::exercises::exercises;
 use bivalent_playground::gallery;
 use bivalent_protocols::cases::{CASES, Case};
 use bivalent_wire::say;

@@ -11,8 +11,8 @@ use bivalent_playground::export::{
 use bivalent_playground::notation::fences::Fence;
 use bivalent_playground::{Link, link_of, main_blocks};
 use bivalent_protocols::python::{compile_errors, compile_warnings, scenario_of};
-use bivalent_wire::block::{Block, BlockError, FixComment, is_bare_program, starts_function};
-use bivalent_wire::fragment::pack;
+use bivalent_wire::link::block::{Block, BlockError, FixComment, is_bare_program, starts_function};
+use bivalent_wire::link::fragment::pack;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{DiagnosticView, RunWarning};

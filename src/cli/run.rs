@@ -3,7 +3,7 @@
 use super::stepless::report_overlay_or_history;
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::{Document, Link, LinkError, MAX_STEPS, blocked_line, open_at_start};
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::Language;
 use bivalent_wire::{OfferedSetting, Outcome, Proposal, say};
 use bivalent_wire::{

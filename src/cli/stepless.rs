@@ -6,8 +6,10 @@ use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_overlay::Progress;
 use bivalent_overlay::open::OverlaySession;
 use bivalent_playground::Document;
-use bivalent_wire::node_names::NodeNames;
-use bivalent_wire::overlay::{LookupStatsView, OverlayPropertyStatus, OverlayView, RouteView};
+use bivalent_wire::overlays::node_names::NodeNames;
+use bivalent_wire::overlays::overlay::{
+    LookupStatsView, OverlayPropertyStatus, OverlayView, RouteView,
+};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, HistoryView, OperationView};

@@ -2,7 +2,7 @@
 
 use crate::session::SessionHandle;
 use bivalent_wire::IdentityRc;
-use bivalent_wire::catalog::Catalog;
+use bivalent_wire::navigation::catalog::Catalog;
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@
 //! records them, and the full engine replays them. This preserves branches, undo and redo.
 
 use crate::worker::{NOT_LINKED, Worker};
-use bivalent_wire::overlay::OverlayCommand;
+use bivalent_wire::overlays::overlay::OverlayCommand;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, HOME_LADDER, Request, Response, say};
 use serde::{Deserialize, Serialize};

@@ -5,7 +5,7 @@
 //! run with its model checker. The [`worker`] serves the page's commands.
 
 mod bits;
-mod course;
+pub mod course;
 mod error;
 pub mod export;
 mod gallery;
@@ -34,7 +34,6 @@ pub use bivalent_session::{
     Link, LinkError, OpenRun, RunFileError, SavedTreeError, link_of, recent_events,
 };
 pub use course::condition::{Condition, ConditionError, ConditionFacts};
-pub use course::{challenge, exercises, lesson, task};
 pub use error::OpenError;
 #[cfg(feature = "cli")]
 pub use gallery::failure_tables;

@@ -11,10 +11,10 @@ use bivalent_engine::run::{RunError, ScenarioError, SettingError};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayLink, OverlaySession};
 use bivalent_wire::Answer;
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::{FragmentError, LinkEncoding, LinkFragment};
-use bivalent_wire::identifiers::IDENTIFIERS;
-use bivalent_wire::overlay::OverlayAnswer;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::{FragmentError, LinkEncoding, LinkFragment};
+use bivalent_wire::overlays::identifiers::IDENTIFIERS;
+use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{phrase, say};
 

@@ -50,7 +50,7 @@ impl EngineTable {
         ];
         Self {
             engines: protocols.chain(others).flatten().collect(),
-            overlays: bivalent_wire::overlay::OVERLAY_NAMES.to_vec(),
+            overlays: bivalent_wire::overlays::overlay::OVERLAY_NAMES.to_vec(),
         }
     }
 }

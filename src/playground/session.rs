@@ -1,6 +1,6 @@
 //! The public interface of a run: opening, stepping, inspecting and model checking.
 
-use crate::challenge::Challenge;
+use crate::course::challenge::Challenge;
 use crate::error::OpenError;
 use crate::undelivered::undelivered;
 use bivalent_draw::Timestamps;
@@ -11,7 +11,7 @@ use bivalent_modelcheck::{Driver, PausedProof, explore::Limits, flp};
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::{Link, LoadError, OpenRun, PerformError, Timing};
 use bivalent_wire::ShownClocks;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
     DiagnosticView, EventView, GraphView, Move, RoundResult, RunView, RunWarning,

@@ -5,16 +5,16 @@
 //! table with the same code. The page fetches the catalog after its first run shows, and the rest
 //! on demand, so navigation needs no engine.
 
-use crate::exercises::exercises;
+use crate::course::exercises::exercises;
+use crate::course::lesson::ParsedLesson;
 use crate::gallery::{
     catalog, gallery, read_glossary, search_indexes, with_example_programs, without_examples,
 };
-use crate::lesson::ParsedLesson;
 use crate::parts::EngineTable;
 use bivalent_protocols::cases::{CASES, Case, GROUPS};
-use bivalent_wire::block::{Block, fenced};
-use bivalent_wire::catalog::CaseBlock;
-use bivalent_wire::what_if::WhatIf;
+use bivalent_wire::link::block::{Block, fenced};
+use bivalent_wire::link::what_if::WhatIf;
+use bivalent_wire::navigation::catalog::CaseBlock;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EditorLink, Lesson, LessonEntry, pack};
 use serde::Serialize;

@@ -5,20 +5,20 @@
 //! browser's `postMessage`) lives elsewhere.
 
 use crate::bits::offer_bits;
-use crate::challenge::{Challenge, HistoryChallenge, NOT_ALLOWED};
+use crate::course::challenge::{Challenge, HistoryChallenge, NOT_ALLOWED};
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
 use crate::notation::block::TextChecker;
 use crate::parts::{HISTORIES, OVERLAYS, RUNS};
-use crate::{Condition, Document, Link, OpenError, Session, gallery, task, what_if};
+use crate::{Condition, Document, Link, OpenError, Session, course::task, gallery, what_if};
 use bivalent_engine::run::RunError;
 use bivalent_history::lab;
 use bivalent_protocols::python::compile_errors;
 use bivalent_wire::DiagnosticView;
-use bivalent_wire::fragment::LinkEncoding;
-use bivalent_wire::overlay::OverlayCommand;
+use bivalent_wire::link::fragment::LinkEncoding;
+use bivalent_wire::link::what_if::WhatIfCommand;
+use bivalent_wire::overlays::overlay::OverlayCommand;
 use bivalent_wire::say;
-use bivalent_wire::trace::TEXT_FIELD;
-use bivalent_wire::what_if::WhatIfCommand;
+use bivalent_wire::view::trace::TEXT_FIELD;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{
     Answer, Command, ExportFormat, FigureOptions, LogUpdate, Move, Request, Response,

@@ -49,7 +49,7 @@ use bivalent_engine::sim::{
     Context, Effect, Effects, ForgeError, GlobalState, LocalClock, MessageField, Process,
     ProcessId, ProcessSet,
 };
-use bivalent_wire::identifiers::IdSpaceView;
+use bivalent_wire::overlays::identifiers::IdSpaceView;
 use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{
     ArrowLabel, EventLabel, GridView, ProgramView, ReplicatedLogView, SummaryView,

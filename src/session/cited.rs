@@ -4,8 +4,8 @@ use crate::OpenRun;
 use bivalent_engine::run::{IdSpace, ProtocolText};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::VerdictStatus;
-use bivalent_wire::figure::replace_numbered;
-use bivalent_wire::identifiers::{
+use bivalent_wire::link::figure::replace_numbered;
+use bivalent_wire::overlays::identifiers::{
     IdSpaceView, LookupStatus, LookupTrace, PeerPointer, PointerKind,
 };
 use bivalent_wire::property::is_assumption;

@@ -6,10 +6,10 @@
 use crate::link::{Link, LinkError, default_link, parse_intervention, set_field, settle};
 use crate::{LoadError, OpenRun, open_link};
 use bivalent_engine::run::{MAX_INTERVENTIONS, MAX_STEPS};
-use bivalent_wire::fragment::{
+use bivalent_wire::link::fragment::{
     FragmentError, LinkEncoding, LinkFragment, ends_abruptly, without_last_part,
 };
-use bivalent_wire::overlay::OVERLAY_NAMES;
+use bivalent_wire::overlays::overlay::OVERLAY_NAMES;
 
 /// Opens the readable part of a possibly damaged scenario URL, at the step it names or at the last
 /// step before the damage. The run's view then shows a warning.

@@ -38,7 +38,7 @@ use crate::{LoadError, OpenRun, open_at_link_step};
 use bivalent_history::FileKind;
 use bivalent_protocols::python;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::fragment::FragmentError;
+use bivalent_wire::link::fragment::FragmentError;
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventView, PropertyStatus, RunView, StepNote};
 use serde::{Deserialize, Serialize};

@@ -5,7 +5,7 @@ use crate::lookup::{KeyRequest, MAX_LOOKUP_STEPS};
 use bivalent_engine::run::{IdSpace, Intervention, LoggedEffect, OverlayEvent, ProtocolText, Step};
 use bivalent_engine::sim::{Action, GlobalState, ProcessId};
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::routing::{JoinView, RoutedHop, RoutingChoice, Transit};
+use bivalent_wire::overlays::routing::{JoinView, RoutedHop, RoutingChoice, Transit};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::ops::RangeInclusive;

@@ -3,9 +3,9 @@
 use crate::OpenRun;
 use bivalent_engine::run::{IdSpace, Intervention};
 use bivalent_engine::sim::{Action, KeyedRng, ProcessId, RngStream};
-use bivalent_wire::fragment::{self, LinkEncoding};
-use bivalent_wire::identifiers::IdSpaceView;
-use bivalent_wire::overlay_size::SHARED_BUGS;
+use bivalent_wire::link::fragment::{self, LinkEncoding};
+use bivalent_wire::overlays::identifiers::IdSpaceView;
+use bivalent_wire::overlays::size::SHARED_BUGS;
 
 /// The parameters whose suitable values do not depend on the number of nodes.
 const SHARED: [&str; 2] = ["b", "alpha"];

@@ -10,7 +10,7 @@
 //!           / "at=" step                       ; the step to open at
 //!           / "d=" hex4 *( "." hex4 )          ; check digests
 //!           / "notes=" note *( ";" note )
-//!           / "fig-" word "=" value          ; the figure, see `bivalent_wire::figure`
+//!           / "fig-" word "=" value          ; the figure, see `bivalent_wire::link::figure`
 //! intervention = [ step ":" ] verb *( "." argument )  ; 12:crash.0, in step order; the default
 //!                                                     ; step follows the previous intervention
 //! short     = steps since the previous one, a letter for the verb, arguments  ; 3c0: an intervention
@@ -29,9 +29,9 @@ use bivalent_engine::run::{
 };
 use bivalent_history::lab;
 use bivalent_protocols::{AnyProtocol, python};
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
-use bivalent_wire::overlay::OVERLAY_NAMES;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
+use bivalent_wire::overlays::overlay::OVERLAY_NAMES;
 use bivalent_wire::words::{Language, clip};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 

@@ -6,7 +6,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{Action, Event, GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::identifiers::{IdSpaceView, LookupStatus, LookupTrace, PeerView};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus, LookupTrace, PeerView};
 
 /// The number of steps after its request for which a lookup is shown.
 pub(crate) const MAX_LOOKUP_STEPS: u32 = 5000;

@@ -7,7 +7,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_protocols::parts::ID_SPACES;
-use bivalent_wire::identifiers::{IdSpaceView, LookupStatus};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus};
 use bivalent_wire::words::Language;
 
 const LISTS: [Parameter; 3] = [IdSpace::IDS, IdSpace::JOINS, IdSpace::KEYS];
@@ -183,7 +183,7 @@ mod tests {
     use crate::{Link, LinkError, built_in_link_at, export_run_json, open_at_link_step, open_url};
     use bivalent_engine::run::Protocol;
     use bivalent_protocols::AnyProtocol;
-    use bivalent_wire::identifiers::{ADD_NODE, IDENTIFIERS};
+    use bivalent_wire::overlays::identifiers::{ADD_NODE, IDENTIFIERS};
     use bivalent_wire::words::Language::{Chinese, English};
 
     const HOMEWORK: &str = "#v1/chord?ids=0,4,7,12,32,50";

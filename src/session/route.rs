@@ -4,8 +4,8 @@ use crate::OpenRun;
 use crate::lookup::KeyRequest;
 use bivalent_engine::run::{IdSpace, LoggedEffect, OverlayEvent, ProtocolText};
 use bivalent_engine::sim::{GlobalState, ProcessId};
-use bivalent_wire::identifiers::LookupTrace;
-use bivalent_wire::routing::{RoutedHop, RoutingChoice, SpreadView, Transit};
+use bivalent_wire::overlays::identifiers::LookupTrace;
+use bivalent_wire::overlays::routing::{RoutedHop, RoutingChoice, SpreadView, Transit};
 use bivalent_wire::words::Language;
 use std::cell::RefCell;
 

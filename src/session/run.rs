@@ -17,10 +17,10 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{Action, Configuration, MessageId};
 use bivalent_protocols::{AnyProcess, AnyProtocol, python};
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::pack;
-use bivalent_wire::identifiers::{ADD_NODE, IDENTIFIERS};
 use bivalent_wire::intervention::parse_continuation;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::pack;
+use bivalent_wire::overlays::identifiers::{ADD_NODE, IDENTIFIERS};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     CLEAN_RUN, EventBatch, EventView, MessageMatrix, OperationView, StepNote, StopCondition,

@@ -4,7 +4,7 @@ use crate::OpenRun;
 use crate::lookup::{MAX_LOOKUP_STEPS, RequestKind};
 use bivalent_engine::run::{IdSpace, LoggedEffect, OverlayEvent, ProtocolText};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
-use bivalent_wire::identifiers::{IdSpaceView, StoredKey};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, StoredKey};
 
 impl OpenRun {
     /// Adds the lost keys to a view, and gives every key its name and its owner.

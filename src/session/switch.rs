@@ -11,7 +11,7 @@ use bivalent_engine::run::{Protocol, RunError, RunTree, Scenario, TimeMachine};
 use bivalent_engine::sim::{Action, TimerId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::RunDifference;
-use bivalent_wire::rules::Settings;
+use bivalent_wire::navigation::rules::Settings;
 use bivalent_wire::words::Language;
 
 /// The number of steps that are searched for a use of a rule, or for a difference.

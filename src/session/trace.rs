@@ -7,7 +7,7 @@ use bivalent_engine::run::{MAX_STEPS, RunError, ScenarioError, SettingError};
 use bivalent_engine::sim::{Action, MessageId};
 use bivalent_protocols::diagram::trace::{OTHER_KIND, Trace, TraceError, TraceMessage};
 use bivalent_protocols::{AnyProtocol, diagram, parts};
-use bivalent_wire::trace::{
+use bivalent_wire::view::trace::{
     ArrowStyle, BRANCH_TIMESTAMPS, PART_PARAMETER, TraceArrow, TraceOutline,
 };
 use bivalent_wire::words::{Language, clip, list};

@@ -7,8 +7,8 @@ use crate::join::asked_to_join;
 use bivalent_engine::run::{Goal, IdSpace, Intervention, ProtocolText};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_protocols::shared::screen::OPENING;
-use bivalent_wire::identifiers::IdSpaceView;
-use bivalent_wire::routing::{RepairView, TableChange};
+use bivalent_wire::overlays::identifiers::IdSpaceView;
+use bivalent_wire::overlays::routing::{RepairView, TableChange};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, join_chinese, list, spell_count};
 

@@ -1,7 +1,7 @@
 //! Lets tools/site/catalog.mjs compute the page's static data with a development build of the engine, so
 //! that `make play` need not wait for the command to compile.
 
-use bivalent_playground::lesson::{self, ParsedLesson};
+use bivalent_playground::course::lesson::{self, ParsedLesson};
 use bivalent_playground::static_data::{self, LANGUAGES};
 use js_sys::{Map, Uint8Array};
 use std::collections::BTreeMap;

@@ -3,7 +3,7 @@
 use bivalent_playground::export::{
     ExportError, Film, ResolvedBlock, figure_warnings, resolve_block, without_files,
 };
-use bivalent_wire::block::{Attribute, BlockError};
+use bivalent_wire::link::block::{Attribute, BlockError};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{ColourTheme, ExportedFile, say, without_question};
 use js_sys::{Array, JSON};

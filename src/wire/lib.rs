@@ -5,18 +5,22 @@
 //! back. The embed's script interface and the browser tests use the same types. The page learns
 //! about a run only through them.
 
+pub mod compact;
 mod course;
+mod identity_rc;
 pub mod intervention;
-mod link;
-mod navigation;
-mod overlays;
+pub mod link;
+pub mod navigation;
+pub mod notation;
+pub mod overlays;
+pub mod presentation;
+pub mod property;
 mod search;
-mod support;
-mod text;
 #[cfg(test)]
 mod typescript;
-mod view;
-mod worker;
+pub mod view;
+pub mod words;
+pub mod worker;
 
 pub use course::exercise::{ExerciseList, ExerciseTopic, ExerciseView};
 pub use course::lesson::{
@@ -32,25 +36,13 @@ pub use course::task::{
     TaskSuggestions,
 };
 pub use course::worksheet::{MAX_TASKS, Worksheet};
+pub use identity_rc::IdentityRc;
 pub use link::editor_link::EditorLink;
-pub use link::fenced_block as block;
-pub use link::figure;
-pub use link::fragment;
-pub use link::snippet;
-pub use link::what_if;
 pub use navigation::failures::{FailureCell, FailureRow};
 pub use navigation::gallery::{
     ExpectedVerdict, Gallery, MilestoneTarget, MilestoneView, ProtocolView, ScenarioView,
     SearchTopic,
 };
-pub use navigation::{catalog, rules};
-pub use overlays::claims;
-pub use overlays::id_list;
-pub use overlays::identifiers;
-pub use overlays::node_names;
-pub use overlays::overlay;
-pub use overlays::routing;
-pub use overlays::size as overlay_size;
 pub use search::budget::{DEFAULT_FAULT_BUDGET, FaultBudget, UNLIMITED};
 pub use search::explore::{
     Counterexample, ExplorationStatus, RoundResult, SearchAssumptions, SearchRound, SearchScope,
@@ -65,10 +57,6 @@ pub use search::result_table::{
 pub use search::simulation::{FindingKind, SimulatedRuns, TimingCause, describe_latency};
 pub use search::summary::{Conclusion, SearchSummary, describe_unreached_handlers};
 pub use search::valence::AdversaryResult;
-pub use support::compact;
-pub use support::identity_rc::IdentityRc;
-pub use text::notation;
-pub use text::words;
 pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};
 pub use view::branches::{BranchView, CounterpartRun, StepNote};
 pub use view::card::Emphasis;
@@ -92,12 +80,10 @@ pub use view::history::{
 };
 pub use view::hybrid::HybridTimestamp;
 pub use view::outcome::{OfferedSetting, Outcome, OutcomeKind, Proposal, RepairResult};
-pub use view::presentation;
 pub use view::process::{
     ForgeableField, Lie, LossView, MessageView, ProcessView, ReplayableMessage, StateField,
     TimerView,
 };
-pub use view::property;
 pub use view::quorums::QuorumSystem;
 pub use view::replicated_log::{
     LogEntryView, LogRowView, OverwrittenEntry, QuorumProgress, ReplicaView, ReplicatedLogView,
@@ -122,13 +108,11 @@ pub use view::status::{
     EventKind, FailureModel, ProcessStatus, PropertyStatus, StatusChange, VerdictStatus,
 };
 pub use view::story::Story;
-pub use view::trace;
 pub use view::value_bands::{
     BandFailure, BandSegment, BandToken, MessageTokens, TimerMark, TokenChange, TokenForm,
     ValueBands,
 };
 pub use worker::answer::{Answer, ConditionResult, ExportedFile, FileContent, LogUpdate, Response};
-pub use worker::check;
 pub use worker::command::{
     ColourTheme, Command, DiagramAxis, ExportFormat, FigureOptions, Request, ShownClocks,
     StopCondition,

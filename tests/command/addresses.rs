@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use bivalent::session::Link;
-use bivalent::wire::fragment::LinkEncoding;
+use bivalent::wire::link::fragment::LinkEncoding;
 use std::process::Command;
 
 /// Returns what `bivalent run` prints, or `None` if it refuses the address.

@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use bivalent::wire;
-use bivalent::wire::fragment::LinkEncoding;
+use bivalent::wire::link::fragment::LinkEncoding;
 use bivalent::words::Language;
 use bivalent::worker::Worker;
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! Tests how the commands read and write files.
 #![cfg(feature = "cli")]
 
-use bivalent::wire::fragment::unpack;
+use bivalent::wire::link::fragment::unpack;
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Output};

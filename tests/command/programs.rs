@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use super::files::Folder;
-use bivalent::wire::block::fenced;
+use bivalent::wire::link::block::fenced;
 use serde_json::Value;
 
 const BREAKER: &str = include_str!("../programs/verdicts/breaker.py");

@@ -5,7 +5,7 @@ use bivalent::overlay::open::OverlayLink;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Document, Link, open};
-use bivalent::wire::overlay::OVERLAY_NAMES;
+use bivalent::wire::overlays::overlay::OVERLAY_NAMES;
 use bivalent::words::Language::English;
 use bivalent_content::catalog::{Entry, Groups};
 use bivalent_content::gallery::Histories;

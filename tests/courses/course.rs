@@ -6,7 +6,7 @@ use bivalent::exercises::exercises;
 use bivalent::session::task::{attempt, checklist, propose_tasks};
 use bivalent::session::{Document, Link, open_at_link_step};
 use bivalent::wire::ShownFinding;
-use bivalent::wire::fragment::{LinkFragment, pack, unpack};
+use bivalent::wire::link::fragment::{LinkFragment, pack, unpack};
 use bivalent::wire::{
     FaultBudget, Question, QuestionKind, TaskAttempt, TaskWorlds, VerdictStatus, World,
 };

@@ -1,7 +1,7 @@
 //! Tests `bivalent mark` on the kinds of files that lecturers receive.
 #![cfg(feature = "cli")]
 
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{FaultBudget, Question, QuestionKind};
 use serde_json::{Value, json};
 use std::io::{Cursor, Write};

@@ -4,7 +4,7 @@ use super::content::{protocol_files, scenario_files};
 use crate::figures::story::holds;
 use bivalent::run::Protocol;
 use bivalent::session::gallery;
-use bivalent::wire::rules::{RuleList, Switch};
+use bivalent::wire::navigation::rules::{RuleList, Switch};
 use bivalent::wire::{
     Answer, CLEAN_RUN, Command, Gallery, Request, RunView, ScenarioView, VerdictStatus,
 };
@@ -72,7 +72,7 @@ fn is_violated(view: &RunView) -> bool {
 #[test]
 fn both_languages_have_the_same_clauses_and_each_has_a_switch() {
     let clauses = |list: &RuleList| -> Vec<BTreeSet<String>> {
-        let of_rule = |rule: &bivalent::wire::rules::Rule| {
+        let of_rule = |rule: &bivalent::wire::navigation::rules::Rule| {
             rule.text.iter().filter_map(|part| part.switch.clone()).collect()
         };
         list.rules.iter().map(of_rule).collect()

@@ -1,8 +1,8 @@
 //! Tests that an author's title and captions stay with the run that they describe.
 
 use super::fields::{ask, open, run};
-use bivalent::wire::figure::Figure;
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::figure::Figure;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{Command, Move};
 use bivalent::worker::Worker;
 

@@ -3,10 +3,10 @@
 use bivalent::export::{fix_verdicts, resolve_block};
 use bivalent::protocols::cases::{CASES, Case};
 use bivalent::session::{open, restore};
-use bivalent::wire::block::fenced;
-use bivalent::wire::check::{CheckResult, CheckedFigure, TextCheck};
-use bivalent::wire::figure::Figure;
-use bivalent::wire::what_if::WhatIfCommand;
+use bivalent::wire::link::block::fenced;
+use bivalent::wire::link::figure::Figure;
+use bivalent::wire::link::what_if::WhatIfCommand;
+use bivalent::wire::worker::check::{CheckResult, CheckedFigure, TextCheck};
 use bivalent::wire::{Answer, Command, EditorLink, Request, VerdictStatus};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent::worker::Worker;

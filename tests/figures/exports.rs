@@ -335,7 +335,7 @@ fn animated_svg_contains_exactly_the_frames_of_its_figure() {
 #[test]
 fn characters_that_xml_forbids_are_replaced_in_every_picture() {
     let program = "def on_start():\n    decide(\"\u{ffff}\")  # \u{fffe}\n";
-    let own = format!("#v1/own?n=2&at=2&code={}", bivalent::wire::fragment::pack(program));
+    let own = format!("#v1/own?n=2&at=2&code={}", bivalent::wire::link::fragment::pack(program));
     let (theme, language) = (ColourTheme::Light, Language::English);
     for link in [
         "#v1/paxos?n=3&at=2&notes=1:a%EF%BF%BFb&fig-names=%EF%BF%BE".to_owned(),

@@ -1,7 +1,7 @@
 //! Figures: their fields in links, the names of processes, and their recorded frames.
 
 use bivalent::export::Film;
-use bivalent::wire::figure::Figure;
+use bivalent::wire::link::figure::Figure;
 use bivalent::wire::{Answer, ColourTheme, Command, FileContent, Request, RunView};
 use bivalent::words::Language;
 use bivalent::worker::Worker;

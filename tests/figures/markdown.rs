@@ -1,9 +1,9 @@
 //! Tests the fenced block, and the command that turns the blocks of Markdown files into figures.
 #![cfg(feature = "cli")]
 
-use bivalent::wire::block::Block;
-use bivalent::wire::figure::Figure;
-use bivalent::wire::fragment;
+use bivalent::wire::link::block::Block;
+use bivalent::wire::link::figure::Figure;
+use bivalent::wire::link::fragment;
 use bivalent::words::Language::English;
 use proptest::prelude::*;
 use std::fs;

@@ -5,8 +5,8 @@ use super::editor::check;
 use super::markdown::Site;
 use bivalent::export::resolve_block;
 use bivalent::session::{Document, json, open};
-use bivalent::wire::block::{BlockError, fenced};
-use bivalent::wire::figure::Figure;
+use bivalent::wire::link::block::{BlockError, fenced};
+use bivalent::wire::link::figure::Figure;
 use bivalent::words::Language::English;
 use std::process::Command;
 

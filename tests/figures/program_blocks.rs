@@ -2,9 +2,9 @@
 
 use bivalent::export::{ResolvedBlock, resolve_block};
 use bivalent::session::{Document, open};
-use bivalent::wire::block::BlockError;
-use bivalent::wire::figure::Figure;
-use bivalent::wire::fragment::{LinkFragment, pack, unpack};
+use bivalent::wire::link::block::BlockError;
+use bivalent::wire::link::figure::Figure;
+use bivalent::wire::link::fragment::{LinkFragment, pack, unpack};
 use bivalent::wire::{RunView, VerdictStatus};
 use bivalent::words::Language::{self, Chinese, English};
 

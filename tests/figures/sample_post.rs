@@ -3,8 +3,8 @@
 use bivalent::export::{Film, figure_warnings, resolve_block};
 use bivalent::session::{Condition, Document, open};
 use bivalent::wire::ColourTheme;
-use bivalent::wire::block::Block;
-use bivalent::wire::fragment::LinkFragment;
+use bivalent::wire::link::block::Block;
+use bivalent::wire::link::fragment::LinkFragment;
 use bivalent::words::Language;
 use std::collections::BTreeMap;
 

@@ -8,7 +8,7 @@ use bivalent::draw::{
 use bivalent::export::{Film, figure_warnings};
 use bivalent::protocols::AnyProtocol;
 use bivalent::session::{Session, open};
-use bivalent::wire::figure::Figure;
+use bivalent::wire::link::figure::Figure;
 use bivalent::wire::presentation::ViewKind;
 use bivalent::wire::{ColourTheme, DiagramAxis, Move, RunView, VerdictStatus};
 use bivalent::words::Language::English;

@@ -2,7 +2,7 @@
 
 use bivalent::export::Film;
 use bivalent::session::{Document, Session, open};
-use bivalent::wire::fragment::LinkEncoding;
+use bivalent::wire::link::fragment::LinkEncoding;
 use bivalent::wire::{ColourTheme, Story};
 use bivalent::words::Language::{Chinese, English};
 

@@ -2,7 +2,7 @@
 
 use bivalent::export::{fix_verdicts, resolve_block};
 use bivalent::wire::VerdictStatus::{Holds, Unknown};
-use bivalent::wire::what_if::JudgedFix;
+use bivalent::wire::link::what_if::JudgedFix;
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_protocols::python::operation_count;
 

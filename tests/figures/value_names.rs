@@ -3,7 +3,7 @@
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Document, Link, link_of, open_at_link_step};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::words::Language;
 use bivalent_testing::sample;
 

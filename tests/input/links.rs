@@ -12,7 +12,7 @@ use bivalent::sim::{
     Action, CanvasPosition, CrashRetention, CrashSemantics, KeyedRng, LinkQuality, LocalClock,
     MessageId, ProcessId, RecoveredState, Recovery, RngStream, Schedule, Time, TimerId,
 };
-use bivalent::wire::fragment::{LinkEncoding, pack};
+use bivalent::wire::link::fragment::{LinkEncoding, pack};
 use bivalent::wire::{Question, RunView};
 use bivalent::words::Language;
 use bivalent_testing::sample_size;

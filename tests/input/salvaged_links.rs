@@ -1,7 +1,7 @@
 //! Tests salvaging: a truncated or corrupted link still shows its readable part.
 
 use bivalent::session::{Link, Session, open, open_leniently};
-use bivalent::wire::fragment::LinkEncoding;
+use bivalent::wire::link::fragment::LinkEncoding;
 use bivalent::words::Language;
 use bivalent_testing::sample_size;
 use proptest::prelude::*;

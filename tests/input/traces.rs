@@ -5,7 +5,7 @@ use bivalent::export::export;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Document, Link, Session, link_of, open};
-use bivalent::wire::figure::Figure;
+use bivalent::wire::link::figure::Figure;
 use bivalent::wire::{EventKind, EventView, ExportFormat, FigureOptions, FileContent};
 use bivalent::words::Language::English;
 use bivalent_testing::{sample, sample_size};

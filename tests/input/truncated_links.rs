@@ -1,7 +1,7 @@
 //! Tests that no truncation of a shared link goes unnoticed, and that its seal changes nothing else.
 
 use bivalent::session::{Document, Link, gallery, task};
-use bivalent::wire::fragment::{
+use bivalent::wire::link::fragment::{
     FragmentError, LinkEncoding, LinkFragment, as_written, pack, seal, unseal,
 };
 use bivalent::wire::{EditorLink, Question, Worksheet};

@@ -2,8 +2,10 @@
 
 use bivalent::session::{self, Session};
 use bivalent::wire::VerdictStatus;
-use bivalent::wire::id_list::{infer_bits, infer_radix, parse_list};
-use bivalent::wire::identifiers::{ADD_NODE, IDENTIFIERS, IdSpaceView, LookupStatus, StoredKey};
+use bivalent::wire::overlays::id_list::{infer_bits, infer_radix, parse_list};
+use bivalent::wire::overlays::identifiers::{
+    ADD_NODE, IDENTIFIERS, IdSpaceView, LookupStatus, StoredKey,
+};
 use bivalent::words::Language::English;
 
 const RINGS: [&str; 3] = ["chord?base=16", "one-hop?base=16", "pastry?b=4"];

@@ -6,7 +6,7 @@ use bivalent::draw::{
 };
 use bivalent::export::Film;
 use bivalent::session::{Link, open_at_link_step};
-use bivalent::wire::routing::{RoutedHop, TrailStage, Transit};
+use bivalent::wire::overlays::routing::{RoutedHop, TrailStage, Transit};
 use bivalent::wire::{ColourTheme, IdentityRc, RunView};
 use bivalent::words::Language::English;
 

@@ -3,8 +3,8 @@
 
 use bivalent::overlay::open::{OverlayError, OverlayKind, OverlayLink, OverlaySession};
 use bivalent::session::gallery;
-use bivalent::wire::fragment::LinkEncoding;
-use bivalent::wire::overlay::{
+use bivalent::wire::link::fragment::LinkEncoding;
+use bivalent::wire::overlays::overlay::{
     EntryView, NodeView, OverlayAnswer, OverlayCommand, OverlayView, TableRowView,
 };
 use bivalent::wire::{Answer, Command, FigureOptions, Request, ScenarioView};

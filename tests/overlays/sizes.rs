@@ -4,8 +4,8 @@ use bivalent::draw::{Size, SvgElement, draw_large_ring};
 use bivalent::overlay::open::{OverlayLink, OverlaySession};
 use bivalent::session::{self, Document};
 use bivalent::wire::VerdictStatus::Violated;
-use bivalent::wire::fragment::LinkFragment;
-use bivalent::wire::overlay::OverlayView;
+use bivalent::wire::link::fragment::LinkFragment;
+use bivalent::wire::overlays::overlay::OverlayView;
 use bivalent::words::Language::English;
 
 fn finished(link: &str) -> OverlaySession {

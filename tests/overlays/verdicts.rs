@@ -3,7 +3,7 @@
 use bivalent::overlay::open::OverlaySession;
 use bivalent::session::{self, Link, Session, open_at_link_step};
 use bivalent::wire::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
-use bivalent::wire::identifiers::{IDENTIFIERS, LookupStatus};
+use bivalent::wire::overlays::identifiers::{IDENTIFIERS, LookupStatus};
 use bivalent::wire::{Move, OutcomeKind};
 use bivalent::words::Language::{Chinese, English};
 use bivalent_testing::sample_size;

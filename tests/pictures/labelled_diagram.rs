@@ -6,7 +6,7 @@ use bivalent::draw::{
     draw_diagram, word_areas,
 };
 use bivalent::session::open;
-use bivalent::wire::figure::TimeDirection;
+use bivalent::wire::link::figure::TimeDirection;
 use bivalent::wire::{DiagramAxis, LabelTone, RunView, VerdictStatus};
 use bivalent::words::Language;
 use bivalent_testing::{sample, sample_size};

@@ -7,7 +7,7 @@ use bivalent::draw::{
     draw_grid, draw_links, draw_log_grid, draw_message, draw_process, draw_route, draw_run,
 };
 use bivalent::session::{Session, gallery, open};
-use bivalent::wire::figure::Figure;
+use bivalent::wire::link::figure::Figure;
 use bivalent::wire::{DiagramAxis, Emphasis, IdentityRc, MessageView, Move, RunView};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_playground::catalog;

@@ -2,8 +2,8 @@
 
 use bivalent::draw::{PictureOptions, Point, Primitive, Rect, Shape, ShapeRole, draw_run};
 use bivalent::session::{Document, recent_events};
-use bivalent::wire::figure::Figure;
-use bivalent::wire::trace::Tint;
+use bivalent::wire::link::figure::Figure;
+use bivalent::wire::view::trace::Tint;
 use bivalent::words::Language::English;
 
 /// Draws a diagram whose statements are separated by semicolons.

@@ -5,7 +5,7 @@ use crate::protocols::calls::{RACES, counterexample};
 use bivalent::draw::{ArrowEnd, DiagramPicture, Point, Primitive, ShapeRole};
 use bivalent::protocols::python::compile_errors;
 use bivalent::session::{gallery, open};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{BandToken, EventView, RunView, TokenChange, TokenForm, ValueBands};
 use bivalent::words::Language::{Chinese, English};
 

@@ -7,9 +7,9 @@ use bivalent::draw::{
 use bivalent::export::Film;
 use bivalent::history::lab::HistoryEditor;
 use bivalent::session::{Document, open};
-use bivalent::wire::block::Block;
-use bivalent::wire::figure::{Figure, TimeDirection};
-use bivalent::wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent::wire::link::block::Block;
+use bivalent::wire::link::figure::{Figure, TimeDirection};
+use bivalent::wire::link::fragment::{LinkEncoding, LinkFragment};
 use bivalent::wire::{ColourTheme, EventView, FileContent, HistoryView, RunView};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_testing::sample;

@@ -4,7 +4,7 @@
 use bivalent::check::VerdictStatus;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
-use bivalent::wire::overlay::OVERLAY_NAMES;
+use bivalent::wire::overlays::overlay::OVERLAY_NAMES;
 use std::fs;
 use std::path::{Path, PathBuf};
 

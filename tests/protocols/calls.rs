@@ -89,7 +89,7 @@ const VERDICTS: [(&str, &str, Option<u64>); 37] = [
 #[test]
 #[ignore = "more"]
 fn searches_give_the_known_verdicts_without_more_states() {
-    use bivalent::wire::fragment::pack;
+    use bivalent::wire::link::fragment::pack;
     use std::process::Command;
 
     for (name, settings, proof) in VERDICTS {
@@ -169,7 +169,7 @@ def on_look_up(sender, key):
     return "paid"
 chinese: show = {"look_up": "查询", "order": "订单", "paid": "已付款"}
 "#;
-    let code = bivalent::wire::fragment::pack(source);
+    let code = bivalent::wire::link::fragment::pack(source);
     let link = format!("#v1/own?code={code}&do=next.0-1;fire.0-1;next.1-1&at=3");
     let steps = |language| {
         let mut run = open(&link).expect("a valid link");

@@ -5,7 +5,7 @@ use bivalent::session::{self, Session};
 use bivalent::wire::OutcomeKind::{
     self, Blocked, Partial, Safe, Stalled, Survived, Unchanged, Violated,
 };
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{FileContent, PropertyStatus, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
 

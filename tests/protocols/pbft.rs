@@ -12,7 +12,7 @@ use bivalent::run::{LoggedEffect, Protocol, ProtocolText, Scenario, TimeMachine}
 use bivalent::session::{Link, Session, open, open_at_start};
 use bivalent::sim::{Action, Event, KeyedRng, LinkQuality, MessageId, ProcessId, RngStream};
 use bivalent::wire::QuorumSystem;
-use bivalent::wire::fragment::LinkEncoding;
+use bivalent::wire::link::fragment::LinkEncoding;
 use bivalent::words::Language;
 use bivalent_testing::sample_size;
 use std::collections::BTreeMap;

@@ -8,7 +8,7 @@ use bivalent::overlay::open::OverlaySession;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{ParameterKind, Protocol, Scenario};
 use bivalent::session::{Link, first_link, gallery, open, open_at_start, plain_link};
-use bivalent::wire::fragment::LinkFragment;
+use bivalent::wire::link::fragment::LinkFragment;
 use bivalent::wire::{ExpectedVerdict, InjectedBug, ParameterView, ScenarioView};
 use bivalent::words::Language::{Chinese, English};
 

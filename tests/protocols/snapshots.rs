@@ -2,7 +2,7 @@
 //! that implement it.
 
 use bivalent::session::{Session, open};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{EventView, RunView};
 use bivalent::words::Language::English;
 

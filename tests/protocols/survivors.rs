@@ -6,7 +6,7 @@ use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Session, open};
 use bivalent::wire::VerdictStatus::{Holds, Pending};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{FileContent, Move, OutcomeKind, PropertyStatus};
 use bivalent::words::Language::English;
 use bivalent_testing::sample_size;

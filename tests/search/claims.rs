@@ -5,7 +5,7 @@ use bivalent::check::VerdictStatus;
 use bivalent::protocols::python;
 use bivalent::session::task::grade;
 use bivalent::session::{Document, Session, open};
-use bivalent::wire::fragment::{pack, unpack};
+use bivalent::wire::link::fragment::{pack, unpack};
 use bivalent::wire::{
     ExplorationStatus, FaultBudget, PropertyResult, SearchTarget, TaskAttempt, TaskRestrictions,
     TaskSpec,

@@ -10,7 +10,7 @@ use bivalent::protocols::python::Python;
 use bivalent::run::{Protocol, RunState, Scenario, TimeMachine};
 use bivalent::session::Link;
 use bivalent::sim::{Action, Event, KeyedRng, Process, ProcessId, TimerId};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::property::is_assumption;
 use bivalent_testing::sample_size;
 

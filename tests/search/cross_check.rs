@@ -6,7 +6,7 @@ use bivalent::protocols::python::Python;
 use bivalent::run::{RunState, TimeMachine};
 use bivalent::session::{Link, open};
 use bivalent::sim::{Action, KeyedRng, ProcessId, ProcessStatus, TimerId};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{FaultBudget, SearchRound, SearchTarget};
 use bivalent::words::Language;
 

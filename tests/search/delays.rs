@@ -3,8 +3,8 @@
 use crate::figures::editor;
 use bivalent::export::{Film, fix_verdicts, resolve_block};
 use bivalent::session::{Link, Session, open};
-use bivalent::wire::figure::Figure;
-use bivalent::wire::fragment::{LinkFragment, pack};
+use bivalent::wire::link::figure::Figure;
+use bivalent::wire::link::fragment::{LinkFragment, pack};
 use bivalent::wire::{
     BandToken, ColourTheme, Conclusion, PropertyResult, SearchRound, SearchTarget, Verdict,
     VerdictStatus, describe_latency,
@@ -481,7 +481,7 @@ fn counterexample_with_a_long_duration_keeps_its_advice() {
     }
 }
 
-fn fixes(source: &str) -> Vec<bivalent::wire::what_if::JudgedFix> {
+fn fixes(source: &str) -> Vec<bivalent::wire::link::what_if::JudgedFix> {
     fix_verdicts(&figure(source), English).into_iter().map(|(_, fix)| fix).collect()
 }
 

@@ -3,7 +3,7 @@
 
 use bivalent::session::{Link, Session, open_at_link_step};
 use bivalent::wire::DEFAULT_FAULT_BUDGET;
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{
     Counterexample, FaultBudget, FindingKind, RoundResult, SearchAssumptions, SearchRound,
     SearchTarget, VerdictStatus,

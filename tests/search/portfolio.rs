@@ -6,7 +6,7 @@ use crate::support::variants::{
     searchable_bugs,
 };
 use bivalent::session::{Session, open};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{Counterexample, FaultBudget, SearchRound, SearchTarget, VerdictStatus};
 use bivalent::words::Language;
 use bivalent_portfolio::SearchPortfolio;

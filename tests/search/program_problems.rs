@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use bivalent::session::open;
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{RunView, VerdictStatus};
 use bivalent::words::Language::English;
 use std::process::Command;

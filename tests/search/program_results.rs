@@ -2,7 +2,7 @@
 
 use bivalent::session::open;
 use bivalent::wire::RunView;
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::words::Language::{self, Chinese, English};
 
 const LOG: &str = include_str!("../programs/viewstamped-longest_log.py");

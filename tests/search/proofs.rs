@@ -3,7 +3,7 @@
 use bivalent::explore::Limits;
 use bivalent::session::{Link, open, open_at_link_step};
 use bivalent::sim::KeyedRng;
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{
     Conclusion, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchSummary,
     SearchTarget,

@@ -7,7 +7,7 @@ use bivalent::protocols::cases::{CASES, Case};
 use bivalent::protocols::python::{self, Own};
 use bivalent::run::{Protocol, Scenario};
 use bivalent::session::{Link, link_of, open};
-use bivalent::wire::fragment::{pack, unpack};
+use bivalent::wire::link::fragment::{pack, unpack};
 use bivalent::wire::{Conclusion, SearchTarget, VerdictStatus};
 use bivalent::words::Language::English;
 use bivalent_content::cases::Entry;

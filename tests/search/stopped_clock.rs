@@ -2,7 +2,7 @@
 
 use crate::support::exhaustive::explore;
 use bivalent::session::open;
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{FaultBudget, SearchTarget, Verdict};
 use bivalent::words::Language::English;
 use bivalent_portfolio::SearchPortfolio;

@@ -1,7 +1,7 @@
 //! Tests that a result claims no more than was searched, and names what it assumes.
 
 use bivalent::session::{Session, open};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{
     Conclusion, ExplorationStatus, FaultBudget, LossBound, RoundResult, SearchRound, SearchSummary,
     SearchTarget,

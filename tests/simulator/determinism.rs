@@ -11,7 +11,7 @@ use bivalent::protocols::{AnyProcess, AnyProtocol};
 use bivalent::run::{Protocol, Scenario, random_faults};
 use bivalent::session::{Link, gallery, open};
 use bivalent::sim::{Engine, Event, ObservedEffect, Observer, Process, Time, digest_of};
-use bivalent::wire::overlay::{OverlayCommand, OverlayView};
+use bivalent::wire::overlays::overlay::{OverlayCommand, OverlayView};
 use bivalent::wire::{ColourTheme, DiagramAxis, FigureOptions, ScenarioView};
 use bivalent::words::Language;
 use bivalent_testing::{sample, sample_size};

@@ -3,7 +3,7 @@
 
 use bivalent::run::RunError;
 use bivalent::session::{Link, MAX_STEPS, Session, open_at_start};
-use bivalent::wire::fragment::pack;
+use bivalent::wire::link::fragment::pack;
 use bivalent::words::Language;
 
 fn run_to_end(link: &str) -> Box<Session> {

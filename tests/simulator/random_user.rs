@@ -10,7 +10,7 @@ use bivalent::run::action_verb_list;
 use bivalent::session::gallery;
 use bivalent::session::plain_link;
 use bivalent::sim::{KeyedRng, RngStream};
-use bivalent::wire::overlay::{OverlayAnswer, OverlayCommand, OverlayView};
+use bivalent::wire::overlays::overlay::{OverlayAnswer, OverlayCommand, OverlayView};
 use bivalent::wire::{
     Answer, ColourTheme, Command, DiagramAxis, ExportFormat, FailureModel, FigureOptions,
     FileContent, ParameterView, Request, RunView, ShownClocks, StopCondition, pack,
@@ -182,7 +182,7 @@ impl RandomUser {
         let index = seed as usize % (runs.len() + overlays.len());
         let link = match runs.get(index) {
             _ if seed % 50 == 49 => {
-                let code = bivalent::wire::fragment::pack(BYZANTINE_PROGRAM);
+                let code = bivalent::wire::link::fragment::pack(BYZANTINE_PROGRAM);
                 format!("#v1/own?n=2&code={code}&do=turn.0.hand&at=1")
             }
             Some(protocol) => {

@@ -4,7 +4,7 @@ use super::actions::{button, gesture, interventions, opening, play};
 use bivalent::session::{Session, open};
 use bivalent::wire::OutcomeKind::{Blocked, Partial, Survived};
 use bivalent::words::Language::English;
-use bivalent_playground::challenge::Challenge;
+use bivalent_playground::course::challenge::Challenge;
 use bivalent_session::outcome::story;
 use bivalent_testing::sample_size;
 

@@ -1,7 +1,7 @@
 //! Grades one solution, submitted as a URL, against its task.
 
 use super::tasks::Task;
-use bivalent_playground::task::{LinkInterventions, grade};
+use bivalent_playground::course::task::{LinkInterventions, grade};
 use bivalent_playground::{Document, Link};
 use bivalent_protocols::python;
 use bivalent_wire::phrase;

@@ -2,9 +2,9 @@
 //! editors.
 
 use base64ct::{Base64UrlUnpadded, Encoding};
-use bivalent_playground::exercises::sheet_of_address;
-use bivalent_playground::task::LinkInterventions;
-use bivalent_wire::fragment::as_written;
+use bivalent_playground::course::exercises::sheet_of_address;
+use bivalent_playground::course::task::LinkInterventions;
+use bivalent_wire::link::fragment::as_written;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Question, Worksheet, without_question};
 use percent_encoding::percent_decode_str;
@@ -257,7 +257,7 @@ fn proofpoint_v3(text: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::fragment::seal;
+    use bivalent_wire::link::fragment::seal;
     use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
     const START: &str = "#v1/paxos?n=3";

@@ -1,9 +1,9 @@
 //! The tasks that are graded: the assigned ones, or else those that the submissions name.
 
 use super::text;
-use bivalent_playground::exercises;
-use bivalent_playground::task::LinkInterventions;
-use bivalent_wire::fragment::unseal;
+use bivalent_playground::course::exercises;
+use bivalent_playground::course::task::LinkInterventions;
+use bivalent_wire::link::fragment::unseal;
 use bivalent_wire::words::{Language, clip};
 use bivalent_wire::{Question, Worksheet, say, without_question};
 use std::collections::BTreeSet;

@@ -7,9 +7,9 @@ use bivalent_playground::export::{
     Film, HOMEPAGE, ResolvedBlock, export_figure, locate_figure_error, located_figure_warnings,
     resolve_block,
 };
-use bivalent_wire::block::{Block, BlockError, BlockLines};
-use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::snippet::Recording;
+use bivalent_wire::link::block::{Block, BlockError, BlockLines};
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::link::snippet::Recording;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, ExportFormat, FigureOptions, say};
 use sha2::{Digest, Sha256};

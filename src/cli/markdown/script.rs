@@ -1,7 +1,7 @@
 //! The copy of `embed.js` with which figures play on a site that does not host Bivalent.
 
 use super::folder::Output;
-use bivalent_wire::snippet::{FIGURES, SCRIPT_FILE, standalone_script};
+use bivalent_wire::link::snippet::{FIGURES, SCRIPT_FILE, standalone_script};
 
 /// Returns the script's file in the output folder.
 pub fn standalone(source: &str) -> Output {

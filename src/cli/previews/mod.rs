@@ -8,9 +8,9 @@ mod card;
 
 use super::{CommandResult, Report, files, lessons};
 use bivalent_draw::escape_markup as escape;
-use bivalent_playground::lesson::ParsedLesson;
+use bivalent_playground::course::lesson::ParsedLesson;
 use bivalent_playground::{first_link, gallery, open};
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ProtocolView, phrase, say};
 use rayon::prelude::*;

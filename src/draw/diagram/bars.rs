@@ -6,7 +6,7 @@ use super::words::Words;
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::shape::{Primitive, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::{BarChange, BarTone, DiagramAxis, StatusChange};
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@ use super::names::NameBoxes;
 use crate::scene::geometry::{Point, Size};
 use crate::scene::text::text_width;
 use crate::scene::wrap::max_text_width;
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::{DiagramAxis, ProcessView, RoleKind, RunView};
 
 /// The padding before the first step, in pixels.

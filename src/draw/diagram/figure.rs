@@ -11,7 +11,7 @@ use crate::scene::shape::{Primitive, Shape, TextAnchor};
 use crate::scene::styles::shapes::{ShapeRole, ShapeTone};
 use crate::scene::svg::{SvgDocument, render_svg};
 use crate::scene::wrap::{max_text_width, wrap_text};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{

@@ -4,8 +4,8 @@ use super::camera::Camera;
 use super::words::{Words, longest_word, parts};
 use crate::scene::geometry::{Point, Rect, Size};
 use bivalent_wire::ProcessView;
-use bivalent_wire::figure::MAX_NAME_CHARS;
-use bivalent_wire::trace::{ParticipantGroup, TraceOutline};
+use bivalent_wire::link::figure::MAX_NAME_CHARS;
+use bivalent_wire::view::trace::{ParticipantGroup, TraceOutline};
 
 /// The width of a name, and of a group's title, to the left of the lines.
 const SIDE_WIDTH: f64 = 130.0;

@@ -6,7 +6,7 @@ use crate::scene::geometry::{Point, Size};
 use crate::scene::shape::{Primitive, Shape};
 use crate::scene::styles::shapes::ShapeTone;
 use crate::scene::svg::{SvgDocument, render_svg};
-use bivalent_wire::figure::{Figure, TimeDirection};
+use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, EventView, RunView};
 

@@ -6,7 +6,7 @@ use crate::scene::shape::{Primitive, TextAnchor};
 use crate::scene::styles::shapes::SMALL_FONT_SIZE;
 use crate::scene::text::{sentence_case, text_width};
 use crate::scene::wrap::wrap_by;
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::{EventLabel, LabelTone};
 
 /// The width up to which a word is never broken, in multiples of the font size.

@@ -3,8 +3,8 @@
 
 use super::GridPicture;
 use super::routing_table::{TablePainter, draw_routing_table};
-use bivalent_wire::identifiers::{IdSpaceView, PeerCell};
-use bivalent_wire::routing::{RoutedHop, SpreadView, TableChange, Transit};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerCell};
+use bivalent_wire::overlays::routing::{RoutedHop, SpreadView, TableChange, Transit};
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, say};
 

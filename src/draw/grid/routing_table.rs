@@ -6,7 +6,7 @@ use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::path::line_path;
 use crate::scene::text::bold_width;
 use crate::scene::wrap::wrap_text;
-use bivalent_wire::identifiers::{IdSpaceView, LookupStatus, PeerCell, PeerTable};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus, PeerCell, PeerTable};
 use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{RunView, say};
 

@@ -9,7 +9,7 @@ use crate::scene::element::{
 };
 use crate::scene::geometry::{Point, Rect, lerp};
 use crate::scene::path::line_path;
-use bivalent_wire::identifiers::PointerKind;
+use bivalent_wire::overlays::identifiers::PointerKind;
 use bivalent_wire::say;
 
 /// The part of an edge that is left free at each end of its slow line.

@@ -12,7 +12,7 @@ use crate::scene::element::{
 use crate::scene::geometry::{Point, Rect, point_at_turn};
 use crate::scene::path::line_path;
 use crate::scene::text::bold_width;
-use bivalent_wire::routing::Transit;
+use bivalent_wire::overlays::routing::Transit;
 use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{LossView, RunView, say};
 

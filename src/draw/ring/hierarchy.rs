@@ -3,8 +3,8 @@
 use super::large_overlay::{LargeOverlay, turn_of};
 use crate::scene::element::term_class;
 use crate::scene::ring_parts::{NodeName, RingPainter, Symbol};
-use bivalent_wire::overlay::{DisseminationView, MembershipEventView, RingUnitView};
-use bivalent_wire::routing::{TrailMessage, TrailStage, Transit};
+use bivalent_wire::overlays::overlay::{DisseminationView, MembershipEventView, RingUnitView};
+use bivalent_wire::overlays::routing::{TrailMessage, TrailStage, Transit};
 use bivalent_wire::say;
 use std::ops::Range;
 

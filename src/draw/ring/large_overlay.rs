@@ -5,8 +5,8 @@ use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::ring_parts::{Hop, Line, NodeName, Prefixes, RingPainter, distance};
 use crate::scene::shape::Primitive;
 use crate::scene::svg::append_to_path;
-use bivalent_wire::overlay::{NodePositionsView, NodeView, OverlayView, RouteView};
-use bivalent_wire::routing::Transit;
+use bivalent_wire::overlays::overlay::{NodePositionsView, NodeView, OverlayView, RouteView};
+use bivalent_wire::overlays::routing::Transit;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 

@@ -10,7 +10,7 @@ use crate::scene::path::{arrowhead, line_path};
 use crate::scene::ring_parts::{RingPainter, Symbol};
 use crate::scene::shape::Primitive;
 use crate::scene::svg::append_to_path;
-use bivalent_wire::overlay::{MembershipEventView, RingUnitView};
+use bivalent_wire::overlays::overlay::{MembershipEventView, RingUnitView};
 use bivalent_wire::say;
 
 /// The radius of the smallest ring that has room for the detail.

@@ -1,7 +1,7 @@
 //! Points, rectangles, lines and polygons.
 
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 
 /// A point or an offset, in pixels from the left and from the top.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

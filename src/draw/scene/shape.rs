@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, Rect, Size, lerp, unit_direction, vector_length};
 use super::styles::shapes::{ShapeRole, ShapeTone};
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use std::f64::consts::FRAC_1_SQRT_2;
 
 /// The horizontal alignment of a text relative to its position.

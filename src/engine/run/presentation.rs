@@ -12,8 +12,8 @@ use super::scenario::Scenario;
 use super::step::Step;
 use crate::check::Value;
 use crate::sim::{GlobalState, Process, ProcessId, ProcessSet};
-use bivalent_wire::identifiers::IdSpaceView;
-use bivalent_wire::routing::{JoinView, RoutingChoice, SpreadView};
+use bivalent_wire::overlays::identifiers::IdSpaceView;
+use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{

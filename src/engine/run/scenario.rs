@@ -6,8 +6,8 @@ use crate::sim::{
     PARTS_PER_THOUSAND, ProcessId, Recovery, Schedule, Time,
 };
 use bivalent_wire::ShownClocks;
-use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{self, Intervention};
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::clip;
 use std::collections::BTreeMap;
 

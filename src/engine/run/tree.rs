@@ -8,8 +8,8 @@ use super::scenario::{MAX_INTERVENTIONS, Scenario, ScenarioError};
 use super::time_machine::{MAX_STEPS, TimeMachine};
 use crate::sim::{Action, Event, InterventionRefusal, MessageId, Process, ProcessId};
 use bivalent_wire::ShownClocks;
-use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{Intervention, InterventionError};
+use bivalent_wire::link::figure::Figure;
 use std::collections::BTreeMap;
 use std::fmt;
 

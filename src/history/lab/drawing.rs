@@ -4,7 +4,7 @@ use super::{DrawnHistory, MAX_OPERATIONS};
 use crate::value_text::{visible, without_middle};
 use crate::{RecordedHistory, TypedHistory};
 use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
-use bivalent_wire::figure::{Figure, MAX_ENTRIES, MAX_NAME_CHARS};
+use bivalent_wire::link::figure::{Figure, MAX_ENTRIES, MAX_NAME_CHARS};
 use bivalent_wire::{HistoryValue, MAX_CLIENTS, MAX_OBJECTS, OperationKind, OperationView};
 use std::collections::{BTreeMap, BTreeSet};
 

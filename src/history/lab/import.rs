@@ -7,7 +7,7 @@ use super::{DEFAULT_INITIAL, DrawnHistory, HistoryEditor, MAX_OPERATIONS, check}
 use crate::describe::ASSUMED_PAIRS;
 use crate::{ConsistencyVerdict, Evidence, RecordedHistory, TimeBase};
 use bivalent_consistency::ConflictReason;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::{Language, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, VerdictStatus, say};
 use std::collections::{BTreeMap, BTreeSet};

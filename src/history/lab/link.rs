@@ -5,8 +5,10 @@ use super::gallery::{self, BuiltInHistory, find_built_in};
 use super::{
     DEFAULT_INITIAL, DrawnHistory, HistoryEditor, HistoryEditorError, MAX_OPERATIONS, NAME,
 };
-use bivalent_wire::figure::{Figure, MAX_NAME_CHARS, format_list, parse_list};
-use bivalent_wire::fragment::{FragmentError, LinkEncoding, LinkFragment, shareable_link, write};
+use bivalent_wire::link::figure::{Figure, MAX_NAME_CHARS, format_list, parse_list};
+use bivalent_wire::link::fragment::{
+    FragmentError, LinkEncoding, LinkFragment, shareable_link, write,
+};
 use bivalent_wire::words::clip;
 use bivalent_wire::{HistoryValue, OperationView};
 
@@ -25,7 +27,7 @@ impl HistoryEditor {
         let mut figure = Figure::default();
         for (key, value) in fragment.fields() {
             match key {
-                "name" => name = Some(bivalent_wire::fragment::scenario_name(value)?),
+                "name" => name = Some(bivalent_wire::link::fragment::scenario_name(value)?),
                 "ops" => {
                     let all = value.split(';').filter(|text| !text.is_empty());
                     operations = Some(all.map(parse_operation).collect::<Result<Vec<_>, _>>()?);

@@ -34,8 +34,8 @@ pub use link::link_of;
 
 use crate::{HistoryError, read};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::FragmentError;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::FragmentError;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{ConsistencyVerdictView, HistoryValue, ObjectType, OperationView};
 use excerpt::Excerpt;

@@ -3,7 +3,7 @@
 use super::view::CUSTOM_TITLE;
 use super::*;
 use bivalent_wire::VerdictStatus;
-use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::words::Language;
 
 fn open(link: &str) -> Result<HistoryEditor, HistoryEditorError> {

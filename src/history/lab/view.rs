@@ -6,9 +6,9 @@ use super::import::{ImportedHistory, client_titles};
 use super::{HistoryEditor, HistoryEditorError};
 use crate::RecordedHistory;
 use crate::describe::{ASSUMED_QUEUE, UNTIMED};
-use bivalent_wire::figure::replace_numbered;
-use bivalent_wire::fragment::{PARTIAL_LINK_WARNING, shareable_link};
-use bivalent_wire::what_if::WhatIf;
+use bivalent_wire::link::figure::replace_numbered;
+use bivalent_wire::link::fragment::{PARTIAL_LINK_WARNING, shareable_link};
+use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, VALUE_MARK, join_chinese};
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryValue, HistoryView, OperationView, VerdictStatus,

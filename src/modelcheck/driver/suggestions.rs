@@ -8,7 +8,7 @@ use bivalent_engine::sim::{Action, Engine, MessageId, ProcessId, ProcessSet};
 use bivalent_portfolio::tuning::{MAX_REDUCTION_BYTES, OPERATIONS_PER_WORK, WORK_PER_SAMPLE};
 use bivalent_protocols::{AnyProcess, AnyProtocol, python};
 use bivalent_wire::DEFAULT_FAULT_BUDGET;
-use bivalent_wire::fragment::{pack, unpack};
+use bivalent_wire::link::fragment::{pack, unpack};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{SearchAssumptions, SearchTarget, SuggestedAssumption, phrase, say};
 use std::collections::BTreeSet;

@@ -11,7 +11,7 @@ use crate::open::names::entry;
 use crate::open::overlay::TableCell;
 use crate::open::simulation::SECOND;
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlay::{PaperFigureView, TableRowView, TableView};
+use bivalent_wire::overlays::overlay::{PaperFigureView, TableRowView, TableView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 

@@ -5,7 +5,7 @@ use crate::id::Id;
 use crate::open::OverlayKind;
 use crate::{Node, Progress, Work};
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlay::{JobProgressView, OverlayAnswer, OverlayStatsView};
+use bivalent_wire::overlays::overlay::{JobProgressView, OverlayAnswer, OverlayStatsView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 

@@ -14,8 +14,8 @@ use crate::open::action::{ActionError, OverlayAction};
 use crate::open::parameters::{self, NODES, OverlayKind};
 use crate::open::question;
 use bivalent_engine::run::{DEFAULT_SEED, ProtocolSettings, SettingError};
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
 use bivalent_wire::words::clip;
 
 pub const MAX_ACTIONS: usize = 4000;

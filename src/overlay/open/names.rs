@@ -6,8 +6,8 @@
 use crate::Node;
 use crate::id::Id;
 use crate::open::action::write_key;
-use bivalent_wire::node_names::NodeNames;
-use bivalent_wire::overlay::{EntryView, NodeView, OverlayView};
+use bivalent_wire::overlays::node_names::NodeNames;
+use bivalent_wire::overlays::overlay::{EntryView, NodeView, OverlayView};
 
 /// Returns a key in the form that texts use.
 pub fn key_ref(key: Id) -> String {

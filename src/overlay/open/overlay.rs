@@ -7,7 +7,7 @@ use crate::open::samples::Sample;
 use crate::population::{NodeSet, Population};
 use crate::{Node, Progress};
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView, RouteView, TableView};
+use bivalent_wire::overlays::overlay::{OverlayPropertyStatus, OverlayView, RouteView, TableView};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 

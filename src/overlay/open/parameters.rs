@@ -3,7 +3,7 @@
 use crate::open::link::{OverlayError, OverlayLink};
 use crate::{chord, kademlia, one_hop, pastry};
 use bivalent_engine::run::{Parameter, seed_parameter_view};
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ParameterGroup, ParameterView};
@@ -33,7 +33,7 @@ impl OverlayKind {
 
     /// The name in links.
     pub const fn name(self) -> &'static str {
-        bivalent_wire::overlay::OVERLAY_NAMES[self as usize]
+        bivalent_wire::overlays::overlay::OVERLAY_NAMES[self as usize]
     }
 
     /// The display name.

@@ -6,7 +6,7 @@ use crate::open::action::OverlayAction;
 use crate::open::names::key_ref;
 use crate::open::parameters::OverlayKind;
 use bivalent_wire::VerdictStatus;
-use bivalent_wire::overlay::OverlayPropertyStatus;
+use bivalent_wire::overlays::overlay::OverlayPropertyStatus;
 use bivalent_wire::phrase;
 use bivalent_wire::property::OWNER;
 use bivalent_wire::say;

@@ -8,8 +8,8 @@ use crate::open::action::{ActionError, OverlayAction, parse_key};
 use crate::open::link::OverlayLink;
 use crate::open::parameters::{self, OverlayKind};
 use crate::population::Population;
-use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::overlay::SPREAD_SECONDS;
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::overlays::overlay::SPREAD_SECONDS;
 use bivalent_wire::words::clip;
 
 pub const FIELDS: [&str; 3] = ["crashed", "joined", "lookup"];

@@ -1,7 +1,7 @@
 //! Measurements over virtual time. Samples are merged as time passes, which bounds their number.
 
 use crate::measure::ratio;
-use bivalent_wire::overlay::IntervalStatsView;
+use bivalent_wire::overlays::overlay::IntervalStatsView;
 
 /// The measurements of one interval.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -19,9 +19,9 @@ use crate::open::parameters::{self, OverlayKind};
 use crate::open::simulation::Simulation;
 use crate::pastry::PastryNode;
 use crate::{Node, one_hop};
-use bivalent_wire::fragment::{self, FragmentError, without_last_part};
-use bivalent_wire::node_names::NodeNames;
-use bivalent_wire::overlay::{
+use bivalent_wire::link::fragment::{self, FragmentError, without_last_part};
+use bivalent_wire::overlays::node_names::NodeNames;
+use bivalent_wire::overlays::overlay::{
     JobProgressView, NodePositionsView, OverlayAnswer, OverlayCommand, OverlayView,
 };
 use bivalent_wire::phrase;
@@ -337,7 +337,7 @@ impl OverlaySession {
         }
     }
 
-    pub fn set_figure(&mut self, figure: bivalent_wire::figure::Figure) {
+    pub fn set_figure(&mut self, figure: bivalent_wire::link::figure::Figure) {
         self.link.figure = figure;
     }
 

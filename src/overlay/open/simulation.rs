@@ -10,7 +10,7 @@ use crate::open::violations::Violations;
 use crate::population::NodeSet;
 use crate::{Node, Progress};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
-use bivalent_wire::overlay::{JobProgressView, NodeView, OverlayView};
+use bivalent_wire::overlays::overlay::{JobProgressView, NodeView, OverlayView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 

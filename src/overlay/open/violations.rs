@@ -9,7 +9,7 @@ use crate::open::action::OverlayAction;
 use crate::open::overlay::Overlay;
 use crate::open::properties::{FIRST_TRY, Misroute};
 use bivalent_wire::VerdictStatus;
-use bivalent_wire::overlay::OverlayPropertyStatus;
+use bivalent_wire::overlays::overlay::OverlayPropertyStatus;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 

@@ -4,7 +4,7 @@ use super::copy_field::CopyField;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::texts;
-use bivalent_wire::fragment::seal;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;

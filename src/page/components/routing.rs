@@ -1,6 +1,6 @@
 //! The tables and hops of overlays, at both sizes.
 
-use bivalent_wire::identifiers::{PeerCell, PeerTable};
+use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, capitalize};
 use yew::prelude::*;

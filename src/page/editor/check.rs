@@ -7,7 +7,7 @@ use crate::platform::browser;
 use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
 use crate::session::SessionHandle;
 use crate::state::{Edit, EditorState, IdentityRc};
-use bivalent_wire::check::{CheckedFigure, TextCheck};
+use bivalent_wire::worker::check::{CheckedFigure, TextCheck};
 use bivalent_wire::{Answer, Command, Request};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Inserts a directive for a message of a sequence diagram.
 
 use super::insertions::Inserted;
-use bivalent_wire::trace::unused_name;
+use bivalent_wire::view::trace::unused_name;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 

@@ -1,6 +1,6 @@
 //! The lines that the editor's buttons add to a text.
 
-use bivalent_wire::block::{
+use bivalent_wire::link::block::{
     Subject, is_bare_program, leading_settings, starts_function, starts_program,
 };
 use bivalent_wire::say;
@@ -150,7 +150,7 @@ pub fn property(text: &str, language: Language) -> Inserted {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::block::{Block, FixComment};
+    use bivalent_wire::link::block::{Block, FixComment};
 
     const PROGRAM: &str = "# 标题\nprocesses: assume = 2\n\ndef on_start():\n    pass";
     const BLOCK: &str = "run: counterexample\nwhat if: A\n  a: on\nprogram:\na: setting = False\n";

@@ -6,10 +6,10 @@ use crate::components::session_button;
 use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::state::{Edit, FigureAction, Recording};
-use bivalent_wire::block::what_if_lines;
-use bivalent_wire::check::CheckedFigure;
-use bivalent_wire::what_if::WhatIfCommand;
+use bivalent_wire::link::block::what_if_lines;
+use bivalent_wire::link::what_if::WhatIfCommand;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::worker::check::CheckedFigure;
 use bivalent_wire::{Answer, Command, phrase};
 use yew::prelude::*;
 

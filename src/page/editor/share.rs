@@ -12,9 +12,9 @@ use crate::share::preview::{address_at, use_preview_page};
 use crate::share::{FilePanel, OfferedLink, Recorded, SharePanel, SharedFigure, link_choice};
 use crate::state::{EditorState, IdentityRc, LayoutAction};
 use crate::texts;
-use bivalent_wire::catalog::CaseBlock;
-use bivalent_wire::check::CheckedFigure;
+use bivalent_wire::navigation::catalog::CaseBlock;
 use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::worker::check::CheckedFigure;
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 

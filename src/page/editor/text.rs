@@ -6,7 +6,7 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::run::program::{KEYS, encode_diagnostics};
 use crate::state::{Edit, EditorState};
-use bivalent_wire::block::{Subject, starts_with_settings};
+use bivalent_wire::link::block::{Subject, starts_with_settings};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{DiagnosticView, phrase, say};
 use std::ops::Range;

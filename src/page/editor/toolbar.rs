@@ -11,10 +11,10 @@ use crate::session::SessionHandle;
 use crate::session::catalog::fetch_data;
 use crate::state::Edit;
 use crate::texts;
-use bivalent_wire::block::{Subject, leading_settings, starts_with_settings};
-use bivalent_wire::catalog::CaseBlock;
+use bivalent_wire::link::block::{Subject, leading_settings, starts_with_settings};
+use bivalent_wire::link::what_if::MAX_WHAT_IFS;
+use bivalent_wire::navigation::catalog::CaseBlock;
 use bivalent_wire::phrase;
-use bivalent_wire::what_if::MAX_WHAT_IFS;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 

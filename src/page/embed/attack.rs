@@ -1,7 +1,7 @@
 //! Tells a reader who has broken a fix which assumption of its proof no longer holds.
 
 use bivalent_wire::intervention::Action;
-use bivalent_wire::what_if::FixCheck;
+use bivalent_wire::link::what_if::FixCheck;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{OutcomeKind, RunView, VerdictStatus, phrase};
 

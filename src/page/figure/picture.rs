@@ -15,7 +15,7 @@ use crate::run::route::route_panel;
 use crate::run::stage::render_network_view;
 use crate::state::{IdentityRc, PageState, tab_title};
 use bivalent_draw::{DiagramPicture, Look, routing_node, shapes_element};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, FigureOptions, ProgramView, RunView, say};

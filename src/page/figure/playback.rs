@@ -3,7 +3,7 @@
 use crate::session::SessionHandle;
 use crate::state::PageState;
 use crate::state::narrator::figure_end;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use super::story::use_story;
 use crate::context::use_page_context;
 use crate::state::outcome::{ends_counterexample, opens_as_story};
 use crate::state::{FigureAction, IdentityRc, PageState};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{RunView, Story};
 use yew::prelude::*;

@@ -7,7 +7,7 @@ use crate::platform::focus;
 use crate::session::SessionHandle;
 use crate::state::{Document, PageState};
 use bivalent_wire::VerdictStatus;
-use bivalent_wire::what_if::{
+use bivalent_wire::link::what_if::{
     BACK_TO_ORIGINAL, CHECKED_EARLIER, ComparedEnding, JudgedFix, NOW, ORIGINAL, SEARCH_AGAIN,
 };
 use bivalent_wire::words::{Language, Phrase, join_sentences};

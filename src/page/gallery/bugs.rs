@@ -2,7 +2,7 @@
 
 use crate::context::PageContext;
 use crate::state::Document;
-use bivalent_wire::catalog::Bug;
+use bivalent_wire::navigation::catalog::Bug;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, InjectedBug, phrase, say};
 use yew::prelude::*;

@@ -11,7 +11,7 @@ use crate::platform::browser;
 use crate::session::course::{Core, Course, continue_course};
 use crate::session::lesson::{LessonProgress, resume_lesson};
 use crate::state::Dialog;
-use bivalent_wire::catalog::PAPERS_TITLE;
+use bivalent_wire::navigation::catalog::PAPERS_TITLE;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{LessonEntry, phrase, say};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Matches a query against the search index. It uses no browser APIs.
 
-use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex, normalize};
 use bivalent_wire::compact::CompactSort;
+use bivalent_wire::navigation::catalog::{EntryKind, SearchEntry, SearchIndex, normalize};
 use std::cmp::Reverse;
 
 /// The ways in which an entry can match, best first.
@@ -232,9 +232,9 @@ impl Query {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_playground::{catalog, gallery, lesson, read_glossary, search_indexes};
+    use bivalent_playground::{catalog, course::lesson, gallery, read_glossary, search_indexes};
     use bivalent_wire::LessonEntry;
-    use bivalent_wire::fragment::LinkFragment;
+    use bivalent_wire::link::fragment::LinkFragment;
     use bivalent_wire::words::Language::{Chinese, English};
     use std::sync::LazyLock;
 

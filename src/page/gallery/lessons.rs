@@ -6,7 +6,7 @@ use super::switcher::{ALL_LESSONS, dialog_link};
 use crate::context::{PageContext, use_page_context};
 use crate::session::lesson::{LessonProgress, resume_lesson};
 use crate::state::Dialog;
-use bivalent_wire::catalog::Algorithm;
+use bivalent_wire::navigation::catalog::Algorithm;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{LessonEntry, phrase, say};
 use yew::prelude::*;

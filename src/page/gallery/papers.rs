@@ -6,8 +6,8 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson;
 use crate::state::address::LessonAddress;
-use bivalent_wire::catalog::PAPERS_ABOUT;
 use bivalent_wire::compact::CompactSort;
+use bivalent_wire::navigation::catalog::PAPERS_ABOUT;
 use bivalent_wire::{MilestoneTarget, MilestoneView};
 use yew::prelude::*;
 

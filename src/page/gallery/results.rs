@@ -10,7 +10,7 @@ use crate::session::lesson;
 use crate::state::Dialog;
 use crate::state::address::LessonAddress;
 use crate::texts;
-use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex};
+use bivalent_wire::navigation::catalog::{EntryKind, SearchEntry, SearchIndex};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;

@@ -12,7 +12,7 @@ use crate::session::SessionHandle;
 use crate::session::layout::show_menu;
 use crate::state::{Document, LayoutAction, Menu, PageState};
 use crate::texts;
-use bivalent_wire::catalog::{Bug, normalize};
+use bivalent_wire::navigation::catalog::{Bug, normalize};
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{

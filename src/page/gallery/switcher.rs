@@ -12,7 +12,7 @@ use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction};
 use crate::texts;
-use bivalent_wire::catalog::{Algorithm, PAPERS_TITLE};
+use bivalent_wire::navigation::catalog::{Algorithm, PAPERS_TITLE};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use wasm_bindgen::JsCast;

@@ -1,6 +1,6 @@
 //! Wraps the first occurrence of each term in an element. It uses no browser APIs.
 
-use bivalent_wire::catalog::Term;
+use bivalent_wire::navigation::catalog::Term;
 
 pub const TERM_CLASS: &str = "glossary-term";
 

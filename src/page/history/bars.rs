@@ -8,7 +8,7 @@ use crate::platform::touch::is_second_finger;
 use crate::session::SessionHandle;
 use crate::state::PageAction;
 use bivalent_draw::Point;
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, OperationView, say};
 use std::cell::RefCell;

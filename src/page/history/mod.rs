@@ -20,7 +20,7 @@ use crate::platform::viewport::use_element_size;
 use crate::state::{IdentityRc, PageState};
 use crate::texts;
 use bivalent_draw::{PictureOptions, Point, Rect, Size, draw_history_board, shapes_element};
-use bivalent_wire::figure::{Figure, TimeDirection};
+use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     ChallengeView, Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType,

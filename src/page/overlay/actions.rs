@@ -3,7 +3,7 @@
 
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
-use bivalent_wire::overlay::OverlayView;
+use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;

@@ -1,7 +1,7 @@
 //! Small charts: a histogram of hop counts, and time series.
 
 use crate::components::format_tenths;
-use bivalent_wire::overlay::{IntervalStatsView, PaperFigureView};
+use bivalent_wire::overlays::overlay::{IntervalStatsView, PaperFigureView};
 use yew::prelude::*;
 
 /// The dimensions of a chart, in SVG user units.

@@ -6,7 +6,7 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::IdentityRc;
 use crate::texts;
-use bivalent_wire::overlay::OverlayView;
+use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use std::cell::Cell;

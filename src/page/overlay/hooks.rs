@@ -7,7 +7,9 @@ use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayState;
-use bivalent_wire::overlay::{OverlayCommand, OverlayPropertyStatus, OverlayView, RouteView};
+use bivalent_wire::overlays::overlay::{
+    OverlayCommand, OverlayPropertyStatus, OverlayView, RouteView,
+};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::rc::Rc;

@@ -8,7 +8,7 @@ use crate::context::use_page_context;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayState;
-use bivalent_wire::overlay::{ManualLookupView, NodeView, RouteView};
+use bivalent_wire::overlays::overlay::{ManualLookupView, NodeView, RouteView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;

@@ -7,7 +7,7 @@ use crate::components::use_field_value;
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayComparison;
-use bivalent_wire::overlay::{
+use bivalent_wire::overlays::overlay::{
     BandwidthView, IntervalStatsView, LookupStatsView, OverlayCommand, OverlayStatsView,
     OverlayView, TrafficView,
 };

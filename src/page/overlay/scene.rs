@@ -7,7 +7,7 @@ use crate::state::IdentityRc;
 use crate::state::overlay::is_bit_set;
 use bivalent_draw::{LargeOverlay, Point, Size, SvgElement};
 use bivalent_wire::ColourTheme;
-use bivalent_wire::overlay::{NodePositionsView, NodeView, OverlayView};
+use bivalent_wire::overlays::overlay::{NodePositionsView, NodeView, OverlayView};
 use bivalent_wire::words::Language;
 use std::ops::Range;
 use std::rc::Rc;

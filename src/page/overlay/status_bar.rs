@@ -6,7 +6,7 @@ use crate::components::{IconButton, icons};
 use crate::session::SessionHandle;
 use crate::texts;
 use bivalent_wire::Command;
-use bivalent_wire::overlay::{JobProgressView, OverlayCommand, OverlayView};
+use bivalent_wire::overlays::overlay::{JobProgressView, OverlayCommand, OverlayView};
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;

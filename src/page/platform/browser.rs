@@ -1,6 +1,6 @@
 //! Wrappers around browser APIs that never panic.
 
-use bivalent_wire::fragment::unseal;
+use bivalent_wire::link::fragment::unseal;
 use std::cell::OnceCell;
 use wasm_bindgen::convert::FromWasmAbi;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};

@@ -10,7 +10,7 @@ use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction, Menu, PageState, Tab};
 use crate::texts;
-use bivalent_wire::rules::{Rule, RuleList, RulePart, Switch};
+use bivalent_wire::navigation::rules::{Rule, RuleList, RulePart, Switch};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{OutcomeKind, RunView, phrase, say};
 use yew::prelude::*;

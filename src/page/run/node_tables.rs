@@ -5,7 +5,7 @@ use crate::components::use_field_value;
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::{describe_lookup, key_name, lookup_class};
-use bivalent_wire::identifiers::{IdSpaceView, PeerCell, PeerTable, StoredKey};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerCell, PeerTable, StoredKey};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{RunView, say};
 use web_sys::HtmlSelectElement;

@@ -2,8 +2,8 @@
 
 use super::menu::identifiers::running_nodes;
 use bivalent_draw::term_class;
-use bivalent_wire::identifiers::IdSpaceView;
-use bivalent_wire::routing::{SpreadView, TrailStage, Transit};
+use bivalent_wire::overlays::identifiers::IdSpaceView;
+use bivalent_wire::overlays::routing::{SpreadView, TrailStage, Transit};
 use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{RunView, phrase, say};
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use crate::components::{action_row, session_button};
 use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::texts;
-use bivalent_wire::trace::{PART_PARAMETER, TraceOutline};
+use bivalent_wire::view::trace::{PART_PARAMETER, TraceOutline};
 use bivalent_wire::{Command, RunView, say};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

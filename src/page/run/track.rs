@@ -5,7 +5,7 @@ use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use crate::state::IdentityRc;
 use bivalent_draw::Size;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::{
     FLP_LINK, FLP_NAME, FaultKind, RunView, ScriptedFault, Stop, StopKind, VerdictStatus,
 };

@@ -25,7 +25,7 @@ use crate::state::PageState;
 use crate::state::narration::{Buttons, Place};
 use crate::state::remark::stop_captions;
 use crate::texts;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{InputView, RunView, ShownClocks, phrase};

@@ -4,8 +4,8 @@ use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::playback::{Destination, Mode, Sequel};
 use crate::state::{LayoutAction, PageAction, SelectionAction, direct_action};
-use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::{Answer, Command, Move};
 
 /// The Byzantine behaviour in which the user forges each message.

@@ -5,7 +5,7 @@ use super::{SessionHandle, layout};
 use crate::platform::browser::{self, HistoryEntry};
 use crate::state::address::{self, Address, EXERCISE, LessonAddress, STORY, TAB};
 use crate::state::{Screen, TabAction};
-use bivalent_wire::fragment::seal;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 

@@ -4,7 +4,7 @@ use super::SessionHandle;
 use super::lesson::{LessonProgress, resume_lesson};
 use crate::platform::browser;
 use crate::state::{Dialog, LayoutAction};
-use bivalent_wire::catalog::Catalog;
+use bivalent_wire::navigation::catalog::Catalog;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Lesson, LessonEntry, say};
 

@@ -7,9 +7,9 @@ use crate::state::drafts::{self, Draft};
 use crate::state::{
     CourseAction, Edit, EditorAction, EditorState, LayoutAction, OpenedText, Screen, Storage,
 };
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::trace::TEXT_FIELD;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::view::trace::TEXT_FIELD;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, EditorLink};
 

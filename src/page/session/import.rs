@@ -6,7 +6,7 @@ use crate::platform::files::read_text;
 use crate::state::address::{Address, EXERCISE, LESSON, TAB};
 use crate::state::{Dialog, LayoutAction, PageAction, Screen};
 use bivalent_wire as wire;
-use bivalent_wire::fragment::query_value;
+use bivalent_wire::link::fragment::query_value;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{notation, phrase};
 use wasm_bindgen::{JsCast, JsValue};
@@ -141,7 +141,7 @@ fn is_table(text: &str) -> bool {
     text.len() <= notation::MAX_BYTES
         && !text.contains('{')
         && !text.contains("sequenceDiagram")
-        && !text.lines().any(wire::block::starts_program)
+        && !text.lines().any(wire::link::block::starts_program)
         && rows.count() > 1
 }
 

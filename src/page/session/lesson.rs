@@ -11,7 +11,7 @@ use crate::state::{
     progress,
 };
 use crate::texts;
-use bivalent_wire::catalog::Algorithm;
+use bivalent_wire::navigation::catalog::Algorithm;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExerciseList, ExerciseView, Lesson, LessonSection, Worksheet};
@@ -360,7 +360,7 @@ mod tests {
     #[test]
     fn progress_from_before_the_core_chapter_keeps_its_meaning() {
         let text = include_str!("../../../www/lessons/log/en.md");
-        let lesson = bivalent_playground::lesson::read("log", text).unwrap().lesson;
+        let lesson = bivalent_playground::course::lesson::read("log", text).unwrap().lesson;
         let progress = LessonProgress::parse("3;comes-back,many,old-leader;comes-back=1,many=2");
 
         let last = lesson.position(&progress.last_beat());

@@ -11,8 +11,8 @@ use crate::state::{
     CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, PlaybackAction,
     QuestionStart, Screen, TabAction,
 };
-use bivalent_wire::block::{is_bare_program, starts_function};
-use bivalent_wire::fragment::{self, LinkEncoding, LinkFragment};
+use bivalent_wire::link::block::{is_bare_program, starts_function};
+use bivalent_wire::link::fragment::{self, LinkEncoding, LinkFragment};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{LocalizedError, Phrase};
 use bivalent_wire::{Answer, Command, EditorLink, Question, Worksheet};

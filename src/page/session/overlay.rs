@@ -7,7 +7,7 @@ use super::{SHOWN_EVENT, SessionHandle};
 use crate::platform::browser;
 use crate::state::PageAction;
 use bivalent_wire::Command;
-use bivalent_wire::overlay::{OverlayAnswer, OverlayCommand};
+use bivalent_wire::overlays::overlay::{OverlayAnswer, OverlayCommand};
 use std::cell::Cell;
 
 /// The target duration of a batch of overlay network computation, in milliseconds: much longer than

@@ -4,7 +4,7 @@ use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::outcome::verdict;
 use crate::state::{LayoutAction, PageAction, RulesLayout};
-use bivalent_wire::rules::Switch;
+use bivalent_wire::navigation::rules::Switch;
 use bivalent_wire::{Answer, Command, say};
 
 impl SessionHandle {

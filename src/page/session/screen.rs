@@ -5,7 +5,7 @@ use crate::platform::browser;
 use crate::state::address::EXERCISE;
 use crate::state::outcome::{ends_counterexample, opens_as_story};
 use crate::state::{LayoutAction, PageAction, Screen, TabAction};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{Answer, Command, RunView, Story};
 

@@ -5,7 +5,7 @@ use crate::platform::browser;
 use crate::state::address::Address;
 use crate::state::playback::Sequel;
 use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen, Selection, direct_action};
-use bivalent_wire::what_if::{Alternatives, Offer, WhatIfCommand};
+use bivalent_wire::link::what_if::{Alternatives, Offer, WhatIfCommand};
 use bivalent_wire::{Answer, Command};
 
 impl SessionHandle {

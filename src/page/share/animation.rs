@@ -8,7 +8,7 @@ use super::download::ExportResult;
 use super::still::png_of;
 use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
-use bivalent_wire::figure::GifSummary;
+use bivalent_wire::link::figure::GifSummary;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     Answer, ColourTheme, Command, ExportFormat, ExportedFile, FigureOptions, FileContent,

@@ -5,7 +5,7 @@ use super::link::OfferedLink;
 use super::presentation::{Presentation, shortened};
 use crate::session::SessionHandle;
 use crate::state::{Document, PageState};
-use bivalent_wire::figure::MAX_CAPTION_CHARS;
+use bivalent_wire::link::figure::MAX_CAPTION_CHARS;
 use bivalent_wire::words::{Language, Phrase, join_sentences};
 use bivalent_wire::{ChallengeView, StepNote, Story, phrase};
 

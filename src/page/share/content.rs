@@ -2,8 +2,8 @@
 
 use crate::platform::browser;
 use crate::state::{Document, IdentityRc, PageState, Pane};
-use bivalent_wire::figure::{Figure, FigureViews};
-use bivalent_wire::overlay::OverlayPropertyStatus;
+use bivalent_wire::link::figure::{Figure, FigureViews};
+use bivalent_wire::overlays::overlay::OverlayPropertyStatus;
 use bivalent_wire::{
     ConsistencyVerdictView, Counterexample, PropertyStatus, RunView, VerdictStatus,
 };

@@ -17,7 +17,7 @@ use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::state::PageState;
 use crate::state::outcome::opens_as_story;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;

@@ -11,7 +11,7 @@ use crate::components::{use_copy_field, with_code};
 use crate::context::use_page_context;
 use crate::manual::ManualPage;
 use crate::platform::browser;
-use bivalent_wire::block::fenced;
+use bivalent_wire::link::block::fenced;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;

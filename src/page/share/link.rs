@@ -4,9 +4,9 @@ use crate::components::{system_share_button, use_copy_field};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::texts;
-use bivalent_wire::fragment::seal;
+use bivalent_wire::link::fragment::seal;
+use bivalent_wire::link::snippet::is_local_address;
 use bivalent_wire::phrase;
-use bivalent_wire::snippet::is_local_address;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 

@@ -35,7 +35,7 @@ use self::poster::poster;
 use crate::components::{Tabs, icons};
 use crate::context::use_page_context;
 use crate::platform::browser;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;

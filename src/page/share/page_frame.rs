@@ -2,7 +2,7 @@
 
 use crate::platform::browser;
 use crate::texts;
-use bivalent_wire::snippet::iframe;
+use bivalent_wire::link::snippet::iframe;
 use bivalent_wire::words::Language;
 
 /// The height in which a challenge or a part of a lesson fits an article's column, in pixels.

@@ -4,7 +4,7 @@ use super::download::chip;
 use super::figure::Recorded;
 use crate::platform::files;
 use crate::state::tab_title;
-use bivalent_wire::figure::{FigureViews, MAX_TITLE_CHARS};
+use bivalent_wire::link::figure::{FigureViews, MAX_TITLE_CHARS};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{RunView, phrase, say};

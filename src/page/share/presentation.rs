@@ -2,8 +2,8 @@
 
 use crate::platform::browser;
 use bivalent_wire::StepNote;
-use bivalent_wire::block::Block;
-use bivalent_wire::figure::{FigureViews, MAX_TITLE_CHARS};
+use bivalent_wire::link::block::Block;
+use bivalent_wire::link::figure::{FigureViews, MAX_TITLE_CHARS};
 use bivalent_wire::words::Language;
 use std::cell::Cell;
 use std::rc::Rc;

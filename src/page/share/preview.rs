@@ -5,8 +5,8 @@ use crate::gallery::results::case_address;
 use crate::platform::browser;
 use crate::session::catalog::fetch_data;
 use crate::texts;
-use bivalent_wire::catalog::CaseBlock;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::navigation::catalog::CaseBlock;
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 

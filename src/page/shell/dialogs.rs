@@ -26,7 +26,7 @@ use crate::share::{DocumentShare, ShareTarget};
 use crate::state::{Dialog, Document, PageState, Screen};
 use crate::{components, texts};
 use bivalent_draw::id_space_of;
-use bivalent_wire::catalog::PAPERS_TITLE;
+use bivalent_wire::navigation::catalog::PAPERS_TITLE;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, ParameterView};

@@ -2,8 +2,8 @@
 
 use crate::context::use_page_context;
 use crate::state::{LayoutAction, PageAction};
-use bivalent_wire::id_list::{ListEntry, infer_bits, infer_radix, parse_list};
-use bivalent_wire::identifiers::{IDENTIFIERS, IdFormat, readable_list};
+use bivalent_wire::overlays::id_list::{ListEntry, infer_bits, infer_radix, parse_list};
+use bivalent_wire::overlays::identifiers::{IDENTIFIERS, IdFormat, readable_list};
 use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{Answer, Command, ParameterView, RunView, phrase, say};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};

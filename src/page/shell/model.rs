@@ -4,7 +4,7 @@ use crate::context::PageContext;
 use crate::run::route::large_overlay_link;
 use crate::state::Document;
 use bivalent_draw::{id_space_of, sentence_case};
-use bivalent_wire::identifiers::IdSpaceView;
+use bivalent_wire::overlays::identifiers::IdSpaceView;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{InjectedBug, ParameterView, RunView, phrase, say};
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use super::{Document, PageAction, PageState, Screen, Selection, progress};
 use crate::platform::browser;
-use bivalent_wire::catalog::Catalog;
 use bivalent_wire::intervention::Action;
+use bivalent_wire::navigation::catalog::Catalog;
 use bivalent_wire::{
     ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep, Move, Valency,
     phrase, say,

@@ -1,7 +1,7 @@
 //! The editor's text. Everything else that the editor shows is computed from it.
 
 use super::drafts::Draft;
-use bivalent_wire::fragment::FragmentError;
+use bivalent_wire::link::fragment::FragmentError;
 use std::ops::Range;
 use yew::AttrValue;
 

@@ -2,9 +2,9 @@
 
 use super::{Document, IdentityRc, PageState, SearchState, current_branch_id};
 use crate::platform::browser;
-use bivalent_wire::figure::{DEFAULT_STEPS, Figure};
+use bivalent_wire::link::figure::{DEFAULT_STEPS, Figure};
+use bivalent_wire::link::what_if::{Alternative, Alternatives, Invitation, WhatIf};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::what_if::{Alternative, Alternatives, Invitation, WhatIf};
 use bivalent_wire::{Command, RunView};
 
 #[derive(Clone, Default, PartialEq)]

@@ -58,8 +58,8 @@ use crate::manual::ManualPage;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use bivalent_draw::EventCache;
-use bivalent_wire::catalog::Catalog;
-use bivalent_wire::overlay::OverlayAnswer;
+use bivalent_wire::navigation::catalog::Catalog;
+use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{

@@ -9,7 +9,7 @@ use super::pacing::{EVENT_MS, speed_factor};
 use super::playback::Mode;
 use super::remark::{Remark, RemarkKind};
 use super::{PageState, Screen, current_branch_id};
-use bivalent_wire::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
+use bivalent_wire::link::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
 use bivalent_wire::{Chapter, RunView, Story, VerdictStatus};
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! The catalog, which the header and its lists show.
 
 use bivalent_wire::IdentityRc;
-use bivalent_wire::catalog::Catalog;
+use bivalent_wire::navigation::catalog::Catalog;
 
 #[derive(Clone, Default, PartialEq)]
 pub struct NavigationState {

@@ -1,8 +1,8 @@
 //! The page's state of an overlay network.
 
 use bivalent_wire::IdentityRc;
-use bivalent_wire::node_names::NodeNames;
-use bivalent_wire::overlay::{
+use bivalent_wire::overlays::node_names::NodeNames;
+use bivalent_wire::overlays::overlay::{
     JobProgressView, NodePositionsView, NodeView, OverlayAnswer, OverlayStatsView, OverlayView,
 };
 

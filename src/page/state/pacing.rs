@@ -4,7 +4,7 @@
 //! is paced by events. It depends only on the time and the view, and uses no browser APIs.
 
 use bivalent_draw::{Playhead, StageMotion, is_under_way};
-use bivalent_wire::figure::STRETCH_MS;
+use bivalent_wire::link::figure::STRETCH_MS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, NextStep, RunView, phrase, say};
 

@@ -5,7 +5,7 @@
 //! memory until the page is closed.
 
 use crate::platform::browser;
-use bivalent_wire::fragment::{LinkFragment, unpack};
+use bivalent_wire::link::fragment::{LinkFragment, unpack};
 use bivalent_wire::{ExerciseView, Question, without_question};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};

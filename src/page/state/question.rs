@@ -2,7 +2,7 @@
 
 use super::drafts::Draft;
 use super::progress::{self, TaskSolution, program_in};
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::{FaultBudget, Question, QuestionKind, TaskRestrictions, without_question};
 
 /// The question or task contained in the opened URL, and the user's progress on it.

@@ -2,7 +2,7 @@
 
 use super::PageState;
 use super::address::LessonAddress;
-use bivalent_wire::catalog::Algorithm;
+use bivalent_wire::navigation::catalog::Algorithm;
 use bivalent_wire::{ChallengeView, IdentityRc, Lesson, LessonSection, SectionRole};
 use std::collections::BTreeMap;
 

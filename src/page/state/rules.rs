@@ -2,7 +2,7 @@
 
 use super::{PageState, Screen};
 use crate::platform::browser;
-use bivalent_wire::rules::{RuleList, Settings, Switch};
+use bivalent_wire::navigation::rules::{RuleList, Settings, Switch};
 use bivalent_wire::{ScenarioView, VerdictStatus};
 
 /// The storage key of the visitor's choice to show the rules beside the picture.

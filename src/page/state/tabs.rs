@@ -6,8 +6,8 @@
 
 use super::address::{Address, Subject};
 use super::{ChallengeStage, OpenLesson, PageAction, PageState, Screen};
-use bivalent_wire::catalog::Algorithm;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::navigation::catalog::Algorithm;
 use std::collections::BTreeMap;
 use std::mem;
 

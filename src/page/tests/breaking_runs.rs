@@ -4,7 +4,7 @@ use super::visit::Visit;
 use crate::gallery::counterexample::BreakingRun;
 use crate::state::outcome::result_step;
 use bivalent_wire::VerdictStatus::{Holds, Impossible, Pending, Violated};
-use bivalent_wire::overlay::OverlayAnswer;
+use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::property::{VALIDITY, is_named};
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{Answer, Command, PropertyStatus, RunView};

@@ -5,7 +5,7 @@
 use super::visit::{Said, Visit};
 use crate::state::narration::{Button, Line};
 use crate::state::remark::stop_captions;
-use bivalent_wire::figure::CaptionPause;
+use bivalent_wire::link::figure::CaptionPause;
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{CLEAN_RUN, Command, Move, OutcomeKind};
 

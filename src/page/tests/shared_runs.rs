@@ -10,9 +10,9 @@ use crate::state::remark::{hide_replaced_chapters, marks};
 use crate::state::{PlaybackAction, Screen};
 use bivalent_playground::export::Film;
 use bivalent_testing::sample_size;
-use bivalent_wire::check::CheckedFigure;
-use bivalent_wire::figure::{Figure, STRETCH_MS};
+use bivalent_wire::link::figure::{Figure, STRETCH_MS};
 use bivalent_wire::words::Language::English;
+use bivalent_wire::worker::check::CheckedFigure;
 use bivalent_wire::{Answer, ColourTheme, Command, Story};
 use std::rc::Rc;
 

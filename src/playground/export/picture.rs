@@ -6,7 +6,7 @@ use bivalent_draw::{self as draw, MAX_VISIBLE_STEPS};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayLink, OverlaySession};
 use bivalent_wire::FigureOptions;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::Language;
 
 /// The maximum number of nodes in the preview image of an overlay network.

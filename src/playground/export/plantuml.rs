@@ -6,7 +6,7 @@
 use super::{RunReport, single_line};
 use bivalent_protocols::diagram::trace::Fate;
 use bivalent_wire::say;
-use bivalent_wire::trace::{SectionKind, TraceSection};
+use bivalent_wire::view::trace::{SectionKind, TraceSection};
 use bivalent_wire::{EventMessage, EventView};
 use std::fmt::Write;
 

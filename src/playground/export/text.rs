@@ -3,7 +3,7 @@
 use super::{RunReport, milliseconds, single_line};
 use bivalent_wire::RunView;
 use bivalent_wire::say;
-use bivalent_wire::trace::BRANCH_TIMESTAMPS;
+use bivalent_wire::view::trace::BRANCH_TIMESTAMPS;
 
 /// Returns the run's title, its events and its current verdicts.
 pub fn render_text(report: &RunReport) -> String {

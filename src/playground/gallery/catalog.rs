@@ -5,17 +5,17 @@ use super::examples::example_programs;
 use super::glossary::GlossaryEntry;
 use super::rules::rule_list;
 use crate::Document;
-use crate::challenge::HistoryChallenge;
-use crate::exercises::exercises;
+use crate::course::challenge::HistoryChallenge;
+use crate::course::exercises::exercises;
 use bivalent_draw::sentence_case;
 use bivalent_history::lab;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::challenge::{LADDERS, LadderSpec};
 use bivalent_protocols::shared::content::{AlgorithmContent, Exercise};
 use bivalent_session::built_in_link_at;
-use bivalent_wire::catalog::{Algorithm, Bug, Catalog, compact};
-use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::overlay::OverlayAnswer;
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::navigation::catalog::{Algorithm, Bug, Catalog, compact};
+use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     Answer, ExerciseList, FLP_LESSON, FLP_LINK, FLP_NAME, FLP_TITLE, Gallery, LessonEntry,

@@ -1,6 +1,6 @@
 //! Reads the terms of `docs/glossary.md`, which the page explains where they appear.
 
-use bivalent_wire::catalog::Term;
+use bivalent_wire::navigation::catalog::Term;
 use bivalent_wire::words::Language;
 
 /// The heading of the terms that are too common to underline. The search still finds them.

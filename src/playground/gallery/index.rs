@@ -2,13 +2,13 @@
 
 use super::examples::example_programs;
 use super::glossary::GlossaryEntry;
-use crate::challenge::history_challenges;
-use crate::exercises::exercises;
-use crate::lesson::plain_text;
+use crate::course::challenge::history_challenges;
+use crate::course::exercises::exercises;
+use crate::course::lesson::plain_text;
 use bivalent_history::lab;
 use bivalent_protocols::cases::{CASES, Case};
 use bivalent_protocols::shared::challenge::LADDERS;
-use bivalent_wire::catalog::{
+use bivalent_wire::navigation::catalog::{
     Algorithm, Catalog, EntryKind, PAPERS_ABOUT, PAPERS_TITLE, SearchEntry, SearchIndex, normalize,
 };
 use bivalent_wire::words::Language;

@@ -27,7 +27,7 @@ use bivalent_protocols::attempts::Attempts;
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_protocols::{AnyProtocol, python};
 use bivalent_session::{built_in_link, built_in_link_at};
-use bivalent_wire::overlay::OVERLAY_NAMES;
+use bivalent_wire::overlays::overlay::OVERLAY_NAMES;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     ExpectedVerdict, Gallery, MilestoneTarget, MilestoneView, ProtocolView, ScenarioView, say,

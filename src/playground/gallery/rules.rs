@@ -1,8 +1,8 @@
 //! Builds an algorithm's list of rules for the catalog.
 
 use bivalent_protocols::shared::content::{RuleSpec, RulesSpec};
-use bivalent_wire::catalog::Bug;
-use bivalent_wire::rules::{Rule, RuleList, RulePart, Switch, SwitchKind};
+use bivalent_wire::navigation::catalog::Bug;
+use bivalent_wire::navigation::rules::{Rule, RuleList, RulePart, Switch, SwitchKind};
 use bivalent_wire::words::Language;
 
 /// Returns the rules in `language`. `bugs` are those of the same algorithm.

@@ -16,7 +16,7 @@ use bivalent_protocols::diagram::{ABOUT, TEXT};
 use bivalent_protocols::paxos::table;
 use bivalent_session::LoadError;
 use bivalent_session::{RunFileError, TracePart};
-use bivalent_wire::fragment::{self, LinkEncoding};
+use bivalent_wire::link::fragment::{self, LinkEncoding};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};

@@ -5,8 +5,8 @@ use crate::{Link, Session};
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId, ProcessId};
 use bivalent_protocols::python;
-use bivalent_wire::figure::Figure;
-use bivalent_wire::what_if::{Alternative, Invitation, Offer};
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::what_if::{Alternative, Invitation, Offer};
 use bivalent_wire::words::Language;
 
 const MAX_OFFERS: usize = 2;

@@ -17,9 +17,9 @@ pub(crate) use invite::invite;
 pub(crate) use record::record;
 
 use crate::{Document, Session};
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
-use bivalent_wire::what_if::{Alternative, Alternatives, Ending, FixCheck, WhatIf};
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::link::what_if::{Alternative, Alternatives, Ending, FixCheck, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{Answer, VerdictStatus, phrase, say};
 

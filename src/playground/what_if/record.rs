@@ -2,8 +2,8 @@
 
 use super::{fix, open, read, wording};
 use crate::{Document, Session};
-use bivalent_wire::fragment::LinkEncoding;
-use bivalent_wire::what_if::WhatIf;
+use bivalent_wire::link::fragment::LinkEncoding;
+use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{HistoryView, OperationView, RunView, phrase, say};
 

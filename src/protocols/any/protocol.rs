@@ -333,7 +333,7 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).overlay(space, &TypedState(all), key, language),)* }
             }
 
-            fn explain_hop(&self, all: &dyn GlobalState<AnyProcess>, hop: (ProcessId, ProcessId), key: u32, language: Language) -> Option<bivalent_wire::routing::RoutingChoice> {
+            fn explain_hop(&self, all: &dyn GlobalState<AnyProcess>, hop: (ProcessId, ProcessId), key: u32, language: Language) -> Option<bivalent_wire::overlays::routing::RoutingChoice> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_hop(&TypedState(all), hop, key, language),)* }
             }
 
@@ -341,11 +341,11 @@ macro_rules! define_any_protocol {
                 match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).joiner(it),)* }
             }
 
-            fn routed_join<'a>(&self, steps: impl FnOnce() -> Vec<Step<'a, AnyProcess>>, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<bivalent_wire::routing::JoinView> {
+            fn routed_join<'a>(&self, steps: impl FnOnce() -> Vec<Step<'a, AnyProcess>>, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<bivalent_wire::overlays::routing::JoinView> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).routed_join(|| steps().iter().map(downcast_step).collect(), &TypedState(all), language),)* }
             }
 
-            fn spread<'a>(&self, steps: impl FnOnce() -> Vec<Step<'a, AnyProcess>>, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<bivalent_wire::routing::SpreadView> {
+            fn spread<'a>(&self, steps: impl FnOnce() -> Vec<Step<'a, AnyProcess>>, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<bivalent_wire::overlays::routing::SpreadView> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).spread(|| steps().iter().map(downcast_step).collect(), &TypedState(all), language),)* }
             }
 

@@ -4,7 +4,7 @@
 //! constants: it gets what it needs from the files that the command writes.
 
 use crate::python::source_in_language;
-use bivalent_wire::block::program_file;
+use bivalent_wire::link::block::program_file;
 use bivalent_wire::words::{Language, Phrase};
 
 /// A case's program and its `catalog.toml`.

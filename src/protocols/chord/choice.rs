@@ -5,8 +5,8 @@ use crate::peers::{World, name};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{ChordNode, Purpose};
 use bivalent_overlay::id::Id;
-use bivalent_wire::identifiers::PeerTable;
-use bivalent_wire::routing::{RoutingChoice, excerpt_range};
+use bivalent_wire::overlays::identifiers::PeerTable;
+use bivalent_wire::overlays::routing::{RoutingChoice, excerpt_range};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 

@@ -16,9 +16,9 @@ use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{Bug, ChordNode, Config, Message, Purpose, Task};
 use bivalent_overlay::id::Id;
 use bivalent_wire::MessageLabel;
-use bivalent_wire::identifiers::PeerView;
+use bivalent_wire::overlays::identifiers::PeerView;
+use bivalent_wire::overlays::routing::RoutingChoice;
 use bivalent_wire::phrase;
-use bivalent_wire::routing::RoutingChoice;
 use bivalent_wire::words::Language;
 
 impl Overlay for ChordNode {

@@ -8,7 +8,7 @@ use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Vi
 use bivalent_engine::run::{LoggedEffect, Protocol, Scenario, TimeMachine};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::ChordNode;
-use bivalent_wire::identifiers::PeerTable;
+use bivalent_wire::overlays::identifiers::PeerTable;
 use bivalent_wire::words::Language::English;
 
 /// The ring of the paper's figures.

@@ -7,7 +7,9 @@ use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{ChordNode, finger_start};
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{NextHop, Peer};
-use bivalent_wire::identifiers::{PeerCell, PeerPointer, PeerTable, PeerView, PointerKind};
+use bivalent_wire::overlays::identifiers::{
+    PeerCell, PeerPointer, PeerTable, PeerView, PointerKind,
+};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 

@@ -36,7 +36,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ArrowLabel;
-use bivalent_wire::fragment::pack;
+use bivalent_wire::link::fragment::pack;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -50,7 +50,7 @@ use trace::{Trace, TraceError};
 pub struct Diagram;
 
 pub const TEXT: Parameter = Parameter::new_text(
-    bivalent_wire::trace::TEXT_FIELD,
+    bivalent_wire::view::trace::TEXT_FIELD,
     phrase!("sequence diagram", "时序图"),
     phrase!("The trace that the run replays.", "运行所重放的轨迹。"),
     TextSyntax {

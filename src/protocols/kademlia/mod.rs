@@ -43,8 +43,8 @@ use bivalent_overlay::kademlia::node::{
     Command, Config, Context, KademliaNode, Message, Output, Purpose, Task,
 };
 use bivalent_overlay::peer::Peer;
-use bivalent_wire::identifiers::PeerView;
-use bivalent_wire::routing::RoutingChoice;
+use bivalent_wire::overlays::identifiers::PeerView;
+use bivalent_wire::overlays::routing::RoutingChoice;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ParameterGroup, phrase};
 

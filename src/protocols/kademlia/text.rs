@@ -5,7 +5,9 @@ use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::kademlia::node::{Context, KademliaNode, Message, Output, Record};
-use bivalent_wire::identifiers::{PeerCell, PeerPointer, PeerTable, PeerView, PointerKind};
+use bivalent_wire::overlays::identifiers::{
+    PeerCell, PeerPointer, PeerTable, PeerView, PointerKind,
+};
 use bivalent_wire::words::Language;
 use bivalent_wire::{phrase, say};
 

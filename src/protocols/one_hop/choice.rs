@@ -5,8 +5,8 @@ use crate::peers::{World, name, to_number};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::one_hop::node::OneHopNode;
-use bivalent_wire::identifiers::{PeerCell, PeerTable};
-use bivalent_wire::routing::{RoutingChoice, excerpt_range};
+use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
+use bivalent_wire::overlays::routing::{RoutingChoice, excerpt_range};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 

@@ -5,7 +5,9 @@ use crate::peers::{self, PeerProcess, World, name};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_overlay::Node;
 use bivalent_overlay::one_hop::node::{Change, Message, OneHopNode, Output, Route};
-use bivalent_wire::routing::{InformedNode, SpreadView, TrailMessage, TrailStage, Transit};
+use bivalent_wire::overlays::routing::{
+    InformedNode, SpreadView, TrailMessage, TrailStage, Transit,
+};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 

@@ -8,7 +8,7 @@ use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::one_hop::node::{OneHopNode, Route};
-use bivalent_wire::identifiers::{
+use bivalent_wire::overlays::identifiers::{
     IdRegion, PeerCell, PeerPointer, PeerTable, PeerView, PointerKind,
 };
 use bivalent_wire::words::{Language, Phrase};

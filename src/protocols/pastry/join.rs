@@ -5,8 +5,8 @@ use crate::peers::{PeerProcess, World, name, names};
 use bivalent_engine::run::Step;
 use bivalent_overlay::pastry::node::{Cx, Message, PastryNode, Side, Stage, State, Tables};
 use bivalent_overlay::{NO_NODE, Node};
-use bivalent_wire::identifiers::{PeerCell, PeerTable};
-use bivalent_wire::routing::{JoinSupplier, JoinView};
+use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
+use bivalent_wire::overlays::routing::{JoinSupplier, JoinView};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 

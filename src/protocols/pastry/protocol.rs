@@ -16,9 +16,9 @@ use bivalent_overlay::id::Id;
 use bivalent_overlay::pastry::node::{Cx, JoinTimer, Message, PastryNode, Task};
 use bivalent_overlay::pastry::{JoinMode, Settings};
 use bivalent_wire::MessageLabel;
-use bivalent_wire::identifiers::PeerView;
+use bivalent_wire::overlays::identifiers::PeerView;
+use bivalent_wire::overlays::routing::{JoinView, RoutingChoice};
 use bivalent_wire::phrase;
-use bivalent_wire::routing::{JoinView, RoutingChoice};
 use bivalent_wire::words::{Language, Phrase};
 
 /// The join timeout, in request timeouts.

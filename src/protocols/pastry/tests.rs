@@ -12,7 +12,7 @@ use bivalent_overlay::Node;
 use bivalent_overlay::pastry::PastryNode;
 use bivalent_overlay::peer::{NextHop, Peer};
 use bivalent_testing::sample_size;
-use bivalent_wire::identifiers::PeerCell;
+use bivalent_wire::overlays::identifiers::PeerCell;
 use bivalent_wire::words::Language::English;
 
 const TWELVE_NODES: &str = "0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300";

@@ -8,7 +8,9 @@ use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::pastry::node::{Choice, Cx, PastryNode, Rule, Side, Stage, Tables};
 use bivalent_overlay::peer::Peer;
-use bivalent_wire::identifiers::{PeerCell, PeerPointer, PeerTable, PeerView, PointerKind};
+use bivalent_wire::overlays::identifiers::{
+    PeerCell, PeerPointer, PeerTable, PeerView, PointerKind,
+};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::ops::Range;

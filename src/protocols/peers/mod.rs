@@ -65,9 +65,9 @@ use bivalent_engine::sim::{
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Peer};
-use bivalent_wire::identifiers::{IdRegion, PeerView};
+use bivalent_wire::overlays::identifiers::{IdRegion, PeerView};
+use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::presentation::{Presentation, ViewKind};
-use bivalent_wire::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::words::{Language, Phrase, join_or_dash};
 use bivalent_wire::{MessageLabel, phrase};
 use std::hash::Hash;

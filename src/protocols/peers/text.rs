@@ -10,8 +10,8 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_overlay::peer::LookupTrace;
-use bivalent_wire::identifiers::{IdSpaceView, PeerView};
-use bivalent_wire::routing::{JoinView, RoutingChoice, SpreadView};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerView};
+use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EventLabel, MessageLabel, RoleKind, phrase, say};
 

@@ -6,7 +6,7 @@ use bivalent_engine::sim::{GlobalState, ProcessSet, ProcessStatus};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::identifiers::StoredKey;
+use bivalent_wire::overlays::identifiers::StoredKey;
 
 pub struct World<'a, P: Overlay> {
     pub setup: &'a Setup<P>,

@@ -6,7 +6,7 @@ use super::{ABOUT, CODE};
 use bivalent_engine::run::{DeclaredDefaults, Scenario, ScenarioError};
 use bivalent_engine::sim::{CrashModel, Process, ProcessId, Recovery, SystemModel, Timing};
 use bivalent_python::{self as language, Clock, Count, Declarations, Program};
-use bivalent_wire::fragment::pack;
+use bivalent_wire::link::fragment::pack;
 use bivalent_wire::words::Language;
 use bivalent_wire::{DiagnosticView, say};
 

@@ -7,8 +7,8 @@
 use super::process::ScriptProcess;
 use bivalent_engine::run::Parameter;
 use bivalent_python::{Effect, Reaction, Stimulus};
+use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::phrase;
-use bivalent_wire::what_if::WhatIf;
 
 pub const LATE_START: Parameter = Parameter::new_flag(
     WhatIf::LATE_START,

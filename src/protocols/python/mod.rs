@@ -51,7 +51,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{GlobalState, Process, ProcessId};
 use bivalent_python::{self as language, Quorum, Storage, Waiting};
-use bivalent_wire::fragment::unpack;
+use bivalent_wire::link::fragment::unpack;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, VERBATIM_MARK, verbatim};
 use bivalent_wire::{

@@ -6,7 +6,7 @@ use crate::shared::logs::{LogCell, LogRow, log_table_view};
 use bivalent_engine::run::Appearance;
 use bivalent_engine::sim::{GlobalState, ProcessId, digest_of};
 use bivalent_python::{Diagnostic, Process, Shown, Value};
-use bivalent_wire::figure::MAX_NAME_CHARS;
+use bivalent_wire::link::figure::MAX_NAME_CHARS;
 use bivalent_wire::words::{Language, Phrase, verbatim};
 use bivalent_wire::{ReplicatedLogView, RoleKind, RoleView, phrase};
 

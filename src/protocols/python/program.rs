@@ -4,7 +4,7 @@
 use super::messages::InternedName;
 use bivalent_engine::run::{InputSpec, Parameter};
 use bivalent_python::{self as language, Diagnostic, Program, Value, Variable};
-use bivalent_wire::fragment::unpack;
+use bivalent_wire::link::fragment::unpack;
 use bivalent_wire::words::{Language, Phrase, join_chinese};
 use bivalent_wire::{DiagnosticView, ParameterGroup, phrase, say};
 use std::sync::{Arc, Mutex, PoisonError};

@@ -3,7 +3,7 @@
 use super::{CODE, Python, source_in_language};
 use crate::shared::content::python::SCENARIOS;
 use bivalent_engine::run::{BuiltInScenario, Protocol, RunSpec, Scenario, ScenarioSpec};
-use bivalent_wire::fragment::{pack, unpack};
+use bivalent_wire::link::fragment::{pack, unpack};
 use bivalent_wire::words::Language;
 use std::sync::OnceLock;
 

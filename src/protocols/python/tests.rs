@@ -3,7 +3,7 @@
 use super::{CODE, Python};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Pending, Violated};
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
-use bivalent_wire::fragment::pack;
+use bivalent_wire::link::fragment::pack;
 use bivalent_wire::words::Language;
 
 fn run(source: &str, steps: u32) -> TimeMachine<Python> {

@@ -1,7 +1,7 @@
 //! The challenges of the first screens, and their ladders. `docs/content.md` has the format.
 
 use crate::{AnyProtocol, parts, python};
-use bivalent_wire::fragment::pack;
+use bivalent_wire::link::fragment::pack;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ChallengeView, Gesture, Ladder, LadderStep, ProcessClick};

@@ -24,7 +24,7 @@ use crate::{Link, OpenRun, open_at_start};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Intervention, Parameter, Protocol, Purpose};
 use bivalent_engine::sim::{Action, MessageId, ProcessId, ProcessSet, Time};
-use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::words::Language;
 use bivalent_wire::{OutcomeKind, RepairResult};
 

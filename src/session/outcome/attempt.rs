@@ -11,7 +11,7 @@ use crate::lookup::RequestKind;
 use crate::view::screen::is_one_drag;
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, ProcessSet};
-use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::overlays::identifiers::LookupStatus;
 
 /// A gesture, and the trial that follows it.
 pub(super) struct Attempt {

@@ -10,7 +10,7 @@ use bivalent_engine::run::{
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_protocols::peers::ACK;
-use bivalent_wire::identifiers::{LookupStatus, LookupTrace};
+use bivalent_wire::overlays::identifiers::{LookupStatus, LookupTrace};
 use bivalent_wire::words::Language;
 
 thread_local! {

@@ -10,7 +10,7 @@ use bivalent_engine::run::{Goal, IdSpace, InputSpec, Protocol, Purpose, RunState
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::RoleKind;
-use bivalent_wire::identifiers::{LookupStatus, LookupTrace};
+use bivalent_wire::overlays::identifiers::{LookupStatus, LookupTrace};
 use std::collections::BTreeSet;
 
 /// The argument of the first request, chosen to differ from those of the workloads.

@@ -8,7 +8,7 @@ use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Goal, ProtocolText, Purpose};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Time};
 use bivalent_protocols::AnyProcess;
-use bivalent_wire::identifiers::{PeerCell, PeerView};
+use bivalent_wire::overlays::identifiers::{PeerCell, PeerView};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@ use super::survivor::{self, OwnValue};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{IdSpace, ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
-use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::overlays::identifiers::LookupStatus;
 
 /// The limits of a trial's steps, and their number per pair of processes.
 const MIN_STEPS: u32 = 1000;

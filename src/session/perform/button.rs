@@ -8,7 +8,7 @@ use crate::{OpenRun, process_summaries};
 use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, ScenarioError};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::screen::{ButtonSpec, Moment};
-use bivalent_wire::identifiers::ADD_NODE;
+use bivalent_wire::overlays::identifiers::ADD_NODE;
 use bivalent_wire::property::ONE_CHOSEN;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, VerdictStatus};

@@ -34,7 +34,7 @@ use crate::timely::TIMELY;
 use bivalent_engine::run::{BranchCause, Intervention, RunError};
 use bivalent_engine::sim::{Action, MessageId, Schedule};
 use bivalent_protocols::shared::screen::OPENING;
-use bivalent_wire::identifiers::ADD_NODE;
+use bivalent_wire::overlays::identifiers::ADD_NODE;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Move, has_graph, phrase};
 use draft::Draft;

@@ -8,7 +8,7 @@ use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, GlobalState, LocalState, MessageId, ProcessId, Time};
 use bivalent_protocols::AnyProcess;
 use bivalent_protocols::shared::screen::Guard;
-use bivalent_wire::identifiers::{LookupStatus, LookupTrace};
+use bivalent_wire::overlays::identifiers::{LookupStatus, LookupTrace};
 use bivalent_wire::words::{Language, Phrase, VALUE_LETTERS};
 use bivalent_wire::{ProcessStatus, RoleKind, phrase};
 use std::cmp::Reverse;

@@ -2,7 +2,7 @@
 
 use crate::OpenRun;
 use bivalent_engine::run::WhatIfSpec;
-use bivalent_wire::what_if::WhatIf;
+use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::words::Language;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 

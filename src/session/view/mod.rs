@@ -34,7 +34,7 @@ use bivalent_history::lab;
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_protocols::{AnyProcess, AnyProtocol, python};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::fragment::{self, FragmentError};
+use bivalent_wire::link::fragment::{self, FragmentError};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::property::{MAX_MAIN, NO_ERRORS, RETRIEVABLE, TERMINATION, main_properties};
 use bivalent_wire::say;

@@ -13,7 +13,7 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_protocols::pbft::digest::REQUEST_MARK;
 use bivalent_wire::EventView;
-use bivalent_wire::figure::{Figure, replace_numbered};
+use bivalent_wire::link::figure::{Figure, replace_numbered};
 use bivalent_wire::words::{Language, VALUE_MARK, VERBATIM_MARK, verbatim};
 
 /// The names of a run's processes, keys and values.

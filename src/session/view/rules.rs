@@ -4,7 +4,7 @@ use super::describe;
 use crate::OpenRun;
 use bivalent_engine::run::{ProtocolText, TimeMachine, Trigger};
 use bivalent_protocols::AnyProtocol;
-use bivalent_wire::rules::RulePart;
+use bivalent_wire::navigation::rules::RulePart;
 use bivalent_wire::words::Language;
 use bivalent_wire::{OffRule, RunView, say};
 

@@ -3,8 +3,8 @@
 //! Each list names every field of its type, so a new field does not compile until it is classified.
 
 use super::names::Names;
-use bivalent_wire::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, PeerView};
-use bivalent_wire::routing::{
+use bivalent_wire::overlays::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, PeerView};
+use bivalent_wire::overlays::routing::{
     JoinView, RepairView, RoutedHop, RoutingChoice, SpreadView, TableChange,
 };
 use bivalent_wire::{

@@ -9,7 +9,7 @@ use bivalent_engine::sim::{
     Recovery, RngStream, Schedule, Time, TimerId,
 };
 use bivalent_modelcheck::explore::{FaultCounts, ModelChecker, SearchStatus};
-use bivalent_wire::overlay::OVERLAY_NAMES;
+use bivalent_wire::overlays::overlay::OVERLAY_NAMES;
 use bivalent_wire::property::{ASSUMPTIONS, TERMINATION};
 use bivalent_wire::words::Language;
 use std::cell::Cell;

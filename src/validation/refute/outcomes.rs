@@ -10,7 +10,7 @@ use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::outcome::{OutcomeClaims, story};
 use bivalent_session::{Link, OpenRun, open_at_link_step};
-use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::property::{NO_FAULT, PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language::{Chinese, English};
 use bivalent_wire::{

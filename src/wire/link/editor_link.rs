@@ -1,7 +1,7 @@
 //! The link that opens the editor: `#v1/write?text=…&fix=…`. It holds a text, and no verdict.
 
-use crate::figure::{MAX_TITLE_CHARS, decode, encode};
-use crate::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
+use crate::link::figure::{MAX_TITLE_CHARS, decode, encode};
+use crate::link::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
 
 const NAME: &str = "write";
 const TEXT: &str = "text";
@@ -10,7 +10,7 @@ const TEXT: &str = "text";
 pub struct EditorLink {
     /// The text, or `None` for the reader's latest draft.
     pub text: Option<String>,
-    /// The [key](crate::check::CheckedTrack::key) of the selected fix.
+    /// The [key](crate::worker::check::CheckedTrack::key) of the selected fix.
     pub fix: Option<String>,
 }
 

@@ -11,17 +11,17 @@
 //!       / "fig-loop=" ( "0" / "1" )
 //!       / "fig-pause=" ( seconds / "wait" )  ; at each caption
 //!       / "fig-show=" [ property *( "," property ) ]
-//!       / "fig-if=" [ what-if ]              ; repeatable; see `crate::what_if`
+//!       / "fig-if=" [ what-if ]              ; repeatable; see `crate::link::what_if`
 //!       / "notes=" step ":" text *( ";" step ":" text )  ; the captions, percent-encoded
 //! ```
 //!
 //! None of these fields affects the run or its digests.
 
-use crate::fragment::LinkFragment;
+use crate::link::fragment::LinkFragment;
+use crate::link::what_if::{MAX_WHAT_IFS, WhatIf};
 use crate::presentation::ViewKind;
 use crate::property::main_properties;
 use crate::view::card::select_properties;
-use crate::what_if::{MAX_WHAT_IFS, WhatIf};
 use crate::words::{Language, LocalizedError, Phrase, clip};
 use crate::{
     ExportedFile, PropertyStatus, RunView, StepNote, Stop, Story, VerdictStatus, phrase, say,
@@ -635,7 +635,7 @@ pub struct FigureFiles {
     /// The captions to list in print, one per line.
     pub captions: String,
     /// The what-ifs that the player offers.
-    pub what_ifs: Vec<crate::what_if::Alternative>,
+    pub what_ifs: Vec<crate::link::what_if::Alternative>,
     /// The warnings of the run and of its what-ifs.
     #[serde(default)]
     pub warnings: Vec<String>,

@@ -16,8 +16,8 @@ pub use super::transit::{as_written, unseal};
 
 use super::seal::{has_first_mark, intact_part};
 use crate::course::question::without_question;
-use crate::figure::FigureError;
-use crate::overlay_size::MAX_SMALL_NODES;
+use crate::link::figure::FigureError;
+use crate::overlays::size::MAX_SMALL_NODES;
 use crate::words::{Language, LocalizedError, Phrase, clip};
 use crate::{phrase, say};
 use base64ct::{Base64UrlUnpadded, Encoding};

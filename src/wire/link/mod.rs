@@ -1,7 +1,7 @@
 //! The syntax of links, and the figures, fenced blocks and what-ifs that are written with it.
 
-pub mod editor_link;
-pub mod fenced_block;
+pub mod block;
+pub(crate) mod editor_link;
 pub mod figure;
 pub mod fragment;
 mod seal;

@@ -1,7 +1,7 @@
 //! Generates the code that puts a figure into another page, for *Share* and `bivalent markdown`.
 
-use crate::block::Attribute;
-use crate::figure::FigureFiles;
+use crate::link::block::Attribute;
+use crate::link::figure::FigureFiles;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use std::net::IpAddr;

@@ -1,7 +1,7 @@
 //! The keys that the nodes of a ring claim, and the evidence that two of them claim the same.
 
 use crate::compact::CompactSort;
-use crate::identifiers::{IdFormat, IdSpaceView, PeerTable};
+use crate::overlays::identifiers::{IdFormat, IdSpaceView, PeerTable};
 use crate::words::{Language, list};
 use crate::{RunView, say};
 

@@ -1,7 +1,7 @@
 //! Lists of identifiers or keys as people copy them from a course page, and the notation that they
 //! imply.
 
-use crate::identifiers::IdFormat;
+use crate::overlays::identifiers::IdFormat;
 
 /// The maximum length of the name of a node or key, in characters.
 pub const MAX_NAME_CHARS: usize = 64;

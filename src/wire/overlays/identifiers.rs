@@ -2,7 +2,7 @@
 //! pointers and tables. Large overlays have their own views in [`overlay`](super::overlay).
 
 use crate::compact::CompactSort;
-use crate::routing::{JoinView, RepairView, RoutedHop, SpreadView};
+use crate::overlays::routing::{JoinView, RepairView, RoutedHop, SpreadView};
 use crate::say;
 use crate::words::Language;
 use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};

@@ -2,7 +2,7 @@
 //! the same types.
 
 use super::node_names::NodeNames;
-use crate::identifiers::PeerTable;
+use crate::overlays::identifiers::PeerTable;
 use crate::words::{Language, group_digits};
 use crate::{InjectedBug, ParameterView, VerdictStatus, say};
 use serde::{Deserialize, Serialize};

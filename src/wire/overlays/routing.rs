@@ -1,7 +1,7 @@
 //! The paths of messages in a small overlay: the hops of a lookup or a join, the spread of a
 //! membership event, and the repair of the nodes' tables.
 
-use crate::identifiers::{IdSpaceView, LookupTrace, PeerTable, PointerKind};
+use crate::overlays::identifiers::{IdSpaceView, LookupTrace, PeerTable, PointerKind};
 use crate::phrase;
 use crate::words::Phrase;
 use serde::{Deserialize, Serialize};

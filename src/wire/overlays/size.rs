@@ -1,8 +1,8 @@
 //! The choice between a small and a large overlay, by the fields of a link.
 
-use crate::fragment::{FragmentError, LinkFragment};
 use crate::intervention::Action;
-use crate::overlay::OVERLAY_NAMES;
+use crate::link::fragment::{FragmentError, LinkFragment};
+use crate::overlays::overlay::OVERLAY_NAMES;
 use crate::words::clip;
 
 /// The maximum number of nodes in a small overlay.

@@ -1,7 +1,7 @@
 //! The results of the searches that run on the simulator, such as the check of termination.
 
-use crate::figure::{Figure, MAX_CAPTION_CHARS, MAX_TITLE_CHARS};
-use crate::fragment::{LinkFragment, write};
+use crate::link::figure::{Figure, MAX_CAPTION_CHARS, MAX_TITLE_CHARS};
+use crate::link::fragment::{LinkFragment, write};
 use crate::words::{Language, group_digits, join_sentences, list};
 use crate::{Counterexample, say};
 use serde::{Deserialize, Serialize};

@@ -49,7 +49,7 @@ pub struct HistoryView {
     pub can_redo: bool,
     /// The what-ifs of the built-in history, unless it was changed.
     #[serde(default)]
-    pub what_ifs: Vec<crate::what_if::WhatIf>,
+    pub what_ifs: Vec<crate::link::what_if::WhatIf>,
     /// The names of the objects, for those that have another than their letter.
     #[serde(default)]
     pub objects: Vec<String>,

@@ -35,7 +35,7 @@ pub struct ScriptView {
     pub intervened_at: u32,
     /// The what-ifs of the built-in scenario, unless the run differs from it.
     #[serde(default)]
-    pub what_ifs: Vec<crate::what_if::WhatIf>,
+    pub what_ifs: Vec<crate::link::what_if::WhatIf>,
     /// The IDs of the messages in flight that the coming chapter is not about; null if no chapter
     /// fades any at the current step.
     #[serde(default)]
@@ -54,7 +54,7 @@ impl ScriptView {
 
     /// Returns the what-ifs for a figure that ends at step `end`. They are compared with the
     /// scenario's outcome, so the figure must reach its last stop.
-    pub fn what_ifs_until(&self, end: u32) -> &[crate::what_if::WhatIf] {
+    pub fn what_ifs_until(&self, end: u32) -> &[crate::link::what_if::WhatIf] {
         let last = self.stops.iter().rfind(|stop| !stop.is_milestone);
         if end >= last.map_or(self.length, |stop| stop.step) { &self.what_ifs } else { &[] }
     }

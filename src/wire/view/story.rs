@@ -1,8 +1,8 @@
 //! The story of a run: what a shared link or a figure shows of it.
 
-use crate::figure::{Figure, FigureViews};
-use crate::fragment::LinkFragment;
 use crate::intervention::Action;
+use crate::link::figure::{Figure, FigureViews};
+use crate::link::fragment::LinkFragment;
 use crate::presentation::ViewKind;
 use crate::{InjectedBug, Outcome, RunView, StepNote, Stop};
 use serde::{Deserialize, Serialize};
@@ -53,7 +53,7 @@ impl Story {
     }
 
     /// True for a shared opening with moves. It plays from one stop to the next within
-    /// [`STRETCH_MS`](crate::figure::STRETCH_MS), as *Free play* did for its author.
+    /// [`STRETCH_MS`](crate::link::figure::STRETCH_MS), as *Free play* did for its author.
     pub fn has_stretches(run: &RunView) -> bool {
         let has_moves = run.screen.is_opening && !run.screen.acted.is_empty();
         // Every step of a counterexample that a search has found matters.

@@ -113,7 +113,7 @@ pub enum Answer {
     /// The presentation of a run.
     Story(Box<crate::Story>),
     /// The state of the check of a text.
-    Checked(Box<crate::check::TextCheck>),
+    Checked(Box<crate::worker::check::TextCheck>),
 }
 
 /// An exported file.

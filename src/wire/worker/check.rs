@@ -1,6 +1,6 @@
 //! The result of checking the editor's text.
 
-use crate::figure::FigureFiles;
+use crate::link::figure::FigureFiles;
 use crate::{DiagnosticView, ExportedFile};
 use serde::{Deserialize, Serialize};
 

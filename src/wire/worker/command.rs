@@ -1,9 +1,9 @@
 //! Commands that the page sends to the engine.
 
+use crate::link::what_if::WhatIfCommand;
 use crate::overlays::overlay::OverlayCommand;
 use crate::search::explore::{Counterexample, SearchAssumptions, SearchRound, SearchTarget};
 use crate::view::screen::Move;
-use crate::what_if::WhatIfCommand;
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
 use std::fmt;

@@ -4,7 +4,7 @@ use bivalent::protocols::AnyProtocol;
 use bivalent::run::{ParameterKind, Protocol, Scenario};
 use bivalent::session::{Link, Session, open, open_at_start, plain_link};
 use bivalent::wire::SearchTarget;
-use bivalent::wire::overlay::OVERLAY_NAMES;
+use bivalent::wire::overlays::overlay::OVERLAY_NAMES;
 use bivalent::words::Language;
 use bivalent_portfolio::SearchPortfolio;
 

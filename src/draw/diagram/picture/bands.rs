@@ -6,7 +6,7 @@ use crate::diagram::words::Words;
 use crate::scene::geometry::{Point, Rect, turned_area};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::{DiagramAxis, StepNote, Stop};
 
 const FONT_SIZE: f64 = 13.0;

@@ -11,7 +11,7 @@ use crate::diagram::plan::DiagramPlan;
 use crate::diagram::plan::history::{HistoryPlanner, steps};
 use crate::scene::geometry::{Point, Rect, turned_area};
 use crate::scene::styles::shapes::ShapeRole;
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryView, MAX_OBJECTS, ObjectType, ProcessView, RunView,

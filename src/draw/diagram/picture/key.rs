@@ -7,7 +7,7 @@ use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_look;
 use crate::scene::shape::{Primitive, Shape, TextAnchor, cross, phase_check, rounded_box, zigzag};
 use crate::scene::styles::shapes::ShapeRole;
-use bivalent_wire::trace::BRANCH_TIMESTAMPS;
+use bivalent_wire::view::trace::BRANCH_TIMESTAMPS;
 use bivalent_wire::words::{Language, Phrase, capitalize, quoted};
 use bivalent_wire::{LabelTone, phrase, say};
 

@@ -21,7 +21,7 @@ use crate::scene::geometry::{Rect, Size};
 use crate::scene::shape::Shape;
 use crate::scene::styles::shapes::ShapeTone;
 use bands::Bands;
-use bivalent_wire::figure::{Figure, TimeDirection};
+use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language;
 use bivalent_wire::{DiagramAxis, ProcessView, RunView, StepNote, Story, VerdictStatus};

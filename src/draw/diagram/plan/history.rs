@@ -5,7 +5,7 @@ use super::{DiagramPlan, LinearizationPoint};
 use crate::diagram::bars::{self, Bar, BarResult};
 use crate::diagram::camera::Camera;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::Language;
 use bivalent_wire::{BarTone, HistoryValue, HistoryView, OperationKind, OperationView, say};
 use std::collections::BTreeMap;

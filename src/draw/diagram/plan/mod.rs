@@ -29,7 +29,7 @@ use super::event_cache::EventCache;
 use super::layout::{ArrowEnd, CROSS_RADIUS, DiagramInput};
 use super::words::Words;
 use crate::scene::geometry::{Point, Rect, Size};
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     BandToken, BarTone, DiagramAxis, EventKind, EventLabel, EventView, ValueBands,

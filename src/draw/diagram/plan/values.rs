@@ -3,7 +3,7 @@
 use super::{PlanArrow, PlanNode, PlanOptions};
 use crate::diagram::tokens::TokenText;
 use crate::scene::geometry::{Point, Rect, Size, lerp};
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::{BandSegment, BandToken, TokenForm};
 
 /// Half the thickness of a band if time runs across, and of the strip that stands for it otherwise.

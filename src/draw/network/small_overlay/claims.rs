@@ -8,8 +8,8 @@ use crate::scene::element::{SvgElement, path_element};
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::ring_parts::{FONT_SIZE, RingPainter};
 use crate::scene::text::text_width;
-use bivalent_wire::claims::{KeyRange, name_keys};
-use bivalent_wire::identifiers::IdFormat;
+use bivalent_wire::overlays::claims::{KeyRange, name_keys};
+use bivalent_wire::overlays::identifiers::IdFormat;
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{RunView, say};
 

@@ -3,7 +3,7 @@
 use super::Painter;
 use super::names::{FULL_LENGTH, shortened};
 use crate::scene::ring_parts::Symbol;
-use bivalent_wire::identifiers::{IdFormat, StoredKey};
+use bivalent_wire::overlays::identifiers::{IdFormat, StoredKey};
 use bivalent_wire::say;
 
 /// A node with more keys shows only their number.

@@ -7,8 +7,8 @@ use crate::scene::element::path_element;
 use crate::scene::geometry::Point;
 use crate::scene::path::line_path;
 use crate::scene::ring_parts::{Line, RingPainter};
-use bivalent_wire::identifiers::IdSpaceView;
-use bivalent_wire::routing::{RoutedHop, Transit};
+use bivalent_wire::overlays::identifiers::IdSpaceView;
+use bivalent_wire::overlays::routing::{RoutedHop, Transit};
 use bivalent_wire::say;
 
 /// The distance between two lanes, if there is room.

@@ -12,8 +12,8 @@ use crate::network::viewport::StageViewport;
 use crate::scene::geometry::{Point, Rect, Size, point_at_turn, unit_direction};
 use crate::scene::ring_parts::{ARROW_GAP, NARROW_SLICE_GAP, RingPainter, distance};
 use bivalent_wire::MessageView;
-use bivalent_wire::claims::KeyRange;
-use bivalent_wire::identifiers::IdSpaceView;
+use bivalent_wire::overlays::claims::KeyRange;
+use bivalent_wire::overlays::identifiers::IdSpaceView;
 use std::f64::consts::TAU;
 
 /// The radius of a node in a crowd, in a small panel, and otherwise.
@@ -331,7 +331,7 @@ pub(super) mod tests {
     use super::*;
     use crate::network::motion::PreviousFrame;
     use crate::scene::look::{Look, Surface};
-    use bivalent_wire::identifiers::{IdFormat, PeerView};
+    use bivalent_wire::overlays::identifiers::{IdFormat, PeerView};
     use bivalent_wire::words::Language;
     use bivalent_wire::{IdentityRc, ProcessView, RunView};
 

@@ -24,8 +24,8 @@ use super::selection::Selection;
 use crate::scene::element::{SvgElement, group_element};
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::ring_parts::{RingPainter, Symbol};
-use bivalent_wire::identifiers::{IdSpaceView, LookupStatus, LookupTrace};
-use bivalent_wire::routing::{JoinView, Transit};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus, LookupTrace};
+use bivalent_wire::overlays::routing::{JoinView, Transit};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ProcessView, RunView, say};
 

@@ -9,7 +9,7 @@ use crate::scene::labels::BYZANTINE_LABEL;
 use crate::scene::path::{line_path, round_to_tenths};
 use crate::scene::ring_parts::{FONT_SIZE, NodeName, distance};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::identifiers::{IdSpaceView, PointerKind};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, PointerKind};
 use bivalent_wire::{ProcessStatus, ProcessView, say};
 
 /// The most characters of a node's own name, in a large and in a small picture.

@@ -5,7 +5,7 @@ use crate::scene::element::{SvgElement, circle_element, group_element, text_elem
 use crate::scene::geometry::Point;
 use crate::scene::labels::lag_label;
 use crate::scene::ring_parts::{RingPainter, Symbol};
-use bivalent_wire::routing::Transit;
+use bivalent_wire::overlays::routing::Transit;
 use bivalent_wire::say;
 use bivalent_wire::words::capitalize;
 

@@ -3,8 +3,8 @@
 use super::Painter;
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::ring_parts::{Hop, NodeName, Prefixes, RingPainter, Symbol, distance};
-use bivalent_wire::identifiers::{IdSpaceView, LookupTrace};
-use bivalent_wire::routing::{JoinView, RoutedHop, SpreadView, Transit};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupTrace};
+use bivalent_wire::overlays::routing::{JoinView, RoutedHop, SpreadView, Transit};
 use bivalent_wire::say;
 
 /// The hops of a longer route are only numbered.

@@ -4,7 +4,7 @@ use super::{Painter, shows_neighbours};
 use crate::network::layout::is_partitioned;
 use crate::scene::element::value_class;
 use crate::scene::ring_parts::Line;
-use bivalent_wire::identifiers::{PeerPointer, PointerKind};
+use bivalent_wire::overlays::identifiers::{PeerPointer, PointerKind};
 use bivalent_wire::say;
 
 /// Numbers the cycles of a graph in which each node has at most one successor. Returns the number

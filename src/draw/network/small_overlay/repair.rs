@@ -2,7 +2,7 @@
 
 use super::Painter;
 use crate::scene::ring_parts::Symbol;
-use bivalent_wire::routing::RepairView;
+use bivalent_wire::overlays::routing::RepairView;
 use bivalent_wire::say;
 
 impl Painter<'_> {

@@ -4,7 +4,7 @@ use super::Painter;
 use crate::network::selection::Selection;
 use crate::scene::element::{SvgElement, circle_element, group_element, path_element};
 use crate::scene::path::line_path;
-use bivalent_wire::claims::KeyRange;
+use bivalent_wire::overlays::claims::KeyRange;
 use bivalent_wire::say;
 
 /// Wider identifiers get only this many ticks.

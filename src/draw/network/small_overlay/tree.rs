@@ -8,7 +8,7 @@ use crate::scene::geometry::{Point, Size, lerp};
 use crate::scene::path::line_path;
 use crate::scene::ring_parts::{RingPainter, distance};
 use crate::scene::shape::Primitive;
-use bivalent_wire::routing::Eviction;
+use bivalent_wire::overlays::routing::Eviction;
 use bivalent_wire::say;
 
 /// An edge is labelled with its bit only if it is at least this long.

@@ -6,7 +6,7 @@ use crate::scene::element::{
     circle_element, group_element, path_element, rect_element, text_element,
 };
 use crate::scene::geometry::{Point, Rect, Size, vector_length};
-use bivalent_wire::routing::Transit;
+use bivalent_wire::overlays::routing::Transit;
 
 const DIAMOND: &str = "M0-6L6 0L0 6L-6 0z";
 /// A label would hide a shorter hop, so it stands beside it.

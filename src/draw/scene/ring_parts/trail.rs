@@ -3,7 +3,7 @@
 use super::lines::Line;
 use super::{RingPainter, distance};
 use crate::scene::geometry::{Point, Rect, Size};
-use bivalent_wire::routing::{TrailMessage, TrailStage, Transit};
+use bivalent_wire::overlays::routing::{TrailMessage, TrailStage, Transit};
 
 /// A shorter arrow is omitted.
 const MIN_LENGTH: f64 = 12.0;

@@ -1,7 +1,7 @@
 //! The style of each part of a drawing. The page's canvas and the SVG output share this table.
 
 use bivalent_wire::ColourTheme;
-use bivalent_wire::trace::Tint;
+use bivalent_wire::view::trace::Tint;
 
 /// The font size of small labels.
 pub const SMALL_FONT_SIZE: f64 = 11.0;

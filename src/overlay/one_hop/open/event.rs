@@ -2,7 +2,7 @@
 
 use crate::one_hop::{Kind, NONE, OneHop, Step};
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlay::{DisseminationView, MembershipEventView, OverlayView};
+use bivalent_wire::overlays::overlay::{DisseminationView, MembershipEventView, OverlayView};
 
 /// The maximum number of messages in a view.
 const MAX_MESSAGES: usize = 4000;

@@ -14,7 +14,7 @@ use crate::open::samples::Sample;
 use crate::open::simulation::SECOND;
 use crate::population::{NodeSet, Population};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
-use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView, TableView};
+use bivalent_wire::overlays::overlay::{OverlayPropertyStatus, OverlayView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 

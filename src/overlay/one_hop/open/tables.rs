@@ -5,7 +5,7 @@ use crate::Node;
 use crate::one_hop::{Layout, NONE, OneHop, Role};
 use crate::open::names::entry;
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlay::{ColumnView, EntryView, TableRowView, TableView};
+use bivalent_wire::overlays::overlay::{ColumnView, EntryView, TableRowView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;

@@ -10,7 +10,7 @@ use crate::open::parameters::OverlayKind;
 use crate::open::properties;
 use crate::open::simulation::SECOND;
 use bivalent_wire::VerdictStatus;
-use bivalent_wire::overlay::{
+use bivalent_wire::overlays::overlay::{
     BandwidthView, HopView, LookupStatsView, OverlayPropertyStatus, RingUnitView, RouteView,
     TrafficView,
 };

@@ -1,8 +1,8 @@
 //! Cuts the entry that a hop used, with its neighbours, out of the sender's tables.
 
-use bivalent_wire::identifiers::{PeerCell, PeerTable};
-use bivalent_wire::overlay::{HopView, TableView};
-use bivalent_wire::routing::excerpt_range;
+use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
+use bivalent_wire::overlays::overlay::{HopView, TableView};
+use bivalent_wire::overlays::routing::excerpt_range;
 use bivalent_wire::words::Language;
 
 /// The number of entries in an excerpt.

@@ -15,7 +15,9 @@ use crate::open::simulation::SECOND;
 use crate::population::{NodeSet, Population};
 use crate::{Node, Progress};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
-use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView, PaperFigureView, TableView};
+use bivalent_wire::overlays::overlay::{
+    OverlayPropertyStatus, OverlayView, PaperFigureView, TableView,
+};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 

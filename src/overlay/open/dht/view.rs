@@ -6,7 +6,7 @@ use crate::dht::{End, Lookup, Stats};
 use crate::measure::table_sizes;
 use crate::open::overlay::{self, with_timeouts};
 use crate::open::properties::{self, Misroute};
-use bivalent_wire::overlay::{
+use bivalent_wire::overlays::overlay::{
     HopView, LookupStatsView, OverlayPropertyStatus, RouteView, TrafficView,
 };
 use bivalent_wire::words::{Language, group_digits};

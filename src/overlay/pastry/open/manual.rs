@@ -7,7 +7,7 @@ use crate::open::action::ActionError;
 use crate::open::digits::digit;
 use crate::open::overlay::{TableCell, route};
 use crate::pastry::{Hop, Pastry, Rule};
-use bivalent_wire::overlay::{HopView, ManualLookupView, RouteView};
+use bivalent_wire::overlays::overlay::{HopView, ManualLookupView, RouteView};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 

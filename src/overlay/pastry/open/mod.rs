@@ -17,7 +17,7 @@ use crate::pastry::{
 };
 use crate::population::{NodeSet, Population};
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlay::{OverlayView, PaperFigureView, TableView};
+use bivalent_wire::overlays::overlay::{OverlayView, PaperFigureView, TableView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use manual::ManualLookup;

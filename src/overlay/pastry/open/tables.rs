@@ -6,7 +6,7 @@ use crate::open::names::entry;
 use crate::open::overlay::TableCell;
 use crate::pastry::{Hop, Pastry, Side, Tables};
 use crate::{NO_NODE, Node};
-use bivalent_wire::overlay::{ColumnView, EntryView, TableRowView, TableView};
+use bivalent_wire::overlays::overlay::{ColumnView, EntryView, TableRowView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;

@@ -7,7 +7,7 @@ use crate::platform::browser;
 use crate::state::OpenQuestion;
 use crate::state::progress;
 use crate::state::worksheet::OpenWorksheet;
-use bivalent_wire::fragment::seal;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;

@@ -4,7 +4,7 @@ use crate::components::{icons, render_success_status};
 use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
 use crate::state::{CourseAction, OpenQuestion};
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, ChecklistItem, Command, TaskChecklist, TaskSpec, VerdictStatus};
 use bivalent_wire::{phrase, say, without_question};

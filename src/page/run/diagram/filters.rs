@@ -4,7 +4,7 @@ use crate::components::Popover;
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_draw::id_space_of;
-use bivalent_wire::figure::{Figure, TimeDirection};
+use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::{RunView, say};
 use yew::prelude::*;
 

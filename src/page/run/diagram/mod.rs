@@ -29,7 +29,7 @@ use bivalent_draw::{
     MovableDelivery, PlanOptions, RunExtent, Timestamps, directions,
 };
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::figure::{Figure, TimeDirection};
+use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, agreeing};

@@ -4,7 +4,7 @@ use crate::components::fitted;
 use crate::platform::browser;
 use bivalent_draw::{LayoutCache, Size};
 use bivalent_wire::RunView;
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use std::rc::Rc;
 
 /// The length along time from which a diagram is magnified.

@@ -5,7 +5,7 @@ use crate::context::use_page_context;
 use crate::history::interval;
 use crate::platform::viewport::use_element_size;
 use bivalent_draw::{PictureOptions, draw_history, shapes_element};
-use bivalent_wire::figure::{Figure, TimeDirection};
+use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{HistoryView, OperationView, say};
 use yew::prelude::*;

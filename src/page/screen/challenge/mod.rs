@@ -11,7 +11,7 @@ pub use history::HistoryDiagram;
 pub use steps::{rungs, step_buttons, steps};
 
 use crate::state::{ChallengeStage, PageState};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use std::rc::Rc;
 
 /// Returns the loop in which the run plays until the visitor starts the home page's challenge.

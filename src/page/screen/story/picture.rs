@@ -7,7 +7,7 @@ use crate::platform::viewport::use_element_size;
 use crate::run::diagram::DiagramWithoutStops;
 use crate::state::{Document, PageState};
 use bivalent_draw::{Look, PictureOptions, draw_history, draw_run};
-use bivalent_wire::figure::{Figure, FigureViews};
+use bivalent_wire::link::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{DiagramAxis, StepNote};
 use yew::prelude::*;

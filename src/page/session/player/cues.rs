@@ -5,7 +5,7 @@ use crate::platform::browser;
 use crate::state::PlaybackAction;
 use crate::state::narrator::Pause;
 use crate::state::playback::Mode;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::figure::Figure;
 use std::rc::Rc;
 
 impl SessionHandle {

@@ -16,7 +16,7 @@ use crate::state::{
 };
 use crate::texts;
 use bivalent_draw::{Playhead, StageMotion};
-use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::{
     Answer, Command, LogUpdate, QuestionKind, Response, RunView, StopCondition, VerdictStatus,
 };

@@ -4,7 +4,7 @@ use crate::platform::browser;
 use crate::session::catalog::OWN_PROTOCOL;
 use crate::state::{Document, Menu, PageState, Screen, Tab};
 use crate::texts;
-use bivalent_wire::catalog::Algorithm;
+use bivalent_wire::navigation::catalog::Algorithm;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Ladder, phrase, say};
 

@@ -1,7 +1,7 @@
 //! Reads the visitor's moves from a run of a challenge.
 
 use super::{Challenge, verdict};
-use crate::task::LinkInterventions;
+use crate::course::task::LinkInterventions;
 use crate::{Link, open_at_start};
 use bivalent_engine::run::{Intervention, Scenario};
 use bivalent_engine::sim::Action;

@@ -8,7 +8,7 @@ use crate::{Condition, ConditionFacts};
 use bivalent_history::ConsistencyModel;
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, capitalize};
 use bivalent_wire::{
     ChallengeVerdict, ChallengeView, Gesture, HistoryView, Ladder, Move, OperationView,

@@ -24,7 +24,7 @@ use bivalent_engine::run::{Intervention, Scenario};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
 use bivalent_session::OpenRun;
-use bivalent_wire::rules::Settings;
+use bivalent_wire::navigation::rules::Settings;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, LossView, MessageView, RunView};
 

@@ -10,7 +10,7 @@ use crate::Link;
 use bivalent_engine::run::Scenario;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, RepairSpec};
 use bivalent_session::{OpenRun, PerformError, open_at_link_step};
-use bivalent_wire::rules::Settings;
+use bivalent_wire::navigation::rules::Settings;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeVerdict, ChallengeView, RunView, say};
 

@@ -6,7 +6,7 @@ use crate::bits::offer_bits;
 use bivalent_history::ConsistencyModel;
 use bivalent_history::lab::HistoryEditor;
 use bivalent_protocols::parts;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeView, Gesture, PropertyStatus, RunView, say};

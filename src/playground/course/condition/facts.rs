@@ -4,7 +4,7 @@ use super::parse::process;
 use super::{Fact, MessageCounter, NamedQuantity, Quantity};
 use crate::{Session, recent_events};
 use bivalent_session::{Link, OpenRun, fair_rounds, open_at_link_step};
-use bivalent_wire::overlay::OverlayView;
+use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::property::is_named;
 use bivalent_wire::words::Language;
 use bivalent_wire::{

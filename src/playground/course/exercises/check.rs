@@ -1,8 +1,8 @@
 //! Validates the exercises: each quiz's run must show its answer, and each task must be solvable.
 
 use super::{Exercise, ExerciseKind, GROUPS, program_link, question, start_link};
+use crate::course::task::grade;
 use crate::gallery::algorithms::algorithms;
-use crate::task::grade;
 use crate::{Condition, Document};
 use bivalent_wire::words::Language;
 use bivalent_wire::{QuestionKind, TaskAttempt};

@@ -78,7 +78,7 @@ pub fn sheet_of_address(address: &str, language: Language) -> Option<String> {
 mod tests {
     use super::*;
     use crate::Document;
-    use crate::task::attempt;
+    use crate::course::task::attempt;
     use bivalent_testing::{sample, sample_size};
     use bivalent_wire::{QuestionKind, without_question};
 

@@ -6,7 +6,7 @@ use crate::{Condition, ConditionFacts, Link, open};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayKind, OverlaySession};
 use bivalent_protocols::AnyProtocol;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Focus, Lesson, LessonSection, ProofFigure, SectionChallenge, SectionRole};

@@ -3,7 +3,7 @@
 use super::error::LessonError;
 use super::markdown::{inline_html, markdown_to_html};
 use crate::Condition;
-use crate::challenge::history_challenge_at;
+use crate::course::challenge::history_challenge_at;
 use crate::notation::recognize;
 use bivalent_history::lab;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};

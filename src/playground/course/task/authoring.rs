@@ -7,7 +7,7 @@ use crate::{Condition, ConditionFacts, Document, Link};
 use bivalent_engine::run::Scenario;
 use bivalent_history::lab;
 use bivalent_overlay::open::OverlayLink;
-use bivalent_wire::fragment::{LinkEncoding, LinkFragment, write};
+use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment, write};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{GoalCandidate, TaskSuggestions};

@@ -6,7 +6,7 @@ use crate::{Document, Link};
 use bivalent_engine::run::Parameter;
 use bivalent_history::lab;
 use bivalent_protocols::python;
-use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{
     ChecklistItem, FaultBudget, TaskAttempt, TaskChecklist, TaskRestrictions, TaskWorlds,
@@ -178,7 +178,7 @@ fn program_rules(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::fragment::pack;
+    use bivalent_wire::link::fragment::pack;
     use bivalent_wire::{Question, QuestionKind, TaskSpec};
 
     fn listed(condition: &str, means: TaskRestrictions, start: &str, link: &str) -> TaskChecklist {

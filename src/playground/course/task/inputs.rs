@@ -6,7 +6,7 @@ use super::program::code_of;
 use crate::{Link, open_at_link_step};
 use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_protocols::python;
-use bivalent_wire::fragment::unpack;
+use bivalent_wire::link::fragment::unpack;
 use std::collections::BTreeSet;
 
 /// The number of random runs that show the proposals of a task. A solution gets more, because it may

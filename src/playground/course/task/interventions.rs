@@ -5,7 +5,7 @@ use crate::{Link, LinkError, OpenError};
 use bivalent_engine::run::Scenario;
 use bivalent_history::lab;
 use bivalent_overlay::open::OverlayLink;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{TaskRestrictions, phrase};
 
@@ -95,7 +95,7 @@ impl LinkInterventions {
             interventions: Vec::new(),
             notes: std::collections::BTreeMap::new(),
             clocks: bivalent_wire::ShownClocks::default(),
-            figure: bivalent_wire::figure::Figure::default(),
+            figure: bivalent_wire::link::figure::Figure::default(),
             at: 0,
             ..scenario
         };

@@ -19,7 +19,7 @@ pub use outcome::outcome;
 
 use self::program::ProgramTask;
 use crate::{Condition, Document, OpenError, Session};
-use bivalent_wire::fragment::{LinkEncoding, unseal};
+use bivalent_wire::link::fragment::{LinkEncoding, unseal};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
     ConditionResult, Question, QuestionKind, TaskAttempt, TaskRestrictions, TaskSpec, TaskWorlds,

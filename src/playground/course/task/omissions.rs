@@ -97,7 +97,7 @@ fn deliveries(run: &Session) -> Vec<(ProcessId, ProgramValue)> {
 mod tests {
     use super::*;
     use crate::{Link, open_at_link_step};
-    use bivalent_wire::fragment::pack;
+    use bivalent_wire::link::fragment::pack;
 
     #[test]
     fn solution_may_deliver_more_than_the_argument_of_a_request() {

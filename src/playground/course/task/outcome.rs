@@ -2,7 +2,7 @@
 //! answers.
 
 use crate::{Document, recent_events};
-use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, join_sentences};
 use bivalent_wire::{PropertyStatus, RunOutcomeView, RunView};

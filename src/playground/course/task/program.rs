@@ -220,7 +220,7 @@ impl<'a> ProgramTask<'a> {
 pub(super) mod tests {
     use super::*;
     use bivalent_engine::run::Scenario;
-    use bivalent_wire::fragment::{pack, unpack};
+    use bivalent_wire::link::fragment::{pack, unpack};
 
     const START: &str = "def on_start():\n    if me == 0:\n        propose(1)\n        send(everyone, \"tell\", 1)\n\n\
         def on_tell(sender, value):\n    pass\n\n\

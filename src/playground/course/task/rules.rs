@@ -3,7 +3,7 @@
 use super::program::{code_of, settings_of};
 use crate::Link;
 use bivalent_protocols::python;
-use bivalent_wire::fragment::unpack;
+use bivalent_wire::link::fragment::unpack;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 

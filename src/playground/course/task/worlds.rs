@@ -361,9 +361,9 @@ fn describe_inputs(proposals: &[u32], language: Language) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::task::program::tests::grade_program;
+    use crate::course::task::program::tests::grade_program;
     use crate::{Link, open_at_link_step};
-    use bivalent_wire::fragment::pack;
+    use bivalent_wire::link::fragment::pack;
     use bivalent_wire::words::Language::English;
     use bivalent_wire::{FaultBudget, TaskAttempt, VerdictStatus};
 

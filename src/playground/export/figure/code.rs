@@ -2,8 +2,8 @@
 
 use crate::Link;
 use bivalent_protocols::python;
-use bivalent_wire::fragment::unpack;
-use bivalent_wire::what_if::WhatIf;
+use bivalent_wire::link::fragment::unpack;
+use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::words::Language;
 use serde::Serialize;
 

@@ -24,9 +24,11 @@ pub use warnings::{ExportWarning, WarningSubject, figure_warnings, run_warnings}
 use super::ExportError;
 use super::animation::Animation;
 use super::film::{StageDelta, SvgNode};
-use bivalent_wire::figure::{CaptionPause, FigureFiles, FigureViews, LOOP_PAUSE_MS, TimeDirection};
+use bivalent_wire::link::figure::{
+    CaptionPause, FigureFiles, FigureViews, LOOP_PAUSE_MS, TimeDirection,
+};
+use bivalent_wire::link::what_if::Alternative;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, OffRule, VerdictStatus};
 use serde::Serialize;

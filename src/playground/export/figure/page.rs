@@ -7,8 +7,8 @@ use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, HOMEPAGE, Layout, Moment, WIDTHS, still};
 use base64ct::{Base64UrlUnpadded, Encoding};
 use bivalent_draw::{escape_markup as escape, max_text_width, wrap_text};
-use bivalent_wire::figure::{CaptionPause, LOOP_PAUSE_MS};
-use bivalent_wire::what_if::{
+use bivalent_wire::link::figure::{CaptionPause, LOOP_PAUSE_MS};
+use bivalent_wire::link::what_if::{
     Alternative, BACK_TO_ORIGINAL, CHECKED_EARLIER, ComparedEnding, JudgedFix, NOW, ORIGINAL,
     SEARCH_AGAIN,
 };

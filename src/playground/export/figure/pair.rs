@@ -3,7 +3,7 @@
 use super::super::film::{MOVING_LAYER, Movement, TAIL_LAYER};
 use super::{Layout, WIDTHS};
 use bivalent_wire::RunView;
-use bivalent_wire::figure::FigureViews;
+use bivalent_wire::link::figure::FigureViews;
 use bivalent_wire::presentation::ViewKind;
 
 /// The widths of a network and of an overlay's ring beside a table.

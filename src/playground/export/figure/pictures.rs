@@ -10,8 +10,8 @@ use bivalent_draw::{
     round_to_tenths, shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
-use bivalent_wire::figure::{Figure, FigureViews, TimeDirection};
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::figure::{Figure, FigureViews, TimeDirection};
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{DiagramAxis, HistoryView, IdentityRc, ProgramView, QuorumSystem, RunView};

@@ -8,12 +8,12 @@ use crate::{Document, OpenError, Session};
 use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring};
 use bivalent_overlay::open::OverlaySession;
 use bivalent_session::outcome::story;
-use bivalent_wire::figure::{Figure, FigureViews, STRETCH_MS};
-use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::node_names::NodeNames;
-use bivalent_wire::overlay::{OverlayView, RouteView};
+use bivalent_wire::link::figure::{Figure, FigureViews, STRETCH_MS};
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::link::what_if::Alternative;
+use bivalent_wire::overlays::node_names::NodeNames;
+use bivalent_wire::overlays::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, clip, concat_spaced};
 use bivalent_wire::{
     HistoryView, IdentityRc, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote,
@@ -65,7 +65,7 @@ pub fn record(
         run.set_figure(figure.clone());
     }
     // The same figure gets the same file name, however its link is written.
-    let readable = document.link(bivalent_wire::fragment::LinkEncoding::Readable);
+    let readable = document.link(bivalent_wire::link::fragment::LinkEncoding::Readable);
     let digest = Sha256::new().chain_update(&readable).chain_update([language as u8]).finalize();
     let is_run = matches!(document, Document::Run(_));
     let mut recording = match &mut document {

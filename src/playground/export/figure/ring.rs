@@ -4,7 +4,7 @@ use super::super::film::SvgNode;
 use super::cascade::Cascade;
 use super::style::{SCENE_STYLES, colours, language_tag};
 use bivalent_draw::{Size, SvgElement, draw_large_ring, escape_markup as escape};
-use bivalent_wire::overlay::{NodePositionsView, OverlayView};
+use bivalent_wire::overlays::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
 use bivalent_wire::{FigureOptions, title_with_bugs};
 

@@ -2,8 +2,8 @@
 
 use super::MAX_STEPS;
 use crate::{Document, what_if};
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::{Language, clip};
 use bivalent_wire::{RunView, say, without_question};
 

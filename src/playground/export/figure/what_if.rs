@@ -2,9 +2,9 @@
 
 use super::{ExportError, Film, FilmError, record};
 use crate::what_if;
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::what_if::Alternative;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::link::what_if::Alternative;
 
 pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)>, ExportError> {
     let is_large = LinkFragment::read(link).is_ok_and(|it| it.is_large_overlay());

@@ -6,7 +6,7 @@ use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
 use bivalent_protocols::cases::{CASES, Case, ListedAlgorithm};
 use bivalent_protocols::python::{self, Own};
 use bivalent_session::link_of;
-use bivalent_wire::catalog::{Algorithm, Catalog, compact};
+use bivalent_wire::navigation::catalog::{Algorithm, Catalog, compact};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     ExpectedVerdict, Gallery, MilestoneTarget, MilestoneView, ScenarioView, VerdictStatus, phrase,

@@ -62,7 +62,7 @@ fn examples_compile_without_warnings_and_their_ordinary_runs_succeed() {
         for example in example_programs() {
             let correct = example.source(language);
             assert_eq!(python::compile_errors(&correct, language), [], "{correct}");
-            let code = bivalent_wire::fragment::pack(&correct);
+            let code = bivalent_wire::link::fragment::pack(&correct);
             assert_eq!(python::compile_warnings(&code, language), [], "{correct}");
             let ScenarioView { link, title, expect: expected, .. } = example.view(language);
             assert_eq!(crate::open(&link).expect("a valid link").view(language).title, title);

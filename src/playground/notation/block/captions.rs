@@ -2,8 +2,8 @@
 
 use crate::Session;
 use bivalent_protocols::python;
-use bivalent_wire::block::{Block, BlockError, CaptionLine, StepName};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::block::{Block, BlockError, CaptionLine, StepName};
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::first_sentence;
 use bivalent_wire::words::{Language, clip};
 use bivalent_wire::{EventView, HistoryView, RunView, Stop, say};

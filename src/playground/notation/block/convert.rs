@@ -6,9 +6,9 @@ use crate::notation::{fences, markdown};
 use bivalent_protocols::python;
 use bivalent_session::outcome::story;
 use bivalent_wire::EditorLink;
-use bivalent_wire::block::{Block, Subject, link_in, starts_function, starts_with_settings};
-use bivalent_wire::figure::MAX_TITLE_CHARS;
-use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::link::block::{Block, Subject, link_in, starts_function, starts_with_settings};
+use bivalent_wire::link::figure::MAX_TITLE_CHARS;
+use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::words::Language;
 
 /// Returns the block that stands for a document, a link or a log, or `None` if the text is to be read

@@ -6,11 +6,11 @@ use crate::parts::HISTORIES;
 use crate::{Document, OpenError};
 use bivalent_history::lab::HistoryEditorError;
 use bivalent_protocols::paxos::table;
-use bivalent_wire::block::{
+use bivalent_wire::link::block::{
     BlockError, Subject, is_key, is_numbered, is_setting, key_and_value, leading_settings,
     mark_items, unknown_setting,
 };
-use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{ConsistencyVerdictView, say};
 

@@ -2,7 +2,7 @@
 
 use crate::export::{ExportError, ExportWarning, FilmError, WarningSubject, figure_warnings};
 use bivalent_protocols::diagram::trace::Trace;
-use bivalent_wire::block::{Block, BlockError, BlockLines};
+use bivalent_wire::link::block::{Block, BlockError, BlockLines};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
 

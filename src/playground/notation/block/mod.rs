@@ -22,8 +22,8 @@ pub(crate) use resolver::has_property;
 
 use self::resolver::{Finding, ReadFile, Resolver};
 use crate::what_if::judge_all;
-use bivalent_wire::block::{Block, BlockError, BlockLines};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::link::block::{Block, BlockError, BlockLines};
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::{Language, join_sentences};
 use bivalent_wire::{RunWarning, SearchSummary, StuckCause, say};
 

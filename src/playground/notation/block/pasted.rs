@@ -6,7 +6,7 @@ use crate::notation::fences::{self, Fence};
 use crate::notation::{MAX_BYTES, NotationError, markdown};
 use bivalent_protocols::diagram::trace::is_header;
 use bivalent_wire::EditorLink;
-use bivalent_wire::block::{
+use bivalent_wire::link::block::{
     BlockError, Subject, is_bare_program, leading_settings, link_in, program_file, starts_function,
     starts_program, starts_with_settings,
 };

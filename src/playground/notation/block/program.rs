@@ -3,8 +3,8 @@
 use crate::{Link, Session};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_protocols::python;
-use bivalent_wire::block::{BlockError, ProgramLine, ProgramSource};
-use bivalent_wire::fragment::pack;
+use bivalent_wire::link::block::{BlockError, ProgramLine, ProgramSource};
+use bivalent_wire::link::fragment::pack;
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{DiagnosticView, say};

@@ -1,7 +1,7 @@
 //! Keeps the events that the figure of a trace hides out of its link.
 
 use bivalent_protocols::diagram::trace::Trace;
-use bivalent_wire::block::Block;
+use bivalent_wire::link::block::Block;
 use bivalent_wire::words::Language;
 
 /// Removes the hidden texts from a block's trace, and the steps after `last`.

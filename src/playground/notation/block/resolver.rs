@@ -14,11 +14,13 @@ use bivalent_history::lab;
 use bivalent_protocols::python;
 use bivalent_session::LoadError;
 use bivalent_session::outcome::story;
-use bivalent_wire::block::{Block, BlockError, BlockLines, FieldLine, Pending, unknown_setting};
-use bivalent_wire::figure::{MAX_CAPTION_CHARS, MAX_ENTRIES};
-use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::link::block::{
+    Block, BlockError, BlockLines, FieldLine, Pending, unknown_setting,
+};
+use bivalent_wire::link::figure::{MAX_CAPTION_CHARS, MAX_ENTRIES};
+use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::link::what_if::{JudgedFix, WhatIf};
 use bivalent_wire::property::NO_ERRORS;
-use bivalent_wire::what_if::{JudgedFix, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{DiagnosticView, HistoryView, RunWarning, StepNote, StuckCause, phrase};
 

@@ -5,11 +5,11 @@ use super::imported::{FileVerdicts, ImportedBlock};
 use super::resolver::has_property;
 use crate::{Link, open_at_start};
 use bivalent_protocols::python;
-use bivalent_wire::block::{
+use bivalent_wire::link::block::{
     BlockError, BlockLines, FixComment, first_comment, is_bare_program, key_and_value,
     leading_settings, link_in, starts_program,
 };
-use bivalent_wire::figure::MAX_TITLE_CHARS;
+use bivalent_wire::link::figure::MAX_TITLE_CHARS;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{EditorLink, say};
 
@@ -114,7 +114,7 @@ fn joined(lines: &[Line]) -> String {
     lines.iter().flat_map(|(line, _)| [line, "\n"]).collect()
 }
 
-type ReadLink = Result<EditorLink, bivalent_wire::fragment::FragmentError>;
+type ReadLink = Result<EditorLink, bivalent_wire::link::fragment::FragmentError>;
 
 /// Returns the block's link with its line, if it opens the editor.
 fn editor_link(text: &str) -> Option<(usize, ReadLink)> {

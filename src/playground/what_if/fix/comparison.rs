@@ -9,7 +9,7 @@ use bivalent_modelcheck::explore::{Check, Deadlock};
 use bivalent_protocols::python::Wait;
 use bivalent_wire::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::FaultBudget;
-use bivalent_wire::what_if::{FixCheck, FixResult};
+use bivalent_wire::link::what_if::{FixCheck, FixResult};
 use bivalent_wire::words::Language;
 
 /// Returns `proof`, or the doubt that replaces it. `original` is at the step of its failure, and is

@@ -14,7 +14,7 @@ use bivalent_portfolio::tuning::{
 use bivalent_portfolio::{DELAY_ROUND, SearchPortfolio};
 use bivalent_protocols::python;
 use bivalent_wire::DEFAULT_FAULT_BUDGET;
-use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix};
+use bivalent_wire::link::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{
     Conclusion, Coverage, Doubt, FaultBudget, Observations, ResultTable, SearchRound, SearchScope,

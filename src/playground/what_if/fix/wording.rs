@@ -7,11 +7,11 @@ use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Process, ProcessId, Recovery};
 use bivalent_portfolio::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_protocols::{parts, python};
+use bivalent_wire::link::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::property::{
     as_noun, describe_deadlock, describe_difference, describe_unanswered_call,
     describe_unreached_assertion,
 };
-use bivalent_wire::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::words::{Language, Phrase, group_digits, join_sentences, list, one_of};
 use bivalent_wire::{phrase, say};
 

@@ -1,7 +1,7 @@
 //! Reads the arrows of a sequence diagram.
 
 use super::syntax::split_text;
-use bivalent_wire::trace::ArrowHead;
+use bivalent_wire::view::trace::ArrowHead;
 
 /// The arrows, without the second hyphen of dashed ones. Those that end in a hyphen point to the
 /// left. A name may contain `-x`, so it comes last.

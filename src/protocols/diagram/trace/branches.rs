@@ -5,7 +5,7 @@
 
 use super::Trace;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::trace::SectionKind;
+use bivalent_wire::view::trace::SectionKind;
 
 /// The number of events at which branches are joined at most, so that time stays linear.
 const MAX_JOINED: usize = 256;

@@ -1,6 +1,6 @@
 //! Reads the CSS colour of a `rect` or a `box`.
 
-use bivalent_wire::trace::Tint;
+use bivalent_wire::view::trace::Tint;
 
 /// The named colours of CSS, by hue.
 const NAMES: [&str; Tint::HUES] = [

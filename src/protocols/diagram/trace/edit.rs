@@ -47,7 +47,7 @@ impl Trace {
         let arrow = &lines[index(message.line)];
         let indent = arrow[..arrow.len() - arrow.trim_start().len()].to_owned();
         let (name, sent) = message.delay.clone().unwrap_or_else(|| {
-            let name = bivalent_wire::trace::unused_name(&self.source);
+            let name = bivalent_wire::view::trace::unused_name(&self.source);
             lines[index(message.line)] += &format!("{indent}%% @delay {name}\n");
             (name, message.line)
         });

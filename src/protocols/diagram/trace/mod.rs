@@ -19,8 +19,10 @@ pub use syntax::is_header;
 pub use write::{Fate, TraceWriter};
 
 use bivalent_engine::sim::{Action, MessageId, ProcessId};
-use bivalent_wire::fragment::{pack, unpack};
-use bivalent_wire::trace::{ArrowStyle, ParticipantGroup, TraceCounts, TraceNote, TraceSection};
+use bivalent_wire::link::fragment::{pack, unpack};
+use bivalent_wire::view::trace::{
+    ArrowStyle, ParticipantGroup, TraceCounts, TraceNote, TraceSection,
+};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -3,7 +3,7 @@
 use super::TraceError;
 use super::arrow::Arrow;
 use bivalent_wire::phrase;
-use bivalent_wire::trace::NoteForm;
+use bivalent_wire::view::trace::NoteForm;
 use bivalent_wire::words::Phrase;
 
 const HEADER: &str = "sequenceDiagram";

@@ -22,7 +22,7 @@ use super::{ABOUT, MAX_ROUND, Paxos, values};
 use bivalent_engine::check::{Ballot, Value};
 use bivalent_engine::run::{Intervention, Protocol, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, Schedule};
-use bivalent_wire::figure::{MAX_NAME_CHARS, MAX_NAMED_VALUE};
+use bivalent_wire::link::figure::{MAX_NAME_CHARS, MAX_NAMED_VALUE};
 use bivalent_wire::notation::{self, Row, SyntaxError};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};

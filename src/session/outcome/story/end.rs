@@ -2,7 +2,7 @@
 
 use crate::{Link, OpenRun, open_at_link_step};
 use bivalent_engine::run::Scenario;
-use bivalent_wire::figure::DEFAULT_STEPS;
+use bivalent_wire::link::figure::DEFAULT_STEPS;
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, Story};
 

@@ -7,7 +7,7 @@ use crate::outcome::lookup::Lookup;
 use crate::outcome::request::affected;
 use crate::outcome::wording::{Wording, copied_tables, lookup_result};
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::identifiers::{IdSpaceView, LookupStatus};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus};
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, list};
 

@@ -1,7 +1,7 @@
 //! Chooses the views of a story, and the step of its still picture.
 
 use super::Narrator;
-use bivalent_wire::figure::FigureViews;
+use bivalent_wire::link::figure::FigureViews;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{OutcomeKind, RunView};
 

@@ -7,8 +7,8 @@ use crate::outcome::obstacle::connected_groups;
 use crate::outcome::trial::Trial;
 use crate::upkeep::some_nodes;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_wire::identifiers::LookupStatus;
-use bivalent_wire::routing::JoinView;
+use bivalent_wire::overlays::identifiers::LookupStatus;
+use bivalent_wire::overlays::routing::JoinView;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, list};
 

@@ -7,7 +7,7 @@ use crate::outcome::side_effects::nodes;
 use crate::upkeep::{MAX_NAMED, some_nodes};
 use bivalent_engine::run::Upkeep;
 use bivalent_engine::sim::{Action, ProcessSet};
-use bivalent_wire::identifiers::PeerView;
+use bivalent_wire::overlays::identifiers::PeerView;
 use bivalent_wire::property::ONE_LEADER;
 use bivalent_wire::words::{Clause, agreeing};
 use bivalent_wire::{OutcomeKind, RepairResult, say};

@@ -31,7 +31,7 @@ use super::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
     Submission, TaskRestrictions, TaskSpec, World,
 };
-use crate::fragment::{as_written, unseal};
+use crate::link::fragment::{as_written, unseal};
 use crate::{AnswerOption, FaultBudget};
 use base64ct::{Base64UrlUnpadded, Encoding};
 

@@ -1,6 +1,6 @@
 //! Compares the endings of two runs or histories.
 
-use crate::figure::Figure;
+use crate::link::figure::Figure;
 use crate::property::{AGREEMENT, is_assumption};
 use crate::words::{Language, join_chinese};
 use crate::{HistoryView, PropertyStatus, RunView, StopKind, VerdictStatus, say};

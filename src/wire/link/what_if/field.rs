@@ -9,8 +9,8 @@
 //! `fig-checked` replaces nothing, and holds the [`FixCheck`].
 
 use super::FixCheck;
-use crate::figure::{MAX_STEP, MAX_TITLE_CHARS, decode, encode, parse_number};
-use crate::fragment::{self, LinkEncoding, LinkFragment};
+use crate::link::figure::{MAX_STEP, MAX_TITLE_CHARS, decode, encode, parse_number};
+use crate::link::fragment::{self, LinkEncoding, LinkFragment};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

@@ -4,7 +4,7 @@ use crate::diagram::plan::LoopArrow;
 use crate::scene::geometry::{Point, Rect, unit_direction};
 use crate::scene::shape::{Primitive, arrowhead_shape};
 use crate::scene::styles::shapes::ShapeRole;
-use bivalent_wire::trace::ArrowHead;
+use bivalent_wire::view::trace::ArrowHead;
 
 const LOOP_HEAD_SIZE: f64 = 7.0;
 /// The distance from a line at which a returning arrow ends, which clears an activation bar.

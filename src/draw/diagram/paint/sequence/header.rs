@@ -5,7 +5,7 @@ use crate::diagram::names::{ACTOR_SIZE, NameBox, NameBoxes};
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::shape::{Primitive, Shape, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
-use bivalent_wire::trace::{ParticipantGroup, Tint};
+use bivalent_wire::view::trace::{ParticipantGroup, Tint};
 
 /// The distance between a group and the edge of its rows, or of the picture.
 const GROUP_INSET: f64 = 2.0;

@@ -11,7 +11,7 @@ use crate::diagram::plan::{Mark, PlanMark, PlanText, TextKind};
 use crate::scene::geometry::{Point, Rect, turned_area};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, cross, rounded_box};
 use crate::scene::styles::shapes::{ShapeRole, ShapeTone};
-use bivalent_wire::trace::Tint;
+use bivalent_wire::view::trace::Tint;
 
 const NOTE_TINT: Tint = Tint::Hue(2);
 const CORNER_RADIUS: f64 = 3.0;

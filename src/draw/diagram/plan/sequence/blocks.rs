@@ -2,7 +2,7 @@
 
 use super::{Arranger, GAP, Mark, PlanText, TEXT_WIDTH, TextKind};
 use crate::scene::geometry::{Point, Rect};
-use bivalent_wire::trace::Tint;
+use bivalent_wire::view::trace::Tint;
 
 /// The distance between a block and its content.
 const INDENT: f64 = 5.0;

@@ -12,7 +12,7 @@ use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::diagram::words::{Words, longest_word};
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::text::text_width;
-use bivalent_wire::trace::{ArrowHead, NoteForm, SectionKind, Tint, TraceSection};
+use bivalent_wire::view::trace::{ArrowHead, NoteForm, SectionKind, Tint, TraceSection};
 use bivalent_wire::{EventLabel, EventMessage, EventView, LabelTone, say};
 use blocks::Block;
 use late_arrows::MovableText;

@@ -2,7 +2,7 @@
 
 use super::{Arranger, GAP, LoopArrow, Mark, PlanNode, TEXT_WIDTH, TextKind};
 use crate::scene::geometry::{Point, Rect};
-use bivalent_wire::trace::{ArrowStyle, NoteForm};
+use bivalent_wire::view::trace::{ArrowStyle, NoteForm};
 use std::ops::RangeInclusive;
 
 const MAX_NOTE_WIDTH: f64 = 380.0;

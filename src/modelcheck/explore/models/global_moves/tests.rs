@@ -11,7 +11,7 @@ use bivalent_portfolio::SearchPortfolio;
 use bivalent_portfolio::tuning::RANDOM_BATCH_WORK_BUDGET;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::{Link, OpenRun, open_at_link_step};
-use bivalent_wire::fragment::pack;
+use bivalent_wire::link::fragment::pack;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     Counterexample, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchTarget,

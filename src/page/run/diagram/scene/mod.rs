@@ -19,7 +19,7 @@ use bivalent_draw::{
     DiagramPlan, DragPreview, EventCache, LayoutCache, MovableDelivery, Point, RunExtent, Size,
     Timestamps, draw_diagram,
 };
-use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, DiagramAxis, RunView};
 use std::cell::RefCell;

@@ -11,12 +11,12 @@ use crate::Link;
 use crate::export::Film;
 use crate::what_if::{Effort, FixError, OnProgress, judge, with_what_ifs};
 use bivalent_protocols::python;
-use bivalent_wire::block::BlockError;
-use bivalent_wire::check::{CheckedFigure, TextCheck};
-use bivalent_wire::figure::Figure;
-use bivalent_wire::fragment::unpack;
-use bivalent_wire::what_if::{FixResult, WhatIf};
+use bivalent_wire::link::block::BlockError;
+use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::unpack;
+use bivalent_wire::link::what_if::{FixResult, WhatIf};
 use bivalent_wire::words::Language;
+use bivalent_wire::worker::check::{CheckedFigure, TextCheck};
 use bivalent_wire::{ColourTheme, DiagnosticView};
 
 /// A check that has a stage left.

@@ -6,11 +6,11 @@ use crate::notation::block::imported::FileVerdicts;
 use crate::notation::block::resolver::has_property;
 use crate::what_if::failure;
 use crate::{Link, Session, open_at_link_step};
-use bivalent_wire::block::BlockError;
-use bivalent_wire::check::{CheckResult, TextCheck};
+use bivalent_wire::link::block::BlockError;
+use bivalent_wire::link::what_if::{Alternative, JudgedFix};
 use bivalent_wire::property::{NO_ERRORS, describe_difference};
-use bivalent_wire::what_if::{Alternative, JudgedFix};
 use bivalent_wire::words::{Language, capitalize, join_sentences};
+use bivalent_wire::worker::check::{CheckResult, TextCheck};
 use bivalent_wire::{
     DiagnosticView, PropertyStatus, SearchSummary, StuckCause, VerdictStatus, say,
 };

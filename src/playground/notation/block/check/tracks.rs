@@ -5,10 +5,10 @@ use crate::Document;
 use crate::export::Film;
 use crate::notation::shortened;
 use bivalent_wire::ColourTheme;
-use bivalent_wire::block::KEEP_CAPTIONS;
-use bivalent_wire::check::{CheckedStep, CheckedTrack};
-use bivalent_wire::figure::{Figure, MAX_CAPTION_CHARS};
-use bivalent_wire::fragment::LinkEncoding;
+use bivalent_wire::link::block::KEEP_CAPTIONS;
+use bivalent_wire::link::figure::{Figure, MAX_CAPTION_CHARS};
+use bivalent_wire::link::fragment::LinkEncoding;
+use bivalent_wire::worker::check::{CheckedStep, CheckedTrack};
 use std::ops::Range;
 
 pub fn of_figure(

@@ -4,7 +4,7 @@
 use super::super::colour::split_colour;
 use super::{Arrow, Builder, OpenArrow, one_line, thousandths};
 use bivalent_engine::sim::MessageId;
-use bivalent_wire::trace::{NoteForm, ParticipantGroup, SectionKind, Tint, TraceNote};
+use bivalent_wire::view::trace::{NoteForm, ParticipantGroup, SectionKind, Tint, TraceNote};
 use std::collections::BTreeMap;
 use std::mem::take;
 

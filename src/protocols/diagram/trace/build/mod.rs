@@ -10,7 +10,7 @@ use super::{MAX_STEPS, OTHER_KIND, Trace, TraceError, TraceMessage, TraceStep};
 use bivalent_engine::run::MAX_PROCESSES;
 use bivalent_engine::sim::{Action, MessageId, ProcessId};
 use bivalent_wire::phrase;
-use bivalent_wire::trace::{ArrowStyle, NoteForm, SectionKind, TraceSection};
+use bivalent_wire::view::trace::{ArrowStyle, NoteForm, SectionKind, TraceSection};
 use bivalent_wire::words::Phrase;
 use marks::{Block, Marks};
 use std::collections::BTreeMap;

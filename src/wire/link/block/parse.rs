@@ -5,10 +5,10 @@ use super::{
     ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF, link_in, program_file,
     starts_program, starts_trace,
 };
-use crate::figure::{
+use crate::link::figure::{
     Figure, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_STEP, MAX_TITLE_CHARS, encode, parse_number,
 };
-use crate::what_if::{MAX_WHAT_IFS, WhatIf};
+use crate::link::what_if::{MAX_WHAT_IFS, WhatIf};
 use crate::words::{Language, LocalizedError, Phrase, clip};
 use crate::{phrase, say};
 

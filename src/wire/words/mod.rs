@@ -3,7 +3,9 @@
 //! Each text is written in the module that uses it, in both languages side by side. A missing
 //! translation is a compile error, and nothing is looked up or parsed at run time.
 
-pub use super::clause::{Clause, agreeing, capitalize, spell_count};
+mod clause;
+
+pub use clause::{Clause, agreeing, capitalize, spell_count};
 use serde::{Deserialize, Serialize};
 
 /// A language of the user interface.

@@ -28,8 +28,8 @@ pub use settings::{
 };
 pub use write::{fenced, what_if_lines};
 
-use crate::figure::Figure;
-use crate::fragment::{self, LinkEncoding, LinkFragment};
+use crate::link::figure::Figure;
+use crate::link::fragment::{self, LinkEncoding, LinkFragment};
 use crate::without_question;
 use crate::words::{Language, LocalizedError};
 

@@ -1,8 +1,8 @@
 //! Writes a block.
 
 use super::{AFTER, Block, LISTS, PROGRAM, SEPARATORS, WHAT_IF};
-use crate::figure::{decode, encode};
-use crate::what_if::WhatIf;
+use crate::link::figure::{decode, encode};
+use crate::link::what_if::WhatIf;
 use std::fmt;
 
 /// Puts the text of a block between fences, as Markdown.

@@ -1,6 +1,6 @@
 //! A clause that can still become a sentence, a title or part of either.
 
-use super::words::Language;
+use super::Language;
 use crate::intervention::ProcessId;
 use crate::say;
 use std::fmt;

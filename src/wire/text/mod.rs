@@ -1,5 +1,0 @@
-//! Localized text, and the notations of textbooks.
-
-mod clause;
-pub mod notation;
-pub mod words;
