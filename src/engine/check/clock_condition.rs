@@ -218,8 +218,4 @@ impl<P: LogicalClock> Monitor<P> for ClockCondition {
             self.carried.iter().map(|(name, vector)| (*name, known(vector))).collect();
         digest_of(&(at, carried, self.violation.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

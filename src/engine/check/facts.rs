@@ -41,6 +41,7 @@ pub fn mutual_exclusion_violators(facts: &[bool]) -> ProcessSet {
     if such.len() > 1 { such } else { ProcessSet::default() }
 }
 
+#[derive(Clone)]
 struct Always<P: Process, F> {
     name: &'static str,
     title: Phrase,
@@ -95,10 +96,6 @@ impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> f
     fn fingerprint(&self) -> u128 {
         digest_of(&(&self.facts, self.violation.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(Self { facts: self.facts.clone(), ..*self })
-    }
 }
 
 /// An invariant that keeps state of its own, such as observations from earlier steps or other
@@ -143,6 +140,7 @@ pub fn invariant_monitor<P: Process, I: Invariant<P>>() -> Box<dyn Monitor<P>> {
     })
 }
 
+#[derive(Clone)]
 struct InvariantMonitor<P, I, B> {
     invariant: I,
     violation: Option<B>,
@@ -186,15 +184,10 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Viola
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.invariant.fingerprint(), self.violation.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        let invariant = self.invariant.clone();
-        let violation = self.violation.clone();
-        Box::new(Self { invariant, violation, process: PhantomData })
-    }
 }
 
 /// A liveness property: a predicate must hold at every process that has not crashed permanently.
+#[derive(Clone)]
 pub struct Liveness<P: Process> {
     pub name: &'static str,
     pub title: Phrase,
@@ -219,6 +212,7 @@ pub fn always_eventually_monitor<P: Process>(property: Liveness<P>) -> Box<dyn M
     Box::new(Eventually { property, waiting: ProcessSet::default(), done: None })
 }
 
+#[derive(Clone)]
 struct Eventually<P: Process> {
     property: Liveness<P>,
     waiting: ProcessSet,
@@ -294,10 +288,6 @@ impl<P: Process> Monitor<P> for Eventually<P> {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.waiting, self.done))
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(Self { property: Liveness { ..self.property }, ..*self })
     }
 }
 

@@ -249,8 +249,4 @@ impl<P: Process> Monitor<P> for BoundMonitor {
     fn fingerprint(&self) -> u128 {
         0
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

@@ -188,10 +188,6 @@ impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.history.fingerprint(), self.byzantine, self.byzantine_client))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }
 
 /// Termination: every operation returns. A finite run never violates it.
@@ -367,9 +363,5 @@ impl<P: SharedRegister> Monitor<P> for RegisterTermination {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&self.busy)
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
     }
 }

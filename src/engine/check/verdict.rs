@@ -8,6 +8,7 @@ use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{DiagnosticView, OperationView, TimeSeriesView, VerdictStatus};
 use bivalent_wire::{phrase, say};
+use dyn_clone::DynClone;
 
 /// The status of a property, with the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -136,7 +137,7 @@ pub struct SearchTraits {
 /// It keeps only the state that it needs, which is part of every snapshot. In the model checker,
 /// [`Monitor::fingerprint`] is part of the configuration's fingerprint, so that no violation is lost
 /// where paths merge.
-pub trait Monitor<P: Process>: Send + Sync {
+pub trait Monitor<P: Process>: DynClone + Send + Sync {
     /// The property's name in scripts and JSON.
     fn name(&self) -> &'static str;
 
@@ -298,13 +299,6 @@ pub trait Monitor<P: Process>: Send + Sync {
 
     /// Returns a digest of the monitor's state, as far as that can affect later verdicts.
     fn fingerprint(&self) -> u128;
-
-    /// Clones the monitor for a snapshot.
-    fn clone_box(&self) -> Box<dyn Monitor<P>>;
 }
 
-impl<P: Process> Clone for Box<dyn Monitor<P>> {
-    fn clone(&self) -> Self {
-        self.clone_box()
-    }
-}
+dyn_clone::clone_trait_object!(<P> Monitor<P> where P: Process);

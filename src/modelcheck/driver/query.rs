@@ -153,8 +153,4 @@ impl Monitor<AnyProcess> for OtherDecision {
     fn fingerprint(&self) -> u128 {
         u128::from(self.is_reached)
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<AnyProcess>> {
-        Box::new(self.clone())
-    }
 }

@@ -228,10 +228,6 @@ impl Monitor<AnyProcess> for Decision {
     fn fingerprint(&self) -> u128 {
         u128::from(self.is_reached)
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<AnyProcess>> {
-        Box::new(self.clone())
-    }
 }
 
 /// Returns a copy of `state` without its properties, which only slow down hypothetical moves.

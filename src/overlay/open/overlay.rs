@@ -10,12 +10,13 @@ use bivalent_engine::sim::Time;
 use bivalent_wire::overlays::overlay::{OverlayPropertyStatus, OverlayView, RouteView, TableView};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
+use dyn_clone::DynClone;
 
 /// A position in a node's tables: (table, row, column).
 pub type TableCell = (u32, u32, u32);
 
 /// An overlay as [`Simulation`](super::simulation::Simulation) uses it.
-pub trait Overlay {
+pub trait Overlay: DynClone {
     fn population(&self) -> &Population;
 
     /// The nodes that are up.
@@ -23,8 +24,6 @@ pub trait Overlay {
 
     /// The size of the tables, in bytes.
     fn bytes(&self) -> u64;
-
-    fn clone_box(&self) -> Box<dyn Overlay>;
 
     /// Builds about `budget` more rows of the tables.
     fn build(&mut self, _budget: u64) -> Progress {
@@ -117,11 +116,7 @@ pub trait Overlay {
     fn tables(&self, node: Node, language: Language) -> Vec<TableView>;
 }
 
-impl Clone for Box<dyn Overlay> {
-    fn clone(&self) -> Self {
-        self.clone_box()
-    }
-}
+dyn_clone::clone_trait_object!(Overlay);
 
 /// Returns the live nodes on both sides of each run of at least `width` nodes that are not in `up`.
 pub fn gaps<'a>(

@@ -133,6 +133,7 @@ where
 }
 
 /// Wraps a protocol's typed monitor as a monitor of type-erased runs.
+#[derive(Clone)]
 pub struct ErasedMonitor<P: Process>(pub Box<dyn Monitor<P>>);
 
 impl<P: Process> Monitor<AnyProcess> for ErasedMonitor<P>
@@ -285,9 +286,5 @@ where
 
     fn fingerprint(&self) -> u128 {
         self.0.fingerprint()
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<AnyProcess>> {
-        Box::new(Self(self.0.clone_box()))
     }
 }

@@ -108,10 +108,6 @@ impl Monitor<CommitProcess> for Agreement {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.committed.is_some(), self.aborted.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<CommitProcess>> {
-        Box::new(self.clone())
-    }
 }
 
 /// Unanimity: a process commits only if all voted yes, and aborts only if some process voted no or
@@ -210,10 +206,6 @@ impl Monitor<CommitProcess> for Unanimity {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.yes, self.cause.is_some(), self.violation.is_some()))
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<CommitProcess>> {
-        Box::new(self.clone())
     }
 }
 
@@ -383,10 +375,6 @@ impl Monitor<CommitProcess> for Assumptions {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&self.heuristic)
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<CommitProcess>> {
-        Box::new(self.clone())
     }
 }
 

@@ -149,8 +149,4 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.gst_round, self.missed))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<DlsProcess>> {
-        Box::new(self.clone())
-    }
 }

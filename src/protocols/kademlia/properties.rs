@@ -328,10 +328,6 @@ impl Monitor<Process> for Retrievability {
         let keys: Vec<_> = self.puts.iter().map(|put| (put.key, put.may_be_in_transit)).collect();
         digest_of(&(keys, &self.gets, &self.stored, self.byzantine, self.violation.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<Process>> {
-        Box::new(self.clone())
-    }
 }
 
 /// Monitors that a contact that is up is removed only after a request to it has timed out.
@@ -404,10 +400,6 @@ impl Monitor<Process> for LiveContacts {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.live, self.violation.is_some()))
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<Process>> {
-        Box::new(self.clone())
     }
 }
 
@@ -535,9 +527,5 @@ impl Monitor<Process> for Assumptions {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.changed, self.hold()))
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<Process>> {
-        Box::new(self.clone())
     }
 }

@@ -284,8 +284,4 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
         let failure = self.failure.is_some();
         digest_of(&(&self.right, self.fault.is_some(), self.error.is_some(), failure))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

@@ -190,8 +190,4 @@ impl Monitor<PbftProcess> for Totality {
     fn fingerprint(&self) -> u128 {
         self.executions.fingerprint()
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<PbftProcess>> {
-        Box::new(self.clone())
-    }
 }

@@ -213,8 +213,4 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Delivery<P> {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.members, &self.lookups, self.violation.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<PeerProcess<P>>> {
-        Box::new(self.clone())
-    }
 }

@@ -617,8 +617,4 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.facts.as_ref().map(|facts| &facts.nodes), self.violation.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<PeerProcess<P>>> {
-        Box::new(self.clone())
-    }
 }

@@ -371,10 +371,6 @@ impl Monitor<Node> for BoundedSkew {
     fn fingerprint(&self) -> u128 {
         digest_of(&self.violation.is_some())
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<Node>> {
-        Box::new(self.clone())
-    }
 }
 
 /// Checks that no clock is ever set back, which would give later events earlier times.

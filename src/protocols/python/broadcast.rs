@@ -294,10 +294,6 @@ impl Monitor<ScriptProcess> for Broadcast {
         digest_of(&(&self.records, self.crashed, self.byzantine, self.violation.is_some()))
             ^ u128::from(self.is_full)
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {
-        Box::new(self.clone())
-    }
 }
 
 /// Total order: the sequences of messages that the processes deliver are prefixes of one another.
@@ -371,9 +367,5 @@ impl Monitor<ScriptProcess> for TotalOrder {
 
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.order.fingerprint(), &self.counts))
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {
-        Box::new(self.clone())
     }
 }

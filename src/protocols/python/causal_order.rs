@@ -153,8 +153,4 @@ impl Monitor<ScriptProcess> for CausalOrder {
         digest_of(&(&self.records, self.byzantine, self.violation.is_some()))
             ^ u128::from(self.is_full)
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {
-        Box::new(self.clone())
-    }
 }

@@ -335,8 +335,4 @@ impl Monitor<ScriptProcess> for Decisions {
     fn fingerprint(&self) -> u128 {
         digest_of(&(&self.processes, self.violation.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {
-        Box::new(self.clone())
-    }
 }

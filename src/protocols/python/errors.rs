@@ -168,8 +168,4 @@ impl Monitor<ScriptProcess> for NoErrors {
     fn fingerprint(&self) -> u128 {
         u128::from(self.failure.is_some())
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {
-        Box::new(self.clone())
-    }
 }

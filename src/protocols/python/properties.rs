@@ -384,8 +384,4 @@ impl Monitor<ScriptProcess> for UserProperty {
             digest_of(&(state, self.unhandled, self.owed))
         }
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {
-        Box::new(self.clone())
-    }
 }

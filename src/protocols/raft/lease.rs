@@ -106,8 +106,4 @@ impl Monitor<Server> for LeaseAssumptions {
     fn fingerprint(&self) -> u128 {
         digest_of(&self.violation.is_some())
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<Server>> {
-        Box::new(self.clone())
-    }
 }

@@ -364,10 +364,6 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement<P::Entry> {
             &self.last_applied,
         ))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }
 
 /// The integrity invariant: each operation takes effect at most once, and only if a client

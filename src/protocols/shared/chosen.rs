@@ -258,8 +258,4 @@ impl<P: Acceptor> Monitor<P> for OneValueChosen<P> {
             self.chosen.values().map(|((slot, value, _), _)| (slot, value)).collect();
         digest_of(&(open, chosen, self.conflict.is_some(), &self.settled))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

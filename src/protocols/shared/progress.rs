@@ -230,8 +230,4 @@ impl<P: LogReplica> Monitor<P> for Progress {
     fn fingerprint(&self) -> u128 {
         digest_of(&self.servers)
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

@@ -113,10 +113,6 @@ impl Monitor<Replica> for Progress {
     fn fingerprint(&self) -> u128 {
         digest_of(&self.replicas)
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<Replica>> {
-        Box::new(self.clone())
-    }
 }
 
 /// Returns the timestamp of the last command that any replica knows of.

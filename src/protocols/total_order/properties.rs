@@ -125,8 +125,4 @@ impl Monitor<Replica> for ExternalOrder {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.last.map(|(stamp, _)| stamp), self.anomaly.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<Replica>> {
-        Box::new(self.clone())
-    }
 }

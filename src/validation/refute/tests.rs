@@ -99,6 +99,7 @@ fn links_reported_as_timely_must_deliver() {
 }
 
 /// A monitor that says *pending* where the wrapped one says *impossible*.
+#[derive(Clone)]
 struct Optimistic(Box<dyn Monitor<AnyProcess>>);
 
 impl Monitor<AnyProcess> for Optimistic {
@@ -131,10 +132,6 @@ impl Monitor<AnyProcess> for Optimistic {
 
     fn fingerprint(&self) -> u128 {
         self.0.fingerprint()
-    }
-
-    fn clone_box(&self) -> Box<dyn Monitor<AnyProcess>> {
-        Box::new(Self(self.0.clone_box()))
     }
 }
 

@@ -211,8 +211,4 @@ impl<P: Consensus> Monitor<P> for Agreement {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.first.map(|d| d.value), self.other.map(|d| d.value)))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

@@ -81,8 +81,4 @@ impl<P: Consensus> Monitor<P> for Integrity {
             self.decided.iter().map(|(p, d)| (*p, d.value)).collect();
         digest_of(&(decided, self.twice.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

@@ -392,8 +392,4 @@ impl<P: Consensus> Monitor<P> for Termination {
         let decided: Vec<&ProcessId> = self.decided.keys().collect();
         digest_of(&(decided, self.undecided))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

@@ -113,8 +113,4 @@ impl<P: Consensus> Monitor<P> for Validity {
         let proposed: Vec<&Value> = self.proposed.keys().collect();
         digest_of(&(proposed, self.invented.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

@@ -106,10 +106,6 @@ impl Overlay for OneHopOverlay {
         self.system.table_bytes()
     }
 
-    fn clone_box(&self) -> Box<dyn Overlay> {
-        Box::new(self.clone())
-    }
-
     fn reset_measurements(&mut self) {
         self.system.reset_statistics();
         self.since = (self.system.history().len(), self.system.now());

@@ -216,10 +216,6 @@ impl<P: DhtView> Overlay for DhtOverlay<P> {
         self.dht.bytes()
     }
 
-    fn clone_box(&self) -> Box<dyn Overlay> {
-        Box::new(self.clone())
-    }
-
     fn build(&mut self, budget: u64) -> Progress {
         self.dht.build(budget)
     }

@@ -116,8 +116,4 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.commits.fingerprint(), self.executions.fingerprint()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

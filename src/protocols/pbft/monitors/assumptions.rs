@@ -338,10 +338,6 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.byzantine, self.lost_storage))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }
 
 /// Describes which links are timely, while no assumption is violated.

@@ -100,8 +100,4 @@ impl<P: Replication, R: EventRule> Monitor<P> for RuleMonitor<R> {
     fn fingerprint(&self) -> u128 {
         digest_of(&(&self.rule, self.faulty, self.first.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

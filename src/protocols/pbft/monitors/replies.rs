@@ -247,8 +247,4 @@ impl<P: Replication> Monitor<P> for ReplyConsistency {
             self.wrong.is_some(),
         ))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

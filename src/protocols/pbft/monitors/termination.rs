@@ -194,8 +194,4 @@ impl<P: Replication> Monitor<P> for RequestTermination {
         let issued: Vec<&RequestId> = self.issued.keys().collect();
         digest_of(&(issued, self.faulty))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

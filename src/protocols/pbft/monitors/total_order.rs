@@ -114,8 +114,4 @@ impl<P: Replication> Monitor<P> for TotalOrder {
     fn fingerprint(&self) -> u128 {
         digest_of(&(self.states.fingerprint(), &self.last, self.out_of_order.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(self.clone())
-    }
 }

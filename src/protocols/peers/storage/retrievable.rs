@@ -188,8 +188,4 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Retrievable {
     fn fingerprint(&self) -> u128 {
         digest_of(&(&self.values, self.violation.is_some()))
     }
-
-    fn clone_box(&self) -> Box<dyn Monitor<PeerProcess<P>>> {
-        Box::new(self.clone())
-    }
 }
