@@ -24,7 +24,7 @@ pub fn run_adversary(arguments: &Arguments, language: Language) -> CommandResult
     let mut run = open_at_link_step(Link::read(&arguments.link)?)?;
     let result =
         play_adversary(&run, arguments.stages, language).map_err(|why| why.say(language))?;
-    let AdversaryResult { stages, steps, longest_wait, told: description, way: trace } = result;
+    let AdversaryResult { stages, steps, longest_wait, description, trace } = result;
     if !trace.is_empty() {
         run.act(&trace)?;
     }

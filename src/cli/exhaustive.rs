@@ -76,7 +76,7 @@ pub fn search(
     };
     display.spinner.finish_and_clear();
     let result = *result?;
-    let has_counterexample = result.status.way.is_some() && !result.status.is_stuck;
+    let has_counterexample = result.status.trace.is_some() && !result.status.is_stuck;
     let is_as_asked = options.strategy.is_none_or(|it| it.reductions == result.reductions);
     if !is_as_asked && !has_counterexample {
         print_notice(&say!(
@@ -102,7 +102,7 @@ fn abandoned(
     language: Language,
 ) -> ParallelResult {
     let count = group_digits(states);
-    let told = Some(say!(
+    let description = Some(say!(
         language,
         "Interrupted after {count} states. The search was not exhaustive.",
         "检查 {count} 个状态后被中断。搜索没有穷尽所有状态。"
@@ -111,7 +111,7 @@ fn abandoned(
         status: ExplorationStatus {
             configurations: states,
             steps: depth,
-            told,
+            description,
             ..Default::default()
         },
         distinct_states: 0,

@@ -15,7 +15,8 @@ pub struct FixVerdict {
     pub line: usize,
     pub status: VerdictStatus,
     /// The result, with the assumptions of a tick or the reason for a question mark.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
     /// The run that the fix's figure plays.
     pub link: Option<String>,
 }
@@ -34,13 +35,13 @@ impl FixVerdict {
                 VerdictStatus::Violated => fix.broken.as_str(),
                 _ => fix.text.as_str(),
             };
-            let told = join_sentences(&[&fix.headline, detail, &fix.difference], language);
+            let description = join_sentences(&[&fix.headline, detail, &fix.difference], language);
             Self {
                 line: offset + lines.line_of(|key| key == label),
                 link: link_of(&label),
                 label,
                 status: fix.status,
-                told,
+                description,
             }
         };
         fix_verdicts(link, language).into_iter().map(verdict).collect()
@@ -48,13 +49,14 @@ impl FixVerdict {
 
     /// Formats the verdict as a line about the file `name`.
     pub fn format(&self, name: &str, language: Language) -> String {
-        let Self { label, line, status, told, .. } = self;
+        let Self { label, line, status, description, .. } = self;
         let mark = match status {
             VerdictStatus::Holds => '✓',
             VerdictStatus::Violated => '✗',
             _ => '?',
         };
-        let verdict = say!(language, "{mark} {label}: {told}", "{mark} {label}：{told}");
+        let verdict =
+            say!(language, "{mark} {label}: {description}", "{mark} {label}：{description}");
         super::text::replace_controls(&format!("{name}:{line}: {verdict}")) + "\n"
     }
 }

@@ -55,8 +55,8 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
         }
     }
     let entry = |[english, _]: &[ParsedLesson; 2]| {
-        let Lesson { id, title, beats, minutes, .. } = &english.lesson;
-        format!("{id}: {title}, {} beats, {minutes} minutes\n", beats.len())
+        let Lesson { id, title, sections, minutes, .. } = &english.lesson;
+        format!("{id}: {title}, {} beats, {minutes} minutes\n", sections.len())
     };
     Ok(Report { text: lessons.iter().map(entry).collect(), ..Report::default() })
 }

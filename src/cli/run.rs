@@ -147,7 +147,7 @@ fn step_notice(view: &RunView, to: u32, asked: bool, language: Language) -> Opti
 }
 
 fn summary(view: &RunView, language: Language) -> String {
-    let RunView { title, protocol, link, step, digest, happened, under_way, .. } = view;
+    let RunView { title, protocol, link, step, digest, happened, in_flight, .. } = view;
     let now = text::format_milliseconds(view.now);
     let rules = view.broken_rules.iter().map(|rule| format!("{}\n", rule.title));
     let rules: String = rules.collect();
@@ -158,15 +158,15 @@ fn summary(view: &RunView, language: Language) -> String {
     );
     text.extend(view.conclusion.iter().chain(&view.outcome).map(|it| format_outcome(it, language)));
     let properties: Vec<Vec<String>> =
-        view.lanes.iter().map(|it| property_row(it, language)).collect();
+        view.properties.iter().map(|it| property_row(it, language)).collect();
     text += &format!("\n{}", text::align_columns(0, &properties));
     text += &super::cause::format(view.script.failure().filter(|it| it.step <= *step), language);
     let processes: Vec<Vec<String>> =
         view.processes.iter().map(|it| process_row(it, view, language)).collect();
     text += &format!("\n{}", text::align_columns(0, &processes));
-    text += &say!(language, "messages in flight: {under_way}\n", "在途消息：{under_way}\n");
+    text += &say!(language, "messages in flight: {in_flight}\n", "在途消息：{in_flight}\n");
     // The summary is printed if it answers questions, such as which log entries can be lost.
-    let sections = view.account.iter().flat_map(|account| &account.parts);
+    let sections = view.summary.iter().flat_map(|summary| &summary.parts);
     text.extend(sections.filter(|it| it.answer.is_some()).map(format_chapter));
     for warning in &view.warnings {
         text += &say!(language, "\nWarning: {warning}\n", "\n警告：{warning}\n");

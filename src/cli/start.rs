@@ -26,8 +26,8 @@ impl SearchStart {
         let start = Self { link: Link::read(link)?, property: None };
         let Some(text) = property else { return Ok(start) };
         let normalize = |text: &str| text.trim().to_lowercase().replace([' ', '_'], "-");
-        let (wanted, lanes) = (normalize(text), start.open()?.view(language).lanes);
-        let all = || (0..).zip(&lanes).filter(|(_, it)| !is_assumption(&it.name));
+        let (wanted, properties) = (normalize(text), start.open()?.view(language).properties);
+        let all = || (0..).zip(&properties).filter(|(_, it)| !is_assumption(&it.name));
         let is_liveness = |name: &str| LIVENESS_NAMES.contains(&name);
         let found = (all().find(|(_, it)| normalize(&it.name) == wanted))
             .or_else(|| all().find(|(_, it)| normalize(&it.title) == wanted))

@@ -53,14 +53,14 @@ pub fn finish_simulation(overlay: &mut OverlaySession, language: Language) {
 }
 
 fn format_history(view: &HistoryView, language: Language) -> String {
-    let HistoryView { title, about, link, operations, lanes: properties, weaker, .. } = view;
+    let HistoryView { title, about, link, operations, properties, weaker, .. } = view;
     let operation = |one: &OperationView| {
         let end = one.end.map_or_else(|| "?".to_owned(), |end| end.to_string());
-        vec![format!("{}-{end}", one.start), one.told.clone()]
+        vec![format!("{}-{end}", one.start), one.description.clone()]
     };
     let property = |property: &ConsistencyVerdictView| {
         let status = property.status.title().say(language).to_owned();
-        let told = |it: &u32| operations.get(*it as usize).map(|one| one.told.as_str());
+        let told = |it: &u32| operations.get(*it as usize).map(|one| one.description.as_str());
         let order: Vec<&str> = property.order.iter().filter_map(told).collect();
         let why = &property.why;
         let why = match order.join(" → ") {
@@ -91,7 +91,7 @@ fn format_overlay(view: &OverlayView, names: NodeNames<'_>, language: Language) 
         let status = property.status.title().say(language).to_owned();
         vec![property.title.clone(), status, property.why.clone()]
     };
-    text += &text::align_columns(0, &view.lanes.iter().map(property).collect::<Vec<_>>());
+    text += &text::align_columns(0, &view.properties.iter().map(property).collect::<Vec<_>>());
     if let Some(route) = view.ended() {
         text += &format_route(route, names, language);
     }

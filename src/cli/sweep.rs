@@ -40,7 +40,8 @@ pub struct Arguments {
 struct Violation {
     seed: u64,
     step: u32,
-    lane: String,
+    #[serde(rename = "lane")]
+    property: String,
 }
 
 /// The number of runs that ended with each verdict on one property.
@@ -70,7 +71,8 @@ struct SweepTotals {
     /// The number of runs that had no events left before they reached the step or memory limit.
     ended: u64,
     tally: BTreeMap<String, u64>,
-    lanes: Vec<VerdictCounts>,
+    #[serde(rename = "lanes")]
+    properties: Vec<VerdictCounts>,
     /// The violation with the smallest seed.
     violation: Option<Violation>,
 }
@@ -81,10 +83,10 @@ impl SweepTotals {
         self.steps += other.steps;
         self.ended += other.ended;
         add(&mut self.tally, other.tally);
-        for property in other.lanes {
-            match self.lanes.iter_mut().find(|known| known.name == property.name) {
+        for property in other.properties {
+            match self.properties.iter_mut().find(|known| known.name == property.name) {
                 Some(known) => add(&mut known.verdicts, property.verdicts),
-                None => self.lanes.push(property),
+                None => self.properties.push(property),
             }
         }
         let violations = self.violation.into_iter().chain(other.violation);
@@ -172,11 +174,11 @@ fn run_one(link: Link, steps: u32, language: Language) -> Result<SweepTotals, Op
         steps: taken.into(),
         ended: (taken < steps && session.memory_limit_warning(language).is_none()).into(),
         tally: session.event_counts().into_iter().map(|(name, n)| (name.to_owned(), n)).collect(),
-        lanes: properties.collect(),
+        properties: properties.collect(),
         violation: violation.map(|(property, step)| Violation {
             seed,
             step,
-            lane: property.to_owned(),
+            property: property.to_owned(),
         }),
     })
 }
@@ -189,7 +191,7 @@ fn replay(link: &Link, violation: &Violation, language: Language) -> Result<RunV
 }
 
 fn property<'a>(view: &'a RunView, name: &str) -> Option<&'a PropertyStatus> {
-    view.lanes.iter().find(|property| property.name == name)
+    view.properties.iter().find(|property| property.name == name)
 }
 
 fn title<'a>(view: &'a RunView, name: &'a str) -> &'a str {
@@ -218,7 +220,7 @@ impl SweepResult {
         found: Option<&(&Violation, RunView)>,
     ) -> serde_json::Result<serde_json::Value> {
         let mut whole = serde_json::to_value(self)?;
-        if let Some((Violation { lane: property, .. }, view)) = found {
+        if let Some((Violation { property, .. }, view)) = found {
             whole["violation"]["why"] = json!(why(view, property));
             whole["violation"]["link"] = json!(view.link);
         }
@@ -251,7 +253,7 @@ fn counts(totals: &SweepTotals, sample: &RunView, language: Language) -> String 
             .map(|(status, n)| format!("{} {}", status.title().say(language), group_digits(*n)));
         [title(sample, name).to_owned()].into_iter().chain(counts).collect()
     };
-    let properties: Vec<Vec<String>> = totals.lanes.iter().map(property).collect();
+    let properties: Vec<Vec<String>> = totals.properties.iter().map(property).collect();
     format!("{}\n{}\n", text::align_columns(0, &tally), text::align_columns(0, &properties))
 }
 
@@ -261,7 +263,7 @@ fn conclusion(
     language: Language,
 ) -> String {
     let runs = group_digits(totals.runs);
-    let Some((Violation { seed, step, lane: property }, view)) = found else {
+    let Some((Violation { seed, step, property }, view)) = found else {
         return say!(
             language,
             "No property was violated in these {runs} runs.\n",

@@ -163,7 +163,7 @@ pub fn format_step_number(language: Language, step: u32) -> String {
 
 /// Returns a notice if some in-flight messages are not shown.
 pub fn omitted_messages_notice(language: Language, view: &RunView) -> Option<String> {
-    let all = view.under_way;
+    let all = view.in_flight;
     let shown = view.messages.len();
     (view.unlisted() > 0).then(|| {
         say!(

@@ -362,24 +362,24 @@ impl Session {
     /// Runs one batch of a counterexample search, with the strategy and limits given in `round`.
     pub fn search(
         &self,
-        sought: SearchTarget,
+        target: SearchTarget,
         round: SearchRound,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        self.search_with_memory(sought, round, Limits::ROUND.bytes, language)
+        self.search_with_memory(target, round, Limits::ROUND.bytes, language)
     }
 
     /// Like [`Self::search`], but a program's proof may use `bytes` of memory.
     pub fn search_with_memory(
         &self,
-        sought: SearchTarget,
+        target: SearchTarget,
         round: SearchRound,
         bytes: u64,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
         let mut proof = self.proof.lock().unwrap_or_else(PoisonError::into_inner);
         let driver = self.driver().with_limits(Limits { bytes, ..Limits::ROUND });
-        driver.run_search_round(&mut proof, sought, round, language)
+        driver.run_search_round(&mut proof, target, round, language)
     }
 
     /// Returns the graph of configurations at the current step, after visiting about `more` further

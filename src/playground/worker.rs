@@ -175,9 +175,9 @@ impl Worker {
                 self.edit_trace(&source)
             }
             Command::Program { source } => {
-                let mistakes = compile_errors(&source, language);
-                if !mistakes.is_empty() {
-                    return Ok(Answer::Diagnostics(mistakes));
+                let diagnostics = compile_errors(&source, language);
+                if !diagnostics.is_empty() {
+                    return Ok(Answer::Diagnostics(diagnostics));
                 }
                 self.try_update(|run| run.set_source_code(&source))
             }
@@ -203,8 +203,8 @@ impl Worker {
             Command::Refine { finding } => {
                 self.query(|run| Answer::Refined(Box::new(run.driver().refine(*finding, language))))
             }
-            Command::Search { sought, round } => {
-                let searched = self.run()?.search(sought, round, language);
+            Command::Search { target, round } => {
+                let searched = self.run()?.search(target, round, language);
                 let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
                 searched.map_err(|why| why.say(language).to_owned())
             }

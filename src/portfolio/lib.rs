@@ -494,7 +494,7 @@ impl SearchPortfolio {
     /// Returns the user actions that lead to a state without possible progress, if one was found.
     pub fn stuck_trace(&self) -> Option<&str> {
         let stall = self.simulated().and_then(|it| it.stall.as_ref());
-        stall.map(|it| &*it.way).or(self.stuck().map(|stuck| stuck.trace.as_str()))
+        stall.map(|it| &*it.trace).or(self.stuck().map(|stuck| stuck.trace.as_str()))
     }
 }
 
@@ -516,17 +516,17 @@ mod tests {
             let nth = at.pop()?;
             let steps = if nth.is_multiple_of(7) { 20 } else { 30 };
             let finding =
-                Counterexample { told: nth.to_string(), steps, ..Counterexample::default() };
+                Counterexample { description: nth.to_string(), steps, ..Counterexample::default() };
             let finding = Some(finding).filter(|_| finds(nth));
             search.record_result(nth, RoundResult { finding, ..RoundResult::default() });
         }
-        search.counterexample().map(|finding| finding.told.clone())
+        search.counterexample().map(|finding| finding.description.clone())
     }
 
     #[test]
     fn suggested_line_joins_or_replaces_the_declarations() {
         let add = |source| {
-            SuggestedAssumption { told: String::new(), line: "links: assume = 1".into() }
+            SuggestedAssumption { description: String::new(), line: "links: assume = 1".into() }
                 .add_to(source)
         };
         assert_eq!(add("# Title\nx = 0"), "# Title\nlinks: assume = 1\nx = 0\n");

@@ -175,7 +175,10 @@ impl SearchPortfolio {
         let others = describe_unchecked_properties(&self.scope, language);
         let is_complete =
             is_complete && self.table(language).is_none_or(|it| !it.has(PropertyResult::NotProved));
-        SearchBounds { told: join_sentences(&[&result, &notes, &others], language), is_complete }
+        SearchBounds {
+            description: join_sentences(&[&result, &notes, &others], language),
+            is_complete,
+        }
     }
 
     /// Returns a sentence saying that the search stopped early and is no proof; empty if it was

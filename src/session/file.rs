@@ -137,7 +137,7 @@ pub fn export_run_json(
 ) -> String {
     let view = session.view(language);
     let events = recent_events(session, MAX_EVENTS, language);
-    let RunView { title, about, broken_rules, link, step, now, digest, lanes, .. } = &view;
+    let RunView { title, about, broken_rules, link, step, now, digest, properties, .. } = &view;
     let title = session.scenario().figure.title.as_ref().unwrap_or(title);
     let stored = to_scenario_json(&session.link());
     let line = |name: &str, value: &dyn Fn() -> String| format!("  \"{name}\": {}", value());
@@ -154,7 +154,7 @@ pub fn export_run_json(
         line("step", &|| step.to_string()),
         line("time", &|| now.to_string()),
         line("digest", &|| to_json(digest)),
-        line("verdicts", &|| list(lanes.iter().map(to_json::<PropertyStatus>))),
+        line("verdicts", &|| list(properties.iter().map(to_json::<PropertyStatus>))),
         line("events", &|| {
             list(events.iter().map(|event| to_json(&EventJson { event, vector: vector(event) })))
         }),

@@ -99,7 +99,7 @@ impl OpenRun {
     ) -> Option<(LookupTrace, Option<u32>)> {
         let (protocol, run) = (self.protocol(), self.tree.current_run());
         let KeyRequest { step: start, origin, key, .. } = request;
-        let (log, sought) = (run.log(), space.key_ref(key));
+        let (log, target) = (run.log(), space.key_ref(key));
         let mut lookup = LookupTrace { key, origin: origin.0, ..LookupTrace::default() };
         for step in start..=self.current_step() {
             let effects = log.effects(step);
@@ -120,7 +120,7 @@ impl OpenRun {
                 };
                 // An earlier lookup of the same key can end at a node that this one has not reached.
                 let is_reached = *p == origin || lookup.hops.iter().any(|hop| hop.1 == p.0);
-                (is_reached && it.key == sought && it.origin.unwrap_or(*p) == origin).then_some(it)
+                (is_reached && it.key == target && it.origin.unwrap_or(*p) == origin).then_some(it)
             });
             let Some(LookupResult { found, is_replica, is_absent, .. }) = result else { continue };
 

@@ -13,12 +13,12 @@ pub fn fair_rounds(processes: u32, events: &[EventView]) -> u32 {
     let mut rounds = 0;
     for event in events.iter().take_while(|event| event.decided.is_none()) {
         if event.kind == EventKind::Deliver
-            && let Some(passage) = &event.received
+            && let Some(message) = &event.received
         {
-            in_transit.remove(&passage.id);
-            awaited.remove(&passage.id);
+            in_transit.remove(&message.id);
+            awaited.remove(&message.id);
         }
-        in_transit.extend(event.sends.iter().map(|passage| &passage.id));
+        in_transit.extend(event.sends.iter().map(|message| &message.id));
         if matches!(event.kind, EventKind::Deliver | EventKind::Timer | EventKind::Choose) {
             event.process.map(|process| idle.remove(&process));
         }

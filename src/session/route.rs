@@ -90,7 +90,7 @@ impl OpenRun {
         request: KeyRequest,
     ) -> Vec<(u32, (ProcessId, ProcessId))> {
         let (protocol, log) = (self.protocol(), self.tree.current_run().log());
-        let sought = space.key_ref(request.key);
+        let target = space.key_ref(request.key);
         let mut sent: Vec<(u32, (ProcessId, ProcessId))> = Vec::new();
         for step in request.step..=self.current_step() {
             for effect in log.effects(step) {
@@ -107,7 +107,7 @@ impl OpenRun {
                     }
                     LoggedEffect::Output(p, output) => {
                         if let Some(OverlayEvent::Finished(it)) = protocol.overlay_event(output)
-                            && (it.key, it.origin.unwrap_or(*p)) == (sought, request.origin)
+                            && (it.key, it.origin.unwrap_or(*p)) == (target, request.origin)
                             && (*p == request.origin || sent.iter().any(|(_, ends)| ends.1 == *p))
                         {
                             return sent;

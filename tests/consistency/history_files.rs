@@ -28,7 +28,7 @@ fn why(text: &str) -> String {
     else {
         panic!("not opened as a history: {text}")
     };
-    assert_eq!(lab.lanes[0].why, why);
+    assert_eq!(lab.properties[0].why, why);
     why
 }
 

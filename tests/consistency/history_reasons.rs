@@ -12,8 +12,8 @@ fn view(mut document: Document, language: Language) -> HistoryView {
 
 fn verdict(operations: &str, model: &str, language: Language) -> ConsistencyVerdictView {
     let document = Document::open(&format!("#v1/history?ops={operations}")).expect("a valid link");
-    let HistoryView { lanes, weaker, .. } = view(document, language);
-    lanes.into_iter().chain(weaker).find(|it| it.name == model).expect("a model's name")
+    let HistoryView { properties, weaker, .. } = view(document, language);
+    properties.into_iter().chain(weaker).find(|it| it.name == model).expect("a model's name")
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn pbft_reason_names_no_operation_that_pbft_lacks() {
     let mut run = open("#v1/pbft?n=5&do=1:turn.0-1-2-3.reply").expect("a valid link");
     run.seek(100);
     let reasons = |language| {
-        let properties = run.view(language).lanes.into_iter();
+        let properties = run.view(language).properties.into_iter();
         properties.map(|it| it.why).collect::<String>()
     };
     let [english, chinese] = [Language::English, Language::Chinese].map(reasons);

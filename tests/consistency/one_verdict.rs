@@ -50,7 +50,7 @@ fn open(link: &str) -> HistoryView {
 }
 
 fn statuses(view: &HistoryView) -> Vec<VerdictStatus> {
-    view.lanes.iter().chain(&view.weaker).map(|verdict| verdict.status).collect()
+    view.properties.iter().chain(&view.weaker).map(|verdict| verdict.status).collect()
 }
 
 /// Returns the name of each operation's client.
@@ -111,7 +111,7 @@ fn assert_one_verdict(text: &str) {
     let expected: Vec<VerdictStatus> = verdicts(text).iter().map(|it| it.status).collect();
     let mut document = Document::import(text).expect(text);
     let opened = view(&mut document);
-    assert!(expected.starts_with(&statuses(&opened)) && opened.lanes.len() == 2, "{text}");
+    assert!(expected.starts_with(&statuses(&opened)) && opened.properties.len() == 2, "{text}");
 
     let editor = check(text);
     assert_eq!(editor.converted.is_none(), opened.is_excerpt, "{text}");
@@ -126,7 +126,11 @@ fn assert_one_verdict(text: &str) {
         let reopened = open(&link);
         assert_eq!(reopened.is_excerpt, opened.is_excerpt, "{link}");
         assert_eq!(reopened.title.contains("excerpt"), opened.is_excerpt, "{link}");
-        assert_eq!((reopened.lanes.len(), clients(&reopened)), (2, clients(&opened)), "{link}");
+        assert_eq!(
+            (reopened.properties.len(), clients(&reopened)),
+            (2, clients(&opened)),
+            "{link}"
+        );
         for (status, expected) in statuses(&reopened).into_iter().zip(&expected) {
             assert!(
                 status == *expected || opened.is_excerpt && status == Unknown,
@@ -178,7 +182,11 @@ fn excerpt_keeps_its_violation_and_stays_an_excerpt_until_it_is_edited() {
     let link = file.save();
     let shared = open(&link);
     assert_eq!(statuses(&shared)[..2], [Violated, Unknown]);
-    assert!(shared.lanes[0].why.starts_with("client 3 read 39"), "{}", shared.lanes[0].why);
+    assert!(
+        shared.properties[0].why.starts_with("client 3 read 39"),
+        "{}",
+        shared.properties[0].why
+    );
     assert_eq!(file.history().map(|it| it.len()), Some(81));
 
     for document in [&mut file, &mut Document::open(&link).expect("a link")] {
@@ -395,7 +403,7 @@ fn values_that_differ_never_look_alike() {
 
                 let opened = view(&mut Document::import(&text).expect("a history"));
                 for shown in [open(&opened.link), opened] {
-                    let [one, other] = [0, 1].map(|at| &shown.operations[at].told);
+                    let [one, other] = [0, 1].map(|at| &shown.operations[at].description);
                     assert!(one != other && !one.contains(char::is_control), "{one}");
                 }
                 assert_eq!(
@@ -417,7 +425,7 @@ fn linearizable_history_needs_no_second_search() {
 
     // Equal timestamps do not order a client's operations in real time, but its program does.
     let simultaneous = open("#v1/history?ops=0.w1.5-5;0.r0.5-5");
-    assert_eq!(simultaneous.lanes[1].status, Violated);
+    assert_eq!(simultaneous.properties[1].status, Violated);
 }
 
 #[test]

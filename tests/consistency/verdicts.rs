@@ -81,7 +81,7 @@ fn common_files_get_the_same_verdict_in_the_command_and_the_page() {
             else {
                 panic!("{name} is no history")
             };
-            assert_eq!(view.lanes[0].why, message, "{name}");
+            assert_eq!(view.properties[0].why, message, "{name}");
         }
     }
 }
@@ -119,7 +119,7 @@ fn exported_history_has_the_verdicts_of_its_run() {
         }
         let text = bivalent::history::lab::to_recorded_history(history).edn();
         let record = read(&text, None).unwrap_or_else(|error| panic!("{}: {error}", scenario.link));
-        for property in run.view(Language::English).lanes {
+        for property in run.view(Language::English).properties {
             let judged = match property.name.as_str() {
                 "linearizable" => record.linearizable(DEFAULT_LIMIT),
                 "sequential" => record.sequential(DEFAULT_LIMIT),
@@ -339,7 +339,7 @@ fn lock_and_queue_violations_get_short_explanations() {
         let Answer::History(lab) = opened.expect("it opens").view(Language::English) else {
             panic!("{link}")
         };
-        assert!(lab.lanes[0].why.contains(message), "{link}: {}", lab.lanes[0].why);
+        assert!(lab.properties[0].why.contains(message), "{link}: {}", lab.properties[0].why);
     }
 }
 
@@ -362,7 +362,7 @@ fn lost_append_is_named_in_the_explanation() {
 #[test]
 fn stale_reads_are_explained() {
     let why = |link: &str| match Document::open(link).expect("it opens").view(Language::English) {
-        Answer::History(lab) => lab.lanes[0].why.clone(),
+        Answer::History(lab) => lab.properties[0].why.clone(),
         other => panic!("{other:?}"),
     };
     let late = "#v1/history?ops=0.w1.0-10;1.r0.15-25";
@@ -388,7 +388,7 @@ fn external_recorded_histories_open_in_the_editor_with_their_verdicts() {
         };
         let status =
             if columns[2] == "yes" { VerdictStatus::Holds } else { VerdictStatus::Violated };
-        assert_eq!(view.lanes[0].status, status, "{}: {}", columns[0], view.link);
+        assert_eq!(view.properties[0].status, status, "{}: {}", columns[0], view.link);
     }
 }
 
@@ -459,14 +459,14 @@ fn run_history_has_the_same_verdict_in_the_editor() {
     for scenario in gallery(Language::English).protocols.iter().flat_map(|one| &one.scenarios) {
         let mut run = open(&scenario.link).expect("a built-in scenario opens");
         run.seek(scenario.until);
-        for property in run.view(Language::English).lanes {
+        for property in run.view(Language::English).properties {
             let Some(history) = property.history else { continue };
             let Answer::History(lab) =
                 Document::open(&history).expect("it opens").view(Language::English)
             else {
                 panic!("{history} is no history")
             };
-            let judged = &lab.lanes[usize::from(property.name == "sequential")];
+            let judged = &lab.properties[usize::from(property.name == "sequential")];
             if property.verdict != VerdictStatus::Pending {
                 assert_eq!(judged.status, property.verdict, "{}: {}", scenario.link, property.name);
                 compared += 1;

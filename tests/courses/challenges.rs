@@ -301,7 +301,7 @@ fn no_challenge_or_scenario_lists_a_property_twice() {
     let scenarios = scenarios.map(|scenario| Player::open(Command::Open { link: scenario.link }));
 
     for Player { view, .. } in all().into_iter().map(Player::at_start).chain(scenarios) {
-        let listed = view.lanes.iter().map(|property| &property.name).collect();
+        let listed = view.properties.iter().map(|property| &property.name).collect();
         for names in [listed, Vec::from_iter(&view.main_properties)] {
             let distinct = BTreeSet::from_iter(&names);
             assert_eq!(distinct.len(), names.len(), "{names:?} in {}", view.link);
@@ -488,7 +488,8 @@ fn a_scripted_replay_reaches_its_stop_without_a_violation_in_either_order_of_the
             let verdict = player.replay();
             assert_eq!(verdict.headline, repair.result.0.say(Language::English));
             assert!(repair.stop.is_none_or(|stop| player.meets(stop)), "{}", spec.name);
-            let is_safe = player.view.lanes.iter().all(|it| it.verdict != VerdictStatus::Violated);
+            let is_safe =
+                player.view.properties.iter().all(|it| it.verdict != VerdictStatus::Violated);
             assert!(is_safe, "{}", spec.name);
         }
     }
@@ -652,7 +653,13 @@ fn an_unlisted_challenge_is_not_in_the_catalog() {
 fn a_local_read_is_only_sequentially_consistent_and_one_through_the_log_is_linearizable() {
     let verdicts = |player: &Player| {
         ["linearizable", "sequential"].map(|name| {
-            player.view.lanes.iter().find(|property| property.name == name).expect(name).verdict
+            player
+                .view
+                .properties
+                .iter()
+                .find(|property| property.name == name)
+                .expect(name)
+                .verdict
         })
     };
 
@@ -662,7 +669,7 @@ fn a_local_read_is_only_sequentially_consistent_and_one_through_the_log_is_linea
 
     player.make(Move::Setting);
     assert_eq!(verdicts(&player), [VerdictStatus::Holds; 2]);
-    let log = player.view.ledger.expect("the program shows its log");
+    let log = player.view.log.expect("the program shows its log");
     assert_eq!((log.index_title.as_str(), log.rows.len()), ("entries", 3));
 }
 

@@ -118,7 +118,7 @@ pub fn assert_refused(exercise: &str, source: &str, reason: &str) {
     let view = run.view(Language::English);
     assert_eq!((view.step, &view.warnings[..]), (finding.last_step, &[][..]), "{why}");
 
-    let property = view.lanes.iter().find(|it| it.name == finding.property).expect(&why);
+    let property = view.properties.iter().find(|it| it.name == finding.property).expect(&why);
     assert!(why.contains(&property.title), "{}: {why}", property.title);
     // Missing timestamps and deliveries violate nothing, which is why a task requires them.
     let is_omission = reason == "`stamp`" || reason.contains("does not deliver");

@@ -91,7 +91,8 @@ impl Player {
         let link = &self.view.link;
         println!("{link}: {} | {}", verdict.headline, verdict.text);
 
-        let model = self.view.lanes.iter().find(|model| model.name == verdict.model).expect(link);
+        let model =
+            self.view.properties.iter().find(|model| model.name == verdict.model).expect(link);
         let marks =
             if model.status == VerdictStatus::Holds { &model.order } else { &model.conflict };
         assert!(!marks.is_empty(), "{link}");

@@ -66,19 +66,20 @@ fn every_lesson_is_valid_and_matches_across_languages() {
 fn every_lesson_has_predictions_tasks_and_a_free_play_ending() {
     for name in LESSONS {
         let lesson = draft(name, "en").lesson;
-        let longest = (0..lesson.beats.len()).map(|beat| lesson.chapter_of(beat).len()).max();
+        let longest =
+            (0..lesson.sections.len()).map(|section| lesson.chapter_of(section).len()).max();
         assert!(
-            lesson.beats.len() >= 7 && longest <= Some(16),
+            lesson.sections.len() >= 7 && longest <= Some(16),
             "{name}: {longest:?} beats in a chapter"
         );
         let with = |has: fn(&bivalent::wire::LessonSection) -> bool| {
-            lesson.beats.iter().filter(|beat| has(beat)).count()
+            lesson.sections.iter().filter(|section| has(section)).count()
         };
-        assert!(with(|beat| beat.prediction.is_some()) >= 2, "{name} asks too little");
-        let tasks = with(|beat| beat.task.is_some() || beat.challenge.is_some());
+        assert!(with(|section| section.prediction.is_some()) >= 2, "{name} asks too little");
+        let tasks = with(|section| section.task.is_some() || section.challenge.is_some());
         assert!(tasks >= 1, "{name} leaves too little to do");
         assert!(
-            lesson.beats.last().is_some_and(|beat| beat.yours.is_some()),
+            lesson.sections.last().is_some_and(|section| section.yours.is_some()),
             "{name}: it is yours"
         );
     }
@@ -147,7 +148,7 @@ fn numbers_in_the_keys_lesson_match_measurements() {
     let known = |view: &OverlayView| (view.measured.state / 1000).to_string();
     let mean = (large.measured.mean + 5) / 10;
     let [ordinary, news] = rate(&one_hop[1], 0);
-    for (beat, number) in [
+    for (section, number) in [
         ("rows", known(&small)),
         ("hundred-thousand", format!("{}.{:02}", mean / 100, mean % 100)),
         ("hundred-thousand", known(&large)),
@@ -162,15 +163,15 @@ fn numbers_in_the_keys_lesson_match_measurements() {
     ] {
         for language in ["en", "zh-Hans"] {
             let lesson = draft("keys", language).lesson;
-            let beat =
-                lesson.beats.iter().find(|one| one.id == beat).expect("there is such a beat");
-            let options = beat.prediction.iter().flat_map(|prediction| &prediction.options);
+            let section =
+                lesson.sections.iter().find(|one| one.id == section).expect("there is such a beat");
+            let options = section.prediction.iter().flat_map(|prediction| &prediction.options);
             let reveals: String = options.map(|option| option.reveal.as_str()).collect();
             let text =
-                format!("{}{reveals}{}", beat.text, beat.then.as_deref().unwrap_or_default());
+                format!("{}{reveals}{}", section.text, section.then.as_deref().unwrap_or_default());
             let mut numbers = text.split(|c: char| !c.is_ascii_digit() && c != '.' && c != ',');
             let is_it = |word: &str| word.trim_end_matches(['.', ',']) == number;
-            assert!(numbers.any(is_it), "{language}, {}: {number} is measured", beat.id);
+            assert!(numbers.any(is_it), "{language}, {}: {number} is measured", section.id);
         }
     }
 }
@@ -182,8 +183,8 @@ fn example_lesson_in_the_docs_is_valid() {
     let (_, rest) = page.split_once("```markdown\n").expect("an example");
     let (example, _) = rest.split_once("\n```\n").expect("its end");
     assert_eq!(problems(example, example), "");
-    let beat = &read("example", example).expect("it reads").lesson.beats[0];
-    assert!(beat.prediction.is_some() && beat.task.is_some(), "it shows all parts");
+    let section = &read("example", example).expect("it reads").lesson.sections[0];
+    assert!(section.prediction.is_some() && section.task.is_some(), "it shows all parts");
 }
 
 /// A small valid lesson.
@@ -232,20 +233,20 @@ fn problems(english: &str, chinese: &str) -> String {
 #[test]
 fn valid_lesson_renders_to_html_and_mathml() {
     assert_eq!(problems(GOOD, GOOD), "");
-    let beat = &read("good", GOOD).expect("it is good").lesson.beats[0];
+    let section = &read("good", GOOD).expect("it is good").lesson.sections[0];
     let formula = "<p>A <em>text</em> with <span class=\"whole\"><math";
-    assert!(beat.text.starts_with(formula), "{}", beat.text);
-    assert!(beat.text.contains("</math>,</span> and a link to"), "{}", beat.text);
+    assert!(section.text.starts_with(formula), "{}", section.text);
+    assert!(section.text.contains("</math>,</span> and a link to"), "{}", section.text);
     let button = "<span class=\"whole\"><button type=\"button\" class=\"step-link\" data-to=\"1\">the first step</button>.</span>";
-    assert!(beat.text.contains(button), "{}", beat.text);
-    assert_eq!(beat.task.as_ref().expect("a task").goals[0].text, "p0 is down");
+    assert!(section.text.contains(button), "{}", section.text);
+    assert_eq!(section.task.as_ref().expect("a task").goals[0].text, "p0 is down");
 }
 
 #[test]
 fn lists_render_and_chinese_lines_join_without_a_space() {
     let lines = "两件事：\n\n* p0：先\n* p1：后\n\n先是 p0。\np1 随后，再是\np2，然后\n就完了。";
     let text = GOOD.replacen("A *text*", lines, 1);
-    let html = &read("good", &text).expect("it is good").lesson.beats[0].text;
+    let html = &read("good", &text).expect("it is good").lesson.sections[0].text;
     assert!(html.contains("<li>p0：先</li>\n<li>p1：后</li>"), "{html}");
     assert!(html.contains("<p>先是 p0。p1 随后，再是\np2，然后就完了。"), "{html}");
 }
@@ -427,7 +428,7 @@ fn view_and_focus_are_read_and_checked_against_the_run() {
     let with = |lines: &str| GOOD.replace("until: 2\n", &format!("until: 2\n{lines}\n"));
     let good = with("view: diagram\nfocus: 0, 1-2");
     assert_eq!(problems(&good, &good), "");
-    let focus = read("good", &good).expect("it is good").lesson.beats.remove(0).focus;
+    let focus = read("good", &good).expect("it is good").lesson.sections.remove(0).focus;
     assert_eq!((focus.view, focus.steps), (Some(ViewKind::Diagram), vec![0, 1, 2]));
     assert!(problems(&good, GOOD).contains("the languages differ"));
     for (lines, problem) in [("view: quorums", "no view `quorums`"), ("focus: 3", "ends at step 2")]
@@ -446,7 +447,7 @@ fn tabs_figure_and_properties_are_read_and_checked() {
     let with = |lines: &str| GOOD.replace("until: 2\n", &format!("until: 2\n{lines}\n"));
     let good = with("tabs: matrix，events\nfigure: commuting-steps");
     assert_eq!(problems(&good, &good), "");
-    let section = read("good", &good).expect("it is good").lesson.beats.remove(0);
+    let section = read("good", &good).expect("it is good").lesson.sections.remove(0);
     assert_eq!(section.tabs, [ViewKind::Matrix, ViewKind::Events]);
     assert_eq!(section.figure, Some(bivalent::wire::ProofFigure::CommutingSteps));
     assert_eq!(section.properties, ["agreement"]);
@@ -466,7 +467,7 @@ fn published_addresses_ticks_and_answers_keep_their_meaning() {
         let [lesson, name, number, today, answers] = columns[..] else { panic!("{row}") };
         let lesson = lessons.iter().find(|it| it.id == lesson).expect(row);
 
-        let part = &lesson.beats[lesson.position(name)];
+        let part = &lesson.sections[lesson.position(name)];
         assert_eq!(part.id, today, "{row}");
         assert!(part.names().any(|it| it == name), "the tick is lost: {row}");
 
@@ -489,13 +490,13 @@ fn published_addresses_ticks_and_answers_keep_their_meaning() {
 fn without_numbered_a_number_is_a_position() {
     let lesson = draft("own", "en").lesson;
     let positions = ["", "0", "1", "3", "99", "button", "unknown"].map(|it| lesson.position(it));
-    assert_eq!(positions, [0, 0, 0, 2, lesson.beats.len() - 1, 2, 0]);
+    assert_eq!(positions, [0, 0, 0, 2, lesson.sections.len() - 1, 2, 0]);
 }
 
 #[test]
 fn number_past_the_end_of_numbered_leads_to_its_last_part() {
     let lesson = draft("keys", "en").lesson;
-    assert_eq!(lesson.beats[lesson.position("99")].id, "which");
+    assert_eq!(lesson.sections[lesson.position("99")].id, "which");
 }
 
 /// `check` sets these limits only for guided parts, because other people's lessons may exceed them.
@@ -505,7 +506,7 @@ fn cores_of_the_course_are_short_and_played_by_hand() {
         let (english, chinese) = (draft(name, "en"), draft(name, "zh-Hans"));
         assert_eq!(english.order, order, "{name}");
 
-        let chapter = &english.lesson.beats[english.lesson.chapter_of(0)];
+        let chapter = &english.lesson.sections[english.lesson.chapter_of(0)];
         let [opening, core @ .., answer, question, summary] = chapter else {
             panic!("{name} is too short")
         };
@@ -526,7 +527,7 @@ fn cores_of_the_course_are_short_and_played_by_hand() {
         assert!((6..=10).contains(&core.len()), "{name}");
         assert!(core.iter().filter(|part| part.challenge.is_none()).count() <= 1, "{name}");
 
-        for (part, translation) in core.iter().zip(&chinese.lesson.beats[1..]) {
+        for (part, translation) in core.iter().zip(&chinese.lesson.sections[1..]) {
             let place = format!("{name}#{}", part.id);
             assert!(!part.is_hands_on(), "{place} needs the menus");
 
@@ -542,10 +543,14 @@ fn cores_of_the_course_are_short_and_played_by_hand() {
 #[test]
 fn shown_position_of_an_answer_does_not_give_it_away() {
     let mut right_at = [0; 8];
-    for beat in LESSONS.into_iter().flat_map(|name| draft(name, "en").lesson.beats) {
-        let Some(prediction) = &beat.prediction else { continue };
-        let order = beat.answer_order();
-        assert!((0..prediction.options.len()).all(|index| order.contains(&index)), "{}", beat.id);
+    for section in LESSONS.into_iter().flat_map(|name| draft(name, "en").lesson.sections) {
+        let Some(prediction) = &section.prediction else { continue };
+        let order = section.answer_order();
+        assert!(
+            (0..prediction.options.len()).all(|index| order.contains(&index)),
+            "{}",
+            section.id
+        );
         right_at[order.iter().position(|index| prediction.options[*index].right).unwrap()] += 1;
     }
     let questions: usize = right_at.iter().sum();
@@ -555,8 +560,8 @@ fn shown_position_of_an_answer_does_not_give_it_away() {
 #[test]
 fn explanation_grows_with_the_run() {
     let then = "First.\n\nAt [one](@1).\n\nAt [one](@1) and [two](@2).\n\nLast.";
-    let beat = read("good", &GOOD.replace("So it is.", then)).unwrap().lesson.beats.remove(0);
-    let paragraphs = [0, 1, 2].map(|step| beat.then_up_to(step).matches("<p>").count());
+    let section = read("good", &GOOD.replace("So it is.", then)).unwrap().lesson.sections.remove(0);
+    let paragraphs = [0, 1, 2].map(|step| section.then_up_to(step).matches("<p>").count());
     assert_eq!(paragraphs, [0, 2, 3]);
 }
 
@@ -615,7 +620,7 @@ fn name_of_a_deleted_challenge_opens_its_replacement() {
     let challenge = |name| {
         let text = GUIDED.replace("raft-guide-elect", name);
         assert_eq!(problems(&text, &text), "");
-        read("good", &text).expect("it is good").lesson.beats.remove(0).challenge
+        read("good", &text).expect("it is good").lesson.sections.remove(0).challenge
     };
 
     for deleted in ["raft-guide-behind", "raft-guide-successor"] {
@@ -627,7 +632,7 @@ fn name_of_a_deleted_challenge_opens_its_replacement() {
 fn challenge_shows_the_properties_of_its_goal_or_a_selection() {
     let properties = |lines: &str| {
         let text = GUIDED.replace("raft-guide-elect", lines);
-        read("good", &text).map(|mut parsed| parsed.lesson.beats.remove(0).properties)
+        read("good", &text).map(|mut parsed| parsed.lesson.sections.remove(0).properties)
     };
 
     for (lines, expected) in [
@@ -678,7 +683,7 @@ What now?
 #[test]
 fn opening_runs_its_diagram_whose_labels_may_be_translated() {
     assert_eq!(problems(OPENING, &OPENING.replace("hello", "你好")), "");
-    let opening = read("good", OPENING).expect("it is good").lesson.beats.remove(0);
+    let opening = read("good", OPENING).expect("it is good").lesson.sections.remove(0);
     assert_eq!(opening.text, "<p>What now?</p>");
     assert!(opening.run.is_some_and(|link| link.starts_with("#v1/diagram?")));
 
@@ -702,7 +707,7 @@ fn closing_may_have_a_diagram_and_a_question_but_no_task() {
         format!("{closing}\n### predict\nWhich?\n\n- [x] This.\n  Yes.\n- [ ] That.\n  No.\n");
     assert_eq!(problems(&asking, &asking.replace("hello", "你好")), "");
 
-    let part = read("good", &asking).expect("it is good").lesson.beats.remove(0);
+    let part = read("good", &asking).expect("it is good").lesson.sections.remove(0);
     assert!(part.run.is_some() && part.prediction.is_some());
 
     assert!(read("bad", &format!("{closing}\n### yours\nGo on.\n")).is_err());

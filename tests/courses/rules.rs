@@ -66,7 +66,7 @@ fn seek_rule(worker: &mut Worker, key: &str) -> (u32, bool) {
 }
 
 fn is_violated(view: &RunView) -> bool {
-    view.lanes.iter().any(|property| property.verdict == VerdictStatus::Violated)
+    view.properties.iter().any(|property| property.verdict == VerdictStatus::Violated)
 }
 
 #[test]

@@ -173,9 +173,9 @@ fn sequence_diagram_has_an_arrow_for_every_message() {
     let events = session.events(0, 26, Language::English).events;
     let view = session.view(Language::English);
     let arrived = events.iter().filter_map(|event| event.received.as_ref());
-    let good = arrived.clone().filter(|passage| passage.lost.is_none()).count();
+    let good = arrived.clone().filter(|message| message.lost.is_none()).count();
     let sends = events.iter().flat_map(|event| &event.sends);
-    let lost = arrived.chain(sends).filter(|passage| passage.lost.is_some()).count();
+    let lost = arrived.chain(sends).filter(|message| message.lost.is_some()).count();
     assert!(good > 0 && lost > 0 && !view.messages.is_empty(), "{good} {lost}");
     let mermaid = file(session.as_mut(), ExportFormat::Mermaid, Language::English);
     let plantuml = file(session.as_mut(), ExportFormat::Plantuml, Language::English);
@@ -384,7 +384,7 @@ fn verdicts_stay_inside_the_picture() {
         let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit_once('>'));
         let texts: Vec<&str> = texts.map(|(_, text)| text).collect();
         assert!(svg.contains(" width=\"800\""));
-        for property in session.view(language).lanes {
+        for property in session.view(language).properties {
             let line = texts.iter().find(|text| text.contains(&property.title)).expect("a verdict");
             assert!(bivalent::draw::max_text_width(line, 12.0) < 800.0, "{line}");
         }

@@ -73,7 +73,8 @@ fn names_replace_numbers_in_every_text_but_not_in_conditions() {
         let (mut worker, view) = open(&link);
         let view = run(view);
         let events = ask(&mut worker, Command::Events { from: 0, to: at });
-        let texts = format!("{:?} {:?} {:?} {events:?}", view.processes, view.lanes, view.messages);
+        let texts =
+            format!("{:?} {:?} {:?} {events:?}", view.processes, view.properties, view.messages);
         assert!(texts.contains("Ann crashes"), "{texts}");
         let words: Vec<&str> = texts.split(|c: char| !c.is_alphanumeric()).collect();
         assert!(!words.iter().any(|word| ["p0", "p1", "p2"].contains(word)), "{texts}");

@@ -49,7 +49,10 @@ fn search_finds_the_run_and_captions_follow_their_steps() {
     for source in [&chatty, RETRY] {
         let found = resolve_with(source, text, English).expect("a valid block").link;
         let run = view(&found, English);
-        assert_eq!((run.lanes[0].verdict, &run.warnings[..]), (VerdictStatus::Violated, &[][..]));
+        assert_eq!(
+            (run.properties[0].verdict, &run.warnings[..]),
+            (VerdictStatus::Violated, &[][..])
+        );
         let [(first, timer), (last, charge)] = &captioned(&found)[..] else { panic!("{found}") };
         assert_eq!([first, last], ["Again.", "Twice."]);
         assert!(
@@ -80,7 +83,7 @@ fn texts_follow_the_language_of_the_block() {
     let source = unpack(&field(&found, "code")).expect("a program");
     assert!(source.contains("ignore(\"重复的请求\")") && !source.contains(" | "), "{source}");
     assert_eq!(Figure::of_link(&found).captions.len(), 2);
-    assert_eq!(view(&found, Chinese).lanes[0].title, "“银行至多扣款一次”");
+    assert_eq!(view(&found, Chinese).properties[0].title, "“银行至多扣款一次”");
     assert!(unpack(&field(&link("retry.py"), "code")).expect("a program").is_ascii());
 }
 
@@ -132,7 +135,7 @@ fn block_with_its_program_can_be_pasted() {
         let mut opened = Document::import_in(text, 0, Chinese).expect("a block");
         let run = opened.run(Chinese).expect("a run").view(Chinese);
         assert_eq!((&*run.algorithm, &*run.processes[1].name), ("Twice", "银行"));
-        assert_eq!(run.lanes[0].verdict, VerdictStatus::Violated);
+        assert_eq!(run.properties[0].verdict, VerdictStatus::Violated);
     }
     let error = Document::import("Text\n```bivalent\nretry.py\n```").err().expect("no files");
     assert!(error.to_string().contains("line 3: retry.py: only `bivalent markdown`"), "{error}");

@@ -51,7 +51,7 @@ fn assert_still_is_frame(session: &mut Session) {
     let mut reopened = open(link).expect(link);
     reopened.seek(step);
     let still = reopened.view(English);
-    let shows_violation = still.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated);
+    let shows_violation = still.properties.iter().any(|it| it.verdict == VerdictStatus::Violated);
     if step < seen.step && shows_violation {
         return;
     }
@@ -59,7 +59,7 @@ fn assert_still_is_frame(session: &mut Session) {
     assert_eq!(step, seen.step, "{link}");
     assert_eq!(still.messages, seen.messages, "{link}");
     assert_eq!(still.processes, seen.processes, "{link}");
-    assert_eq!(still.ledger, seen.ledger, "{link}");
+    assert_eq!(still.log, seen.log, "{link}");
 
     if seen.screen.pictures.contains(&ViewKind::Diagram) {
         let (on_screen, in_figure) = diagram_plans(session, &seen);
@@ -127,7 +127,7 @@ fn log_shows_a_second_commit_at_an_executed_number() {
 
     for (step, is_disputed) in [(191, false), (192, true)] {
         session.seek(step);
-        let log = session.view(English).ledger.expect("a log");
+        let log = session.view(English).log.expect("a log");
         assert_eq!(log.is_disputed(&log.rows[0]), is_disputed, "step {step}");
     }
 }

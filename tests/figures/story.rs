@@ -45,14 +45,14 @@ pub fn holds(clause: &str, session: &mut Session) -> Result<bool, Box<dyn Error>
         number.filter(|p| *p < view.processes.len()).ok_or("expected a process, such as p0")
     };
     let numbers = || words.iter().skip(2).map(|word| word.parse()).collect::<Result<Vec<u32>, _>>();
-    let log = || view.ledger.as_ref().ok_or("the protocol has no log");
+    let log = || view.log.as_ref().ok_or("the protocol has no log");
     Ok(match words[0] {
         "at" => {
             let events = session.events(view.step, view.step + 1, English).events;
             events[0].process == Some(process()? as u32)
         }
         "says" => view.happened.contains(&words[1..].join(" ")),
-        "all" => view.lanes.iter().all(|lane| lane.verdict == VerdictStatus::Holds),
+        "all" => view.properties.iter().all(|property| property.verdict == VerdictStatus::Holds),
         "leader" => log()?.holders[process()?].leads,
         "terms" => {
             let p = process()?;
@@ -240,7 +240,7 @@ fn figure_8_keeps_few_messages_in_flight() {
     assert_eq!((script.length, script.stops.len()), (79, 4));
     for stop in script.stops {
         session.seek(stop.step);
-        assert!(session.view(English).under_way <= 12, "step {}", stop.step);
+        assert!(session.view(English).in_flight <= 12, "step {}", stop.step);
     }
 }
 
@@ -393,8 +393,9 @@ fn violation_without_a_cause_is_explained_by_its_verdict() {
     let violation = session.view(English).script.violation.expect("a violation");
     session.seek(violation.step);
     let view = session.view(English);
-    let lane = view.lanes.iter().find(|lane| lane.name == "linearizable").expect("a lane");
-    assert_eq!((violation.cause, &violation.explanation), (None, &lane.why));
+    let property =
+        view.properties.iter().find(|property| property.name == "linearizable").expect("a lane");
+    assert_eq!((violation.cause, &violation.explanation), (None, &property.why));
     assert_eq!(stops(&view).last(), Some(&(21, "Linearizability is violated")));
 }
 

@@ -63,7 +63,7 @@ fn a_table_is_never_blocked_or_stuck() {
         for language in [English, Chinese] {
             let view = run.view_so_far(language);
             assert!(view.outcome.is_none() && view.conclusion.is_some(), "{table}");
-            assert!(view.lanes.iter().all(|property| !property.is_stuck), "{table}");
+            assert!(view.properties.iter().all(|property| !property.is_stuck), "{table}");
         }
     }
 }

@@ -54,7 +54,7 @@ fn table_of(run: &mut Session, has_columns: bool) -> String {
 }
 
 fn still_possible(run: &mut Session) -> String {
-    let section = run.view(English).account.expect("there is a summary").parts.remove(0);
+    let section = run.view(English).summary.expect("there is a summary").parts.remove(0);
     assert_eq!(section.title, "Which values can still be chosen?");
     section.answer.expect("it has an answer")
 }
@@ -77,7 +77,10 @@ fn tables_of_random_runs_open_as_runs_with_the_same_table() {
             let answer = still_possible(&mut copy);
             copy.step(200);
             let view = copy.view(English);
-            assert!(view.lanes.iter().all(|it| it.verdict != VerdictStatus::Violated), "{text}");
+            assert!(
+                view.properties.iter().all(|it| it.verdict != VerdictStatus::Violated),
+                "{text}"
+            );
             for value in view.processes.iter().filter_map(|process| process.decided) {
                 assert!(
                     answer == "Any value" || answer.contains(&view.value_name(value)),
@@ -348,12 +351,13 @@ fn spellings_of_a_history_give_the_same_operations() {
         "P1: write(x, 1) => ok read(y) => 0 / P2: get(\"x\"): 1",
         "| P1 | W(x) 1 | R(y,0) | / |---|---|---| / | P2 | | R(x=1) |",
     ] {
-        let told: Vec<String> = history(text).operations.into_iter().map(|it| it.told).collect();
+        let told: Vec<String> =
+            history(text).operations.into_iter().map(|it| it.description).collect();
         assert_eq!(told, ["P1 wrote 1 at x", "P1 read 0 at y", "P2 read 1 at x"], "{text}");
     }
     let named = history("Alice: W(flag)Up W(余额)-2500 / Bob: R(flag)NIL").operations;
-    assert_eq!(named[0].told, "Alice wrote \"Up\" at flag");
-    assert!(named[1].told.contains("-2500") && named[1].told.ends_with("余额"));
+    assert_eq!(named[0].description, "Alice wrote \"Up\" at flag");
+    assert!(named[1].description.contains("-2500") && named[1].description.ends_with("余额"));
 }
 
 #[test]
@@ -378,9 +382,9 @@ fn history_is_checked_for_linearizability_only_if_it_has_intervals() {
         ("|P1|Wx1|--| / |P2|--|Rx0|", &[("sequential", true)]),
         ("|-Wx1-- /          |-Rx0-|", &[("linearizable", true), ("sequential", true)]),
     ] {
-        let lanes = history(text).lanes;
+        let properties = history(text).properties;
         let found: Vec<_> =
-            lanes.iter().map(|it| (&*it.name, it.status == VerdictStatus::Holds)).collect();
+            properties.iter().map(|it| (&*it.name, it.status == VerdictStatus::Holds)).collect();
         assert_eq!(found, expected, "{text}");
         let record = read(&text.replace(" / ", "\n"), None).expect("it was imported");
         let record = read(&record.json(), None).expect("its export can be read");
@@ -415,7 +419,7 @@ fn command_and_page_agree_on_lines_and_initial_values() {
         let record = read(&text.replace(" / ", "\n"), None).expect(text);
         let holds = matches!(record.sequential(DEFAULT_LIMIT), ConsistencyVerdict::Yes { .. });
         assert_eq!(holds, is_consistent, "{text}");
-        assert_eq!(history(text).lanes[0].status == VerdictStatus::Holds, holds, "{text}");
+        assert_eq!(history(text).properties[0].status == VerdictStatus::Holds, holds, "{text}");
     }
 }
 
@@ -460,7 +464,7 @@ fn long_history_inherits_the_weak_models_or_names_their_limit() {
 #[test]
 fn client_is_named_once() {
     let operations = history("Client 1: W(x)1 Client 2: R(x)1").operations;
-    assert_eq!(operations[0].told, "Client 1 wrote 1 at x");
+    assert_eq!(operations[0].description, "Client 1 wrote 1 at x");
 }
 
 #[test]

@@ -391,7 +391,11 @@ fn session_link_reopens_the_same_run_at_the_same_step() {
                 let mut again = run(&text, link.scenario.at);
                 let (ours, theirs) =
                     (session.view(Language::English), again.view(Language::English));
-                assert_eq!((ours.digest, ours.lanes), (theirs.digest, theirs.lanes), "{text}");
+                assert_eq!(
+                    (ours.digest, ours.properties),
+                    (theirs.digest, theirs.properties),
+                    "{text}"
+                );
                 assert_eq!(ours.messages, theirs.messages, "{text}");
                 assert_eq!((ours.notes, ours.link), (theirs.notes, theirs.link), "{text}");
             }

@@ -74,7 +74,7 @@ fn directives_delay_lose_and_crash() {
     ];
     assert_eq!((run.step(5), sentences(&run)), (0, expected.map(str::to_owned).into()));
     let view = run.view(English);
-    assert_eq!((view.now, view.under_way, view.quiescent), (2500, 1, true));
+    assert_eq!((view.now, view.in_flight, view.quiescent), (2500, 1, true));
     let captions = Figure::captions_of(&view);
     assert_eq!((captions[0].step, captions[0].text.as_str()), (6, "Late."));
     assert!(run.act("crash.0").is_err() && open(&format!("{}&do=crash.0", view.link)).is_err());

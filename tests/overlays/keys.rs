@@ -103,7 +103,7 @@ fn three_attempts_tell_loss_from_a_crash() {
             let mut run =
                 open(&format!("{overlay}&upkeep=timed&loss=10&attempts={attempts}&seed={seed}"));
             run.step(steps);
-            run.view(English).lanes.iter().any(|it| it.verdict == VerdictStatus::Violated)
+            run.view(English).properties.iter().any(|it| it.verdict == VerdictStatus::Violated)
         };
         assert!((0..40).any(|seed| is_violated(1, seed)), "{overlay}");
         assert_eq!((0..40).find(|seed| is_violated(3, *seed)), None, "{overlay}");

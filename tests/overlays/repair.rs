@@ -37,7 +37,8 @@ fn waves(session: &Session, since: u32) -> Vec<u32> {
 }
 
 fn are_tables_right(view: &RunView) -> bool {
-    let property = view.lanes.iter().find(|it| OVERLAYS.iter().any(|(_, name)| it.name == *name));
+    let property =
+        view.properties.iter().find(|it| OVERLAYS.iter().any(|(_, name)| it.name == *name));
     property.is_none_or(|it| it.verdict == VerdictStatus::Holds)
 }
 
@@ -68,7 +69,7 @@ fn checked(session: &mut Session, action: &Move) -> Outcome {
     reopened.seek(END);
     let rest = reopened.view_without_outcome(English);
     // A violation may follow a failed lookup, and maintenance is not planned after one.
-    let is_violated = rest.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated);
+    let is_violated = rest.properties.iter().any(|it| it.verdict == VerdictStatus::Violated);
     let is_truthful = match outcome.repair {
         Some(RepairResult::Repaired) => are_tables_right(&rest),
         Some(RepairResult::Failed) => !are_tables_right(&rest),
@@ -97,7 +98,7 @@ fn healed(session: &mut Session, action: &Move) -> Outcome {
 fn press_every_button(session: &mut Session) {
     let (step, view) = (session.current_step(), session.view(English));
     let violated = |view: &RunView| {
-        view.lanes.iter().filter(|it| it.verdict == VerdictStatus::Violated).count()
+        view.properties.iter().filter(|it| it.verdict == VerdictStatus::Violated).count()
     };
 
     for offered in &view.screen.buttons {
@@ -222,8 +223,8 @@ fn wrong_leader_that_has_been_replaced_is_told_in_the_past_with_its_step() {
 
         let mut leaders_at = |step: u32| {
             session.seek(step);
-            let lanes = session.view_without_outcome(English).lanes;
-            lanes.into_iter().find(|it| it.name == "one-leader").expect("a property").verdict
+            let properties = session.view_without_outcome(English).properties;
+            properties.into_iter().find(|it| it.name == "one-leader").expect("a property").verdict
         };
         let (_, evidence) = outcome.reason.split_once("At step ").expect(&outcome.reason);
         let (step, rest) = evidence.split_once(", ").expect(evidence);
@@ -249,23 +250,24 @@ fn pastry_calls_a_node_closer_only_if_it_is() {
         let mut run = open(&link).expect(&link);
         run.seek(END);
         let view = run.view_without_outcome(English);
-        let lane = view.lanes.iter().find(|it| it.name == "correct-delivery").expect("a property");
-        if lane.verdict != VerdictStatus::Violated {
+        let property =
+            view.properties.iter().find(|it| it.name == "correct-delivery").expect("a property");
+        if property.verdict != VerdictStatus::Violated {
             continue;
         }
 
-        let words: Vec<&str> = lane.why.split([' ', ',']).collect();
+        let words: Vec<&str> = property.why.split([' ', ',']).collect();
         let numbers = words.iter().filter_map(|word| i32::from_str_radix(word, 4).ok());
         let [claimant, key, owner] = numbers.collect::<Vec<_>>()[..] else {
-            panic!("{}", lane.why)
+            panic!("{}", property.why)
         };
         let distance = |node: i32| (node - key).rem_euclid(16).min((key - node).rem_euclid(16));
         if distance(owner) < distance(claimant) {
-            assert!(lane.why.contains("and closer"), "{}", lane.why);
+            assert!(property.why.contains("and closer"), "{}", property.why);
             closer += 1;
         } else {
-            assert_eq!(distance(owner), distance(claimant), "{}", lane.why);
-            assert!(lane.why.contains("equally close"), "{}", lane.why);
+            assert_eq!(distance(owner), distance(claimant), "{}", property.why);
+            assert!(property.why.contains("equally close"), "{}", property.why);
             ties += 1;
         }
     }

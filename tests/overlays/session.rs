@@ -229,8 +229,9 @@ fn gallery_scenarios_have_their_expected_verdicts() {
         let view = view(&session);
         assert_eq!((&view.title, &view.link), (&scenario.title, &scenario.link));
         for expected in &scenario.expect {
-            let property = view.lanes.iter().find(|property| property.name == expected.lane);
-            let property = property.unwrap_or_else(|| panic!("no lane {}", expected.lane));
+            let property =
+                view.properties.iter().find(|property| property.name == expected.property);
+            let property = property.unwrap_or_else(|| panic!("no lane {}", expected.property));
             assert_eq!(property.title, expected.title);
             if property.status != expected.verdict {
                 wrong.push(format!("{}: {} {}", scenario.link, property.status, property.why));
@@ -239,7 +240,7 @@ fn gallery_scenarios_have_their_expected_verdicts() {
         println!(
             "{}: {:?}",
             scenario.link,
-            view.lanes.iter().map(|l| l.why.clone()).collect::<Vec<_>>()
+            view.properties.iter().map(|l| l.why.clone()).collect::<Vec<_>>()
         );
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
@@ -252,7 +253,7 @@ fn every_violation_has_a_witness_that_replays() {
     for scenario in scenarios() {
         let mut session = open(&scenario.link);
         finish(&mut session);
-        let property = view(&session).lanes.remove(0);
+        let property = view(&session).properties.remove(0);
         if property.status.name() != "violated" || property.why.contains("no longer be reproduced")
         {
             continue;
@@ -282,10 +283,10 @@ fn violation_is_found_without_lookups_and_stays_on_record() {
     ] {
         let mut session = open(link);
         finish(&mut session);
-        let found = view(&session).lanes.remove(0);
+        let found = view(&session).properties.remove(0);
         assert!(found.status.name() == "violated" && found.witness.is_some(), "{link}: {found:?}");
         for action in ["fail.50", undo] {
-            let later = act(&mut session, action).lanes.remove(0);
+            let later = act(&mut session, action).properties.remove(0);
             assert_eq!(later.status.name(), "violated", "{link}, after {action}: {}", later.why);
         }
     }
@@ -336,7 +337,7 @@ fn half_a_leaf_set_of_adjacent_nodes_breaks_delivery_and_one_fewer_does_not() {
         finish(&mut session);
         let view = view(&session);
         assert_eq!(view.breaking, Some(4));
-        view.lanes[0].status.name() == "violated"
+        view.properties[0].status.name() == "violated"
     };
     let arcs = [10, 50, 90, 130, 170, 298];
     assert!(arcs.into_iter().all(|first| !broken(first, 3)), "three are too few");

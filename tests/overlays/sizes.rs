@@ -85,7 +85,11 @@ fn enlarged_one_hop_spreads_the_event_beyond_the_listed_messages() {
         let (informed, all) = informed(&view);
         assert!(informed == all && all > 4900 && view.wave.len() < 4000, "{informed} of {all}");
         assert_eq!(view.event.map(|event| event.is_join), Some(is_join));
-        assert!(view.lanes.iter().all(|property| property.status != Violated), "{:?}", view.lanes);
+        assert!(
+            view.properties.iter().all(|property| property.status != Violated),
+            "{:?}",
+            view.properties
+        );
         // 2n/s is 0.96 events per second.
         assert!(view.measured.event_rate.is_some_and(|rate| (600..1400).contains(&rate)));
     }

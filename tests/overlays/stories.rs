@@ -164,7 +164,7 @@ fn result_tells_of_the_crash_that_breaks_kademlias_assumption() {
 
 fn breaks_assumption(view: &RunView) -> bool {
     let is_broken = |status| matches!(status, VerdictStatus::Violated | VerdictStatus::Impossible);
-    view.lanes.iter().any(|it| is_assumption(&it.name) && is_broken(it.verdict))
+    view.properties.iter().any(|it| is_assumption(&it.name) && is_broken(it.verdict))
 }
 
 #[test]

@@ -16,15 +16,18 @@ fn open(link: &str) -> Box<Session> {
 
 #[track_caller]
 fn assert_verdict(link: &str, property: &str, status: VerdictStatus, reason: &str) {
-    let lanes = open(link).view(English).lanes;
-    let lane = lanes.iter().find(|lane| lane.name == property).expect("the property exists");
+    let properties = open(link).view(English).properties;
+    let lane = properties.iter().find(|lane| lane.name == property).expect("the property exists");
     assert!(lane.verdict == status && lane.why.contains(reason), "{link}: {lane:?}");
 }
 
 #[track_caller]
 fn assert_never_violated(link: &str) {
-    for lane in open(link).view(English).lanes {
-        assert!(lane.strip.iter().all(|(_, status)| *status != Violated), "{link}: {lane:?}");
+    for property in open(link).view(English).properties {
+        assert!(
+            property.strip.iter().all(|(_, status)| *status != Violated),
+            "{link}: {property:?}"
+        );
     }
 }
 
@@ -107,9 +110,12 @@ fn broken_assumption_is_called_broken() {
     for protocol in ["chord", "pastry", "one-hop", "kademlia"] {
         let mut run = open(&format!("{protocol}?n=6&do=split.0;ask.0.upkeep&at=30"));
         for (language, title) in [(English, "broken"), (Chinese, "不成立")] {
-            let lane = run.view(language).lanes.pop().expect("there are properties");
-            assert_eq!((lane.verdict, lane.verdict_title.as_str()), (Impossible, title));
-            assert!(!lane.why.contains("Violated") && !lane.why.contains("被违反"), "{lane:?}");
+            let property = run.view(language).properties.pop().expect("there are properties");
+            assert_eq!((property.verdict, property.verdict_title.as_str()), (Impossible, title));
+            assert!(
+                !property.why.contains("Violated") && !property.why.contains("被违反"),
+                "{property:?}"
+            );
         }
     }
 }
@@ -188,8 +194,8 @@ fn one_failure_does_not_judge_the_rate_of_first_attempts() {
     while !session.is_idle() {
         session.advance(10_000);
     }
-    let lane = session.view(English).lanes.remove(1);
-    assert!(lane.status == Pending && lane.why.contains("long-run rate"), "{lane:?}");
+    let property = session.view(English).properties.remove(1);
+    assert!(property.status == Pending && property.why.contains("long-run rate"), "{property:?}");
 }
 
 /// Returns large One-Hop's verdict on duplicates.
@@ -198,7 +204,7 @@ fn no_event_twice(fields: &str) -> VerdictStatus {
     while !session.is_idle() {
         session.advance(10_000);
     }
-    session.view(English).lanes.remove(2).status
+    session.view(English).properties.remove(2).status
 }
 
 #[test]
@@ -243,7 +249,7 @@ fn value_is_called_lost_only_if_the_property_agrees() {
             let view = open(&link).view(English);
 
             let is_lost = view.overlay.expect(&link).keys.iter().any(|key| key.is_lost());
-            let property = view.lanes.iter().find(|it| it.name == "retrievable").expect(&link);
+            let property = view.properties.iter().find(|it| it.name == "retrievable").expect(&link);
             assert_eq!(is_lost, property.verdict == Violated, "{link}");
         }
     }
@@ -368,8 +374,11 @@ fn one_hops_crash_button_waits_for_the_join() {
         ));
         run.perform(&Move::Button("crash".to_owned()), true, English).expect("the button applies");
         run.step(500);
-        let lanes = run.view(English).lanes;
-        assert!(lanes.iter().all(|lane| lane.verdict == Holds), "step {step}: {lanes:?}");
+        let properties = run.view(English).properties;
+        assert!(
+            properties.iter().all(|property| property.verdict == Holds),
+            "step {step}: {properties:?}"
+        );
     }
 }
 

@@ -217,16 +217,16 @@ fn operation_bars_and_value_lanes_end_where_the_run_does() {
                 view.processes.iter().filter(has_operation).map(|it| it.id).collect();
             assert_eq!(bars(&mut session, BarTone::Operation).pop(), Some(busy), "{link}");
             let labels = events(&mut session).into_iter().flat_map(|event| event.labels);
-            let lanes =
+            let properties =
                 labels.filter(|it| matches!(it.bar, Some(BarChange::Open(BarTone::Value, _))));
-            let lanes: BTreeMap<_, _> = lanes.map(|it| (it.process, it.mark)).collect();
+            let properties: BTreeMap<_, _> = properties.map(|it| (it.process, it.mark)).collect();
             let grid = grid(&mut session);
             let cells = grid.groups.iter().flat_map(|group| &group.cells);
             for cell in
                 cells.filter(|cell| cell.form == CellForm::Final && view.processes.len() > 1)
             {
                 assert!(
-                    lanes.get(&cell.process).is_none_or(|it| *it == cell.mark),
+                    properties.get(&cell.process).is_none_or(|it| *it == cell.mark),
                     "{link}: {cell:?}"
                 );
             }

@@ -153,7 +153,7 @@ fn raft_labels_an_overwrite_exactly_when_an_entry_changes_its_term() {
         for step in 1..150 {
             session.seek(step);
             let before = std::mem::take(&mut terms);
-            for row in session.view_without_outcome(English).ledger.expect("Raft has logs").rows {
+            for row in session.view_without_outcome(English).log.expect("Raft has logs").rows {
                 for (server, cell) in row.cells.iter().enumerate() {
                     terms.extend(cell.term.map(|term| ((server, row.place), term)));
                 }

@@ -211,7 +211,7 @@ fn three_servers_name_their_commands_and_fill_the_committed_ones() {
 #[test]
 fn logs_show_a_conflict_before_their_last_entries() {
     let mut view = RunView::clone(&view_at("#v1/multi-paxos?commands=8", 600));
-    let log = view.ledger.as_mut().unwrap();
+    let log = view.log.as_mut().unwrap();
     assert!(log.rows.len() > 5);
     log.rows[0].cells[2].note = Some("differs".to_owned());
 

@@ -261,7 +261,7 @@ fn arrow_drag_preview_matches_the_engine() {
     assert!(assert_preview_matches_engine("#v1/paxos?do=5:pause.1;20:resume.1", 30, "0-2") > 1);
     let fixture = RunFixture::new("#v1/paxos?fifo=1", 60, 60);
     let arrivals = fixture.event_log.values().filter_map(|event| event.received.as_ref());
-    let between = |passage: &&bivalent::wire::EventMessage| (passage.from, passage.to) == (0, 1);
+    let between = |message: &&bivalent::wire::EventMessage| (message.from, message.to) == (0, 1);
     let second = arrivals.filter(between).nth(1).expect("two messages take the link");
     assert!(
         assert_preview_matches_engine("#v1/paxos?fifo=1", 60, &second.id)

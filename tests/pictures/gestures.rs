@@ -63,7 +63,7 @@ fn leader_at_the_edge_is_replaced_and_comes_back() {
         drag(&mut run, panel, old, home);
         run.step(300);
         let view = run.view(English);
-        let logs = view.ledger.expect("Raft has a log").holders;
+        let logs = view.log.expect("Raft has a log").holders;
         assert_eq!(view.processes[old as usize].lag, 0);
         assert!(logs.iter().all(|log| log.commit_index == logs[0].commit_index), "{link}");
     }

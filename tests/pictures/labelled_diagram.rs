@@ -32,7 +32,7 @@ impl Diagram {
         let view = run.view(language);
         let events: EventCache =
             run.events(0, view.step + 1, language).events.into_iter().collect();
-        let violated = view.lanes.iter().find(|it| it.verdict == VerdictStatus::Violated);
+        let violated = view.properties.iter().find(|it| it.verdict == VerdictStatus::Violated);
         let focus = violated.map(|it| it.witness.clone()).unwrap_or_default();
         let rows = view.processes.len();
         let clocks = Timestamps::new(&events, rows, view.clocks);
@@ -266,7 +266,8 @@ fn grid_of_ballots_agrees_with_the_monitor_of_chosen_values() {
         let groups = view.grid.as_ref().expect("Paxos has a grid").groups.iter();
         let outcomes: Vec<_> =
             groups.flat_map(|it| &it.quorums).filter(|it| it.outcome.is_some()).collect();
-        let monitor = view.lanes.iter().find(|it| it.name == "one-chosen").expect("it is checked");
+        let monitor =
+            view.properties.iter().find(|it| it.name == "one-chosen").expect("it is checked");
         let is_violated = monitor.verdict == VerdictStatus::Violated;
         assert_eq!(outcomes.iter().any(|it| it.is_conflict), is_violated, "{link}");
         assert_eq!(outcomes.is_empty(), monitor.why.starts_with("No value is chosen"), "{link}");

@@ -30,7 +30,7 @@ fn buttons(width: f64) -> Vec<Rect> {
 
 fn assert_clickable(picture: &StageLayout, playhead: Playhead, context: &str) {
     let positions = picture.message_positions(playhead);
-    let tokens = picture.channels.iter().flat_map(|lane| &lane.tokens);
+    let tokens = picture.channels.iter().flat_map(|property| &property.tokens);
     let drawn: Vec<usize> = tokens.filter(|it| it.count > 0).map(|it| it.message_index).collect();
     let panel =
         Rect { min: Point::ZERO, max: Point::new(picture.viewport.width, picture.viewport.height) };
@@ -206,7 +206,7 @@ fn crashed_leader_is_not_labelled_leader() {
         let view = run.view(Language::English);
         assert_eq!(view.leader(), None, "{link}");
         assert_eq!(view.processes[leader as usize].role.as_ref().expect("a role").title, "crashed");
-        assert!(view.ledger.iter().flat_map(|log| &log.holders).all(|replica| !replica.leads));
+        assert!(view.log.iter().flat_map(|log| &log.holders).all(|replica| !replica.leads));
     }
 }
 
@@ -265,7 +265,7 @@ fn every_byzantine_behaviour_is_explained() {
     {
         let view = open(&scenario.link).expect("a valid link").view(Language::English);
         // The last one is following the protocol.
-        for (name, _) in view.conducts.iter().rev().skip(1) {
+        for (name, _) in view.behaviours.iter().rev().skip(1) {
             let is_explained = view.actions.behaviours.iter().any(|(it, _)| it == name);
             assert!(is_explained, "{}: {name}", view.protocol);
         }

@@ -106,13 +106,13 @@ impl Frame {
         require(labelled.is_none(), "a faded message has a label")?;
 
         let counts = texts(&self.drawing, "traffic-count");
-        let expected = format!("{} ", view.under_way);
+        let expected = format!("{} ", view.in_flight);
         require(counts.iter().any(|it| it.starts_with(&expected)), "the messages are not counted")
     }
 
     fn logs(&self) -> Result<(), String> {
         let view = self.view();
-        let Some(log) = view.ledger.as_ref().filter(|_| view.tolerated.is_some()) else {
+        let Some(log) = view.log.as_ref().filter(|_| view.tolerated.is_some()) else {
             return Ok(());
         };
 
@@ -177,7 +177,7 @@ impl Frame {
     }
 
     fn lost_entry(&self) -> Result<(), String> {
-        let Some(log) = &self.view().ledger else { return Ok(()) };
+        let Some(log) = &self.view().log else { return Ok(()) };
         let Some(entry) = &log.overwritten else {
             let outcome = self.view().outcome.as_ref().filter(|it| it.step == self.view().step);
             let is_told = outcome.is_some_and(|it| it.text(English).contains("is overwritten"));
@@ -385,10 +385,10 @@ fn replaced_leader_fades_and_its_lost_command_is_marked() {
 
     let mut session = after("raft", &[split, gesture("join")]).unwrap();
     assert_none(&problems(&mut session));
-    let at_result = session.view(English).ledger.unwrap().overwritten.unwrap();
+    let at_result = session.view(English).log.unwrap().overwritten.unwrap();
     assert_eq!((at_result.process, &*at_result.command), (leader, "command 901"));
 
-    let log = seek_chapter(&mut session, "overwrites").ledger.unwrap();
+    let log = seek_chapter(&mut session, "overwrites").log.unwrap();
     assert_eq!((log.focus, log.overwritten), (Some(at_result.index), Some(at_result)));
     assert_none(&problems(&mut session));
 }

@@ -188,7 +188,7 @@ fn linearization_points_lie_on_their_operations_in_a_valid_order() {
     let (view, figure) = (history(HISTORY), Figure::default());
     for width in [360.0, 700.0] {
         let options = PictureOptions::new(&figure, width, English);
-        let board = draw_history_board(&view, view.lanes.first(), 100, &options);
+        let board = draw_history_board(&view, view.properties.first(), 100, &options);
         let points = board.picture.layers()[2].iter().filter_map(|shape| match shape.form {
             Primitive::Circle(at, _) => Some(at),
             _ => None,
@@ -196,7 +196,7 @@ fn linearization_points_lie_on_their_operations_in_a_valid_order() {
         let points: Vec<Point> = points.collect();
         assert_eq!(points.len(), view.operations.len());
         assert!(points.is_sorted_by_key(|at| at.turned(board.picture.time).x));
-        for (index, at) in view.lanes[0].order.iter().zip(points) {
+        for (index, at) in view.properties[0].order.iter().zip(points) {
             assert!(board.bars[*index as usize].distance_to(at) < 0.1);
         }
         let picture = draw_history(&view, &options);
@@ -211,8 +211,13 @@ fn linearization_points_lie_on_their_operations_in_a_valid_order() {
 #[test]
 fn names_of_values_reach_sentences_but_never_change_a_verdict() {
     let stale = "#v1/history?ops=0.w1.0-10;1.r0.20-30";
-    assert!(history(&format!("{stale}&fig-values=1:new")).operations[0].told.contains("new"));
-    assert_eq!(history(&format!("{stale}&fig-values=0:x,1:x")).lanes, history(stale).lanes);
+    assert!(
+        history(&format!("{stale}&fig-values=1:new")).operations[0].description.contains("new")
+    );
+    assert_eq!(
+        history(&format!("{stale}&fig-values=0:x,1:x")).properties,
+        history(stale).properties
+    );
     assert!(load(QUORUM, English).1.iter().any(|event| event.text.contains("has read 1")));
 }
 

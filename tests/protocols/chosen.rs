@@ -86,7 +86,7 @@ fn multi_paxos_chooses_per_slot() {
     let mut run = open("#v1/multi-paxos?n=3&bug=vote-amnesia").expect("it opens");
     let faults = FaultBudget { crashes: 1, timeouts: 2, ..FaultBudget::default() };
     let found = explore(&run, SearchTarget::Violation, faults);
-    run.act(&found.way.expect("there is a counterexample")).expect("it replays");
+    run.act(&found.trace.expect("there is a counterexample")).expect("it replays");
     let link = run.link().text();
     assert_verdict(&link, "one-chosen", Violated, &["Both", "are chosen in slot 1"]);
     assert_verdict(&link, "one-value", Holds, &[]);
@@ -99,8 +99,8 @@ fn search_says_only_of_a_chosen_value() {
     let result = |link: String, value| {
         let mut run = open(&link).expect("it opens");
         run.seek(run.link().scenario.at.max(7));
-        let sought = SearchTarget::DecisionOtherThan(value);
-        explore(&run, sought, FaultBudget::default()).told.expect("it has ended")
+        let target = SearchTarget::DecisionOtherThan(value);
+        explore(&run, target, FaultBudget::default()).description.expect("it has ended")
     };
     let open = result(format!("{BY_HAND}&{ONE_VOTE};drop.0-6"), 1);
     assert!(open.starts_with("No run within these bounds decides"), "{open}");
@@ -118,7 +118,7 @@ fn outlook_asks_who_knows_exactly_when_a_value_is_chosen() {
         for step in (10..=150).step_by(5) {
             run.seek(step);
             let (_, chosen) = run.verdicts(English).pop().expect("it is the last property");
-            let outlook = run.view(English).account.expect("Paxos has one");
+            let outlook = run.view(English).summary.expect("Paxos has one");
             let asks = outlook.parts.iter().any(|part| part.title.starts_with("Who knows"));
             assert_eq!(asks, !chosen.witness.is_empty(), "{link}&at={step}");
         }

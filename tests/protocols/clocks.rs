@@ -175,7 +175,7 @@ fn hybrid_clocks_respect_causality_and_stay_close_to_physical_time() {
 }
 
 fn property(session: &mut Session, name: &str) -> Option<PropertyStatus> {
-    session.view(English).lanes.into_iter().find(|property| property.name == name)
+    session.view(English).properties.into_iter().find(|property| property.name == name)
 }
 
 #[test]

@@ -16,7 +16,7 @@ fn open(link: &str) -> Box<Session> {
 fn termination(run: &mut Session, step: u32) -> PropertyStatus {
     run.seek(step);
     run.view(English)
-        .lanes
+        .properties
         .into_iter()
         .find(|property| property.name == "termination")
         .expect("it has one")
@@ -335,7 +335,7 @@ fn a_leader_with_an_empty_log_is_not_said_to_commit() {
 fn every_replica_must_execute_every_command() {
     let mut run = open("total-order?n=3&operations=0&do=ask.0.write;ask.1.write;drop.0-2");
     run.seek(12);
-    let progress = run.view(English).lanes.into_iter().find(|it| it.name == "progress");
+    let progress = run.view(English).properties.into_iter().find(|it| it.name == "progress");
     assert_eq!(progress.map(|it| it.verdict), Some(VerdictStatus::Impossible));
 }
 
@@ -351,7 +351,7 @@ fn a_partition_is_no_failure_if_a_quorum_goes_on() {
 
         let mut run = session::open(&outcome.link).expect(link);
         run.seek(run.outcome(English).expect(link).step);
-        let goal = run.view(English).lanes.into_iter().find(|it| it.is_stuck).expect(link);
+        let goal = run.view(English).properties.into_iter().find(|it| it.is_stuck).expect(link);
         assert_eq!(goal.progress.as_deref(), Some(progress), "{link}");
         assert_eq!(goal.is_shown_as_stuck(), is_failure, "{link}");
     }
@@ -440,11 +440,11 @@ fn a_program_that_differs_from_python_gets_no_tick() {
     let link = format!("own?n=2&code={}&do=pause.1&at=1", pack(source));
     let view = open(&link).view(English);
     assert!(
-        view.lanes
+        view.properties
             .iter()
             .all(|property| property.verdict == VerdictStatus::Holds && property.is_unproved),
         "{:?}",
-        view.lanes
+        view.properties
     );
     assert!(
         view.outcome

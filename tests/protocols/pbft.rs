@@ -318,15 +318,15 @@ fn byzantine_replica_stays_marked_and_can_replay_messages() {
     session.seek(60);
     let view = session.view(Language::English);
     let (byzantine, other) = (&view.processes[2], &view.processes[1]);
-    assert!(byzantine.traitor && !other.traitor);
-    assert_eq!(byzantine.conduct.as_ref().map(|(name, _)| name.as_str()), Some("hand"));
+    assert!(byzantine.is_byzantine && !other.is_byzantine);
+    assert_eq!(byzantine.behaviour.as_ref().map(|(name, _)| name.as_str()), Some("hand"));
     let old = byzantine.seen.iter().find(|memento| memento.from == 2).expect("it remembers");
     let (name, before) = (old.id.clone(), view.messages.len());
     act(session, &[&format!("replay.{name}.0"), "turn.2.honest"]);
     let view = session.view(Language::English);
     assert_eq!(view.messages.len(), before + 1);
-    assert!(view.processes[2].traitor, "correct is who never was one");
-    assert_eq!(view.processes[2].conduct, None);
+    assert!(view.processes[2].is_byzantine, "correct is who never was one");
+    assert_eq!(view.processes[2].behaviour, None);
     assert!(session.act(&format!("replay.{}.0", "3-1")).is_err(), "nobody remembers that");
 }
 
@@ -356,13 +356,13 @@ fn view_at(link: &str, step: u32) -> bivalent::wire::RunView {
 
 #[test]
 fn log_view_shows_phases_votes_and_water_marks() {
-    let ledger = view_at("#v1/pbft", 5).ledger.expect("PBFT has a log");
-    assert_eq!(ledger.stages, ["pre-prepared", "prepared", "committed", "executed"]);
-    assert_eq!(ledger.holders.len(), 4, "clients hold nothing");
-    assert!(ledger.holders[0].leads && ledger.holders[0].part.contains("primary"));
-    assert!(ledger.holders.iter().all(|holder| holder.room == (0, 8)), "K = 4, L = 8");
-    assert_eq!((ledger.focus, ledger.rows.len()), (Some(1), 1));
-    let cell = |p: usize| &ledger.rows[0].cells[p];
+    let log = view_at("#v1/pbft", 5).log.expect("PBFT has a log");
+    assert_eq!(log.stages, ["pre-prepared", "prepared", "committed", "executed"]);
+    assert_eq!(log.holders.len(), 4, "clients hold nothing");
+    assert!(log.holders[0].leads && log.holders[0].part.contains("primary"));
+    assert!(log.holders.iter().all(|holder| holder.room == (0, 8)), "K = 4, L = 8");
+    assert_eq!((log.focus, log.rows.len()), (Some(1), 1));
+    let cell = |p: usize| &log.rows[0].cells[p];
     assert_eq!([0, 1, 2, 3].map(|p| cell(p).stage), [1, 1, 2, 1], "only p2 is prepared");
     assert_eq!(cell(2).what.as_deref(), Some("X"));
     let votes = |p: usize, stage: u32| {
@@ -373,7 +373,7 @@ fn log_view_shows_phases_votes_and_water_marks() {
     assert_eq!(votes(2, 1), (vec![0, 1, 2], 3), "the proposal stands for the primary's vote");
     assert_eq!(votes(2, 2), (vec![2], 3), "its own commit");
     assert_eq!(votes(3, 1), (vec![0, 3], 3));
-    let end = view_at("#v1/pbft?requests=9", 500).ledger.expect("PBFT has a log");
+    let end = view_at("#v1/pbft?requests=9", 500).log.expect("PBFT has a log");
     assert!(end.holders.iter().all(|holder| holder.room == (8, 16)), "two checkpoints are stable");
     let done = end.rows.iter().find(|row| row.place == 9).expect("place 9 is in the log");
     assert!(done.cells.iter().all(|cell| cell.stage == 4));
@@ -393,18 +393,18 @@ fn inspector_names_requests_as_the_pictures_do() {
 
 /// Returns the explanation of a view change, one line per item.
 fn view_change_explanation(link: &str, step: u32) -> String {
-    let account = view_at(link, step).account.expect("there is a view change to tell of");
-    let lines = account.parts.iter().flat_map(|part| &part.lines);
+    let summary = view_at(link, step).summary.expect("there is a view change to tell of");
+    let lines = summary.parts.iter().flat_map(|part| &part.lines);
     let text = lines.map(|line| match line.who {
         Some(p) => format!("p{p} {}\n", line.text),
         None => format!("{}\n", line.text),
     });
-    format!("{}\n{}", account.title, text.collect::<String>())
+    format!("{}\n{}", summary.title, text.collect::<String>())
 }
 
 #[test]
 fn view_change_explanation_covers_requesters_certificates_and_slots() {
-    assert_eq!(view_at("#v1/pbft", 29).account, None, "in view 0 there is nothing to tell");
+    assert_eq!(view_at("#v1/pbft", 29).summary, None, "in view 0 there is nothing to tell");
     let link = "#v1/pbft?requests=3&do=13:crash.0;58:recover.0";
     let asked = view_change_explanation(link, 52);
     for line in [
@@ -442,7 +442,7 @@ fn message_complexity_formulas_match_the_sent_counts() {
         let mut session = open(&format!("#v1/pbft?n={}", n + 1)).expect("it opens");
         session.seek(1000);
         let matrix = session.message_matrix(Language::English);
-        let complexity = matrix.tariff.expect("the paper counts");
+        let complexity = matrix.complexity.expect("the paper counts");
         assert_eq!((complexity.requests, complexity.formula.as_str()), (1, "2n² − n + 1"));
         let sent = |kind: u32| -> u32 {
             let cells = matrix.cells.iter().filter(|cell| cell.kind == kind);

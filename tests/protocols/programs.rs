@@ -68,7 +68,8 @@ fn each_figure_shows_a_failure_that_the_search_finds() {
         let mut scenario = Link::read(&link).expect("a valid link").scenario;
         let mut run = open(&link).expect("a valid link");
         run.seek(scenario.at);
-        let holds = run.view(English).lanes.iter().all(|it| it.verdict == VerdictStatus::Holds);
+        let holds =
+            run.view(English).properties.iter().all(|it| it.verdict == VerdictStatus::Holds);
         assert_eq!(holds, entry(case).holds, "{}: whether its run satisfies all", case.name);
         if !holds {
             scenario.interventions.clear();
@@ -206,7 +207,7 @@ fn a_duplicated_write_is_no_second_sale_in_the_case_of_the_lease() {
 
     let view = run.view(English);
     assert_eq!(view.warnings, [""; 0]);
-    assert!(view.lanes.iter().all(|it| it.verdict == VerdictStatus::Holds));
+    assert!(view.properties.iter().all(|it| it.verdict == VerdictStatus::Holds));
 }
 
 #[test]
@@ -245,7 +246,7 @@ fn no_property_holds_because_it_waits_for_a_step_that_never_comes() {
         run.seek(100);
         let view = run.view(English);
         assert_eq!(view.warnings, [""; 0], "{name}");
-        assert!(view.lanes.iter().any(|it| it.verdict != VerdictStatus::Holds), "{name}");
+        assert!(view.properties.iter().any(|it| it.verdict != VerdictStatus::Holds), "{name}");
     }
 }
 

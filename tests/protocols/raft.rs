@@ -135,7 +135,7 @@ fn committed_entry_is_safe_while_a_later_one_is_overwritten() {
         "raft?n=3&schedule=async&commands=0&no-op=off&do=fire.1-1;next.1-2;next.2-1;ask.1.command.1;next.1-6;next.2-2;\
          ask.1.command.2;fire.2-3;next.2-3;next.0-1;ask.2.command.3&at=11",
     );
-    let line = &view.account.expect("Raft has one").parts[1].lines[0].text;
+    let line = &view.summary.expect("Raft has one").parts[1].lines[0].text;
     assert!(line.starts_with("entry 1 of term 1: no"), "{line}");
 }
 
@@ -220,7 +220,7 @@ fn progress_counts_members_and_what_others_have_committed() {
         ),
         ("multi-paxos?n=3&crashes=stop&do=6:crash.0;crash.1&at=100", Impossible, "Never at p2:"),
     ] {
-        let properties = view(link).lanes;
+        let properties = view(link).properties;
         let property = properties.iter().find(|it| it.name == "progress").expect("it is judged");
         assert!(property.verdict == status && property.why.contains(why), "{link}: {property:?}");
     }

@@ -29,7 +29,7 @@ fn every_scenario_has_its_expected_verdicts() {
         let verdicts = session.verdicts(English);
         let expects_nothing = scenario.expect.is_empty();
         assert_eq!(expects_nothing, verdicts.is_empty(), "{name} expects nothing");
-        for ExpectedVerdict { lane: property, verdict: expected, .. } in &scenario.expect {
+        for ExpectedVerdict { property, verdict: expected, .. } in &scenario.expect {
             let found = verdicts.iter().find(|(name, _)| name == property);
             let (_, verdict) = found.unwrap_or_else(|| panic!("{name}: no property {property}"));
             if verdict.status != *expected {

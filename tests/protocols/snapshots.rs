@@ -77,7 +77,7 @@ fn snapshot_sends_one_marker_per_channel_for_any_number_of_initiators() {
         let session = run(&source, &format!("n={n}&fifo=1"), 400);
         let events: Vec<EventView> = session.events(0, 401, English).events;
         let sends = events.iter().flat_map(|event| &event.sends);
-        let markers = sends.filter(|passage| passage.kind == "marker").count();
+        let markers = sends.filter(|message| message.kind == "marker").count();
         assert_eq!(markers, n * (n - 1), "{begin} of {n} begin");
     }
 }

@@ -13,7 +13,7 @@ use bivalent_testing::sample_size;
 use std::collections::BTreeSet;
 
 fn liveness(session: &mut Session) -> Option<PropertyStatus> {
-    let mut properties = session.view(English).lanes.into_iter();
+    let mut properties = session.view(English).properties.into_iter();
     properties.find(|it| matches!(it.name.as_str(), "termination" | "progress"))
 }
 

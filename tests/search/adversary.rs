@@ -148,5 +148,5 @@ fn client_is_not_blamed_for_its_own_silence() {
     let run = bivalent::session::open("#v1/pbft").expect("it opens");
     let result = bivalent::flp::play_adversary(&run, 10, bivalent::words::Language::English)
         .expect("a request is pending");
-    assert!(result.told.starts_with("Delays change nothing"), "{}", result.told);
+    assert!(result.description.starts_with("Delays change nothing"), "{}", result.description);
 }

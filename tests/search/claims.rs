@@ -89,7 +89,7 @@ fn wrong_programs_are_refuted_within_a_fixed_number_of_rounds() {
     ] {
         let run = session(source, parameters);
         let search = run_portfolio(&run, SEARCHES_PER_PROGRAM_CHECK);
-        let trace = &search.counterexample().unwrap_or_else(|| panic!("{needs}: not found")).way;
+        let trace = &search.counterexample().unwrap_or_else(|| panic!("{needs}: not found")).trace;
         assert!(trace.contains(needs), "{trace}");
         assert_violates(run, trace);
     }
@@ -103,7 +103,7 @@ fn truncated_search_is_not_reported_as_a_proof() {
     assert!(search.counterexample().is_none() && !search.is_exhausted());
     let bounds = search.summarize_bounds(English);
     assert!(!bounds.is_complete);
-    let description = bounds.told;
+    let description = bounds.description;
     assert!(description.starts_with("No counterexample within "), "{description}");
     assert!(
         description.contains("30 timeouts") && description.contains("not a proof"),
@@ -115,13 +115,13 @@ fn truncated_search_is_not_reported_as_a_proof() {
 #[test]
 fn fifo_links_drop_messages_only_where_the_counterexample_needs_it() {
     let mut run = session(GAP, "&fifo=1&crashes=stop");
-    let trace = exhaust(&mut run).way.expect("the first message can be lost");
+    let trace = exhaust(&mut run).trace.expect("the first message can be lost");
     assert_eq!(trace, "drop.0-1;next.0-2");
     assert_violates(run, &trace);
     let mut run = session(&GAP.replace("got == [2]", "got[-1:] == [2]"), "&fifo=1");
-    assert_eq!(exhaust(&mut run).way.as_deref(), Some("next.0-1;next.0-2"));
+    assert_eq!(exhaust(&mut run).trace.as_deref(), Some("next.0-1;next.0-2"));
     let mut run = session(&GAP.replace("[2]", "[2, 1]"), "&fifo=1");
-    assert_eq!(exhaust(&mut run).way, None, "no message overtakes another");
+    assert_eq!(exhaust(&mut run).trace, None, "no message overtakes another");
 }
 
 #[test]
@@ -129,10 +129,10 @@ fn buttons_are_pressed_with_and_without_limits() {
     // No message or timer results from the button, so an exhaustive search without it visits one configuration.
     let source = "x = 0\ndef on_add(k):\n    x += k\n\
         def never_too_much(processes):\n    return processes[0].x > 1\n";
-    let trace = exhaust(&mut session(source, "")).way.expect("one press is enough");
+    let trace = exhaust(&mut session(source, "")).trace.expect("one press is enough");
     assert_eq!(trace, "ask.0.add.2");
     let twice = source.replace("> 1", "> 3");
-    let description = exhaust(&mut session(&twice, "")).told.unwrap_or_default();
+    let description = exhaust(&mut session(&twice, "")).description.unwrap_or_default();
     assert!(description.contains("at most one button press at each process"), "{description}");
     assert!(
         run_portfolio(&session(&twice, ""), SEARCHES_PER_PROGRAM_CHECK).counterexample().is_some()
@@ -149,9 +149,10 @@ fn buttons_are_pressed_with_and_without_limits() {
 fn liveness_properties_are_reported_apart_from_safety() {
     let source = GAP.replace("never_a_gap", "eventually_both").replace("[2]", "[1, 2]");
     let mut run = session(&source, "&fifo=1&crashes=stop");
-    for description in
-        [run_portfolio(&run, 1).describe(English), exhaust(&mut run).told.unwrap_or_default()]
-    {
+    for description in [
+        run_portfolio(&run, 1).describe(English),
+        exhaust(&mut run).description.unwrap_or_default(),
+    ] {
         let (safety, rest) = description.split_once(". ").expect("there are several sentences");
         assert!(
             safety.contains("violates “no errors”") && !safety.contains("eventually"),
@@ -241,7 +242,7 @@ fn task_search_drops_fifo_messages_only_if_the_task_allows_it() {
     };
     let bounds = judged("&fifo=1", 0).bounds.expect("it is solved");
     assert!(
-        bounds.is_complete && bounds.told.contains("Not searched: lost messages"),
+        bounds.is_complete && bounds.description.contains("Not searched: lost messages"),
         "{bounds:?}"
     );
     assert!(!judged("&fifo=1", 2).solved);
@@ -343,7 +344,7 @@ fn input_of_any_name_gives_a_counterexample_whose_link_replays() {
              def never_done(processes):\n    return processes[0].done\n"
         );
         let mut run = session(&source, "");
-        let trace = exhaust(&mut run).way.expect(name);
+        let trace = exhaust(&mut run).trace.expect(name);
         run.act(&trace).expect(name);
         let link = run.link().text();
         assert!(link.is_ascii(), "{link}");

@@ -95,11 +95,11 @@ fn compare(link: &str, faults: FaultBudget) -> (bool, bool) {
     let searched = session.search(SearchTarget::Violation, round, Language::English);
     let searched = searched.unwrap_or_else(|why| panic!("{link} {faults:?}: {}", why.en));
     if let Some(finding) = &searched.finding {
-        session.act(&finding.way).expect("the simulator takes the steps");
+        session.act(&finding.trace).expect("the simulator takes the steps");
         assert!(
             session.first_property_with_status(VerdictStatus::Violated).is_some(),
             "{link}: {}",
-            finding.way
+            finding.trace
         );
     }
     let covered = searched.excluded.unwrap_or(faults);

@@ -453,9 +453,9 @@ fn delayed_message_that_is_delivered_early_has_no_duration() {
 #[test]
 fn long_sleep_is_an_error_that_names_its_limit() {
     let mut run = program(&OVERTAKEN.replace("LIMIT", "19 * 24 * 3600 * 1000"));
-    let lanes = run.view(English).lanes;
+    let properties = run.view(English).properties;
     let error =
-        &lanes.iter().find(|it| it.verdict == VerdictStatus::Violated).expect("an error").why;
+        &properties.iter().find(|it| it.verdict == VerdictStatus::Violated).expect("an error").why;
     assert!(error.contains("`sleep`") && error.contains("1,000,000"), "{error}");
 }
 

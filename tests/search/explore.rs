@@ -83,7 +83,7 @@ fn rarest_paxos_bugs_are_found_within_about_a_million_configurations() {
     let one_of_each = FaultBudget { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 };
     for (bug, faults) in [("count-by-value", two_timeouts), ("ballot-reuse", one_of_each)] {
         let run = open(&format!("#v1/paxos?n=3&learn=off&bug={bug}")).expect("it opens");
-        let ExplorationStatus { configurations, way: trace, .. } =
+        let ExplorationStatus { configurations, trace, .. } =
             explore(&run, SearchTarget::Violation, faults);
         assert!(trace.is_some() && configurations < 1_100_000, "{bug}: {configurations}");
     }
@@ -118,7 +118,8 @@ fn search_continues_until_it_has_a_lower_bound_on_the_counterexample() {
                 200_000,
                 Language::English,
             );
-            let ExplorationStatus { told: news, goes_on, .. } = explored.expect("it is searched");
+            let ExplorationStatus { description: news, goes_on, .. } =
+                explored.expect("it is searched");
             description.extend(news);
             if !goes_on && !description.is_empty() {
                 break;
@@ -204,7 +205,7 @@ fn random_searches_find_injected_pbft_bugs() {
     ] {
         let scenario = scenario::<Pbft>(&[settings, &[("bug", bug)]].concat());
         let mut run = open_at_start(Link { scenario, checks: Vec::new() }).expect("it opens");
-        let trace = first_random_finding(&run, faults, 200).and_then(|found| found.way);
+        let trace = first_random_finding(&run, faults, 200).and_then(|found| found.trace);
         run.act(&trace.unwrap_or_else(|| panic!("{bug} is not found"))).expect("it replays");
         assert!(run.first_property_with_status(VerdictStatus::Violated).is_some(), "{bug}");
     }
@@ -219,7 +220,7 @@ fn first_random_finding(
     let search = |seed| {
         run.driver().run_random_search(faults, seed, Language::English).expect("it is searched")
     };
-    (0..seeds).map(search).find(|result| result.way.is_some())
+    (0..seeds).map(search).find(|result| result.trace.is_some())
 }
 
 /// The search starts just after a client is asked to write a value and read it back.
@@ -232,7 +233,7 @@ fn random_search_finds_a_byzantine_stale_read_in_pbft() {
     run.seek(2);
     let faults = FaultBudget { lies: 1, ..FaultBudget::default() };
     let found = first_random_finding(&run, faults, 200).expect("it is found");
-    assert!(found.told.is_some_and(|description| {
+    assert!(found.description.is_some_and(|description| {
         description.starts_with("Counterexample: a client accepts a wrong result")
     }));
 }
@@ -388,14 +389,14 @@ fn explored(run: &mut Session) -> ExplorationStatus {
     searched(run, SearchTarget::Violation)
 }
 
-fn searched(run: &mut Session, sought: SearchTarget) -> ExplorationStatus {
-    explore(run, sought, FaultBudget::default())
+fn searched(run: &mut Session, target: SearchTarget) -> ExplorationStatus {
+    explore(run, target, FaultBudget::default())
 }
 
 #[test]
 fn landing_scenario_has_a_counterexample() {
     let mut run = open(&first_link()).expect("the first scenario opens");
-    let trace = explored(&mut run).way.expect("hearing one other is not enough to agree");
+    let trace = explored(&mut run).trace.expect("hearing one other is not enough to agree");
     run.act(&trace).expect("the way is possible");
     let verdicts = run.verdicts(Language::English);
     assert!(verdicts.iter().any(|(_, it)| it.status == VerdictStatus::Violated), "{trace}");
@@ -407,13 +408,13 @@ fn value_is_final_only_if_no_run_decides_another() {
     let link = "#v1/paxos?n=3&learn=off&retry=5000";
     let mut run = open(link).expect("it opens");
     let found = searched(&mut run, SearchTarget::DecisionOtherThan(1));
-    run.act(&found.way.expect("2 can be decided at first")).expect("the way is possible");
+    run.act(&found.trace.expect("2 can be decided at first")).expect("the way is possible");
     let processes = run.view(Language::English).processes;
     assert_eq!(processes.iter().find_map(|process| process.decided), Some(2));
 
     let sealed = searched(&mut run, SearchTarget::DecisionOtherThan(2));
-    assert_eq!(sealed.way, None);
-    let description = sealed.told.expect("it is over");
+    assert_eq!(sealed.trace, None);
+    let description = sealed.description.expect("it is over");
     assert!(description.starts_with("Only Y can be decided now. All "), "{description}");
 }
 
@@ -436,11 +437,11 @@ fn counterexamples_from_built_in_scenarios_replay() {
             );
             let refused = |why: Phrase| {
                 let description = Some(why.say(Language::English).to_owned());
-                ExplorationStatus { told: description, ..ExplorationStatus::default() }
+                ExplorationStatus { description, ..ExplorationStatus::default() }
             };
             let explored = explored.unwrap_or_else(refused);
-            let Some(trace) = explored.way.filter(|_| !explored.is_stuck) else {
-                let description = explored.told.unwrap_or_default();
+            let Some(trace) = explored.trace.filter(|_| !explored.is_stuck) else {
+                let description = explored.description.unwrap_or_default();
                 assert!(!description.contains("bug in Bivalent"), "{}", scenario.link);
                 continue;
             };
@@ -478,7 +479,7 @@ fn unsearchable_run_is_rejected_with_a_reason() {
 #[test]
 fn negative_result_states_its_coverage() {
     let mut run = open("#v1/paxos?n=3&learn=off").expect("a plain scenario opens");
-    let description = explored(&mut run).told.expect("it is over");
+    let description = explored(&mut run).description.expect("it is over");
     assert!(description.starts_with("No run violates agreement, validity"), "{description}");
     assert!(
         description.contains("without crashes, timeouts and duplicated messages"),
@@ -491,7 +492,7 @@ fn negative_result_states_its_coverage() {
 
     let mut run = open("#v1/attempts?n=4&rule=vote-once&proposers=2&at=24").expect("it opens");
     run.seek(24);
-    let description = explored(&mut run).told.expect("it is over");
+    let description = explored(&mut run).description.expect("it is over");
     assert!(description.contains("none of them reaches termination"), "{description}");
 }
 
@@ -508,13 +509,14 @@ fn deadlocks_are_found_or_proven_absent() {
         let mut run = open(link).expect("a plain scenario opens");
         let faults = FaultBudget { crashes, ..FaultBudget::default() };
         let explored = explore(&run, SearchTarget::Violation, faults);
-        let description = explored.told.unwrap_or_default();
+        let description = explored.description.unwrap_or_default();
         assert_eq!(explored.is_stuck, is_stuck, "{link}, {crashes} crashes: {description}");
-        match explored.way {
+        match explored.trace {
             Some(trace) => {
                 run.act(&trace).expect("the way is possible");
                 let view = run.view(Language::English);
-                let property = view.lanes.iter().find(|property| property.name == "termination");
+                let property =
+                    view.properties.iter().find(|property| property.name == "termination");
                 let why = property.map(|property| property.why.as_str()).unwrap_or_default();
                 let is_over = why.contains("Nothing more happens") || why.contains("never decide");
                 assert!(is_over, "{link}, {crashes} crashes: {why}");
@@ -530,8 +532,8 @@ fn deadlock_replays_on_fifo_links() {
     run.seek(1);
     let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
     let explored = explore(&run, SearchTarget::Violation, faults);
-    assert!(explored.is_stuck, "{:?}", explored.told);
-    run.act(&explored.way.expect("there is a trace")).expect("the trace replays");
+    assert!(explored.is_stuck, "{:?}", explored.description);
+    run.act(&explored.trace.expect("there is a trace")).expect("the trace replays");
     assert!(run.view(Language::English).quiescent);
 }
 
@@ -545,7 +547,7 @@ fn livelock_is_reported_as_a_cycle() {
         let fields = run.view(Language::English).processes.into_iter().flat_map(|it| it.state);
         fields.map(|field| field.value).collect()
     };
-    run.act(&found.way).expect("the way is possible");
+    run.act(&found.trace).expect("the way is possible");
     let after = values(&mut run);
     run.seek(found.last_step - found.loop_steps);
     assert_eq!(values(&mut run), after);

@@ -46,7 +46,7 @@ fn status(run: &Session, property: &str) -> VerdictStatus {
 /// Returns the status of a counterexample's property, `steps` after the end of its shared link.
 fn status_after(link: &str, found: &Counterexample, steps: u32) -> VerdictStatus {
     let mut run = open(link);
-    run.act(&found.way).expect("the counterexample replays");
+    run.act(&found.trace).expect("the counterexample replays");
     let mut shared = open_at_link_step(run.link()).expect("its link opens");
     assert_eq!((shared.current_step(), shared.digest()), (found.last_step, run.digest()), "{link}");
     shared.step(steps);
@@ -57,7 +57,7 @@ fn status_after(link: &str, found: &Counterexample, steps: u32) -> VerdictStatus
 fn shared_link_of_a_livelock_carries_its_cause() {
     let found = nontermination("paxos?n=3", 0).expect("the proposers duel");
     let mut run = open("paxos?n=3");
-    run.act(&found.way).expect("it replays");
+    run.act(&found.trace).expect("it replays");
     let link = Link::read(&found.shared_link(&run.link().text())).expect("it is a link");
     assert!(link.scenario.figure.title.as_ref().is_some_and(|it| it.starts_with("Livelock")));
     assert_eq!(link.scenario.figure.about, Some(found.why));
@@ -95,7 +95,7 @@ fn injected_liveness_bugs_are_found() {
 
 fn assert_recovers(links: impl IntoIterator<Item = String>, runs: u32) {
     let accuse =
-        |link: String| findings(&link, runs).next().map(|it| (link.clone(), it.why, it.way));
+        |link: String| findings(&link, runs).next().map(|it| (link.clone(), it.why, it.trace));
     assert_eq!(links.into_iter().filter_map(accuse).collect::<Vec<_>>(), []);
 }
 
@@ -196,7 +196,7 @@ fn early_timeouts_cause_a_livelock_that_ends_once_messages_are_timely() {
     for link in links {
         let found = nontermination(&link, 1).expect(&link);
         assert!(
-            found.kind == FindingKind::ReplayedLoop && !found.way.contains("crash"),
+            found.kind == FindingKind::ReplayedLoop && !found.trace.contains("crash"),
             "{found:?}"
         );
         assert_eq!(status_after(&link, &found, 0), VerdictStatus::Pending, "{link}");
@@ -223,7 +223,7 @@ fn counterexample_replaces_the_scripted_future_and_is_undone_at_once() {
     let link = "commit?n=3&do=5:crash.1&at=0";
     let (mut run, found) = (open(link), nontermination(link, 1).expect("it blocks"));
     let before = run.link().text();
-    run.act(&found.way).expect("it replays");
+    run.act(&found.trace).expect("it replays");
     assert!(run.link().scenario.interventions.iter().all(|it| it.action.to_string() != "crash.1"));
     run.undo();
     assert_eq!(run.link().text(), before);

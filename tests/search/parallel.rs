@@ -141,7 +141,7 @@ fn workers_visit_the_states_of_the_sequential_search_of_a_declared_model() {
         assert_eq!(shared["table"], serde_json::json!(alone.table), "{link}");
         // The command may begin with advice about its options.
         let text = shared["told"].as_str().unwrap_or_default();
-        assert!(text.ends_with(&alone.told.expect("it has ended")), "{text}");
+        assert!(text.ends_with(&alone.description.expect("it has ended")), "{text}");
     }
 }
 

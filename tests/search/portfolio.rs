@@ -64,7 +64,7 @@ fn lease_reads_get_no_false_positive_from_untimely_timers() {
 fn lease_after_transfer_bug_is_found_by_a_leadership_transfer() {
     let search = run_portfolio(&open_with_bug("raft", "lease-after-transfer"), u64::MAX);
     let found = search.counterexample().expect("there is a counterexample");
-    assert!(found.way.contains("transfer") && !found.why.contains("clock"), "{found:?}");
+    assert!(found.trace.contains("transfer") && !found.why.contains("clock"), "{found:?}");
 }
 
 #[test]
@@ -81,12 +81,12 @@ fn counterexample_switches_to_the_timed_schedule_only_if_it_depends_on_clocks() 
         let mut run = open(&link).expect("it opens");
         let search = run_portfolio(&run, 1_000_000);
         let found = search.counterexample().expect("there is a counterexample");
-        assert_eq!(found.way.contains("timed"), switches, "{found:?}");
+        assert_eq!(found.trace.contains("timed"), switches, "{found:?}");
         assert_eq!(found.faults.concat().contains("clocks to stand still"), switches, "{found:?}");
-        run.act(&found.way).expect("it replays");
+        run.act(&found.trace).expect("it replays");
         assert!(
             run.view(Language::English)
-                .lanes
+                .properties
                 .iter()
                 .any(|it| it.verdict == VerdictStatus::Violated)
         );
@@ -217,7 +217,7 @@ fn choosing_a_pastry_join_bug_adds_the_nodes_that_refute_it() {
 fn pastry_search_tries_a_crash_and_a_restart() {
     let link = "#v1/pastry?n=4&bug=announce";
     let search = run_portfolio(&open(link).expect("it opens"), 400_000);
-    let way = &search.counterexample().expect(link).way;
+    let way = &search.counterexample().expect(link).trace;
     assert!(way.contains("crash") && way.contains("recover"), "{way}");
     let mut replay = open(&format!("{link}&do={way}&at=40")).expect("it opens");
     let found = replay.view(Language::English).script.violation.and_then(|it| it.cause);

@@ -89,7 +89,7 @@ fn causal_order_needs_vector_clocks() {
 fn now_reads_the_clock_of_the_process() {
     assert_eq!(view(&link(CLOCK, "")).processes[0].state[0].value, "100");
     let skewed = view(&link(CLOCK, "&do=clock.0.600.0"));
-    assert_eq!(skewed.lanes[0].verdict, VerdictStatus::Violated);
+    assert_eq!(skewed.properties[0].verdict, VerdictStatus::Violated);
     let cause = skewed.script.violation.and_then(|violation| violation.cause);
     assert_eq!(cause.as_deref(), Some("p0 has seen = 700"));
 }

@@ -57,14 +57,14 @@ fn conflict_leads_to_the_line_that_chose_between_its_values() {
 fn readers_get_the_docstring_and_no_code() {
     let source = include_str!("../programs/retry-twice.py");
     let english = view(source, "next.0-1;fire.0-1;next.0-2", English);
-    let property = &english.lanes[0];
+    let property = &english.properties[0];
     assert_eq!(
         [&property.name, &property.title],
         ["always_once", "“The bank charges at most once”"]
     );
     assert_eq!(property.why, "At step 3, Bank has charged = 10.");
     assert_eq!(english.main_properties, ["always_once"]);
-    assert_eq!(view(source, "", Chinese).lanes[0].title, "“银行至多扣款一次”");
+    assert_eq!(view(source, "", Chinese).properties[0].title, "“银行至多扣款一次”");
 }
 
 #[test]
@@ -268,7 +268,7 @@ fn show_lines_draw_the_run_and_leave_its_digest() {
         (&*leader.name, &*role.title, role.term),
         ("R2", "normal", Some((2, "view 2".into())))
     );
-    let cells = &shown.ledger.expect("a log").rows[0].cells;
+    let cells = &shown.log.expect("a log").rows[0].cells;
     assert_eq!(cells.iter().map(|it| it.note.is_some()).collect::<Vec<_>>(), [false, true, true]);
 }
 

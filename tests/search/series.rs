@@ -169,7 +169,7 @@ fn values_that_a_search_makes_up_are_letters_or_small() {
             &open(&format!("#v1/{link}")).expect("it opens"),
             500_000,
         );
-        let way = &search.counterexample().expect(link).way;
+        let way = &search.counterexample().expect(link).trace;
         assert!(way.contains(request) && !way.contains(".99"), "{way}");
     }
 }

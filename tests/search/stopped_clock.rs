@@ -82,10 +82,10 @@ fn finds_failure(source: &str) -> [bool; 2] {
     assert!(!matches!(verdict, Verdict::Proved { .. }), "{source}");
 
     let status = explore(&run, SearchTarget::Violation, faults);
-    if let Some(way) = status.way.as_ref().filter(|way| !way.is_empty()) {
+    if let Some(way) = status.trace.as_ref().filter(|way| !way.is_empty()) {
         run.act(way).expect("the failure replays with the real clock");
     }
-    [matches!(verdict, Verdict::Counterexample | Verdict::Deadlock { .. }), status.way.is_some()]
+    [matches!(verdict, Verdict::Counterexample | Verdict::Deadlock { .. }), status.trace.is_some()]
 }
 
 #[test]

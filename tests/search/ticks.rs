@@ -132,7 +132,7 @@ fn program_that_waits_for_its_clock_is_not_refuted() {
         assert!(summary.text.contains("clocks stand still"), "{}", summary.text);
 
         let status = search_within(&mut run, budget(0, 1));
-        assert!(status.told.is_some() && status.way.is_none(), "{status:?}");
+        assert!(status.description.is_some() && status.trace.is_none(), "{status:?}");
     }
 }
 

@@ -28,7 +28,7 @@ fn explored_valency(run: &mut Session) -> Valency {
     let faults = FaultBudget { crashes: 0, timeouts: 1, duplicates: 0, lies: 0 };
     let decides_other_than = |value| {
         let status = explore(run, SearchTarget::DecisionOtherThan(value), faults);
-        status.way.is_some() && !status.is_stuck
+        status.trace.is_some() && !status.is_stuck
     };
     match [decides_other_than(1), decides_other_than(0)] {
         [true, true] => Valency::Bivalent,

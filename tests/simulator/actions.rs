@@ -285,7 +285,7 @@ fn no_result_denies_an_earlier_violation() {
 
                     // Two values can be chosen while the processes still agree.
                     let mut claims = text.to_lowercase();
-                    let mut properties = session.view(English).lanes.into_iter();
+                    let mut properties = session.view(English).properties.into_iter();
                     if properties
                         .any(|it| it.name == "agreement" && it.verdict == VerdictStatus::Holds)
                     {
@@ -324,7 +324,7 @@ fn log_tells_the_visitors_commands_from_the_others() {
     play(&mut session, &button("command"));
     play(&mut session, &gesture("crash.0"));
 
-    let log = session.view(English).ledger.expect("a log");
+    let log = session.view(English).log.expect("a log");
     let labels: Vec<_> = log.rows.iter().filter_map(|row| row.cells[3].what.as_deref()).collect();
     assert!(labels.ends_with(&["901", "test 902"]), "{labels:?}");
     assert!(labels.iter().any(|label| label.starts_with("auto ")), "{labels:?}");

@@ -55,11 +55,11 @@ fn search_respects_each_process_failure_model() {
         let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
         explore(&run, SearchTarget::Violation, faults)
     };
-    let trace = searched("join").way.expect("who forgets its promise breaks agreement");
+    let trace = searched("join").trace.expect("who forgets its promise breaks agreement");
     assert!(trace.contains("crash"), "{trace}");
     let kept = searched("fails.0.recovery;fails.1.recovery;fails.2.recovery");
-    assert_eq!(kept.way, None);
-    let description = kept.told.expect("it is over");
+    assert_eq!(kept.trace, None);
+    let description = kept.description.expect("it is over");
     assert!(description.contains("as its failure model allows"), "{description}");
 }
 

@@ -111,7 +111,7 @@ fn is_violated(view: &RunView) -> bool {
     let outcome = view.outcome.as_ref().filter(|it| it.step <= view.step);
     outcome.is_some_and(|it| it.kind == OutcomeKind::Violated)
         || view
-            .lanes
+            .properties
             .iter()
             .any(|it| is_guarantee(&it.name) && it.verdict == VerdictStatus::Violated)
 }

@@ -89,7 +89,7 @@ fn run(answer: Answer) -> RunView {
 
 /// Clears the fields of a view that depend on how its state was reached.
 fn normalized(mut view: RunView) -> RunView {
-    view.lanes.iter_mut().for_each(|property| property.strip.clear());
+    view.properties.iter_mut().for_each(|property| property.strip.clear());
     // Like the strips, the bands extend as far as the run has been played.
     view.value_bands = None;
     // The user's own interventions become part of the script only when their link is opened.
@@ -333,7 +333,7 @@ impl RandomUser {
 
     fn conditions(&mut self, view: &RunView) -> Vec<String> {
         let property = self
-            .pick(&view.lanes)
+            .pick(&view.properties)
             .map(|property| format!("{} is {}", property.name, property.verdict));
         let number = self.below(5);
         let counts = ["decided", "messages", "acts", "inversions", "clock(p0)"];
@@ -402,7 +402,7 @@ impl RandomUser {
             let number = input.number.as_ref().map(|_| format!(".{}", number.min(input.high)));
             interventions.push(format!("ask.{p}.{}{}", input.name, number.unwrap_or_default()));
         }
-        if let Some((behaviour, _)) = self.pick(&view.conducts) {
+        if let Some((behaviour, _)) = self.pick(&view.behaviours) {
             interventions.push(format!("turn.{p}.{behaviour}"));
         }
         let seen: Vec<&str> =

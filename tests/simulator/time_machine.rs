@@ -34,14 +34,14 @@ fn straight(link: &str, step: u32) -> Box<Session> {
 /// Returns the view without the fields that depend on how its step was reached.
 fn normalized_view(session: &mut Session) -> RunView {
     let view = session.view(English);
-    let properties = view.lanes.into_iter();
+    let properties = view.properties.into_iter();
     // A property's future statuses are known only as far as the run has been played.
     let properties = properties.map(|mut property| {
         property.strip.retain(|(at, _)| *at <= view.step);
         property
     });
     RunView {
-        lanes: properties.collect(),
+        properties: properties.collect(),
         steps: 0,
         target: 0,
         // Only the step at which a link opens has a conclusion before the outcome.
@@ -396,8 +396,8 @@ fn log_of_many_processes_is_compact_and_indexes_every_effect() {
     for step in 0..=log.last_step() {
         for done in log.effects(step) {
             assert_eq!(log.step_of_effect(number), step);
-            let passage = log.sent_message(number).map(|passage| passage.step);
-            assert_eq!(passage, matches!(done, LoggedEffect::Sent { .. }).then_some(step));
+            let message = log.sent_message(number).map(|message| message.step);
+            assert_eq!(message, matches!(done, LoggedEffect::Sent { .. }).then_some(step));
             if let LoggedEffect::Sent { id, to, .. } = *done {
                 assert_eq!((log.send_step(id), log.receiver(id)), (Some(step), Some(to)), "{id}");
             }

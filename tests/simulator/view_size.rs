@@ -54,10 +54,10 @@ fn view_stays_small_in_the_busiest_runs() {
             assert!(size < MAX_VIEW_BYTES, "{link}&at={step}: {size} bytes");
             assert_eq!(
                 listed,
-                MAX_LISTED_MESSAGES.min(view.under_way as usize),
+                MAX_LISTED_MESSAGES.min(view.in_flight as usize),
                 "{link}&at={step}"
             );
-            most = most.max(view.under_way);
+            most = most.max(view.in_flight);
         }
     }
     assert!(most > 40_000, "only {most} messages were under way");

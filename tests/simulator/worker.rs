@@ -126,7 +126,9 @@ fn until_stops_at_a_decision_violation_message_or_field_change() {
     });
     open_at(&mut worker, &broken.expect("there are broken variants").link);
     let (violated, met) = until(&mut worker, StopCondition::Violation, 1000);
-    assert!(met && violated.lanes.iter().any(|property| property.verdict.name() == "violated"));
+    assert!(
+        met && violated.properties.iter().any(|property| property.verdict.name() == "violated")
+    );
 }
 
 #[test]
@@ -167,11 +169,11 @@ fn message_matrix_counts_every_message_once() {
     let sends: Vec<_> = all.clone().flat_map(|event| &event.sends).collect();
     let is_first = |id: &str| !id.contains('.');
     let sent: BTreeSet<_> =
-        sends.iter().filter(|passage| is_first(&passage.id)).map(|passage| &passage.id).collect();
+        sends.iter().filter(|message| is_first(&message.id)).map(|message| &message.id).collect();
     let received = all.filter_map(|event| event.received.as_ref());
-    let delivered = received.clone().filter(|passage| passage.lost.is_none()).count();
-    let lost = sends.iter().filter(|passage| passage.lost.is_some()).count()
-        + received.filter(|passage| passage.lost.is_some()).count();
+    let delivered = received.clone().filter(|message| message.lost.is_none()).count();
+    let lost = sends.iter().filter(|message| message.lost.is_some()).count()
+        + received.filter(|message| message.lost.is_some()).count();
     let sum = |count: fn(&bivalent::wire::MessageMatrixCell) -> u32| -> usize {
         matrix.cells.iter().map(|cell| count(cell) as usize).sum()
     };
@@ -379,7 +381,8 @@ fn history_round_trips_through_jepsen_edn_with_the_same_verdicts() {
             panic!("it can be opened again: {text}")
         };
         for expected in &scenario.expect {
-            let property = lab.lanes.iter().find(|property| property.name == expected.lane);
+            let property =
+                lab.properties.iter().find(|property| property.name == expected.property);
             assert_eq!(property.map(|it| it.status), Some(expected.verdict), "{text}");
         }
     }

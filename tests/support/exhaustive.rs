@@ -11,7 +11,7 @@ pub fn explore(run: &Session, target: SearchTarget, faults: FaultBudget) -> Expl
     loop {
         let status = driver.advance_exhaustive(&mut paused, target, faults, 50_000, English);
         let status = status.expect("the search can start");
-        if status.told.is_some() {
+        if status.description.is_some() {
             return status;
         }
     }

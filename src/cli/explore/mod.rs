@@ -272,7 +272,7 @@ fn search(
         violated.clone().filter(|_| run.driver().describe_search_limits(faults, language).is_err())
     {
         let explored =
-            ExplorationStatus { told: Some(description), ..ExplorationStatus::default() };
+            ExplorationStatus { description: Some(description), ..ExplorationStatus::default() };
         return Ok(SearchReport::new(explored, target).into());
     }
     // More faults cannot change a decision or a chosen value.
@@ -460,7 +460,7 @@ fn explore_automatically(
     let refined =
         search.counterexample().map(|found| run.driver().refine(found.clone(), language).finding);
     let finding = refined.as_ref();
-    let trace = finding.map(|finding| &*finding.way).or(search.stuck_trace()).map(str::to_owned);
+    let trace = finding.map(|finding| &*finding.trace).or(search.stuck_trace()).map(str::to_owned);
     let description = match finding {
         Some(finding) => finding.full_description(language),
         None => Some(search.describe(language))
@@ -470,7 +470,7 @@ fn explore_automatically(
     let explored = ExplorationStatus {
         configurations: search.visited_state_count(),
         steps: finding.map_or(0, |finding| finding.steps),
-        told: Some(join_sentences(
+        description: Some(join_sentences(
             &[&run.driver().describe_start(target, language).unwrap_or_default(), &description],
             language,
         )),
@@ -479,7 +479,7 @@ fn explore_automatically(
         }),
         finding: finding.or(stall).cloned().map(Box::new),
         simulated: search.simulated().cloned().map(Box::new),
-        way: trace,
+        trace,
         table: search.table(language).map(Box::new),
         goes_on: false,
         stuck_cause: search.stuck_cause().cloned(),

@@ -64,7 +64,7 @@ pub fn explore_randomly(
     let one = |run: &mut Option<Box<Session>>, seed| {
         let Some(run) = run else { return Ok(RandomSearchTotals::default()) };
         let explored = run.driver().run_random_search(faults, seed, language)?;
-        let violation = explored.way.map(|_| ViolatingSeed { seed });
+        let violation = explored.trace.map(|_| ViolatingSeed { seed });
         let steps = explored.configurations;
         let found = violation.is_some().into();
         Ok(RandomSearchTotals { searches: 1, steps, found, violation })
@@ -122,7 +122,7 @@ impl RandomSearchResult {
         let first = match violation {
             Some(ViolatingSeed { seed }) => {
                 let explored = run.driver().run_random_search(self.faults, *seed, language);
-                let ExplorationStatus { told: description, way: trace, .. } =
+                let ExplorationStatus { description, trace, .. } =
                     explored.map_err(|why| why.say(language))?;
                 let link = trace.map(|trace| counterexample_link(&mut run, &trace)).transpose()?;
                 description.zip(link).map(|(description, link)| (seed, description, link))

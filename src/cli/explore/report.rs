@@ -41,7 +41,7 @@ struct Evidence {
 
 impl SearchReport {
     pub fn new(status: ExplorationStatus, target: SearchTarget) -> Self {
-        let notes = status.told.clone().unwrap_or_default();
+        let notes = status.description.clone().unwrap_or_default();
         Self {
             status,
             target,
@@ -62,7 +62,7 @@ impl SearchReport {
         arguments: &Arguments,
         language: Language,
     ) -> CommandResult {
-        let ExplorationStatus { way, is_stuck, .. } = &self.status;
+        let ExplorationStatus { trace: way, is_stuck, .. } = &self.status;
         let seeks_violation = self.target == SearchTarget::Violation;
         let prior = run.driver().describe_existing_violations(language).filter(|_| seeks_violation);
         let link = match way {
@@ -109,7 +109,7 @@ impl SearchReport {
         all["configurations"] = json!(status.configurations);
         all["steps"] =
             json!(finding.filter(|_| status.is_stuck).map_or(status.steps, |found| found.steps));
-        all["told"] = json!(status.told.as_deref().unwrap_or_default());
+        all["told"] = json!(status.description.as_deref().unwrap_or_default());
         all["link"] = json!(evidence.link);
         all["stuck"] = json!(status.is_stuck);
         all["deadlock_line"] = json!(status.stuck_cause.as_ref().map(|cause| cause.deadlock_line));
@@ -139,7 +139,7 @@ impl SearchReport {
         let finding = self.status.finding.as_deref();
         let mut text = evidence.prior.as_deref().map(line).unwrap_or_default();
         if self.target != SearchTarget::Violation {
-            let told = self.status.told.as_deref().unwrap_or_default();
+            let told = self.status.description.as_deref().unwrap_or_default();
             let (first, rest) = told.split_at(first_sentence(told).len());
             text += &(line(first) + &line(rest.trim()));
         } else if evidence.prior.is_none() || finding.is_some() {
@@ -194,7 +194,7 @@ impl SearchReport {
 
     /// Names the step of the link, and the property that fails there.
     fn introduce_link(&self, run: &mut Session, language: Language) -> String {
-        let (step, properties) = (run.current_step(), run.view(language).lanes);
+        let (step, properties) = (run.current_step(), run.view(language).properties);
         let found = self.status.finding.as_ref();
         let Some(property) =
             properties.iter().find(|one| found.is_some_and(|found| found.property == one.name))

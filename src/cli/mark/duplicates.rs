@@ -15,8 +15,8 @@ const MAX_LISTED: usize = 100;
 /// Groups identical solutions, and adds a remark where several students submitted the same URL.
 pub fn flag_duplicates(marks: &mut [GradedSubmission], language: Language) {
     let mut solutions: BTreeMap<(Option<usize>, &str), Vec<usize>> = BTreeMap::new();
-    for (nth, mark) in marks.iter().enumerate().filter(|(_, mark)| !mark.way.is_empty()) {
-        solutions.entry((mark.task, &mark.way)).or_default().push(nth);
+    for (nth, mark) in marks.iter().enumerate().filter(|(_, mark)| !mark.trace.is_empty()) {
+        solutions.entry((mark.task, &mark.trace)).or_default().push(nth);
     }
     let mut groups: Vec<Vec<usize>> =
         solutions.into_values().filter(|same| same.len() > 1).collect();

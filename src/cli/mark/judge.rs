@@ -172,7 +172,7 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
                 judged.result = if solved { Grade::Solved } else { Grade::NotSolved };
                 (judged.steps, judged.interventions, judged.means) = (steps, interventions, means);
                 let unmet = (!solved).then(|| NOT_MET.say(language).to_owned());
-                judged.why = refused.or(unmet).or(bounds.map(|it| it.told)).or(warning);
+                judged.why = refused.or(unmet).or(bounds.map(|it| it.description)).or(warning);
                 judged.failing_run = failure.map(|it| it.link);
                 judged.canonical_form = match task.means.program {
                     Some(_) => program(way).unwrap_or_default().into(),

@@ -91,8 +91,8 @@ struct GradedSubmission {
     /// The index of the student who handed it in.
     #[serde(skip)]
     owner: usize,
-    #[serde(skip)]
-    way: Arc<str>,
+    #[serde(rename = "way", skip)]
+    trace: Arc<str>,
     /// The submission's line number for display, with the file name if there are several files.
     #[serde(skip)]
     place: String,
@@ -308,7 +308,7 @@ fn grade_all(
             } else {
                 judged.why.clone()
             },
-            way: judged.canonical_form.clone(),
+            trace: judged.canonical_form.clone(),
             signed: signed.clone(),
             link: link.clone(),
             failing_run: judged.failing_run.clone(),

@@ -84,8 +84,8 @@ pub fn count_solved_tasks(
 /// because all right ones are equal.
 fn equal_sheets(marks: &[GradedSubmission], students: usize) -> Vec<Vec<usize>> {
     let mut sheets = vec![BTreeSet::new(); students];
-    for mark in marks.iter().filter(|mark| !mark.way.is_empty()) {
-        sheets[mark.owner].insert((mark.task, &*mark.way));
+    for mark in marks.iter().filter(|mark| !mark.trace.is_empty()) {
+        sheets[mark.owner].insert((mark.task, &*mark.trace));
     }
 
     let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();

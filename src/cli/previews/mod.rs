@@ -215,7 +215,7 @@ fn scenario_previews([english, chinese]: &[ProtocolView; 2]) -> impl Iterator<It
 /// Returns the page of a lesson, with the card of the algorithm that most of its sections run.
 fn lesson_preview(drafts: [ParsedLesson; 2]) -> Preview {
     let lesson = &drafts[0].lesson;
-    let runs = lesson.beats.iter().filter_map(|section| section.run.as_deref());
+    let runs = lesson.sections.iter().filter_map(|section| section.run.as_deref());
     let algorithms: Vec<String> =
         runs.filter_map(|run| Some(LinkFragment::read(run).ok()?.name().to_owned())).collect();
     let count = |algorithm: &&String| algorithms.iter().filter(|other| other == algorithm).count();

@@ -155,7 +155,7 @@ pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: L
             view.lanes.iter().map(|it| (it.title.as_str(), it.status.title().say(language)));
         size.height += append_verdicts(verdicts, size, language, &mut shapes);
     }
-    let operations: Vec<&str> = view.operations.iter().map(|it| it.told.as_str()).collect();
+    let operations: Vec<&str> = view.operations.iter().map(|it| it.description.as_str()).collect();
     let verdicts: Vec<String> =
         view.lanes.iter().map(|it| format!("{}: {}", it.title, it.why)).collect();
     render_svg(&SvgDocument {

@@ -121,7 +121,7 @@ impl<'a> Disc<'a> {
     /// Returns a circle, a square for a client, or a jagged shape for a process that is or was
     /// Byzantine.
     fn shape(&self, class: &str, radius: f64) -> SvgElement {
-        if self.process.traitor {
+        if self.process.is_byzantine {
             // A small process needs longer spikes to be recognizable.
             let spikes = if self.viewport.radius < 13.0 { 1.4 } else { 1.1 };
             return shape_element(&jagged_outline(Point::ZERO, radius * spikes), class);

@@ -26,7 +26,7 @@ pub(super) struct Executed<'a> {
 
 /// Returns the log, if it is that of a protocol with Byzantine faults.
 pub(super) fn byzantine_log(view: &RunView) -> Option<&ReplicatedLogView> {
-    view.ledger.as_ref().filter(|log| view.tolerated.is_some() && !log.parts)
+    view.log.as_ref().filter(|log| view.tolerated.is_some() && !log.parts)
 }
 
 impl ExecutedRows {

@@ -284,8 +284,7 @@ impl StageLayout {
         };
 
         // With a replicated log, the numbers of values mean nothing.
-        let shows_value =
-            loss.count == 1 && view.ledger.is_none() && part * length >= VALUE_DISTANCE;
+        let shows_value = loss.count == 1 && view.log.is_none() && part * length >= VALUE_DISTANCE;
         let value = loss
             .mark
             .filter(|value| shows_value && !is_named_after_value(view, &loss.title, *value));

@@ -70,7 +70,7 @@ pub fn draw_process(
         .with_class_if(process.lag > 0, "lagging")
         .with_class_if(marks.is_witness, "proves")
         .with_class_if(process.doomed.is_some(), "doomed")
-        .with_class_if(process.traitor, "traitor")
+        .with_class_if(process.is_byzantine, "traitor")
         .with_class(&node.map(|node| node.classes.join(" ")).unwrap_or_default())
         .with_class(side)
         .with_attribute("data-process", id)
@@ -147,7 +147,8 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
         (scene.language, picture.viewport, picture.position_of_process(id), picture.points.len())
     };
     let alike = |a: &ProcessView, b: &ProcessView| {
-        (a.status, a.decided, a.doomed, a.traitor) == (b.status, b.decided, b.doomed, b.traitor)
+        (a.status, a.decided, a.doomed, a.is_byzantine)
+            == (b.status, b.decided, b.doomed, b.is_byzantine)
             && a.name == b.name
             && a.lag == b.lag
             && a.role == b.role
@@ -155,7 +156,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
             && a.gathering == b.gathering
             && a.timers == b.timers
             && a.status_title == b.status_title
-            && a.conduct == b.conduct
+            && a.behaviour == b.behaviour
     };
     a.highlights_of(id) == b.highlights_of(id)
         && a.picture.is_dragged(id) == b.picture.is_dragged(id)

@@ -332,7 +332,7 @@ impl StageLayout {
         let term = role.and_then(|role| role.term.clone());
         // The log shows the rest of the state of a process that has a term.
         let omits_state = self.is_terse()
-            && (self.view.ledger.is_some() || shows_only_role || process.status.is_down());
+            && (self.view.log.is_some() || shows_only_role || process.status.is_down());
         let fields = if term.is_some() || omits_state { &[] } else { &process.glance[..] };
         lines.extend(term.map(|(number, text)| Line::Term(number, text)));
         let line = |field| self.field_line(field, detail < Detail::Terse);
@@ -360,7 +360,7 @@ impl StageLayout {
 
     /// Returns the end of a server's log, unless the grid shows it.
     fn log_strip(&self, process: &ProcessView, detail: Detail) -> Option<LogStrip> {
-        let log = self.view.ledger.as_ref().filter(|_| !self.viewport.look.has_log_grid)?;
+        let log = self.view.log.as_ref().filter(|_| !self.viewport.look.has_log_grid)?;
         let is_short = detail >= Detail::Terse;
         match byzantine_log(&self.view) {
             Some(_) => LogStrip::of_requests(&self.view, &self.executed, process.id, is_short),
@@ -370,7 +370,7 @@ impl StageLayout {
 
     /// Names the command that a server has lost, unless the grid does.
     fn overwritten_lines(&self, process: &ProcessView) -> Vec<Line> {
-        let log = self.view.ledger.as_ref().filter(|_| !self.viewport.look.has_log_grid);
+        let log = self.view.log.as_ref().filter(|_| !self.viewport.look.has_log_grid);
         let entry = log.and_then(|log| log.overwritten.as_ref());
         let Some(entry) = entry.filter(|entry| entry.process == process.id) else {
             return Vec::new();
@@ -440,7 +440,7 @@ fn caption_lines(
     language: Language,
 ) -> Vec<Line> {
     let mut lines = Vec::new();
-    if process.traitor {
+    if process.is_byzantine {
         lines.push(Line::plain(caption.to_owned(), "faulty"));
         if detail < Detail::Terse {
             lines.push(Line::plain(BYZANTINE_LABEL.say(language).to_owned(), "faulty"));

@@ -14,7 +14,7 @@ const FIXED_LOOKS: [&str; 3] = ["X", "Y", "Z"];
 /// processes.
 pub fn byzantine_label(language: Language, process: &ProcessView) -> Option<String> {
     let traitor = BYZANTINE_LABEL.say(language);
-    process.traitor.then(|| match &process.conduct {
+    process.is_byzantine.then(|| match &process.behaviour {
         Some((_, title)) => say!(language, "{traitor}: {title}", "{traitor}：{title}"),
         None => traitor.to_owned(),
     })
@@ -55,7 +55,7 @@ pub fn badge_text(names: &[String], value: u32) -> String {
 /// the requests, and their numbers mean nothing.
 pub fn network_badge_text(view: &RunView, value: u32) -> String {
     let text = badge_text(&view.values, value);
-    if view.ledger.is_some() && text == value.to_string() { String::new() } else { text }
+    if view.log.is_some() && text == value.to_string() { String::new() } else { text }
 }
 
 /// Returns the number that selects a value's colour and shape. X, Y and Z look the same in every

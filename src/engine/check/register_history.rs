@@ -209,7 +209,7 @@ impl RegisterHistory {
                 start,
                 end,
                 of,
-                deed: kind,
+                kind,
                 value,
                 expected,
                 ..OperationView::default()

@@ -85,12 +85,12 @@ impl DrawnHistory {
             let value = self.operations[zone.operation].value.clone();
             let from = zone.from.unwrap_or_default() as u32;
             let to = zone.to as u32;
-            let told = say!(
+            let description = say!(
                 language,
                 "{value} had to be current from {from} to {to}.",
                 "从 {from} 到 {to}，当前值必须是 {value}。"
             );
-            ZoneView { value, from, to, told }
+            ZoneView { value, from, to, description }
         };
         find_value_intervals(history).into_iter().map(view).collect()
     }
@@ -170,16 +170,16 @@ impl DrawnHistory {
     pub fn linearizable_results(&self, index: usize) -> Vec<HistoryValue> {
         let asked = &self.operations[index];
         let is_known = asked.end.is_some() && self.operations.len() <= MAX_OPERATIONS_FOR_HINTS;
-        if !asked.deed.asks() || !is_known || self.is_untimed || self.excerpt.is_some() {
+        if !asked.kind.asks() || !is_known || self.is_untimed || self.excerpt.is_some() {
             return Vec::new();
         }
-        let others = self.operations.iter().filter(|it| it.of == asked.of && !it.deed.asks());
-        let nothing = if asked.deed == OperationKind::Read {
+        let others = self.operations.iter().filter(|it| it.of == asked.of && !it.kind.asks());
+        let nothing = if asked.kind == OperationKind::Read {
             self.initial.clone()
         } else {
             HistoryValue::Nothing
         };
-        if others.clone().any(|it| it.deed.adds()) {
+        if others.clone().any(|it| it.kind.adds()) {
             return Vec::new();
         }
         let values: BTreeSet<HistoryValue> =
@@ -219,7 +219,7 @@ fn operation<A>(one: &OperationView, action: A) -> Operation<A> {
 fn register_operation(one: &OperationView) -> Operation<RegisterAction> {
     let it = value(&one.value);
     let is_known = one.end.is_some();
-    let action = match one.deed {
+    let action = match one.kind {
         OperationKind::Write => RegisterAction::Write(it),
         OperationKind::Append => {
             RegisterAction::Append { end: one.value.to_string().as_str().into(), before: None }
@@ -231,7 +231,7 @@ fn register_operation(one: &OperationView) -> Operation<RegisterAction> {
         OperationKind::Swap | OperationKind::Miss => RegisterAction::CompareAndSet {
             expected: value(&one.expected),
             new: it,
-            was_set: is_known.then_some(one.deed == OperationKind::Swap),
+            was_set: is_known.then_some(one.kind == OperationKind::Swap),
         },
         _ => RegisterAction::Read(is_known.then_some(it)),
     };
@@ -240,7 +240,7 @@ fn register_operation(one: &OperationView) -> Operation<RegisterAction> {
 
 fn queue_operation(one: &OperationView) -> Operation<QueueAction> {
     let it = value(&one.value);
-    let action = match one.deed {
+    let action = match one.kind {
         OperationKind::Enqueue => QueueAction::Enqueue(it),
         _ => QueueAction::Dequeue(
             one.end.map(|_| (one.value != HistoryValue::Nothing).then_some(it)),
@@ -251,6 +251,6 @@ fn queue_operation(one: &OperationView) -> Operation<QueueAction> {
 
 fn lock_operation(one: &OperationView) -> Operation<LockAction> {
     let action =
-        if one.deed == OperationKind::Acquire { LockAction::Acquire } else { LockAction::Release };
+        if one.kind == OperationKind::Acquire { LockAction::Acquire } else { LockAction::Release };
     operation(one, action)
 }

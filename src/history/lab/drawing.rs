@@ -130,7 +130,7 @@ impl Drawing {
                 start: times[&one.start] * 4,
                 end: one.end.map(|end| times[&end] * 4),
                 of: objects[&one.object],
-                deed: one.kind,
+                kind: one.kind,
                 value: mapping.item(&one.value)?,
                 expected: mapping.item(&one.expected)?,
                 ..OperationView::default()

@@ -118,10 +118,10 @@ impl DrawnHistory {
     /// Converts the history to another type of object.
     fn with_object(mut self, object: ObjectType) -> Self {
         for one in &mut self.operations {
-            let asks = one.deed.asks() || one.deed == OperationKind::Release;
-            one.deed = object.operation_kinds()[usize::from(asks)];
+            let asks = one.kind.asks() || one.kind == OperationKind::Release;
+            one.kind = object.operation_kinds()[usize::from(asks)];
             one.expected = HistoryValue::Nothing;
-            match (one.deed.has_value(), &one.value) {
+            match (one.kind.has_value(), &one.value) {
                 (true, HistoryValue::Nothing) if !asks => one.value = HistoryValue::Number(1),
                 (false, _) => one.value = HistoryValue::Nothing,
                 _ => {}

@@ -57,7 +57,7 @@ pub fn gallery(language: Language) -> ProtocolView {
         let expect =
             ConsistencyModel::STRONG.into_iter().zip(one.expected).map(|(question, holds)| {
                 ExpectedVerdict {
-                    lane: question.name().to_owned(),
+                    property: question.name().to_owned(),
                     title: question.title().say(language).to_owned(),
                     verdict: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
                 }

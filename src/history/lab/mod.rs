@@ -147,7 +147,7 @@ impl DrawnHistory {
 
     /// Returns the type of object that the clients share.
     fn object(&self) -> ObjectType {
-        self.operations.first().map(|first| first.deed.object()).unwrap_or_default()
+        self.operations.first().map(|first| first.kind.object()).unwrap_or_default()
     }
 
     fn validated(self) -> Result<Self, HistoryEditorError> {
@@ -155,7 +155,7 @@ impl DrawnHistory {
         if self.operations.len() > MAX_OPERATIONS {
             return Err(HistoryEditorError::TooMany);
         }
-        if self.operations.iter().any(|one| one.deed.object() != object) {
+        if self.operations.iter().any(|one| one.kind.object() != object) {
             return Err(HistoryEditorError::Mixed);
         }
         if let Some([one, other]) = self.find_overlap() {

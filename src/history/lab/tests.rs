@@ -18,7 +18,7 @@ fn built_in_histories_have_their_expected_verdicts() {
         assert_eq!(view.title, scenario.title);
         let stands = editor.statuses();
         for expected in &scenario.expect {
-            let found = stands.iter().find(|(name, _)| *name == expected.lane);
+            let found = stands.iter().find(|(name, _)| *name == expected.property);
             assert_eq!(found.map(|it| it.1), Some(expected.verdict), "{}", scenario.link);
         }
     }
@@ -129,13 +129,13 @@ fn proposed_order_is_checked_incrementally_and_saved_in_the_link() {
         editor.act(&format!("order.{order}")).expect("it can be proposed");
         let link = editor.link(LinkEncoding::Readable);
         let view = open(&link).expect("it can be read").view(Language::English);
-        let verdict = view.lanes.last().expect("there are lanes");
+        let verdict = view.properties.last().expect("there are lanes");
         assert_eq!((verdict.name.as_str(), verdict.status), ("proposed", status), "{link}");
         assert!(verdict.why.contains(said), "{link}: {}", verdict.why);
     }
     let editor = open("#v1/history?name=either&ops=0.w1.0-30;1.r0.4-12;2.r1.8-22&order=1-0-2");
     let view = editor.expect("it can be read").view(Language::English);
-    assert!(view.lanes[2].why.contains("is linearizable"), "{}", view.lanes[2].why);
+    assert!(view.properties[2].why.contains("is linearizable"), "{}", view.properties[2].why);
     assert!(open("#v1/history?ops=0.w1.0-30&order=3").is_err());
 }
 

@@ -55,11 +55,11 @@ impl HistoryEditor {
             .filter(|_| !self.figure.names.is_empty())
             .map(|file| file.with_names(&self.figure));
         let imported = renamed.as_ref().or(self.file());
-        let (lanes, weaker) = self.verdicts(&record, imported, language);
+        let (properties, weaker) = self.verdicts(&record, imported, language);
         let told = |index| imported.and_then(|it| it.describe_operation(index, language));
         let operations =
             self.current.operations.iter().enumerate().map(|(index, operation)| OperationView {
-                told: told(index).unwrap_or_else(|| record.told(index, language)),
+                description: told(index).unwrap_or_else(|| record.told(index, language)),
                 may_return: self.current.linearizable_results(index),
                 ..operation.clone()
             });
@@ -83,7 +83,7 @@ impl HistoryEditor {
             is_drawn: !self.is_excerpt() || !self.current.operations.is_empty(),
             is_excerpt: self.is_excerpt(),
             listed: imported.map(|it| it.evidence_descriptions(language)).unwrap_or_default(),
-            lanes,
+            properties,
             weaker,
             can_undo: !self.undo_stack.is_empty(),
             can_redo: !self.redo_stack.is_empty(),
@@ -100,7 +100,7 @@ impl HistoryEditor {
     /// Returns the history with the author's names in place of its values, unless that could change
     /// a verdict.
     fn with_named_values(&self) -> Option<RecordedHistory> {
-        if self.figure.values.is_empty() || self.current.operations.iter().any(|it| it.deed.adds())
+        if self.figure.values.is_empty() || self.current.operations.iter().any(|it| it.kind.adds())
         {
             return None;
         }
@@ -126,8 +126,8 @@ impl HistoryEditor {
         }
         let name = |client| self.figure.name(client).map_or(client.to_string(), str::to_owned);
         view.clients = (0..self.figure.names.len()).map(name).collect();
-        let told = view.operations.iter_mut().map(|operation| &mut operation.told);
-        let reasons = view.lanes.iter_mut().chain(&mut view.weaker).map(|it| &mut it.why);
+        let told = view.operations.iter_mut().map(|operation| &mut operation.description);
+        let reasons = view.properties.iter_mut().chain(&mut view.weaker).map(|it| &mut it.why);
         if language == Language::Chinese {
             told.chain(reasons).for_each(|text| *text = join_chinese(text));
         }

@@ -213,7 +213,7 @@ impl ExhaustiveSearch {
                 else {
                     return Ok(Outcome::NeedsStillClocks);
                 };
-                let is_final = min_steps.is_some() || self.query.sought != SearchTarget::Violation;
+                let is_final = min_steps.is_some() || self.query.target != SearchTarget::Violation;
                 if !is_final {
                     self.restart_for_shorter(driver)?;
                 }

@@ -23,10 +23,10 @@ pub(super) fn append(
     if let Some(table) = &mut status.table {
         table.record(liveness.simulated.as_deref(), liveness.finding.as_deref(), language);
     }
-    *status.told.get_or_insert_default() += &liveness.told.unwrap_or_default();
-    status.is_stuck = liveness.way.is_some();
-    (status.way, status.finding, status.simulated) =
-        (liveness.way, liveness.finding, liveness.simulated);
+    *status.description.get_or_insert_default() += &liveness.description.unwrap_or_default();
+    status.is_stuck = liveness.trace.is_some();
+    (status.trace, status.finding, status.simulated) =
+        (liveness.trace, liveness.finding, liveness.simulated);
 }
 
 impl Driver<'_> {
@@ -53,7 +53,7 @@ impl Driver<'_> {
         let query = self
             .query(SearchTarget::Violation, FaultBudget { timeouts: 1, ..FaultBudget::default() });
         let search = self.new_search(query, false).ok()?.with_memory_limit(MAX_LIVENESS_BYTES);
-        Some(self.explain(query.sought, &search.find_trap(nth.into())?, language))
+        Some(self.explain(query.target, &search.find_trap(nth.into())?, language))
     }
 
     /// Checks the liveness of a built-in protocol after a search with explicit bounds.
@@ -65,7 +65,7 @@ impl Driver<'_> {
     ) -> ExplorationStatus {
         let vacuity = self.describe_vacuity(query, max_states, language);
         let is_simulated =
-            query.sought == SearchTarget::Violation && self.has_liveness_assumptions();
+            query.target == SearchTarget::Violation && self.has_liveness_assumptions();
         let round = is_simulated.then(|| self.simulated_round(0, query.faults, false, language));
         let (finding, simulated) = round.map(|it| (it.finding, it.simulated)).unwrap_or_default();
         let result = finding.as_ref().map(|it| it.full_description(language));
@@ -73,8 +73,8 @@ impl Driver<'_> {
         let result = result.map(|it| language.gap().to_owned() + &it).unwrap_or_default();
         let finding = finding.or_else(|| simulated.as_ref()?.stall.clone());
         ExplorationStatus {
-            told: Some(vacuity + &result),
-            way: finding.as_ref().map(|it| it.way.clone()),
+            description: Some(vacuity + &result),
+            trace: finding.as_ref().map(|it| it.trace.clone()),
             finding: finding.map(Box::new),
             simulated: simulated.map(Box::new),
             ..ExplorationStatus::default()
@@ -90,7 +90,7 @@ impl Driver<'_> {
         language: Language,
     ) -> String {
         // A search with global moves checks liveness itself, and clocks stand still in any search.
-        let applies = query.sought == SearchTarget::Violation
+        let applies = query.target == SearchTarget::Violation
             && !self.system_model().reads_clocks
             && !self.new_search(query, false).is_ok_and(|search| search.has_global_moves());
         let titles = self.pending_goals(language);

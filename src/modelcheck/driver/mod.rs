@@ -119,12 +119,12 @@ impl<'a> Driver<'a> {
     pub fn advance_exhaustive(
         &self,
         paused: &mut Option<ExhaustiveSearch>,
-        sought: SearchTarget,
+        target: SearchTarget,
         faults: FaultBudget,
         more: u32,
         language: Language,
     ) -> Result<ExplorationStatus, Phrase> {
-        let query = self.query(sought, faults);
+        let query = self.query(target, faults);
         let mut search = match paused.take().filter(|search| search.query() == query) {
             Some(search) => search,
             None => ExhaustiveSearch::new(self, query, Strategy::Adaptive)?,
@@ -134,14 +134,14 @@ impl<'a> Driver<'a> {
         let mut explored = ExplorationStatus {
             configurations: progress.states,
             steps: progress.depth,
-            told: self.describe_progress(&search, &progress, table.as_deref(), language),
+            description: self.describe_progress(&search, &progress, table.as_deref(), language),
             table,
             ..ExplorationStatus::default()
         };
         match progress.outcome {
             Outcome::Running => *paused = Some(search),
             Outcome::Found { counterexample, is_final, .. } => {
-                explored.way = Some(counterexample.actions_text());
+                explored.trace = Some(counterexample.actions_text());
                 explored.goes_on = !is_final;
                 *paused = explored.goes_on.then_some(search);
             }
@@ -167,14 +167,14 @@ impl<'a> Driver<'a> {
     pub fn run_search_round(
         &self,
         paused: &mut Option<PausedProof>,
-        sought: SearchTarget,
+        target: SearchTarget,
         round: SearchRound,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        let mut result = self.search_round(paused, sought, round, language)?;
+        let mut result = self.search_round(paused, target, round, language)?;
 
         let second = match round {
-            _ if sought != SearchTarget::Violation => None,
+            _ if target != SearchTarget::Violation => None,
             SearchRound::Delays | SearchRound::MoreDelays => None,
             // No turn follows that of a proof which has ended.
             SearchRound::Proof { faults, .. } if paused.is_none() => {
@@ -184,7 +184,7 @@ impl<'a> Driver<'a> {
         };
         if let Some(round) = second {
             self.add_failure_with_stopped_clock(&mut result, |stopped| {
-                stopped.search_round(&mut None, sought, round, language)
+                stopped.search_round(&mut None, target, round, language)
             });
         }
         Ok(self.completed(result, language))
@@ -193,7 +193,7 @@ impl<'a> Driver<'a> {
     fn search_round(
         &self,
         paused: &mut Option<PausedProof>,
-        sought: SearchTarget,
+        target: SearchTarget,
         round: SearchRound,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
@@ -205,17 +205,17 @@ impl<'a> Driver<'a> {
             }
             SearchRound::Delays => self.delay_round(language),
             SearchRound::MoreDelays => self.simulate_program(DelayEffort::Thorough, language),
-            _ if sought == SearchTarget::Violation && self.needs_simulation() => {
+            _ if target == SearchTarget::Violation && self.needs_simulation() => {
                 RoundResult::default()
             }
             SearchRound::Exhaustive { faults, most } => {
-                self.exhaustive_round(self.query(sought, faults), most as usize, language)?
+                self.exhaustive_round(self.query(target, faults), most as usize, language)?
             }
             SearchRound::Proof { faults, work } => {
-                self.proof_round(paused, self.query(sought, faults), work.into(), language)?
+                self.proof_round(paused, self.query(target, faults), work.into(), language)?
             }
             SearchRound::Random { limits, from, work } => {
-                self.random_round(self.query(sought, limits), from, work, language)?
+                self.random_round(self.query(target, limits), from, work, language)?
             }
         })
     }

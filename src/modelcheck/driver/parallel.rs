@@ -129,7 +129,7 @@ impl Driver<'_> {
                 Outcome::Running => None,
                 Outcome::OutOfMemory => Some(EarlyStop::MemoryLimit),
                 Outcome::Found { min_steps: None, is_final, .. }
-                    if options.finds_shortest && query.sought == SearchTarget::Violation =>
+                    if options.finds_shortest && query.target == SearchTarget::Violation =>
                 {
                     is_final.then_some(EarlyStop::MemoryLimit)
                 }
@@ -185,11 +185,11 @@ impl Driver<'_> {
             exchanged_bytes: cluster.sum(snapshot.states, cluster.sent_bytes()),
         };
         drop(search);
-        result.status.told = Some(text);
+        result.status.description = Some(text);
         if let Outcome::Found { counterexample, .. } = snapshot.outcome {
-            result.status.way = Some(counterexample.actions_text());
+            result.status.trace = Some(counterexample.actions_text());
             result.status.finding =
-                Some(Box::new(self.explain(query.sought, &counterexample, language)));
+                Some(Box::new(self.explain(query.target, &counterexample, language)));
         } else if early_stop.is_none() && self.program().is_some() {
             self.append_progress(query, max_bytes, &mut result.status, language);
         } else if early_stop.is_none() {

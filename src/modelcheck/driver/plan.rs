@@ -205,7 +205,7 @@ fn prepared_finding(built_in: &BuiltInScenario, language: Language) -> Option<Sh
     let headline = say!(language, "{title}.", "{title}。");
     let about = built_in.about.say(language);
     let finding = Counterexample {
-        told: headline.clone(),
+        description: headline.clone(),
         headline,
         cause: about.to_owned(),
         why: about.to_owned(),

@@ -86,7 +86,7 @@ impl Driver<'_> {
         self.clone().with_limits(options.limits).add_failure_with_stopped_clock(
             &mut result,
             |stopped| {
-                let query = stopped.query(query.sought, query.faults);
+                let query = stopped.query(query.target, query.faults);
                 stopped.proof_round(&mut None, query, u64::MAX, language)
             },
         );
@@ -99,15 +99,15 @@ impl Driver<'_> {
         table.observed.unanswered_call_line =
             result.observed.and_then(|it| it.unanswered_call_line);
         table.record(None, result.finding.as_ref(), language);
-        *status.told.get_or_insert_default() += &result.besides;
-        status.way = result.finding.as_ref().map(|found| found.way.clone()).or(result.stuck);
-        status.is_stuck = status.way.is_some();
+        *status.description.get_or_insert_default() += &result.besides;
+        status.trace = result.finding.as_ref().map(|found| found.trace.clone()).or(result.stuck);
+        status.is_stuck = status.trace.is_some();
         (status.finding, status.stuck_cause) = (result.finding.map(Box::new), result.stuck_cause);
     }
 
     /// False once a program has read its clock: it may seem to wait forever, and gets no tick anyway.
     fn can_judge_progress(&self, query: Query) -> bool {
-        query.sought == SearchTarget::Violation && !self.has_read_clock()
+        query.target == SearchTarget::Violation && !self.has_read_clock()
     }
 
     /// True if the program has a goal that the search for violations ignores, because its links may

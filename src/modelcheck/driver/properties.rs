@@ -319,7 +319,7 @@ impl Driver<'_> {
         language: Language,
     ) -> Option<Box<ResultTable>> {
         let (evidence, column) = match outcome {
-            _ if search.query().sought != SearchTarget::Violation => return None,
+            _ if search.query().target != SearchTarget::Violation => return None,
             Outcome::Running => return None,
             Outcome::Exhausted => (
                 Evidence::Exhausted(search, MAX_EXHAUSTIVE_BUTTON_PRESSES),

@@ -19,7 +19,7 @@ use bivalent_wire::{FaultBudget, SearchTarget, VerdictStatus, phrase};
 pub(super) struct Query {
     pub branch: u32,
     pub step: u32,
-    pub sought: SearchTarget,
+    pub target: SearchTarget,
     pub faults: FaultBudget,
     /// The name of a property whose goal is the target, in place of `sought`.
     pub goal: Option<&'static str>,
@@ -34,13 +34,13 @@ impl Query {
 
 impl Driver<'_> {
     /// Returns the query for a search from the current step.
-    pub(super) fn query(&self, sought: SearchTarget, faults: FaultBudget) -> Query {
+    pub(super) fn query(&self, target: SearchTarget, faults: FaultBudget) -> Query {
         let tree = self.run.tree();
         let faults = self.max_faults().map_or(faults, |max| faults.within_model(max));
         Query {
             branch: tree.current_branch().id,
             step: tree.current_run().step(),
-            sought,
+            target,
             faults,
             goal: None,
         }
@@ -94,7 +94,7 @@ impl Driver<'_> {
         let start = self.searchable_start()?;
         let named = |name| start.monitors().iter().find(|it| it.name() == name);
         let decides = named(TERMINATION).and(named(AGREEMENT).or(named("one-leader"))).is_some();
-        let search = match query.sought {
+        let search = match query.target {
             _ if let Some(monitor) = query.goal.and_then(named) => ModelChecker::for_liveness_goal(
                 &start.with_only_monitor(monitor.clone()),
                 query.fault_counts(),

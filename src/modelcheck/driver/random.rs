@@ -66,7 +66,7 @@ impl Driver<'_> {
             }
         }
         let shortest = counterexamples.iter().min_by_key(|found| found.trace.len());
-        searched.finding = shortest.map(|found| self.explain(query.sought, found, language));
+        searched.finding = shortest.map(|found| self.explain(query.target, found, language));
         searched.outcomes = self.property_rows(Evidence::Sampled(query, first_seed), language);
         searched.unreached = self.unreached_handlers(&handlers);
         Ok(searched)
@@ -80,7 +80,7 @@ impl Driver<'_> {
     ) -> Result<(ModelChecker<AnyProtocol>, RandomSearchResult), Phrase> {
         let rng = &mut KeyedRng::new(seed, 0);
         let faults = self.sample_faults(query.faults, rng);
-        let query = Query { goal: query.goal, ..self.query(query.sought, faults) };
+        let query = Query { goal: query.goal, ..self.query(query.target, faults) };
         let mut search = self.new_search(query, false)?;
         let guidance = *rng.pick(GUIDANCE_CHOICES);
         let has_requests = guidance == Guidance::FeatureCoverage
@@ -88,7 +88,7 @@ impl Driver<'_> {
         // Needless requests only slow the search down, unless a property checks the replies.
         let info = self.run.protocol().info();
         let inputs = if info.is_store { info.inputs.to_vec() } else { self.needed_requests() };
-        if has_requests && query.sought == SearchTarget::Violation && !inputs.is_empty() {
+        if has_requests && query.target == SearchTarget::Violation && !inputs.is_empty() {
             search = search.with_client_requests(
                 &inputs,
                 (guidance != Guidance::FeatureCoverage).then_some(seed),
@@ -202,11 +202,11 @@ impl Driver<'_> {
             && let Some(counterexample) = self.confirm(replayed)?
         {
             explored.steps = counterexample.trace.len() as u32;
-            explored.told = Some(
+            explored.description = Some(
                 counterexample.describe(language)
                     + &self.describe_context(&counterexample, language),
             );
-            explored.way = Some(counterexample.actions_text());
+            explored.trace = Some(counterexample.actions_text());
         }
         Ok(explored)
     }

@@ -34,7 +34,7 @@ impl Driver<'_> {
             && run.act(&more.actions_text()).is_ok()
         {
             let steps = more.trace.len() as u32;
-            finding.way = format!("{};{}", finding.way, more.actions_text());
+            finding.trace = format!("{};{}", finding.trace, more.actions_text());
             finding.steps += steps;
             finding.last_step += steps;
             finding.demonstration_steps += steps;
@@ -51,7 +51,7 @@ impl Driver<'_> {
         let mut link = self.run.link();
         link.scenario.interventions.retain(|one| one.step <= self.run.current_step());
         let mut run = open_at_link_step(link).ok()?;
-        (finding.way.is_empty() || run.act(&finding.way).is_ok()).then_some(run)
+        (finding.trace.is_empty() || run.act(&finding.trace).is_ok()).then_some(run)
     }
 
     /// Looks for a short run that violates a main property, unless one is violated already.
@@ -99,7 +99,7 @@ impl Driver<'_> {
 /// True if a finding is a safety violation of `run` that a search of states can continue.
 fn is_violation(finding: &Counterexample, run: &OpenRun) -> bool {
     let mut monitors = run.tree().current_run().state().monitors().iter();
-    parse_continuation(&finding.way).is_none()
+    parse_continuation(&finding.trace).is_none()
         && monitors.any(|monitor| {
             monitor.name() == finding.property && monitor.is_violated() == Some(true)
         })

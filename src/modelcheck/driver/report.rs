@@ -55,12 +55,12 @@ impl Driver<'_> {
         table: Option<&ResultTable>,
         language: Language,
     ) -> Option<String> {
-        let sought = search.query().sought;
+        let target = search.query().target;
         let text = match &progress.outcome {
             Outcome::Running => return None,
             Outcome::Found { counterexample, min_steps, .. } => {
                 let min_steps = min_steps.filter(|_| search.current().depth_counts_steps());
-                describe_counterexample(self.run, sought, counterexample, min_steps, language)
+                describe_counterexample(self.run, target, counterexample, min_steps, language)
                     + &self.describe_context(counterexample, language)
             }
             Outcome::Exhausted => self.describe_exhausted(search, table, language),
@@ -71,15 +71,15 @@ impl Driver<'_> {
                 "搜索找到的运行要求时钟在定时器计时期间保持不动，因此就此停止。这不是反例，也不是证明。"
             ),
         };
-        Some(match self.describe_start(sought, language) {
+        Some(match self.describe_start(target, language) {
             Some(start) => start + language.gap() + &text,
             None => text,
         })
     }
 
     /// Says that the target of a search was reached before it starts, if it was.
-    pub fn describe_start(&self, sought: SearchTarget, language: Language) -> Option<String> {
-        let SearchTarget::DecisionOtherThan(value) = sought else {
+    pub fn describe_start(&self, target: SearchTarget, language: Language) -> Option<String> {
+        let SearchTarget::DecisionOtherThan(value) = target else {
             return self.describe_existing_violations(language);
         };
         let all = self.start().engine().configuration();
@@ -117,7 +117,7 @@ impl Driver<'_> {
         } else {
             phrase!(", or get lost", "或丢失").say(language)
         };
-        let result = match search.query().sought {
+        let result = match search.query().target {
             SearchTarget::Violation => {
                 let proved = table
                     .map(|it| PropertyRow::titles(&it.properties, PropertyResult::Holds, language));
@@ -239,7 +239,7 @@ impl Driver<'_> {
     /// Explains a counterexample: the violation, the faults it needs, and whether an injected bug causes it.
     pub(super) fn explain(
         &self,
-        sought: SearchTarget,
+        target: SearchTarget,
         counterexample: &CounterexampleTrace,
         language: Language,
     ) -> Counterexample {
@@ -301,7 +301,7 @@ impl Driver<'_> {
             checked.all(|(_, status)| status != VerdictStatus::Violated)
         };
         let is_rule_at_fault = !bugs.is_empty() && is_fixed && replay(link).is_some_and(is_safe);
-        let text = describe_counterexample(self.run, sought, counterexample, None, language);
+        let text = describe_counterexample(self.run, target, counterexample, None, language);
         let cause = match counterexample.kind {
             CounterexampleKind::Safety { .. } => first_sentence(&why).to_owned(),
             // The verdict has the values, and the rest of the ending is a detail.
@@ -331,8 +331,8 @@ impl Driver<'_> {
             timing,
             forces_timer: self.forces_timer(&counterexample.trace),
             is_explained: matches!(counterexample.kind, CounterexampleKind::Stall { .. }),
-            told: text,
-            way: counterexample.actions_text(),
+            description: text,
+            trace: counterexample.actions_text(),
             steps,
             why,
             faults,
@@ -440,13 +440,13 @@ pub(super) fn property_list(search: &ModelChecker<AnyProtocol>, language: Langua
 /// Describes a counterexample, and the lower bound on its length if one is known.
 fn describe_counterexample(
     run: &OpenRun,
-    sought: SearchTarget,
+    target: SearchTarget,
     counterexample: &CounterexampleTrace,
     min_steps: Option<u32>,
     language: Language,
 ) -> String {
     let steps = counterexample.steps();
-    let text = match sought {
+    let text = match target {
         SearchTarget::Violation => counterexample.describe(language),
         SearchTarget::DecisionOtherThan(value) => {
             let value = run.value_name(value, language);

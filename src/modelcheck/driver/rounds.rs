@@ -88,7 +88,7 @@ impl Driver<'_> {
         // The schedule takes a fault without a limit for one that has no effect. That is harmless
         // only if no larger budget follows.
         let is_program = self.program().is_some();
-        if is_program && query == self.query(query.sought, DEFAULT_FAULT_BUDGET) {
+        if is_program && query == self.query(query.target, DEFAULT_FAULT_BUDGET) {
             result.excluded = Some(search.covered_faults_without_unmet_limits());
         }
 
@@ -200,7 +200,7 @@ impl Driver<'_> {
         match outcome {
             Outcome::Found { counterexample, .. } if counterexample.is_timely => {
                 result.sampled = Some(self.possible_faults(search.current(), query));
-                result.finding = Some(self.explain(query.sought, counterexample, language));
+                result.finding = Some(self.explain(query.target, counterexample, language));
             }
             Outcome::Found { .. } | Outcome::NeedsStillClocks | Outcome::Running => {}
             Outcome::OutOfMemory => result.is_full = true,

@@ -31,7 +31,7 @@ impl Driver<'_> {
         let Ok(found) = search(&stopped) else { return };
 
         if let Some(finding) = found.finding {
-            if self.fails_with_any_clock(&stopped, &finding.way, Some(&finding.property)) {
+            if self.fails_with_any_clock(&stopped, &finding.trace, Some(&finding.property)) {
                 result.finding = Some(finding);
                 result.sampled = found.sampled.or(found.excluded);
             }

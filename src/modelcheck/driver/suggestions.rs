@@ -69,8 +69,8 @@ impl Driver<'_> {
         let mut all =
             self.sufficient_assumptions(counterexample, MAX_ATTEMPTS, language).unwrap_or_default();
         if let Some(first) = all.first_mut() {
-            let told = &first.told;
-            first.told = say!(
+            let told = &first.description;
+            first.description = say!(
                 language,
                 "A short search with the declarations below found no counterexample. They assume faults away, and do not repair the algorithm. {told}",
                 "加上下面的声明后，简短的搜索没有发现反例。声明只是假设故障不会发生，并不能修复算法。{told}"
@@ -148,12 +148,12 @@ impl Driver<'_> {
         faults.reordering = faults.reordering && !self.survives_fifo(counterexample);
         let suggest = |faults: &[Phrase], line: String| {
             let faults = list(language, faults.iter().map(|it| it.say(language)));
-            let told = say!(
+            let description = say!(
                 language,
                 "In a counterexample {faults}, which the program does not mention. Only if your system rules this out, declare:",
                 "反例中{faults}，而程序没有对此作出假设。只有系统确实排除了这种情况，才应声明："
             );
-            SuggestedAssumption { told, line }
+            SuggestedAssumption { description, line }
         };
         let mut all = Vec::new();
 

@@ -79,7 +79,7 @@ pub fn play_adversary(
         .map(|act| act.try_map_input(|_| Err(())))
         .collect();
     let trace = acts.map(|acts| format_actions(&acts)).unwrap_or_default();
-    Ok(AdversaryResult { stages, steps, longest_wait, told: text, way: trace })
+    Ok(AdversaryResult { stages, steps, longest_wait, description: text, trace })
 }
 
 fn has_decided(run: &OpenRun) -> bool {

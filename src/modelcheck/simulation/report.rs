@@ -126,12 +126,12 @@ impl Simulation<'_> {
             _ => cause,
         };
         Counterexample {
-            told: headline.clone(),
+            description: headline.clone(),
             headline,
             cause: self.open.with_names(cause),
             is_explained: matches!(ending, Ending::StalledAtStart),
             why: self.open.with_names(why),
-            way: format_continuation(&run.interventions, last_step),
+            trace: format_continuation(&run.interventions, last_step),
             steps: last_step - self.scenario.at,
             faults: if broken.is_some() {
                 Vec::new()

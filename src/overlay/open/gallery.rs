@@ -64,7 +64,7 @@ fn scenario(kind: OverlayKind, built_in: &ScenarioSpec, language: Language) -> S
     let expectation = |(property, verdict): &(&str, VerdictStatus)| {
         let title = properties.iter().find(|(name, _)| name == property).map(|(_, title)| *title);
         ExpectedVerdict {
-            lane: (*property).to_owned(),
+            property: (*property).to_owned(),
             title: title.map_or(*property, |title| title.say(language)).to_owned(),
             verdict: *verdict,
         }

@@ -39,7 +39,7 @@ pub fn rename(names: NodeNames<'_>, text: &str) -> String {
 }
 
 pub fn rename_view(names: NodeNames<'_>, view: &mut OverlayView) {
-    let reasons = view.lanes.iter_mut().map(|property| &mut property.why);
+    let reasons = view.properties.iter_mut().map(|property| &mut property.why);
     let route = view.route.iter_mut().flat_map(|route| {
         route.hops.iter_mut().map(|hop| &mut hop.why).chain([&mut route.outcome])
     });

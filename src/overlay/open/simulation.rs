@@ -220,7 +220,7 @@ impl Simulation {
         view.now = overlay.now().0;
         view.bytes = overlay.bytes();
         view.samples = self.samples.view();
-        view.lanes = self.violations.verdicts(overlay.as_ref(), language);
+        view.properties = self.violations.verdicts(overlay.as_ref(), language);
         overlay.describe(view, language);
         if self.is_idle() {
             overlay.describe_event(view);

@@ -89,7 +89,7 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
 
 /// Returns the sentence of an outcome, without its button.
 pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
-    let is_stuck = view.lanes.iter().any(|property| property.is_shown_as_stuck());
+    let is_stuck = view.properties.iter().any(|property| property.is_shown_as_stuck());
     let is_waiting = outcome.is_forecast || outcome.kind == OutcomeKind::Partial && !is_stuck;
     let tone = match outcome.kind {
         _ if is_waiting => Tone::Open,

@@ -9,9 +9,9 @@ pub const ROW_HEIGHT: f64 = 6.0;
 
 /// Renders the bar that shows a property's verdict at each step, in row `row`. `steps` steps are
 /// scaled to a width of 1000.
-fn render_verdict_bar(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
+fn render_verdict_bar(row: usize, property: &PropertyStatus, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
-    let ends = lane.strip.iter().skip(1).map(|(step, _)| *step).chain([steps]);
+    let ends = property.strip.iter().skip(1).map(|(step, _)| *step).chain([steps]);
     let piece = |((from, verdict), to): (&(u32, VerdictStatus), u32)| {
         // The height encodes the verdict too, so that it does not depend on colour alone.
         let (top, height) = match verdict {
@@ -28,12 +28,12 @@ fn render_verdict_bar(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
                 height={format_tenths(height)} />
         }
     };
-    html! { <g><title>{ &lane.title }</title>{ for lane.strip.iter().zip(ends).map(piece) }</g> }
+    html! { <g><title>{ &property.title }</title>{ for property.strip.iter().zip(ends).map(piece) }</g> }
 }
 
 #[derive(PartialEq, Properties)]
 pub struct VerdictStripProps {
-    pub lane: PropertyStatus,
+    pub property: PropertyStatus,
     /// The number of steps that the full width represents.
     pub steps: u32,
 }
@@ -44,7 +44,7 @@ pub struct VerdictStripProps {
 pub fn VerdictStrip(props: &VerdictStripProps) -> Html {
     html! {
         <svg class="strips alone" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true">
-            { render_verdict_bar(0, &props.lane, props.steps) }
+            { render_verdict_bar(0, &props.property, props.steps) }
         </svg>
     }
 }

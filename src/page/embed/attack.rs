@@ -31,7 +31,7 @@ pub fn explain_failure(view: &RunView, check: FixCheck) -> Option<Explanation> {
     let fails =
         matches!(outcome.kind, OutcomeKind::Violated | OutcomeKind::Blocked | OutcomeKind::Partial);
     // A run that merely stops has broken no property.
-    let has_failed_property = view.lanes.iter().any(|it| it.verdict != VerdictStatus::Holds);
+    let has_failed_property = view.properties.iter().any(|it| it.verdict != VerdictStatus::Holds);
     if !fails || !has_failed_property || !check.result.is_proved() {
         return None;
     }

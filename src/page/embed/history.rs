@@ -13,7 +13,7 @@ pub fn history_parts(embed: &EmbedContext<'_>, view: &IdentityRc<HistoryView>) -
     let EmbedContext { state, figure, options, is_authors, .. } = *embed;
     let language = state.language;
     let is_open = state.course.open_question.is_none();
-    let shown = || view.lanes.iter().filter(|verdict| is_open && figure.shows(&verdict.name));
+    let shown = || view.properties.iter().filter(|verdict| is_open && figure.shows(&verdict.name));
     // After "Try it yourself", the sentence replaces the editor's panels, which have no room.
     let sentence = match (options.is_invited, is_authors) {
         (true, true) => Some(html! {

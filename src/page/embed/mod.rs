@@ -359,7 +359,7 @@ fn overlay_parts(
     let authors = embed.figure.captions.last().filter(|_| embed.is_authors);
     let text = authors.map_or_else(|| embedded::status_text(language, view), |it| it.text.clone());
 
-    let fails = view.lanes.iter().any(|property| property.status == VerdictStatus::Violated);
+    let fails = view.properties.iter().any(|property| property.status == VerdictStatus::Violated);
     let bug = view.broken_rules.first().filter(|_| fails && !embed.options.readonly);
     let replay = bug.map(|bug| {
         let restore =

@@ -8,7 +8,7 @@ pub fn evidence(views: &[ViewKind], story: &Story, run: &RunView) -> Option<View
     let first = *views.first().filter(|_| !run.script.is_changed)?;
 
     let has_entries = || {
-        let mut cells = run.ledger.iter().flat_map(|log| &log.rows).flat_map(|row| &row.cells);
+        let mut cells = run.log.iter().flat_map(|log| &log.rows).flat_map(|row| &row.cells);
         cells.any(|cell| cell.what.is_some())
     };
     let outcome = story.outcome.as_ref().map(|outcome| outcome.kind);
@@ -18,7 +18,7 @@ pub fn evidence(views: &[ViewKind], story: &Story, run: &RunView) -> Option<View
         ViewKind::Grid => !is_stuck,
         ViewKind::Log => !is_stuck && has_entries(),
         // The diagram of a replicated log is too long to show its end at a glance.
-        ViewKind::Diagram => run.ledger.is_none(),
+        ViewKind::Diagram => run.log.is_none(),
         // Phases show one request and a route one lookup, whereas the network has every log and key.
         ViewKind::Phases | ViewKind::Route | ViewKind::Program | ViewKind::Network => false,
         _ => true,

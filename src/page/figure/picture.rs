@@ -47,7 +47,7 @@ pub fn render_picture(
         },
         ViewKind::Log => html! {
             <div class="ledger">
-                if let Some(log) = view.ledger.clone() { <Grid {look} content={GridContent::Log(log)} /> }
+                if let Some(log) = view.log.clone() { <Grid {look} content={GridContent::Log(log)} /> }
             </div>
         },
         ViewKind::Grid => html! {
@@ -159,7 +159,7 @@ fn listing(program: &ProgramView) -> Html {
 
 /// Returns the link of the clients' history, in which they have the names of their processes.
 fn history_link(view: &RunView) -> Option<String> {
-    let link = view.lanes.iter().find_map(|property| property.history.clone())?;
+    let link = view.properties.iter().find_map(|property| property.history.clone())?;
     let names = view.processes.iter().map(|process| process.name.clone()).collect();
     let fields = Figure { names, ..Figure::default() }.fields().concat();
     Some(if link.starts_with("#v1/") { format!("{link}&{fields}") } else { link })

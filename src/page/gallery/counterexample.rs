@@ -88,7 +88,7 @@ impl<'a> BreakingRun<'a> {
 }
 
 fn breaks(scenario: &ScenarioView, property: &str) -> bool {
-    scenario.expect.iter().any(|it| is_named(&it.lane, property) && is_failure(it.verdict))
+    scenario.expect.iter().any(|it| is_named(&it.property, property) && is_failure(it.verdict))
 }
 
 fn is_failure(verdict: VerdictStatus) -> bool {

@@ -135,7 +135,7 @@ fn side_by_side(
                         }
                     </span>
                     <span class="scenario-title">{ icons::verdict(verdict) }{ " " }{ &row.title }</span>
-                    <span class="scenario-about">{ &cell.told }</span>
+                    <span class="scenario-about">{ &cell.description }</span>
                 </button>
             </li>
         })
@@ -164,14 +164,14 @@ fn line(page: &PageContext, row: &FailureRow) -> Html {
 
 fn verdict_button(page: &PageContext, cell: &FailureCell) -> Html {
     let Some(verdict) = cell.fate else {
-        return html! { <span class="quiet" title={cell.told.clone()}>{ "–" }</span> };
+        return html! { <span class="quiet" title={cell.description.clone()}>{ "–" }</span> };
     };
     let session = page.session.clone();
     let link = cell.link.clone();
     let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
-    let label = format!("{}: {}", cell.protocol, cell.told);
+    let label = format!("{}: {}", cell.protocol, cell.description);
     html! {
-        <button type="button" class="tool" aria-label={label} title={cell.told.clone()} {onclick}>
+        <button type="button" class="tool" aria-label={label} title={cell.description.clone()} {onclick}>
             { icons::verdict(verdict) }
         </button>
     }

@@ -120,9 +120,9 @@ fn result(page: &PageContext, entry: &SearchEntry) -> Html {
         EntryKind::Algorithm => session.go_to_algorithm(&target),
         EntryKind::Lesson => lesson::resume_lesson(&session, &target, None),
         EntryKind::LessonPart => {
-            let (id, beat) = target.split_once('/').unwrap_or((&target, ""));
+            let (id, section) = target.split_once('/').unwrap_or((&target, ""));
             browser::close_open_dialog();
-            lesson::open_lesson(&session, LessonAddress::new(id, beat));
+            lesson::open_lesson(&session, LessonAddress::new(id, section));
         }
         EntryKind::Exercise => lesson::go_to_exercise(&session, &target),
         EntryKind::Scenario | EntryKind::Bug => open_scenario(&session, &target),

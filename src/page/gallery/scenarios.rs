@@ -238,10 +238,10 @@ fn expectations(page: &PageContext, scenario: &ScenarioView) -> Html {
     if news.peek().is_none() {
         return tag(VerdictStatus::Holds, texts::ALL_PROPERTIES_HOLD_TEXT.say(language).to_owned());
     }
-    let named = |ExpectedVerdict { lane, title, verdict }: &ExpectedVerdict| {
-        let word = verdict.title_on(lane).say(language);
+    let named = |ExpectedVerdict { property, title, verdict }: &ExpectedVerdict| {
+        let word = verdict.title_on(property).say(language);
         let said = match verdict {
-            VerdictStatus::Impossible if lane != ASSUMPTIONS => {
+            VerdictStatus::Impossible if property != ASSUMPTIONS => {
                 say!(language, "{title}: {word}", "{title}：已无法实现")
             }
             _ => say!(language, "{title}: {word}", "{title}：{word}"),

@@ -102,7 +102,7 @@ impl BarContext<'_> {
             self.check.filter(|_| self.proposed.is_none()).map(|_| &operation.may_return);
         html! {
             <>
-                <span class="hidden">{ &operation.told }{ say!(language, ", ", "，") }{ interval(operation, language) }</span>
+                <span class="hidden">{ &operation.description }{ say!(language, ", ", "，") }{ interval(operation, language) }</span>
                 <span class="unsaid" aria-hidden="true">
                     if let Some(nth) = nth { <span class="lab-nth">{ nth + 1 }</span> }
                     if let Some(values) = may_return.filter(|values| !values.is_empty()) {

@@ -114,7 +114,7 @@ pub fn add_operation_button(
 ) -> Html {
     let latest = view.operations.iter().map(|it| it.end.unwrap_or(it.start)).max();
     let start = latest.map_or(0, |latest| latest + 2);
-    let written = view.operations.iter().filter(|it| !it.deed.asks());
+    let written = view.operations.iter().filter(|it| !it.kind.asks());
     let last = written.filter_map(|it| it.value.number()).max().unwrap_or(0);
     let client = view.operations.last().map_or(0, |it| it.client);
     let value = match op_kind {
@@ -124,7 +124,7 @@ pub fn add_operation_button(
     };
     let end = Some(start + 8);
     let operation =
-        OperationView { client, start, end, deed: op_kind, value, ..OperationView::default() };
+        OperationView { client, start, end, kind: op_kind, value, ..OperationView::default() };
     let session = page.session.clone();
     let choose = choose.clone();
     let place = view.operations.len();
@@ -150,8 +150,8 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let operation = &props.operation;
-    let op_kinds = operation.deed.object().operation_kinds();
-    let nth = op_kinds.iter().position(|op_kind| *op_kind == operation.deed).unwrap_or_default();
+    let op_kinds = operation.kind.object().operation_kinds();
+    let nth = op_kinds.iter().position(|op_kind| *op_kind == operation.kind).unwrap_or_default();
     let client = use_field_value(operation.client.to_string());
     let does = use_field_value(nth.to_string());
     let of = use_field_value(operation.of.to_string());
@@ -187,20 +187,20 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     };
     // Append operations come only from imported files.
     let is_offered = |(_, op_kind): &(usize, &OperationKind)| {
-        **op_kind != OperationKind::Append || operation.deed == OperationKind::Append
+        **op_kind != OperationKind::Append || operation.kind == OperationKind::Append
     };
     let name = |of: u32| props.objects.get(of as usize).cloned().unwrap_or(object_name(of).into());
     let object = |of: u32| html! { <option value={of.to_string()}>{ name(of) }</option> };
     html! {
-        <div class="lab-form" role="group" aria-label={operation.told.clone()}>
+        <div class="lab-form" role="group" aria-label={operation.description.clone()}>
             { field(CLIENT, client, OperationField::Client) }
             <label>{ DOES.say(language) }{ " " }
                 <select ref={does} onchange={OperationField::Kind.on_change(&page.session, place, operation)}>
                     { for op_kinds.iter().enumerate().filter(is_offered).map(op_kind) }
                 </select>
             </label>
-            if operation.deed.has_expected() { { field(EXPECTED, expected, OperationField::Expected) } }
-            if operation.deed.has_value() { { field(VALUE, value, OperationField::Value) } }
+            if operation.kind.has_expected() { { field(EXPECTED, expected, OperationField::Expected) } }
+            if operation.kind.has_value() { { field(VALUE, value, OperationField::Value) } }
             <label>{ OBJECT.say(language) }{ " " }
                 <select ref={of} onchange={OperationField::Object.on_change(&page.session, place, operation)}>
                     { for (0..MAX_OBJECTS).map(object) }
@@ -244,12 +244,12 @@ impl OperationField {
             match self {
                 Self::Client => now.client = number.unwrap_or(now.client),
                 Self::Kind => {
-                    let op_kinds = now.deed.object().operation_kinds();
-                    now.deed = number
+                    let op_kinds = now.kind.object().operation_kinds();
+                    now.kind = number
                         .and_then(|nth| op_kinds.get(nth as usize))
                         .copied()
-                        .unwrap_or(now.deed);
-                    if now.deed.has_expected() && now.expected == HistoryValue::Nothing {
+                        .unwrap_or(now.kind);
+                    if now.kind.has_expected() && now.expected == HistoryValue::Nothing {
                         now.expected = HistoryValue::Number(0);
                     }
                 }

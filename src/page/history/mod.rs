@@ -120,13 +120,13 @@ impl Editor {
             return None;
         }
 
-        let all = || self.view.lanes.iter().chain(&self.view.weaker);
-        let named = |name: &str| all().find(|lane| lane.name == name);
+        let all = || self.view.properties.iter().chain(&self.view.weaker);
+        let named = |name: &str| all().find(|property| property.name == name);
         if self.is_picking() {
             return named(PROPOSED);
         }
-        let violated = all().find(|lane| lane.status == VerdictStatus::Violated);
-        self.asked.as_deref().and_then(named).or(violated).or(self.view.lanes.first())
+        let violated = all().find(|property| property.status == VerdictStatus::Violated);
+        self.asked.as_deref().and_then(named).or(violated).or(self.view.properties.first())
     }
 
     pub fn explains(&self, verdict: &ConsistencyVerdictView) -> bool {
@@ -232,7 +232,7 @@ pub fn challenge_board(
     challenge: &ChallengeView,
 ) -> Html {
     let model = challenge.verdict.as_ref().map(|verdict| &verdict.model);
-    let check = view.lanes.iter().find(|it| Some(&it.name) == model).cloned();
+    let check = view.properties.iter().find(|it| Some(&it.name) == model).cloned();
     html! {
         <Board view={view.clone()} {check} is_fitted=true challenge={Some(challenge.clone())} hinted={hinted_operation(state)} />
     }
@@ -384,7 +384,7 @@ fn Board(props: &BoardProps) -> Html {
                     <g transform={format!("scale({zoom:.4})")}><Drawing element={shapes_element(&picture.at_step(u32::MAX))} /></g>
                 </svg>
                 <div>{ for buttons }</div>
-                { for zones.map(|zone| html! { <p class="hidden">{ &zone.told }</p> }) }
+                { for zones.map(|zone| html! { <p class="hidden">{ &zone.description }</p> }) }
             </div>
         </section>
     }
@@ -393,10 +393,10 @@ fn Board(props: &BoardProps) -> Html {
 /// Renders a box for each consistency model.
 fn verdicts(editor: &Editor, language: Language) -> Html {
     let view = &editor.view;
-    let entry = |lane: &ConsistencyVerdictView| verdict(editor, lane, language);
+    let entry = |property: &ConsistencyVerdictView| verdict(editor, property, language);
     html! {
         <>
-            <ul class="plain lab-lanes">{ for view.lanes.iter().map(entry) }</ul>
+            <ul class="plain lab-lanes">{ for view.properties.iter().map(entry) }</ul>
             if !view.weaker.is_empty() {
                 <details class="lab-weaker">
                     <summary>{ WEAKER.say(language) }</summary>
@@ -458,30 +458,30 @@ pub fn verdict_word(status: VerdictStatus) -> Phrase {
 }
 
 /// Returns the meaning of the marks that a verdict draws on the operations, if they need one.
-pub fn legend(view: &HistoryView, lane: &ConsistencyVerdictView) -> Option<Phrase> {
+pub fn legend(view: &HistoryView, property: &ConsistencyVerdictView) -> Option<Phrase> {
     let has_answers = view.operations.iter().any(|it| !it.may_return.is_empty());
-    match lane.status {
-        _ if lane.name == PROPOSED => None,
-        VerdictStatus::Holds if !lane.order.is_empty() => {
+    match property.status {
+        _ if property.name == PROPOSED => None,
+        VerdictStatus::Holds if !property.order.is_empty() => {
             Some(if has_answers { ANSWERS } else { NUMBERS })
         }
         // A single operation has no other operation to conflict with.
-        VerdictStatus::Violated if lane.conflict.len() > 1 => Some(CONFLICT_LEGEND),
+        VerdictStatus::Violated if property.conflict.len() > 1 => Some(CONFLICT_LEGEND),
         _ => None,
     }
 }
 
-fn verdict(editor: &Editor, lane: &ConsistencyVerdictView, language: Language) -> Html {
-    let (is_shown, onclick) = (editor.explains(lane), editor.explain(lane));
+fn verdict(editor: &Editor, property: &ConsistencyVerdictView, language: Language) -> Html {
+    let (is_shown, onclick) = (editor.explains(property), editor.explain(property));
     html! {
-        <li class={classes!("lab-lane", is_shown.then_some("lit"))} key={lane.name.clone()}>
+        <li class={classes!("lab-lane", is_shown.then_some("lit"))} key={property.name.clone()}>
             <button type="button" class="lane-head" aria-pressed={is_shown.to_string()} {onclick}>
-                { icons::verdict(lane.status) }
-                <b>{ &lane.title }</b>
-                <span class={classes!("verdict-word", format!("verdict-{}", lane.status))}>{ verdict_word(lane.status).say(language) }</span>
+                { icons::verdict(property.status) }
+                <b>{ &property.title }</b>
+                <span class={classes!("verdict-word", format!("verdict-{}", property.status))}>{ verdict_word(property.status).say(language) }</span>
             </button>
-            <p>{ &lane.why }
-                if let Some(legend) = legend(&editor.view, lane).filter(|_| is_shown) {
+            <p>{ &property.why }
+                if let Some(legend) = legend(&editor.view, property).filter(|_| is_shown) {
                     <span class="quiet">{ " " }{ legend.say(language) }</span>
                 }
             </p>

@@ -110,7 +110,7 @@ impl MoveBar<'_> {
         // Screen readers pass the arrow keys on to a slider, and announce its new value.
         html! {
             <key={place}>
-                <button type="button" role="slider" data-place={place.to_string()} {class} aria-label={shown.told.clone()}
+                <button type="button" role="slider" data-place={place.to_string()} {class} aria-label={shown.description.clone()}
                     aria-valuemax={context.axis_end.now.to_string()} aria-valuenow={shown.start.to_string()}
                     aria-valuetext={say!(language, "{times}. {hint}", "{times}。{hint}")}
                     {onclick} onkeydown={self.onkey(held)} onblur={awaits_enter.then(|| cancel.reform(|_: FocusEvent| ()))}

@@ -143,7 +143,7 @@ pub fn verdict_line(language: Language, view: &OverlayView, figure: &Figure) -> 
             </span>
         }
     };
-    html! { <p class="lane-line">{ for view.lanes.iter().filter(|it| figure.shows(&it.name)).map(sign) }</p> }
+    html! { <p class="lane-line">{ for view.properties.iter().filter(|it| figure.shows(&it.name)).map(sign) }</p> }
 }
 
 /// The progress of a running computation, or else a button that looks up a random key from the

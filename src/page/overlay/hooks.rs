@@ -110,7 +110,7 @@ pub fn use_verdict_announcement(
                 say!(*language, "{title}: {stands}, {why}.", "{title}：{stands}，{why}。")
             };
             if *is_idle {
-                let all: Vec<String> = view.lanes.iter().map(verdict).collect();
+                let all: Vec<String> = view.properties.iter().map(verdict).collect();
                 announcement.set(format!(
                     "{} {}",
                     describe_live_nodes(*language, &view),

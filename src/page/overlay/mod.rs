@@ -168,7 +168,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
                 </div>
                 <section class="panel lanes" aria-label={texts::PROPERTIES_TITLE.say(language)} tabindex="0">
                     <p class="hidden narration" aria-live="polite">{ (*announcement).clone() }</p>
-                    <ul class="plain">{ for view.lanes.iter().map(|property| property_row(page, property, tab)) }</ul>
+                    <ul class="plain">{ for view.properties.iter().map(|property| property_row(page, property, tab)) }</ul>
                 </section>
             </>
         },
@@ -184,7 +184,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
             </p>
             if narrow { { embedded::verdict_line(language, view, &Figure::default()) } }
             if narrow && props.is_on_card {
-                { view.lanes.iter().find_map(|property| witness_button(page, property, tab)) }
+                { view.properties.iter().find_map(|property| witness_button(page, property, tab)) }
             }
         </div>
     };
@@ -386,7 +386,7 @@ fn id_prefix(overlay: &OverlayState, node: u32) -> u32 {
 /// Returns the node that the current lesson section selects initially.
 fn lesson_node(props: &OverlayPageProps) -> Option<u32> {
     let reading = props.reading.as_ref()?;
-    reading.lesson.as_ref()?.beats.get(reading.beat)?.look
+    reading.lesson.as_ref()?.sections.get(reading.section)?.look
 }
 
 /// Formats an identifier's top 32 bits in hexadecimal, as commands to the engine expect.

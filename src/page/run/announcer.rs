@@ -57,7 +57,7 @@ impl Announcer {
     /// Returns the property with the most severe verdict change since the previous view.
     fn changed_property<'a>(&mut self, view: &'a RunView) -> Option<&'a PropertyStatus> {
         let pair = |property: &PropertyStatus| (property.name.clone(), property.verdict);
-        let now: Vec<_> = view.lanes.iter().map(pair).collect();
+        let now: Vec<_> = view.properties.iter().map(pair).collect();
         let is_first = self.branch.is_none();
         let before = std::mem::replace(&mut self.verdicts, now);
         self.branch = Some(current_branch_id(view));
@@ -68,7 +68,7 @@ impl Announcer {
             VerdictStatus::Holds => 2,
             _ => 3,
         };
-        let changed = view.lanes.iter().filter(is_new).min_by_key(severity);
+        let changed = view.properties.iter().filter(is_new).min_by_key(severity);
         changed.filter(|property| !is_first && property.verdict != VerdictStatus::Pending)
     }
 
@@ -157,7 +157,7 @@ mod tests {
         };
         RunView {
             happened: happened.to_owned(),
-            lanes: vec![property],
+            properties: vec![property],
             branches: vec![branch],
             ..RunView::default()
         }

@@ -15,7 +15,7 @@ pub struct ClientHistoryProps {
 fn describe(operation: &OperationView, has_keys: bool, language: Language) -> String {
     let OperationView { value, expected, .. } = operation;
     let key = if has_keys { format!(" {}", object_name(operation.of)) } else { String::new() };
-    match (operation.deed, operation.end) {
+    match (operation.kind, operation.end) {
         (OperationKind::Read, None) => say!(language, "read{key}", "读{key}"),
         (OperationKind::Read, _) => say!(language, "read{key} → {value}", "读{key} → {value}"),
         (OperationKind::Write, _) => say!(language, "write{key} {value}", "写{key} {value}"),
@@ -36,7 +36,7 @@ pub fn ClientHistory(props: &ClientHistoryProps) -> Html {
     let total = events().count() + 1;
     let percent = |step: u32| 100 * events().filter(|other| *other < step).count() / total;
     let has_keys = operations.iter().any(|it| it.of > 0);
-    let mut checked = view.lanes.iter().filter(|property| property.history.is_some());
+    let mut checked = view.properties.iter().filter(|property| property.history.is_some());
     let violated = checked.clone().find(|property| property.verdict == VerdictStatus::Violated);
     let row = |operation: &OperationView| {
         let OperationView { start, end, .. } = *operation;

@@ -76,8 +76,8 @@ impl EventFilter {
 
     fn matches_category(&self, event: &EventView) -> bool {
         if let Some(kind) = self.category.strip_prefix("kind.") {
-            let mut passages = event.received.iter().chain(&event.sends);
-            return passages.any(|passage| passage.kind == kind);
+            let mut messages = event.received.iter().chain(&event.sends);
+            return messages.any(|message| message.kind == kind);
         }
         match self.category.as_str() {
             "" => true,

@@ -169,7 +169,7 @@ impl InspectorSections<'_> {
         html! {
             <li key={process.id}>
                 <button type="button" class="row" onclick={self.on_select(Selection::Process(process.id))}>
-                    if process.traitor { { icons::byzantine() } }
+                    if process.is_byzantine { { icons::byzantine() } }
                     <b translate="no">{ &process.name }</b>
                     if let Some(value) = process.decided {
                         <ValueBadge {value} double={true} />
@@ -283,7 +283,7 @@ impl InspectorSections<'_> {
         let inbox = self.view().messages.iter().filter(|message| message.to == p);
         html! {
             <>
-                if process.status.is_down() || process.traitor { { self.status(process) } }
+                if process.status.is_down() || process.is_byzantine { { self.status(process) } }
                 { node_tables(self.view(), space, p, self.language()) }
                 <h3>{ self.say(texts::VOLATILE_STATE_TITLE) }</h3>
                 <Fields fields={process.state.clone()} />

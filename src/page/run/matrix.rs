@@ -221,7 +221,7 @@ fn lost_label(language: Language, lost: u32) -> String {
 }
 
 fn totals_by_kind(language: Language, matrix: &MessageMatrix) -> Html {
-    let complexity = matrix.tariff.as_ref();
+    let complexity = matrix.complexity.as_ref();
     let row = |title: &str, sum: MessageTotals, expected_count: Option<(&str, u32)>| {
         html! {
             <tr>

@@ -45,7 +45,8 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     let page = &use_page_context();
     let list = &PropertyListProps { view: props.view.clone(), highlight: props.highlight.clone() };
     let shown = props.view.card_properties(props.names.as_deref(), props.is_passing, page.language);
-    let find = |name: &String| shown.iter().chain(&props.view.lanes).find(|it| it.name == *name);
+    let find =
+        |name: &String| shown.iter().chain(&props.view.properties).find(|it| it.name == *name);
     let expanded = props.highlight.as_ref().filter(|highlight| highlight.is_expanded);
     let qualified = |property: &PropertyStatus| {
         let mut property = property.clone();
@@ -92,7 +93,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
     let is_open = use_state_eq(|| false);
     let expanded = props.highlight.as_ref().filter(|highlight| highlight.is_expanded);
     let (main, others): (Vec<_>, Vec<_>) =
-        props.view.lanes.iter().partition(|it| props.view.main_properties.contains(&it.name));
+        props.view.properties.iter().partition(|it| props.view.main_properties.contains(&it.name));
     let (mut violated, mut counted): (Vec<_>, Vec<_>) =
         others.into_iter().partition(|it| it.verdict == VerdictStatus::Violated);
     counted.splice(0..0, violated.drain(violated.len().min(MAX_NAMED)..));
@@ -139,7 +140,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
     html! {
         <section class={classes!("verdicts", "summary", is_open.then_some("open"))} aria-label={title} {onkeydown}>
             <ul class="plain">{ for rows }</ul>
-            if !props.view.lanes.is_empty() {
+            if !props.view.properties.is_empty() {
                 <button type="button" class="tool verdict-counts" aria-expanded={is_open.to_string()}
                     {title} onclick={set_open.reform(move |_: MouseEvent| opens)}>
                     <span class="hidden">{ title }{ " " }</span>

@@ -51,7 +51,7 @@ pub fn ProtocolComparison() -> Html {
     }
 }
 
-fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &SceneView) -> Html {
+fn side(page: &PageContext, title: &str, SceneView { about, link, log }: &SceneView) -> Html {
     let session = page.session.clone();
     let link = link.clone();
     let language = page.language;
@@ -63,7 +63,7 @@ fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &Sce
     html! {
         <div class="telling">
             <h3>{ title }</h3>
-            <Grid content={GridContent::Log(ledger.clone())} look={Look::new(Surface::Workbench, &[])} />
+            <Grid content={GridContent::Log(log.clone())} look={Look::new(Surface::Workbench, &[])} />
             <p aria-live="polite">{ about }</p>
             <button type="button" class="chip" {onclick}>
                 { OPEN.say(language) }<span class="hidden">{ " (" }{ title }{ ")" }</span>

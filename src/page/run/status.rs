@@ -68,7 +68,7 @@ fn changed_variables(view: &RunView) -> Html {
 /// Renders the notes on the current step, the protocol's assumptions if they no longer hold, and
 /// warnings.
 pub fn notices(view: &RunView, language: Language) -> Html {
-    let mut assumptions = view.lanes.iter().filter(|property| is_assumption(&property.name));
+    let mut assumptions = view.properties.iter().filter(|property| is_assumption(&property.name));
     let exceeded = assumptions.find(|property| property.verdict == VerdictStatus::Impossible);
     html! {
         <div class="caption notices">

@@ -58,7 +58,7 @@ pub(super) fn challenge_card(
     };
     let card = Card {
         tools: crate::run::legend::legend(open, false, state.language),
-        properties: view.lanes.iter().filter(is_shown).map(chip).collect(),
+        properties: view.properties.iter().filter(is_shown).map(chip).collect(),
         pictures: picture(challenge_board(state, view, open), false),
         sentence: html! { <ChallengeBar state={state.clone()} /> },
         ..Card::default()
@@ -81,7 +81,7 @@ pub fn HistoryCard(HistoryCardProps { state, view }: &HistoryCardProps) -> Html 
 
     let chosen = editor.chosen.setter();
     let close = html! { <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={move |()| chosen.set(None)} /> };
-    let verdicts = view.lanes.iter().map(|verdict| verdict_button(state, editor, verdict));
+    let verdicts = view.properties.iter().map(|verdict| verdict_button(state, editor, verdict));
     let card = Card {
         // A history cannot be changed before its question is answered.
         tools: html! { if !state.course.has_unanswered_question() { <p class="history-hint">{ DRAG_HINT.say(language) }</p> } },

@@ -159,9 +159,10 @@ fn property_names(view: &RunView, section: &LessonSection, language: Language) -
         section.properties.contains(&property.name)
             || (has_failed && usual.contains(&property.name))
     };
-    let mut spare = USUAL_PROPERTIES.saturating_sub(view.lanes.iter().filter(is_needed).count());
+    let mut spare =
+        USUAL_PROPERTIES.saturating_sub(view.properties.iter().filter(is_needed).count());
     let mut names = Vec::new();
-    for property in &view.lanes {
+    for property in &view.properties {
         let fills_up = spare > 0 && !is_needed(&property) && usual.contains(&property.name);
         spare -= usize::from(fills_up);
         if fills_up || is_needed(&property) {

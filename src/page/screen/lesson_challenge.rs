@@ -61,7 +61,7 @@ pub fn card(state: &PageState, omits_log: bool) -> Html {
 /// the clicks need the network, so it stands below the text, which the first move hides.
 fn log_for_phone(page: &PageContext, state: &PageState) -> Option<Html> {
     let (view, challenge) = (state.run_view()?, state.section_challenge()?);
-    let has_entries = view.ledger.as_ref().is_some_and(|log| !log.rows.is_empty());
+    let has_entries = view.log.as_ref().is_some_and(|log| !log.rows.is_empty());
     let is_subject = has_entries && view.screen.pictures.contains(&ViewKind::Log);
 
     (challenge.is_guided && is_subject).then(|| {

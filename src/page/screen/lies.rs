@@ -16,7 +16,7 @@ const NOT_SENT: Phrase =
 /// Lists the chosen lies, if there are any.
 pub(super) fn summary(state: &PageState, view: &RunView) -> Option<String> {
     let language = state.language;
-    let has_one_liar = view.processes.iter().filter(|process| process.traitor).count() == 1;
+    let has_one_liar = view.processes.iter().filter(|process| process.is_byzantine).count() == 1;
 
     let describe = |message: &MessageView| {
         let what = if state.lie_choice(message) == Some(LieChoice::Withheld) {

@@ -74,17 +74,17 @@ fn lesson_slide(
 ) -> Option<Slide> {
     let language = page.language;
     let (lesson, section) = (reading.lesson.as_ref()?, reading.section()?);
-    let (name, count) = (&lesson.title, section_count(lesson, reading.beat, language));
+    let (name, count) = (&lesson.title, section_count(lesson, reading.section, language));
     let title = match &section.prediction {
         Some(prediction) => markup(&prediction.question),
         None => section.title.as_str().into(),
     };
     let foot = match (&section.prediction, &section.task) {
         (None, Some(task)) => html! {
-            <SectionTask key={reading.beat} task={task.clone()} progress={reading.progress} link={judged_link(state, reading)} />
+            <SectionTask key={reading.section} task={task.clone()} progress={reading.progress} link={judged_link(state, reading)} />
         },
         _ if reading.has_challenge() => {
-            html! { <ChallengeTask key={reading.beat} state={state.clone()} /> }
+            html! { <ChallengeTask key={reading.section} state={state.clone()} /> }
         }
         _ => answers(page, reading, marked_answer(state, reading)),
     };

@@ -27,8 +27,8 @@ pub fn script_events<'a>(before: Option<&'a RunView>, after: &'a RunView) -> Vec
 }
 
 fn verdicts<'a>(before: &'a RunView, after: &'a RunView) -> impl Iterator<Item = ScriptEvent<'a>> {
-    after.lanes.iter().filter_map(|property| {
-        let was = before.lanes.iter().find(|was| was.name == property.name)?;
+    after.properties.iter().filter_map(|property| {
+        let was = before.properties.iter().find(|was| was.name == property.name)?;
         let was = was.verdict;
         (was != property.verdict).then_some(ScriptEvent::Verdict { property, was })
     })
@@ -51,11 +51,11 @@ mod tests {
     use bivalent_wire::ProcessView;
 
     fn view(step: u32, verdict: VerdictStatus, decided: [Option<u32>; 2]) -> RunView {
-        let lane =
+        let property =
             PropertyStatus { name: "termination".to_owned(), verdict, ..PropertyStatus::default() };
         let process = |(id, decided)| ProcessView { id, decided, ..ProcessView::default() };
         let processes = (0..).zip(decided).map(process).collect();
-        RunView { step, lanes: vec![lane], processes, ..RunView::default() }
+        RunView { step, properties: vec![property], processes, ..RunView::default() }
     }
 
     #[test]

@@ -47,7 +47,7 @@ fn offer(page: &PageContext, suggestion: &SuggestedAssumption) -> Html {
     };
     html! {
         <div class="suggested-assumption">
-            <p>{ &suggestion.told }</p>
+            <p>{ &suggestion.description }</p>
             <code translate="no">{ &suggestion.line }</code>
             { button(page, "button", Html::default(), ADD_LINE, Box::new(add)) }
         </div>

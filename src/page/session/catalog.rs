@@ -251,7 +251,10 @@ impl SessionHandle {
     }
 
     /// Handles a lesson whose file could not be loaded: its name may be an algorithm's.
-    pub(super) fn open_lesson_by_alias(&self, LessonAddress { id: name, beat, .. }: LessonAddress) {
+    pub(super) fn open_lesson_by_alias(
+        &self,
+        LessonAddress { id: name, section, .. }: LessonAddress,
+    ) {
         self.with_catalog(Box::new(move |session, catalog| {
             let language = session.state().language;
             let subject = catalog.and_then(|catalog| catalog.algorithm(&name));
@@ -260,7 +263,7 @@ impl SessionHandle {
                     session.set_query_parameter(LESSON, &found.id);
                     let start = lesson::start_for(&found.id, subject);
                     let part =
-                        if beat.is_empty() { start } else { LessonAddress { beat, ..start } };
+                        if section.is_empty() { start } else { LessonAddress { section, ..start } };
                     return lesson::open_lesson(session, part);
                 }
                 // No lesson treats this algorithm.

@@ -77,9 +77,9 @@ fn reveal(session: &SessionHandle, reading: &OpenLesson) -> bool {
 /// Opens the section `offset` places from the current one, if there is one.
 fn turn(session: &SessionHandle, reading: &OpenLesson, offset: isize) {
     if let Some(lesson) = &reading.lesson
-        && let Some(beat) = reading.beat.checked_add_signed(offset)
-        && beat < lesson.beats.len()
+        && let Some(section) = reading.section.checked_add_signed(offset)
+        && section < lesson.sections.len()
     {
-        lesson::go_to_section(session, lesson, beat);
+        lesson::go_to_section(session, lesson, section);
     }
 }

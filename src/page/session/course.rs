@@ -21,7 +21,7 @@ pub fn course_lessons(catalog: &Catalog) -> &[LessonEntry] {
 /// Makes *Continue* return to a lesson, if it belongs to the course.
 pub(super) fn remember_lesson(lesson: &Lesson) {
     // The catalog may still be loading, but only the lessons of the course have an opening.
-    if lesson.beats.first().is_some_and(|section| section.role.is_some()) {
+    if lesson.sections.first().is_some_and(|section| section.role.is_some()) {
         browser::save_local(LAST_LESSON_KEY, &lesson.id);
     }
 }

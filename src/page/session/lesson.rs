@@ -49,8 +49,8 @@ impl LessonProgress {
         let (position, done, answers) = (next(), next(), next());
         let done = done.split(',').filter(|name| !name.is_empty()).map(str::to_owned);
         let answer = |text: &str| {
-            let (beat, answer) = text.split_once('=')?;
-            Some((beat.to_owned(), answer.parse().ok()?))
+            let (section, answer) = text.split_once('=')?;
+            Some((section.to_owned(), answer.parse().ok()?))
         };
         let answers = answers.split(',').filter_map(answer);
         Self { position: position.to_owned(), done: done.collect(), answers: answers.collect() }
@@ -58,7 +58,7 @@ impl LessonProgress {
 
     fn encode(&self) -> String {
         let done: Vec<&str> = self.done.iter().map(String::as_str).collect();
-        let answer = |(beat, answer): (&String, &usize)| format!("{beat}={answer}");
+        let answer = |(section, answer): (&String, &usize)| format!("{section}={answer}");
         let answers: Vec<String> = self.answers.iter().map(answer).collect();
         format!("{};{};{}", self.position, done.join(","), answers.join(","))
     }
@@ -86,24 +86,31 @@ impl LessonProgress {
     }
 
     /// Saves section `beat` of a lesson as completed.
-    pub fn mark_section_completed(lesson: &str, beat: &str) {
+    pub fn mark_section_completed(lesson: &str, section: &str) {
         let mut progress = Self::load(lesson);
-        if progress.done.insert(beat.to_owned()) {
+        if progress.done.insert(section.to_owned()) {
             progress.save(lesson);
         }
     }
 
     /// Returns the user's answers to a lesson's questions, by section index.
     fn answers_in(&self, lesson: &Lesson) -> BTreeMap<usize, usize> {
-        let beats = lesson.beats.iter().enumerate();
-        beats.filter_map(|(index, beat)| Some((index, *self.answers.get(&beat.id)?))).collect()
+        let sections = lesson.sections.iter().enumerate();
+        sections
+            .filter_map(|(index, section)| Some((index, *self.answers.get(&section.id)?)))
+            .collect()
     }
 }
 
 /// Records the answer to the question in lesson section `beat`. `None` resets the question.
-pub fn record_answer(session: &SessionHandle, lesson: &Lesson, beat: usize, answer: Option<usize>) {
+pub fn record_answer(
+    session: &SessionHandle,
+    lesson: &Lesson,
+    section: usize,
+    answer: Option<usize>,
+) {
     let mut progress = LessonProgress::load(&lesson.id);
-    let name = lesson.beats[beat].id.clone();
+    let name = lesson.sections[section].id.clone();
     match answer {
         Some(answer) => progress.answers.insert(name, answer),
         None => progress.answers.remove(&name),
@@ -127,17 +134,17 @@ pub fn open_lesson(session: &SessionHandle, part: LessonAddress) {
 
 /// Returns the part at which a lesson begins for a visitor who comes from `subject`.
 pub(super) fn start_for(id: &str, subject: Option<&Algorithm>) -> LessonAddress {
-    let beat = subject.and_then(|subject| subject.section_in(id)).unwrap_or_default();
+    let section = subject.and_then(|subject| subject.section_in(id)).unwrap_or_default();
     let algorithm = subject.map(|subject| subject.name.clone());
-    LessonAddress { algorithm, ..LessonAddress::new(id, beat) }
+    LessonAddress { algorithm, ..LessonAddress::new(id, section) }
 }
 
 /// Opens a lesson at the part that treats `subject`, or else at the one that the user read last.
 pub fn resume_lesson(session: &SessionHandle, id: &str, subject: Option<&Algorithm>) {
     browser::close_open_dialog();
     let mut part = start_for(id, subject);
-    if part.beat.is_empty() {
-        part.beat = LessonProgress::load(id).last_beat();
+    if part.section.is_empty() {
+        part.section = LessonProgress::load(id).last_beat();
     }
     open_lesson(session, part);
 }
@@ -165,12 +172,12 @@ fn fetch(session: &SessionHandle, language: Language, part: LessonAddress, opens
         if session.state().course.open_lesson.as_ref().is_none_or(|open| open.id != part.id) {
             return;
         }
-        let lesson = lesson.filter(|lesson| !lesson.beats.is_empty());
+        let lesson = lesson.filter(|lesson| !lesson.sections.is_empty());
         let Some(lesson) = lesson else { return session.open_lesson_by_alias(part) };
 
         let lesson = IdentityRc::new(lesson);
         if opens {
-            go_to_section(&session, &lesson, lesson.position(&part.beat));
+            go_to_section(&session, &lesson, lesson.position(&part.section));
         } else {
             translate_run(&session, &lesson);
         }
@@ -182,9 +189,9 @@ fn fetch(session: &SessionHandle, language: Language, part: LessonAddress, opens
 /// Reopens the current section's run if the translation has its own, as an opening's diagram does.
 fn translate_run(session: &SessionHandle, translation: &Lesson) {
     let Some(reading) = session.state().course.open_lesson.clone() else { return };
-    let sections = reading.section().zip(translation.beats.get(reading.beat));
+    let sections = reading.section().zip(translation.sections.get(reading.section));
     if sections.is_some_and(|(shown, translated)| shown.run != translated.run) {
-        open_section_run(session, translation, reading.beat);
+        open_section_run(session, translation, reading.section);
     }
 }
 
@@ -268,21 +275,21 @@ pub fn open_exercises(
 }
 
 /// Goes to the section with index `beat` of the open lesson, and opens its run.
-pub fn go_to_section(session: &SessionHandle, lesson: &IdentityRc<Lesson>, beat: usize) {
+pub fn go_to_section(session: &SessionHandle, lesson: &IdentityRc<Lesson>, section: usize) {
     session.pause();
-    session.dispatch(CourseAction::GoToBeat(beat));
-    open_section_run(session, lesson, beat);
-    save_position(session, lesson, beat);
+    session.dispatch(CourseAction::GoToBeat(section));
+    open_section_run(session, lesson, section);
+    save_position(session, lesson, section);
 }
 
 /// Opens the challenge of section `beat`, or its run at the step at which the section begins.
 fn open_section_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
-    let section = &lesson.beats[beat];
+    let section = &lesson.sections[beat];
     if let Some(challenge) = &section.challenge {
         return session.open_lesson_challenge(&challenge.ladder, challenge.index as usize);
     }
 
-    if let Some(run) = lesson.beats[..=beat].iter().rev().find_map(|beat| beat.run.as_ref()) {
+    if let Some(run) = lesson.sections[..=beat].iter().rev().find_map(|beat| beat.run.as_ref()) {
         session.open_scenario_url(run, false);
     }
     session.when_answered(|session| {
@@ -296,9 +303,9 @@ fn open_section_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
 }
 
 /// Writes section `beat` of the open lesson to the address bar, and saves it for the next visit.
-fn save_position(session: &SessionHandle, lesson: &Lesson, beat: usize) {
+fn save_position(session: &SessionHandle, lesson: &Lesson, section: usize) {
     let state = session.state();
-    let name = &lesson.beats[beat].id;
+    let name = &lesson.sections[section].id;
     let algorithm = state.course.open_lesson.as_ref().and_then(|it| it.algorithm.clone());
 
     // A visit to the part on Kademlia must not make Chord's lesson resume there.
@@ -318,9 +325,9 @@ fn save_position(session: &SessionHandle, lesson: &Lesson, beat: usize) {
 /// Forgets the answer to the current section's question, and opens its run again.
 pub fn restart_section(session: &SessionHandle) {
     let reading = session.state().course.open_lesson.clone();
-    if let Some(OpenLesson { lesson: Some(lesson), beat, .. }) = reading {
-        record_answer(session, &lesson, beat, None);
-        go_to_section(session, &lesson, beat);
+    if let Some(OpenLesson { lesson: Some(lesson), section, .. }) = reading {
+        record_answer(session, &lesson, section, None);
+        go_to_section(session, &lesson, section);
     }
 }
 
@@ -364,13 +371,13 @@ mod tests {
         let progress = LessonProgress::parse("3;comes-back,many,old-leader;comes-back=1,many=2");
 
         let last = lesson.position(&progress.last_beat());
-        assert_eq!(lesson.beats[last].id, "comes-back");
-        let done = lesson.beats.iter().filter(|beat| progress.is_done(beat.names()));
-        let done: Vec<&str> = done.map(|beat| beat.id.as_str()).collect();
+        assert_eq!(lesson.sections[last].id, "comes-back");
+        let done = lesson.sections.iter().filter(|section| progress.is_done(section.names()));
+        let done: Vec<&str> = done.map(|section| section.id.as_str()).collect();
         assert_eq!(done, ["elect", "two-leaders", "comes-back"]);
 
         // The answer to a deleted question passes to no other.
         assert_eq!(progress.answers_in(&lesson), [(last, 1)].into());
-        assert!(lesson.beats[last].prediction.as_ref().unwrap().options[1].right);
+        assert!(lesson.sections[last].prediction.as_ref().unwrap().options[1].right);
     }
 }

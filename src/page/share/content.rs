@@ -48,20 +48,20 @@ impl ShareTarget {
                 let property = |property: &PropertyStatus| {
                     (property.name.clone(), property.title.clone(), property.verdict)
                 };
-                let has_history = view.lanes.iter().any(|property| property.history.is_some());
-                (view.lanes.iter().map(property).collect(), has_history)
+                let has_history = view.properties.iter().any(|property| property.history.is_some());
+                (view.properties.iter().map(property).collect(), has_history)
             }
             Document::Overlay(overlay) => {
                 let property = |property: &OverlayPropertyStatus| {
                     (property.name.clone(), property.title.clone(), property.status)
                 };
-                (overlay.view.lanes.iter().map(property).collect(), false)
+                (overlay.view.properties.iter().map(property).collect(), false)
             }
             Document::History(view) => {
                 let property = |property: &ConsistencyVerdictView| {
                     (property.name.clone(), property.title.clone(), property.status)
                 };
-                (view.lanes.iter().map(property).collect(), true)
+                (view.properties.iter().map(property).collect(), true)
             }
         };
         Some(Self {

@@ -127,7 +127,7 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
             } else if let Some(label) = view.actions.request.clone() {
                 { button(Form::Request, icons::zoom_in(), label, next_command(view)) }
             }
-            if !view.conducts.is_empty() {
+            if !view.behaviours.is_empty() {
                 { button(Form::Byzantine, icons::byzantine(), BYZANTINE.say(language).to_owned(), None) }
             }
             if rules.crashes != Some(0) { { button(Form::Crash, icons::crash(), crash, target) } }

@@ -13,7 +13,7 @@ pub fn document(page: &PageContext, state: &PageState) -> Html {
     let course = &state.course;
     // Each section of a lesson starts without a selection.
     let section =
-        course.open_lesson.as_ref().map(|reading| format!("{}/{}", reading.id, reading.beat));
+        course.open_lesson.as_ref().map(|reading| format!("{}/{}", reading.id, reading.section));
     match &state.document {
         Some(Document::Overlay(overlay)) => html! {
             <OverlayPage key={section.unwrap_or_default()} theme={state.theme} overlay={overlay.clone()}

@@ -159,7 +159,7 @@ fn handle_run_key(session: &SessionHandle, state: &PageState, event: &KeyboardEv
         "v" | "V" => show_panel(session, ViewKind::Events, ".event-search"),
         "x" | "X" => show_panel(session, ViewKind::Pending, ".pending button"),
         "m" | "M" => show_panel(session, ViewKind::Matrix, ".matrix select"),
-        "l" | "L" if state.run_view().is_some_and(|view| view.ledger.is_some()) => {
+        "l" | "L" if state.run_view().is_some_and(|view| view.log.is_some()) => {
             show_panel(session, ViewKind::Log, ".ledger button");
         }
         key => {

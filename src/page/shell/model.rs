@@ -85,7 +85,7 @@ fn failures(view: &RunView, language: Language) -> String {
         _ => phrase!("crash-recovery", "崩溃-恢复"),
     };
     let byzantine = phrase!(", Byzantine", "、拜占庭").say(language);
-    let byzantine = if view.conducts.is_empty() { "" } else { byzantine };
+    let byzantine = if view.behaviours.is_empty() { "" } else { byzantine };
     [crashes.say(language), byzantine].concat()
 }
 

@@ -63,14 +63,14 @@ pub enum Subject {
 pub struct LessonAddress {
     pub id: String,
     /// The part's name, or its number from 1. Empty for the beginning.
-    pub beat: String,
+    pub section: String,
     /// The algorithm from which the visitor came.
     pub algorithm: Option<String>,
 }
 
 impl LessonAddress {
-    pub fn new(id: &str, beat: &str) -> Self {
-        Self { id: id.to_owned(), beat: beat.to_owned(), algorithm: None }
+    pub fn new(id: &str, section: &str) -> Self {
+        Self { id: id.to_owned(), section: section.to_owned(), algorithm: None }
     }
 }
 
@@ -103,8 +103,8 @@ impl Address {
     /// interventions too, and reloading one of those must not leave the user's own run.
     pub fn read(query: &dyn Fn(&str) -> Option<String>, fragment: &str, is_arrival: bool) -> Self {
         if let Some(id) = query(LESSON).filter(|id| is_lesson_id(id)) {
-            let beat = query(BEAT).unwrap_or_default();
-            return Self::of_lesson(LessonAddress { id, beat, algorithm: query(ALGORITHM) });
+            let section = query(BEAT).unwrap_or_default();
+            return Self::of_lesson(LessonAddress { id, section, algorithm: query(ALGORITHM) });
         }
 
         let link = if fragment.len() > 1 { fragment } else { "" };
@@ -128,19 +128,19 @@ impl Address {
 
     /// Returns every query parameter that says what to show, with its value unless it is absent.
     pub fn query(&self) -> [(&'static str, Option<String>); 8] {
-        let (mut lesson, mut beat, mut exercise, mut algorithm) = (None, None, None, None);
+        let (mut lesson, mut section, mut exercise, mut algorithm) = (None, None, None, None);
         match self.subject.clone() {
             Subject::Link => {}
             Subject::Algorithm(name) => algorithm = Some(name),
             Subject::Lesson(part) => {
-                (lesson, beat, algorithm) = (Some(part.id), Some(part.beat), part.algorithm);
+                (lesson, section, algorithm) = (Some(part.id), Some(part.section), part.algorithm);
             }
             Subject::LessonOf(name) => lesson = Some(name),
             Subject::Exercise(names) => exercise = Some(names),
         }
         [
             (LESSON, lesson),
-            (BEAT, beat.filter(|beat| !beat.is_empty())),
+            (BEAT, section.filter(|section| !section.is_empty())),
             (EXERCISE, exercise),
             (TITLE, None),
             (ALGORITHM, algorithm),

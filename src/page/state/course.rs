@@ -87,14 +87,14 @@ impl CourseState {
             }
             CourseAction::LessonLoaded(lesson, answers) => {
                 if let Some(reading) = &mut self.open_lesson {
-                    reading.beat = reading.beat.min(lesson.beats.len().saturating_sub(1));
+                    reading.section = reading.section.min(lesson.sections.len().saturating_sub(1));
                     reading.lesson = Some(lesson);
                     reading.answers = answers;
                 }
             }
-            CourseAction::GoToBeat(beat) => {
+            CourseAction::GoToBeat(section) => {
                 if let Some(reading) = &mut self.open_lesson {
-                    reading.beat = beat;
+                    reading.section = section;
                     reading.progress = SectionProgress::default();
                 }
             }
@@ -119,8 +119,8 @@ impl CourseState {
     fn answer_beat(&mut self, answer: Option<usize>) {
         if let Some(reading) = &mut self.open_lesson {
             match answer {
-                Some(answer) => reading.answers.insert(reading.beat, answer),
-                None => reading.answers.remove(&reading.beat),
+                Some(answer) => reading.answers.insert(reading.section, answer),
+                None => reading.answers.remove(&reading.section),
             };
         }
     }

@@ -64,6 +64,6 @@ pub fn other_claim(view: &RunView, message: &MessageView) -> Option<String> {
 
     // With a log, a value without a name is drawn as a bare shape, and its number means nothing.
     let name = view.value_name(value);
-    let is_shown = view.ledger.is_none() || name != value.to_string();
+    let is_shown = view.log.is_none() || name != value.to_string();
     is_shown.then_some(name)
 }

@@ -200,7 +200,8 @@ impl Narrator {
         let milliseconds = unread.map_or(0, |caption| figure.pause.duration(&caption.text));
 
         let violation = (step, VerdictStatus::Violated);
-        let is_violation = view.lanes.iter().any(|property| property.strip.contains(&violation));
+        let is_violation =
+            view.properties.iter().any(|property| property.strip.contains(&violation));
         // An author who composed a sequence wants it to continue after a violation.
         let is_composed = figure.looping || figure.to.is_some() || !view.notes.is_empty();
         let resumes = if is_violation { is_composed } else { milliseconds > 0 };

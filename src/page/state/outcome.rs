@@ -24,7 +24,7 @@ pub fn has_survived(view: &RunView, outcome: &Outcome) -> bool {
     match outcome.kind {
         _ if outcome.is_forecast || outcome.is_unproved => false,
         _ if outcome.repair == Some(RepairResult::Failed) => false,
-        OutcomeKind::Safe => view.lanes.iter().all(|it| it.verdict == VerdictStatus::Holds),
+        OutcomeKind::Safe => view.properties.iter().all(|it| it.verdict == VerdictStatus::Holds),
         kind => matches!(kind, OutcomeKind::Unchanged | OutcomeKind::Survived),
     }
 }

@@ -171,7 +171,7 @@ mod tests {
     fn each_pane_shows_its_latest_choice_or_the_hint() {
         let mut view = opening(ViewKind::Network, ViewKind::Log);
         assert_eq!(active(&view, Tabbed, &[]), [Some(Network), Some(Processes)]);
-        view.ledger = Some(Default::default());
+        view.log = Some(Default::default());
         assert_eq!(active(&view, Tabbed, &[]), [Some(Network), Some(Log)]);
         assert_eq!(active(&view, Tabbed, &[Log, Events, Diagram]), [Some(Diagram), Some(Events)]);
         assert_eq!(active(&view, SideBySide, &[]), [Some(Network), Some(Diagram)]);
@@ -179,7 +179,7 @@ mod tests {
 
     #[test]
     fn folded_view_has_a_tab_only_while_it_is_open() {
-        let view = RunView { ledger: Some(Default::default()), ..opening(Network, Log) };
+        let view = RunView { log: Some(Default::default()), ..opening(Network, Log) };
         let second = |chosen: &[ViewKind]| arrange(&view, Tabbed, chosen).1.expect("a pane");
         assert_eq!(second(&[]).panels, [Log, Inspector, Events]);
         assert_eq!(second(&[]).folded, [Pending, Matrix]);

@@ -13,7 +13,7 @@ pub struct OpenLesson {
     /// The name of the algorithm from which the visitor came.
     pub algorithm: Option<String>,
     /// The index of the current section of the lesson.
-    pub beat: usize,
+    pub section: usize,
     /// The lesson, once it is loaded.
     pub lesson: Option<IdentityRc<Lesson>>,
     /// The index of the option that the user chose, by section index.
@@ -43,7 +43,7 @@ impl OpenLesson {
         Self {
             id,
             algorithm,
-            beat: 0,
+            section: 0,
             lesson: None,
             answers: BTreeMap::new(),
             progress: SectionProgress::default(),
@@ -52,7 +52,7 @@ impl OpenLesson {
 
     /// Returns the current section, once the lesson is loaded.
     pub fn section(&self) -> Option<&LessonSection> {
-        self.lesson.as_ref()?.beats.get(self.beat)
+        self.lesson.as_ref()?.sections.get(self.section)
     }
 
     /// Returns the address of the current section.
@@ -75,12 +75,12 @@ impl OpenLesson {
     pub fn is_in_core(&self) -> bool {
         let Some(lesson) = &self.lesson else { return false };
         let core = lesson.chapter_of(0);
-        core.contains(&self.beat) && core.end < lesson.beats.len()
+        core.contains(&self.section) && core.end < lesson.sections.len()
     }
 
     /// Returns the index of the option chosen for the current lesson section's question.
     pub fn current_answer(&self) -> Option<usize> {
-        self.answers.get(&self.beat).copied()
+        self.answers.get(&self.section).copied()
     }
 
     /// True if the section has played, or has nothing to play.
@@ -159,7 +159,7 @@ mod tests {
     fn stops_are_the_start_the_linked_steps_after_it_and_the_end() {
         let then = [20, 3, 12, 20].map(|step| format!("<button data-to=\"{step}\">")).concat();
         let section = LessonSection { until: Some(23), then: Some(then), ..Default::default() };
-        let lesson = IdentityRc::new(Lesson { beats: vec![section], ..Lesson::default() });
+        let lesson = IdentityRc::new(Lesson { sections: vec![section], ..Lesson::default() });
         let reading = OpenLesson { lesson: Some(lesson), ..OpenLesson::new(String::new(), None) };
         assert_eq!(reading.stops(10), [10, 12, 20, 23]);
         assert_eq!(reading.stops(30), [30]);

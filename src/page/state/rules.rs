@@ -69,7 +69,7 @@ impl PageState {
             return false;
         }
 
-        let is_violated = view.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated);
+        let is_violated = view.properties.iter().any(|it| it.verdict == VerdictStatus::Violated);
         // A prepared run that only stalls has no step at which it fails.
         let stalls = self.prepared_run().is_some_and(|(run, is_open)| {
             is_open && run.expect.iter().all(|it| it.verdict != VerdictStatus::Violated)

@@ -19,7 +19,7 @@ fn assert_breaks(visit: &mut Visit, run: &BreakingRun<'_>, property: &str) {
     if let Answer::Overlay(OverlayAnswer::View(large)) =
         visit.ask(Command::Open { link: link.to_owned() })
     {
-        let mut named = large.lanes.iter().filter(|it| is_named(&it.name, property));
+        let mut named = large.properties.iter().filter(|it| is_named(&it.name, property));
         return assert!(named.any(|it| it.status == Violated), "{link}: {property}");
     }
 

@@ -137,7 +137,7 @@ impl Visit {
         let ShownFinding { finding, link } =
             open(&system.link).driver().refine(found.clone(), English);
         self.send(match system.kind {
-            SystemKind::Own => Command::Act { act: finding.way.clone() },
+            SystemKind::Own => Command::Act { act: finding.trace.clone() },
             _ => Command::Fork { link },
         });
         self.send(Command::Seek { step: 0 });

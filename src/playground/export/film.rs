@@ -195,12 +195,16 @@ impl StageRecorder {
     fn tokens(&self, scene: &StageScene<'_>) -> Vec<(String, SvgElement)> {
         let picture = scene.picture;
         let id = |index: usize| picture.view.messages[index].id.clone();
-        let all =
-            picture.channels.iter().flat_map(|lane| lane.tokens.iter().map(move |one| (lane, one)));
+        let all = picture
+            .channels
+            .iter()
+            .flat_map(|property| property.tokens.iter().map(move |one| (property, one)));
         let shown = all.filter(|(_, one)| one.count > 0);
         if picture.is_crowded() {
-            let small = |(lane, one)| draw_bare_message(scene, lane, one, Point::ZERO);
-            return shown.map(|(lane, one)| (id(one.message_index), small((lane, one)))).collect();
+            let small = |(property, one)| draw_bare_message(scene, property, one, Point::ZERO);
+            return shown
+                .map(|(property, one)| (id(one.message_index), small((property, one))))
+                .collect();
         }
         let whole = |one| draw_message(scene, one, Point::ZERO, false, "");
         shown.map(|(_, one)| (id(one.message_index), whole(one))).collect()

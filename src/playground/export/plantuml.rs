@@ -124,8 +124,8 @@ fn items(report: &RunReport) -> Vec<DiagramItem> {
 
 fn event_items(report: &RunReport, event: &EventView) -> Vec<DiagramItem> {
     let step = event.step;
-    let lost = event.sends.iter().filter_map(|passage| arrow(report, step, passage, true));
-    let arrived = event.received.iter().filter_map(|passage| arrow(report, step, passage, false));
+    let lost = event.sends.iter().filter_map(|message| arrow(report, step, message, true));
+    let arrived = event.received.iter().filter_map(|message| arrow(report, step, message, false));
     let mut parts: Vec<DiagramItem> = arrived.collect();
     let note = |text| DiagramItem::Note { at: event.process, text };
     parts.extend(report.remarks(event).into_iter().map(note).chain(lost));
@@ -140,16 +140,16 @@ fn event_items(report: &RunReport, event: &EventView) -> Vec<DiagramItem> {
 fn arrow(
     report: &RunReport,
     step: u32,
-    passage: &EventMessage,
+    message: &EventMessage,
     only_lost: bool,
 ) -> Option<DiagramItem> {
-    let EventMessage { from, to, lost, .. } = passage;
+    let EventMessage { from, to, lost, .. } = message;
     if only_lost && lost.is_none() {
         return None;
     }
-    let text = report.describe_message(step, passage);
+    let text = report.describe_message(step, message);
     let outcome = if lost.is_some() { Fate::Lost } else { Fate::Delivered };
-    let is_dashed = report.view.outline.arrow(&passage.id).is_some_and(|style| style.is_dashed);
+    let is_dashed = report.view.outline.arrow(&message.id).is_some_and(|style| style.is_dashed);
     Some(DiagramItem::Arrow { from: *from, to: *to, outcome, is_dashed, text })
 }
 

@@ -8,7 +8,7 @@ use bivalent_wire::view::trace::BRANCH_TIMESTAMPS;
 /// Returns the run's title, its events and its current verdicts.
 pub fn render_text(report: &RunReport) -> String {
     let language = report.language;
-    let RunView { title, about, link, lanes, digest, step, .. } = &report.view;
+    let RunView { title, about, link, properties, digest, step, .. } = &report.view;
     let rules = report.view.broken_rules.iter().map(|rule| format!("{}\n", rule.title));
     let mut text = format!("{title}\n{}{about}\n{link}\n\n", rules.collect::<String>());
     let steps = report.view.step.to_string().len();
@@ -33,7 +33,7 @@ pub fn render_text(report: &RunReport) -> String {
         "\nAt step {step} (digest {digest}):\n",
         "\n第 {step} 步（摘要 {digest}）：\n",
     );
-    for property in lanes {
+    for property in properties {
         let title = &property.title;
         let verdict = &property.verdict_title;
         let why = &property.why;

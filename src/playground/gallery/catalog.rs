@@ -317,7 +317,7 @@ mod tests {
         let link = crate::Link::read(&catalog.algorithm("raft").unwrap().link).unwrap();
         let mut run = crate::open_at_link_step(link).unwrap();
         run.seek(40);
-        let log = run.view(Language::English).ledger.unwrap();
+        let log = run.view(Language::English).log.unwrap();
         assert!(!log.rows.is_empty());
         let leader = log.holders.iter().find(|holder| holder.leads).unwrap().process;
         run.act(&format!("crash.{leader};recover.{leader}")).unwrap();

@@ -295,7 +295,12 @@ fn cell(model: &FailureMode, column: &Column, runs: &Sample, language: Language)
     let example =
         runs.iter().find(|(_, other)| Some(*other) == outcome).map(|(link, _)| link.clone());
     let link = example.or(found).unwrap_or_default();
-    FailureCell { protocol: column.title.say(language).to_owned(), fate: outcome, told: text, link }
+    FailureCell {
+        protocol: column.title.say(language).to_owned(),
+        fate: outcome,
+        description: text,
+        link,
+    }
 }
 
 /// Simulates a run in which one process fails. Returns the run's scenario link and the verdict for
@@ -323,16 +328,16 @@ fn simulate(model: &FailureMode, column: &Column, seed: u32) -> Option<(String, 
 /// a property.
 fn outcome_for_others(run: &mut Session, p: u32) -> VerdictStatus {
     let verdicts = run.verdicts(Language::English);
-    let has = |lane| verdicts.iter().any(|(name, verdict)| lane == (*name, verdict.status));
+    let has = |property| verdicts.iter().any(|(name, verdict)| property == (*name, verdict.status));
     let is_broken = verdicts.iter().any(|(_, verdict)| verdict.status == VerdictStatus::Violated);
     let view = run.view(Language::English);
     let mut others = view.processes.iter().filter(|process| process.id != p);
     // For a replicated log, success means that the other replicas have committed every entry.
-    let is_committed = view.ledger.filter(|ledger| ledger.parts).is_some_and(|ledger| {
-        let holders = || ledger.holders.iter();
-        let all = ledger.rows.iter().flat_map(|row| holders().zip(&row.cells));
+    let is_committed = view.log.filter(|log| log.parts).is_some_and(|log| {
+        let holders = || log.holders.iter();
+        let all = log.rows.iter().flat_map(|row| holders().zip(&row.cells));
         let mut others = all.filter(|(holder, _)| holder.process != p).peekable();
-        others.peek().is_some() && others.all(|(_, cell)| cell.stage == ledger.stages.len() as u32)
+        others.peek().is_some() && others.all(|(_, cell)| cell.stage == log.stages.len() as u32)
     });
     match () {
         () if is_broken => VerdictStatus::Violated,

@@ -56,7 +56,7 @@ fn part_entries(lesson: &Lesson, translation: &Lesson) -> Vec<SearchEntry> {
             .extend(texts.into_iter().map(|html| format!(" {}", normalize(&plain_text(html)))));
         entry
     };
-    lesson.beats.iter().zip(&translation.beats).map(part).collect()
+    lesson.sections.iter().zip(&translation.sections).map(part).collect()
 }
 
 /// Returns an index with the texts of one language. The order of its entries is the same in both.

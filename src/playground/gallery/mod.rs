@@ -114,7 +114,11 @@ fn scenario(protocol: AnyProtocol, built_in: &BuiltInScenario, language: Languag
     let expectation = |(property, status): &(&'static str, VerdictStatus)| {
         let monitor = monitors.iter().find(|monitor| monitor.name() == *property);
         let title = monitor.map_or(*property, |monitor| monitor.title().say(language));
-        ExpectedVerdict { lane: (*property).to_owned(), title: title.to_owned(), verdict: *status }
+        ExpectedVerdict {
+            property: (*property).to_owned(),
+            title: title.to_owned(),
+            verdict: *status,
+        }
     };
     ScenarioView {
         name: built_in.name.to_owned(),

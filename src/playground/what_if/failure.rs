@@ -66,7 +66,7 @@ pub fn mark_missed_goals(run: &Session, view: &mut RunView, language: Language) 
     }
 
     let monitors = run.machine().state().monitors();
-    for property in view.lanes.iter_mut().filter(|it| missed.contains(&it.name.as_str())) {
+    for property in view.properties.iter_mut().filter(|it| missed.contains(&it.name.as_str())) {
         // A process that stays down need not decide, so the model checker accepts this run too.
         if property.awaits_only_crashed {
             continue;

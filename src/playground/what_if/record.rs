@@ -101,7 +101,7 @@ fn of_histories(
     let (added, removed) = (first_new(changed, original), first_new(original, changed));
     let start = added.iter().chain(&removed).map(|it| it.start).min()?;
     let fork = changed.operations.iter().filter(|it| it.start < start).count() as u32;
-    let question = match added.as_ref().map(|it| it.told.trim_end_matches(['.', '。'])) {
+    let question = match added.as_ref().map(|it| it.description.trim_end_matches(['.', '。'])) {
         Some(told) => say!(language, "What if {told}?", "如果{told}呢？"),
         None => say!(language, "What if an operation is missing?", "如果少一个操作呢？"),
     };

@@ -293,13 +293,13 @@ macro_rules! define_any_process {
                 match self { $(Self::$Protocol(it) => linked!($module, it).process.behaviours(),)* }
             }
 
-            fn supports_behaviour(&self, conduct: u8) -> bool {
-                match self { $(Self::$Protocol(it) => linked!($module, it).process.supports_behaviour(conduct),)* }
+            fn supports_behaviour(&self, behaviour: u8) -> bool {
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.supports_behaviour(behaviour),)* }
             }
 
-            fn set_behaviour(&mut self, cx: Context, conduct: Option<u8>, accomplices: ProcessSet, fx: &mut Effects<Self>) {
+            fn set_behaviour(&mut self, cx: Context, behaviour: Option<u8>, accomplices: ProcessSet, fx: &mut Effects<Self>) {
                 match self {
-                    $(Self::$Protocol(it) => it.react(fx, |it, fx| it.set_behaviour(cx, conduct, accomplices, fx)),)*
+                    $(Self::$Protocol(it) => it.react(fx, |it, fx| it.set_behaviour(cx, behaviour, accomplices, fx)),)*
                 }
             }
 

@@ -59,7 +59,7 @@ pub fn labels<'a>(
             .filter(|it| stored(it) == Some(store))
             .find_map(|it| applied(&it))
     });
-    let lane = match (latest, stored(step)) {
+    let property = match (latest, stored(step)) {
         (Some((key, value)), _) => EventLabel::new(format!("{key}={value}")).with_mark(value.0),
         (None, Some(store)) => EventLabel::new(format_store(store)),
         _ if matches!(step.trigger, Trigger::Start) => EventLabel::default().with_mark(0),
@@ -67,8 +67,11 @@ pub fn labels<'a>(
     };
     let is_invoked = step.outputs.iter().any(|it| matches!(it.1, ReadWriteEvent::InvokeWrite(_)));
     // The invocation of the primary's own write names the value already.
-    let text = if is_invoked { String::new() } else { lane.text.clone() };
-    labels.insert(usize::from(is_invoked), EventLabel { text, ..lane.opening(BarTone::Value, "") });
+    let text = if is_invoked { String::new() } else { property.text.clone() };
+    labels.insert(
+        usize::from(is_invoked),
+        EventLabel { text, ..property.opening(BarTone::Value, "") },
+    );
     labels
 }
 

@@ -598,7 +598,9 @@ impl ProtocolText for Python {
         warnings.extend(picture::errors(all).iter().map(|it| diagnostic_view(it, language)));
         Some(ProgramView {
             source: displayed_source(&loaded.source, language),
-            mistakes: diagnostics.map(|diagnostic| diagnostic_view(diagnostic, language)).collect(),
+            diagnostics: diagnostics
+                .map(|diagnostic| diagnostic_view(diagnostic, language))
+                .collect(),
             warnings,
             difference_line: warning_line(&scripts),
             ran,

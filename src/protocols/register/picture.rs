@@ -36,7 +36,7 @@ pub fn labels<'a>(
 ) -> Vec<EventLabel> {
     let own = all.state_of(step.process).process;
     // A line has one colour, so it can show only a single register.
-    let lane = |key: OptionalKey, value: Value| {
+    let property = |key: OptionalKey, value: Value| {
         let label = EventLabel::new(format_value(key, value)).with_mark(value.0);
         if own.config.has_keys { label } else { label.opening(BarTone::Value, "") }
     };
@@ -44,7 +44,7 @@ pub fn labels<'a>(
         && own.is_replica(step.process)
         && !own.config.has_keys
     {
-        return vec![lane(OptionalKey(None), Value(0))];
+        return vec![property(OptionalKey(None), Value(0))];
     }
     let sends = |is: fn(&Body) -> bool| step.messages().any(|message| is(&message.body));
     let is_retry = matches!(step.trigger, Trigger::Timer(Timer::Retry));
@@ -62,7 +62,7 @@ pub fn labels<'a>(
     let kept = stored(step).map(|(key, version)| (key, version.value())).or(written);
     // A writer without a replica persists only the number of its write.
     let kept = kept.filter(|_| own.is_replica(step.process));
-    labels.extend(kept.map(|(key, value)| lane(key, value)));
+    labels.extend(kept.map(|(key, value)| property(key, value)));
     if sends(|body| matches!(body, Body::Update(_))) && !is_retry && returned.is_empty() {
         let mut outputs = earlier.filter(|it| it.process == step.process).flat_map(|it| it.outputs);
         if matches!(outputs.next(), Some(Output(_, ReadWriteEvent::InvokeRead))) {

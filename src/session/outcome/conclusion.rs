@@ -123,7 +123,7 @@ impl OpenRun {
     fn failure_of(&self, view: &RunView, language: Language) -> Option<Outcome> {
         let failure = self.failure(VerdictStatus::Violated);
         let failure = failure.or_else(|| self.failure(VerdictStatus::Impossible))?;
-        let property = view.lanes.get(failure.property)?;
+        let property = view.properties.get(failure.property)?;
         let explained = view.script.violation.as_ref().filter(|it| it.step <= view.step);
 
         let (kind, clause) = match property.verdict {

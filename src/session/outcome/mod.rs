@@ -286,7 +286,7 @@ impl OpenRun {
         }
 
         let reached = view.outcome.as_ref().filter(|outcome| outcome.step <= view.step);
-        if let Some((log, outcome)) = view.ledger.as_mut().zip(reached) {
+        if let Some((log, outcome)) = view.log.as_mut().zip(reached) {
             log.focus = outcome.log_index.or(log.focus);
             log.overwritten.clone_from(&outcome.overwritten);
         }

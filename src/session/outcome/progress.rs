@@ -36,7 +36,7 @@ impl OpenRun {
         let decided = view.processes.iter().filter(|process| process.decided.is_some()).count();
         let n = view.processes.len();
         for (property, monitor) in
-            view.lanes.iter_mut().zip(self.tree.current_run().state().monitors())
+            view.properties.iter_mut().zip(self.tree.current_run().state().monitors())
         {
             property.is_unproved = is_unproved;
             if property.verdict == VerdictStatus::Pending && is_goal(monitor.as_ref(), purpose) {
@@ -60,7 +60,7 @@ impl OpenRun {
         });
 
         for (property, monitor) in
-            view.lanes.iter_mut().zip(self.tree.current_run().state().monitors())
+            view.properties.iter_mut().zip(self.tree.current_run().state().monitors())
         {
             let is_open =
                 matches!(property.verdict, VerdictStatus::Pending | VerdictStatus::Impossible);
@@ -83,7 +83,7 @@ impl OpenRun {
         let purpose = self.goal().purpose;
 
         for (index, monitor) in state.monitors().iter().enumerate() {
-            let property = &view.lanes[index];
+            let property = &view.properties[index];
             let is_open = property.verdict == VerdictStatus::Pending && !property.is_stuck;
             if !is_open || !is_goal(monitor.as_ref(), purpose) {
                 continue;
@@ -91,7 +91,7 @@ impl OpenRun {
 
             let waiting = monitor.waiting_processes();
             let are_crashed = waiting.iter().all(|p| all.state_of(p).status.is_down());
-            view.lanes[index].awaits_only_crashed = !waiting.is_empty()
+            view.properties[index].awaits_only_crashed = !waiting.is_empty()
                 && are_crashed
                 && self.have_survivors_finished(view)
                 && !self.is_blocked(view);
@@ -118,7 +118,7 @@ impl OpenRun {
                 view.processes.iter().any(|it| survives(it.id) && it.decided.is_some())
             }
             Purpose::Log => {
-                let replicas = view.ledger.iter().flat_map(|log| &log.holders);
+                let replicas = view.log.iter().flat_map(|log| &log.holders);
                 let running = || replicas.clone().filter(|it| survives(it.process));
                 // Without a leader, the survivors could not commit another command.
                 running().any(|it| it.leads) && running().any(|it| it.commit_index > 0)

@@ -99,8 +99,7 @@ impl OpenRun {
             opens: self.protocol().info().presentation.opens,
             screen: self.screen_view(language),
             has_history: self.protocol().info().presentation.has_history,
-            actions: self
-                .action_hints(stage.ledger.as_ref().is_some_and(|it| !it.is_list), language),
+            actions: self.action_hints(stage.log.as_ref().is_some_and(|it| !it.is_list), language),
             lesson: self.protocol().info().lesson.map(str::to_owned),
             title,
             about,
@@ -112,7 +111,7 @@ impl OpenRun {
             target: self.target,
             quiescent: machine.is_over(),
             digest: format!("{:016x}", engine.digest()),
-            lanes: property_statuses(machine, language),
+            properties: property_statuses(machine, language),
             main_properties,
             failed_property: failed.map(str::to_owned),
             operations: latest_operations(self.protocol(), machine),
@@ -139,14 +138,14 @@ impl OpenRun {
             schedule_title: describe_schedule(engine.schedule(), language),
             crashes: engine.crash_semantics().to_string(),
             crashes_title: describe_crashes(engine.crash_semantics(), language),
-            conducts: byzantine::behaviour_options(
+            behaviours: byzantine::behaviour_options(
                 self.protocol(),
                 engine.configuration().byzantine_behaviours(),
                 language,
             ),
             tolerated: self.protocol().tolerated_faults(engine),
             quorum_attack: self.protocol().info().presentation.quorum_attack.map(str::to_owned),
-            account: self.protocol().progress_summary(
+            summary: self.protocol().progress_summary(
                 engine,
                 machine.state().locked_value(),
                 language,
@@ -205,7 +204,7 @@ impl OpenRun {
                 engine.network(),
             ),
             losses: traffic::losses(machine, self.latest_overlay_move(), language),
-            under_way: engine.configuration().buffer.len() as u32,
+            in_flight: engine.configuration().buffer.len() as u32,
             topology: topology(self.protocol(), engine.configuration()),
             cuts: engine.network().cuts.iter().map(|(a, b)| (a.0, b.0)).collect(),
             quality: quality(engine.network().quality, engine.network().extra_latency),
@@ -214,7 +213,7 @@ impl OpenRun {
             per_unit: engine.network().per_unit.0,
             kinds: message_kinds(machine, language),
             values: self.drawn_value_names(language),
-            ledger: roles::replicated_log(self.protocol(), engine, language)
+            log: roles::replicated_log(self.protocol(), engine, language)
                 .map(|log| self.with_sources_of_commands(log, language)),
             grid: annotations::grid(machine, language),
             phases: annotations::phases(self.protocol(), language),
@@ -302,8 +301,8 @@ impl OpenRun {
             decided: summary.decided.map(|v| v.0),
             doomed: engine.planned_crash(p),
             fails: engine.failure_model_of(p),
-            traitor: slot.byzantine.is_some(),
-            conduct: slot.behaviour().and_then(|index| {
+            is_byzantine: slot.byzantine.is_some(),
+            behaviour: slot.behaviour().and_then(|index| {
                 let name = *slot.process.behaviours().get(usize::from(index))?;
                 Some((name.to_owned(), byzantine::behaviour_title(self.protocol(), name, language)))
             }),

@@ -51,7 +51,7 @@ fn scenes_of(
         Some(SceneView {
             about: about.say(language).to_owned(),
             link: built_in_link_at(run, *step),
-            ledger: super::roles::replicated_log(&protocol, machine.engine(), language)?,
+            log: super::roles::replicated_log(&protocol, machine.engine(), language)?,
         })
     };
     let end = [(run.scenario.at, run.about)];
@@ -68,10 +68,10 @@ mod tests {
     fn figure_8_entry_is_committed_by_paxos_but_not_by_raft() {
         let run = crate::open_url("#v1/raft?name=figure-8").expect("it opens");
         // The second log entry of each server, and whether any server considers it committed.
-        let second = |SceneView { ledger, .. }: &SceneView| {
-            let cells = &ledger.rows[1].cells;
+        let second = |SceneView { log, .. }: &SceneView| {
+            let cells = &log.rows[1].cells;
             let commands = cells.iter().map(|it| it.mark.unwrap_or_default().to_string());
-            let is_committed = cells.iter().any(|it| it.stage as usize == ledger.stages.len());
+            let is_committed = cells.iter().any(|it| it.stage as usize == log.stages.len());
             commands.collect::<String>() + if is_committed { "!" } else { "" }
         };
         let summarize =

@@ -21,7 +21,7 @@ impl OpenRun {
         }
 
         for index in 0..view.processes.len() {
-            let (caption, settled) = if view.processes[index].traitor {
+            let (caption, settled) = if view.processes[index].is_byzantine {
                 (say!(language, "You", "你"), None)
             } else if let Some(sketch) = self.sketch_of(ProcessId(index as u32)) {
                 let value = sketch.value.map(|value| self.names().number(value.0));
@@ -41,7 +41,7 @@ impl OpenRun {
 
             // Only the quorums of honest servers decide what the lies achieve.
             let is_client = process.role.as_ref().is_some_and(|role| role.kind == RoleKind::Client);
-            if process.traitor || is_client {
+            if process.is_byzantine || is_client {
                 process.gathering = None;
             }
         }

@@ -134,7 +134,7 @@ impl Facts<'_> {
             ["is" | "are", "paused", "but", ..] => {
                 (Pattern::IsPaused, all(&|it| it.status == ProcessStatus::Paused)?)
             }
-            ["is" | "are", "Byzantine", ..] => (Pattern::IsByzantine, all(&|it| it.traitor)?),
+            ["is" | "are", "Byzantine", ..] => (Pattern::IsByzantine, all(&|it| it.is_byzantine)?),
             ["is", "only", "slow", ..] => (Pattern::IsOnlySlow, all(&is_slow)?),
             ["is", "slow", "so", ..] => (Pattern::IsSlow, all(&is_slow)?),
             ["is", "still", "slow", "so", ..] => (Pattern::IsStillSlow, all(&is_slow)?),
@@ -151,7 +151,8 @@ impl Facts<'_> {
                 (Pattern::OnlySomeAreRunning, number(count) == Some(self.running_servers().len()))
             }
             [count, "of", n, "replicas", "is" | "are", "Byzantine", ",", _, "tolerates", f, ..] => {
-                let byzantine = self.view.processes.iter().filter(|it| it.traitor).count() as u32;
+                let byzantine =
+                    self.view.processes.iter().filter(|it| it.is_byzantine).count() as u32;
                 let is_size = number(n) == self.goal.quorum.map(|quorum| quorum.servers.len());
                 let is_true = is_size && number(count)? <= byzantine && number(count) > number(f);
                 (Pattern::TooManyAreByzantine, is_true)
@@ -236,7 +237,7 @@ impl Facts<'_> {
     /// True if the property that counts votes has seen a quorum accept the value. Agreement does not
     /// always report that as a lock, for example with a majority of one.
     fn has_quorum_accepted(&self, value: &str) -> bool {
-        let one_chosen = self.view.lanes.iter().find(|property| property.name == ONE_CHOSEN);
+        let one_chosen = self.view.properties.iter().find(|property| property.name == ONE_CHOSEN);
         one_chosen.is_some_and(|it| it.why.starts_with(&format!("Only {value} is chosen")))
     }
 
@@ -431,7 +432,7 @@ impl Facts<'_> {
     }
 
     fn running(&self) -> impl Iterator<Item = &ProcessView> {
-        self.view.processes.iter().filter(|it| it.status == ProcessStatus::Up && !it.traitor)
+        self.view.processes.iter().filter(|it| it.status == ProcessStatus::Up && !it.is_byzantine)
     }
 
     fn running_servers(&self) -> ProcessSet {

@@ -187,7 +187,7 @@ impl Replay {
         self.view
             .processes
             .iter()
-            .filter(|process| process.status == ProcessStatus::Up && !process.traitor)
+            .filter(|process| process.status == ProcessStatus::Up && !process.is_byzantine)
     }
 
     fn check_link(&self) -> Result<(), FalseClaim> {
@@ -211,7 +211,7 @@ impl Replay {
         let lookup =
             view.overlay.as_ref().and_then(|overlay| Some(overlay.lookup.as_ref()?.status));
         let guarantees = view
-            .lanes
+            .properties
             .iter()
             .filter(|property| !is_assumption(&property.name) && property.name != NO_FAULT);
         let mut violated =

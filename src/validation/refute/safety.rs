@@ -202,13 +202,13 @@ impl SafetyOracle {
                 .decided;
             self.decided.extend(shown.map(|value| (p, value)));
         }
-        let Some(ledger) = machine.protocol().replicated_log(machine.engine(), Language::English)
+        let Some(log) = machine.protocol().replicated_log(machine.engine(), Language::English)
         else {
             return;
         };
-        let last = ledger.stages.len() as u32;
-        for row in &ledger.rows {
-            for (holder, cell) in ledger.holders.iter().zip(&row.cells) {
+        let last = log.stages.len() as u32;
+        for row in &log.rows {
+            for (holder, cell) in log.holders.iter().zip(&row.cells) {
                 let p = ProcessId(holder.process);
                 let is_byzantine = configuration.state_of(p).byzantine.is_some();
                 let is_sound = !is_byzantine && !self.lost_disk.contains(&p);

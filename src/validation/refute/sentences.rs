@@ -61,12 +61,12 @@ pub fn check_page_texts(scenario: &Scenario) -> Result<(), FalseClaim> {
             let fields = process.glance.into_iter().chain(process.state).chain(process.stable);
             fields.map(|field| field.value)
         });
-        let account = view.account.into_iter().flat_map(|account| account.parts);
-        let account = account.flat_map(|part| part.lines).map(|line| line.text);
+        let summary = view.summary.into_iter().flat_map(|summary| summary.parts);
+        let summary = summary.flat_map(|part| part.lines).map(|line| line.text);
         let messages = view.messages.into_iter().map(|message| message.text);
         let events =
             session.events(0, last + 1, language).events.into_iter().map(|event| event.text);
-        let all = events.chain(processes).chain(account).chain(messages);
+        let all = events.chain(processes).chain(summary).chain(messages);
         all.collect::<Vec<String>>()
     });
     let [english_text, chinese_text] = &mut texts;

@@ -47,13 +47,14 @@ pub fn find_difference(
 
     for (key @ (p, sequence), time) in &ours.executed {
         let process = &ours.view.processes[p.0 as usize];
-        let counts = process.status == ProcessStatus::Up && !process.traitor && Some(*p) != excused;
+        let counts =
+            process.status == ProcessStatus::Up && !process.is_byzantine && Some(*p) != excused;
         if counts && usual.executed.get(key).is_some_and(|usual| time.since(*usual) >= MIN_DELAY) {
             return Some(format!("{p} executes number {sequence} later"));
         }
     }
 
-    for (ours, usual) in ours.view.lanes.iter().zip(&usual.view.lanes) {
+    for (ours, usual) in ours.view.properties.iter().zip(&usual.view.properties) {
         let is_broken = is_assumption(&ours.name) && ours.verdict == VerdictStatus::Impossible;
         if is_broken && usual.verdict == VerdictStatus::Holds {
             return Some(format!("`{}` is broken", ours.name));
@@ -101,7 +102,7 @@ fn changed_table<'a>(ours: &'a RunView, usual: &RunView) -> Option<&'a str> {
     };
     let mut running = ours.processes.iter().filter(|it| it.status == ProcessStatus::Up);
     let changed =
-        running.find(|it| !it.traitor && entries(ours, it.id) != entries(usual, it.id))?;
+        running.find(|it| !it.is_byzantine && entries(ours, it.id) != entries(usual, it.id))?;
     Some(&changed.name)
 }
 

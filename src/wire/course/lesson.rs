@@ -17,7 +17,8 @@ pub struct LessonEntry {
     /// The estimated duration, in minutes.
     pub minutes: u32,
     /// The number of sections.
-    pub beats: u32,
+    #[serde(rename = "beats")]
+    pub sections: u32,
     /// The number of sections in the first chapter.
     #[serde(default)]
     pub core: u32,
@@ -36,7 +37,8 @@ pub struct Lesson {
     /// The estimated duration, in minutes.
     pub minutes: u32,
     /// The sections, in order.
-    pub beats: Vec<LessonSection>,
+    #[serde(rename = "beats")]
+    pub sections: Vec<LessonSection>,
     /// The names of the sections that the numbers in old addresses lead to. Empty if no section has
     /// moved.
     #[serde(default)]
@@ -46,33 +48,34 @@ pub struct Lesson {
 impl Lesson {
     /// Returns the index of the section that an address calls `beat`: one of its names, or a number
     /// from 1. Anything else is the beginning.
-    pub fn position(&self, beat: &str) -> usize {
-        let named = |name: &str| self.beats.iter().position(|it| it.names().any(|it| it == name));
-        if let Some(index) = named(beat) {
+    pub fn position(&self, section: &str) -> usize {
+        let named =
+            |name: &str| self.sections.iter().position(|it| it.names().any(|it| it == name));
+        if let Some(index) = named(section) {
             return index;
         }
 
-        let Ok(number @ 2..) = beat.parse::<usize>() else { return 0 };
+        let Ok(number @ 2..) = section.parse::<usize>() else { return 0 };
         match self.numbered.get(number - 1).or(self.numbered.last()) {
             Some(name) => named(name).unwrap_or(0),
-            None => number.min(self.beats.len()).saturating_sub(1),
+            None => number.min(self.sections.len()).saturating_sub(1),
         }
     }
 
     /// Returns the indexes of the sections in the chapter that contains section `beat`.
-    pub fn chapter_of(&self, beat: usize) -> Range<usize> {
-        let count = self.beats.len();
-        let starts = || (0..count).filter(|index| self.beats[*index].chapter.is_some());
-        let start = starts().rfind(|start| *start <= beat).unwrap_or(0);
-        start..starts().find(|start| *start > beat).unwrap_or(count)
+    pub fn chapter_of(&self, section: usize) -> Range<usize> {
+        let count = self.sections.len();
+        let starts = || (0..count).filter(|index| self.sections[*index].chapter.is_some());
+        let start = starts().rfind(|start| *start <= section).unwrap_or(0);
+        start..starts().find(|start| *start > section).unwrap_or(count)
     }
 
     /// Returns the number of section `beat` within its chapter, from 1, and the chapter's highest
     /// number. An opening or a closing does not count.
-    pub fn numbering(&self, beat: usize) -> (usize, usize) {
+    pub fn numbering(&self, section: usize) -> (usize, usize) {
         let count = |all: &[LessonSection]| all.iter().filter(|it| it.role.is_none()).count();
-        let chapter = self.chapter_of(beat);
-        (count(&self.beats[chapter.start..beat]) + 1, count(&self.beats[chapter]))
+        let chapter = self.chapter_of(section);
+        (count(&self.sections[chapter.start..section]) + 1, count(&self.sections[chapter]))
     }
 }
 

@@ -64,7 +64,8 @@ pub struct TaskAttempt {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SearchBounds {
     /// A description of the result and its bounds.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
     /// True if every run within the fault budget was visited; false if the search was cut off.
     pub is_complete: bool,
 }
@@ -110,7 +111,8 @@ pub struct RunOutcomeView {
     /// The step that was reached.
     pub step: u32,
     /// A description of the decisions and verdicts.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
     /// The decided value, if there is exactly one.
     pub decided: Option<String>,
     /// The process that decided first.

@@ -91,9 +91,9 @@ impl ViewKind {
     pub fn is_available(self, run: &RunView) -> bool {
         match self {
             Self::Network | Self::Diagram => true,
-            Self::Log => run.ledger.is_some(),
+            Self::Log => run.log.is_some(),
             Self::Game => run.opens.0 == Self::Game,
-            Self::History => run.lanes.iter().any(|property| property.history.is_some()),
+            Self::History => run.properties.iter().any(|property| property.history.is_some()),
             Self::Program => run.program.is_some(),
             Self::Grid => run.grid.is_some(),
             Self::Phases => !run.phases.is_empty(),

@@ -24,7 +24,8 @@ pub struct FailureCell {
     /// violated. Null if no process of the protocol fails this way.
     pub fate: Option<VerdictStatus>,
     /// A description of the experiment and its result.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
     /// The scenario URL of a run that shows the result.
     pub link: String,
 }

@@ -120,7 +120,8 @@ pub struct ScenarioView {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ExpectedVerdict {
     /// The property's name in scripts.
-    pub lane: String,
+    #[serde(rename = "lane")]
+    pub property: String,
     /// The property's display name.
     pub title: String,
     pub verdict: VerdictStatus,

@@ -114,7 +114,8 @@ pub struct OverlayView {
     /// The kinds of user action that this overlay network supports: `kill`, `move`, ...
     pub verbs: Vec<String>,
     /// The properties with their verdicts.
-    pub lanes: Vec<OverlayPropertyStatus>,
+    #[serde(rename = "lanes")]
+    pub properties: Vec<OverlayPropertyStatus>,
     /// The last lookup that the user started.
     pub route: Option<RouteView>,
     /// The state of the user's last lookup, if the user forwards it hop by hop.

@@ -123,9 +123,11 @@ pub struct ExplorationStatus {
     /// The depth that was reached, in steps.
     pub steps: u32,
     /// A description of the result; null while the search is running.
-    pub told: Option<String>,
+    #[serde(rename = "told")]
+    pub description: Option<String>,
     /// The trace that was found, as user actions in the syntax of the `act` command.
-    pub way: Option<String>,
+    #[serde(rename = "way")]
+    pub trace: Option<String>,
     /// True if the trace violates no property but ends in a state that cannot make progress.
     pub is_stuck: bool,
     /// True if the search can continue, to look for a shorter trace.
@@ -240,9 +242,11 @@ pub struct Counterexample {
     #[serde(default)]
     pub is_explained: bool,
     /// A description of the counterexample, for display.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
     /// The counterexample's trace, as user actions in the syntax of the `act` command.
-    pub way: String,
+    #[serde(rename = "way")]
+    pub trace: String,
     /// The number of actions in the counterexample's trace.
     pub steps: u32,
     /// An explanation of why the property is violated.
@@ -297,7 +301,8 @@ pub struct Counterexample {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SuggestedAssumption {
     /// A sentence that names the fault and introduces the line.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
     /// The line to add to the program. It replaces a declaration of the same name.
     pub line: String,
 }
@@ -326,7 +331,7 @@ impl Counterexample {
     /// Describes the counterexample in full: the violation, its cause, the faults that it needs,
     /// and whether fixing the injected bug prevents it.
     pub fn full_description(&self, language: Language) -> String {
-        let Self { told: description, why, faults, .. } = self;
+        let Self { description, why, faults, .. } = self;
         let faults = match &faults[..] {
             [] if self.is_liveness => String::new(),
             [] => say!(
@@ -354,8 +359,8 @@ impl Counterexample {
 impl SuggestedAssumption {
     /// Returns the sentence together with its line.
     pub fn describe(&self, language: Language) -> String {
-        let Self { told, line } = self;
-        say!(language, "{told} `{line}`.", "{told}`{line}`。")
+        let Self { description, line } = self;
+        say!(language, "{description} `{line}`.", "{description}`{line}`。")
     }
 
     /// Returns a program with the line added after its last declaration or its opening comments, or

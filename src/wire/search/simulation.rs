@@ -130,7 +130,7 @@ impl Counterexample {
             };
             parts.take_while(fits).collect::<String>()
         };
-        let title = sentences(self.told.trim_end_matches(['.', '。']), MAX_TITLE_CHARS);
+        let title = sentences(self.description.trim_end_matches(['.', '。']), MAX_TITLE_CHARS);
         let about = sentences(&self.why, MAX_CAPTION_CHARS);
         // The broken assumption would otherwise take the place of the property.
         let properties = (self.broken_assumption.is_some() && fragment.field("fig-show").is_none())
@@ -181,7 +181,7 @@ impl SimulatedRuns {
             runs: self.runs + other.runs,
             discarded: self.discarded + other.discarded,
             proof: self.proof.or(other.proof),
-            stall: stalls.min_by_key(|it| (it.steps, it.way.clone())),
+            stall: stalls.min_by_key(|it| (it.steps, it.trace.clone())),
             ..other
         }
     }

@@ -223,7 +223,9 @@ impl Counterexample {
 
 /// True if the only evidence of a violation is the two decisions that its title names.
 fn has_only_decisions(violation: &ViolationView, replay: &RunView) -> bool {
-    let Some(agreement) = replay.lanes.iter().find(|it| it.name == AGREEMENT) else { return false };
+    let Some(agreement) = replay.properties.iter().find(|it| it.name == AGREEMENT) else {
+        return false;
+    };
     let decides_once = replay.processes.iter().any(|it| it.decided.is_some());
     decides_once && matches!(agreement.witness[..], [_, second] if second == violation.step)
 }

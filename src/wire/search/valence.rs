@@ -13,7 +13,9 @@ pub struct AdversaryResult {
     /// The largest number of steps for which an event waited to be delivered.
     pub longest_wait: u32,
     /// A description of the result.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
     /// A prefix of the adversary's trace, in the syntax of the `act` command.
-    pub way: String,
+    #[serde(rename = "way")]
+    pub trace: String,
 }

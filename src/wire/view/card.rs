@@ -16,7 +16,9 @@ pub enum Emphasis {
 impl RunView {
     /// Returns the property that the engine reports as failed.
     pub fn failure(&self) -> Option<&PropertyStatus> {
-        self.lanes.iter().find(|property| Some(&property.name) == self.failed_property.as_ref())
+        self.properties
+            .iter()
+            .find(|property| Some(&property.name) == self.failed_property.as_ref())
     }
 
     /// Returns the emphasis of a step at which the run reaches its result, or ends with it.
@@ -76,7 +78,7 @@ impl RunView {
             name.clone_from(&ring.name);
         }
 
-        let impossible = self.lanes.iter().find(|it| it.verdict == VerdictStatus::Impossible);
+        let impossible = self.properties.iter().find(|it| it.verdict == VerdictStatus::Impossible);
         let failed = self.failure().or(impossible).filter(|_| !is_passing);
 
         let retitle = |property: &PropertyStatus| match &ring {
@@ -88,13 +90,17 @@ impl RunView {
             },
             _ => property.clone(),
         };
-        select_properties(&self.lanes, chosen, &main, failed).into_iter().map(retitle).collect()
+        select_properties(&self.properties, chosen, &main, failed)
+            .into_iter()
+            .map(retitle)
+            .collect()
     }
 
     /// Returns the first of Chord's ring invariants that does not hold, or else one property for all.
     fn ring_property(&self, language: Language) -> Option<PropertyStatus> {
         let is_invariant = |it: &&PropertyStatus| RING_INVARIANTS.contains(&it.name.as_str());
-        let mut all = self.lanes.iter().filter(|_| self.overlay.is_some()).filter(is_invariant);
+        let mut all =
+            self.properties.iter().filter(|_| self.overlay.is_some()).filter(is_invariant);
         if let Some(broken) = all.clone().find(|it| it.verdict != VerdictStatus::Holds) {
             return Some(broken.clone());
         }

@@ -102,7 +102,8 @@ pub struct MessageMatrix {
     /// The cells that are not empty.
     pub cells: Vec<MessageMatrixCell>,
     /// The message complexity, if the protocol's paper gives it.
-    pub tariff: Option<MessageComplexityView>,
+    #[serde(rename = "tariff")]
+    pub complexity: Option<MessageComplexityView>,
 }
 
 /// Message complexity: the number of messages per request in a run without faults.

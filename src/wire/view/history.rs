@@ -42,7 +42,8 @@ pub struct HistoryView {
     pub proposed: Vec<u32>,
     /// The consistency verdicts on the history. The last one judges the order that the user
     /// proposes.
-    pub lanes: Vec<ConsistencyVerdictView>,
+    #[serde(rename = "lanes")]
+    pub properties: Vec<ConsistencyVerdictView>,
     /// Verdicts on weaker consistency models, for registers.
     pub weaker: Vec<ConsistencyVerdictView>,
     pub can_undo: bool,
@@ -81,7 +82,8 @@ pub struct ZoneView {
     pub from: u32,
     pub to: u32,
     /// A description of the interval.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
 }
 
 /// The data type of the shared objects in a history.
@@ -242,13 +244,15 @@ pub struct OperationView {
     pub end: Option<u32>,
     /// The index of the object that the operation acts on.
     pub of: u32,
-    pub deed: OperationKind,
+    #[serde(rename = "deed")]
+    pub kind: OperationKind,
     /// The value that the operation wrote or returned.
     pub value: HistoryValue,
     /// The expected value of a compare-and-set.
     pub expected: HistoryValue,
     /// A description of the operation.
-    pub told: String,
+    #[serde(rename = "told")]
+    pub description: String,
     /// The values that the operation could return with the history staying linearizable, in
     /// increasing order.
     pub may_return: Vec<HistoryValue>,
@@ -257,7 +261,7 @@ pub struct OperationView {
 impl OperationView {
     /// Returns the text form, which [`Command::Act`](crate::Command::Act) accepts.
     pub fn text(&self) -> String {
-        let Self { client, start, end, of, deed: kind, value, expected, .. } = self;
+        let Self { client, start, end, of, kind, value, expected, .. } = self;
         let expected = if kind.has_expected() { format!("{expected}-") } else { String::new() };
         let value = if kind.has_value() { value.to_string() } else { String::new() };
         let of = if *of > 0 { format!("_{}", object_name(*of)) } else { String::new() };
@@ -280,7 +284,7 @@ impl OperationView {
     pub fn flipped(&self) -> Option<Self> {
         let HistoryValue::Number(bit @ (0 | 1)) = self.value else { return None };
         let value = HistoryValue::Number(1 - bit);
-        (self.deed == OperationKind::Read).then(|| Self { value, ..self.clone() })
+        (self.kind == OperationKind::Read).then(|| Self { value, ..self.clone() })
     }
 
     /// Parses the text form. Returns `None` if it is malformed or a number is out of range.
@@ -303,7 +307,7 @@ impl OperationView {
             start: number(start, MAX_TIME)?,
             end: if end.is_empty() { None } else { Some(number(end, MAX_TIME)?) },
             of: (0..MAX_OBJECTS).find(|it| of == object_name(*it).to_string())?,
-            deed: kind,
+            kind,
             value: HistoryValue::read(value)
                 .filter(|value| kind.has_value() || *value == HistoryValue::Nothing)?,
             expected: HistoryValue::read(expected)?,

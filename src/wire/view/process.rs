@@ -56,9 +56,11 @@ pub struct ProcessView {
     pub fails: FailureModel,
     /// True if the process is or was Byzantine. The properties make no guarantee about such a
     /// process.
-    pub traitor: bool,
+    #[serde(rename = "traitor")]
+    pub is_byzantine: bool,
     /// The process's current Byzantine behaviour: (identifier, display name).
-    pub conduct: Option<(String, String)>,
+    #[serde(rename = "conduct")]
+    pub behaviour: Option<(String, String)>,
     /// The messages that the process can replay if it is Byzantine, oldest first.
     pub seen: Vec<ReplayableMessage>,
 }

@@ -194,5 +194,6 @@ pub struct SceneView {
     pub about: String,
     /// The scenario URL of the run at this point.
     pub link: String,
-    pub ledger: ReplicatedLogView,
+    #[serde(rename = "ledger")]
+    pub log: ReplicatedLogView,
 }

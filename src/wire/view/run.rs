@@ -69,7 +69,8 @@ pub struct RunView {
     /// A digest of everything up to this step, 16 hexadecimal digits.
     pub digest: String,
     /// The properties with their verdicts.
-    pub lanes: Vec<PropertyStatus>,
+    #[serde(rename = "lanes")]
+    pub properties: Vec<PropertyStatus>,
     /// The names of up to three properties that are always shown.
     #[serde(default)]
     pub main_properties: Vec<String>,
@@ -81,7 +82,8 @@ pub struct RunView {
     /// The messages in transit. Of very many, only the next to arrive and those that are held.
     pub messages: Vec<MessageView>,
     /// The number of messages in transit, including unlisted ones.
-    pub under_way: u32,
+    #[serde(rename = "under_way")]
+    pub in_flight: u32,
     /// The IDs of the messages in transit that a scripted run never delivers.
     #[serde(default)]
     pub undelivered: Vec<String>,
@@ -167,7 +169,8 @@ pub struct RunView {
     pub values: Vec<String>,
     /// The Byzantine behaviours that a process can be given: (identifier, display name). Empty if
     /// the protocol has no Byzantine faults.
-    pub conducts: Vec<(String, String)>,
+    #[serde(rename = "conducts")]
+    pub behaviours: Vec<(String, String)>,
     /// The number of Byzantine processes tolerated, if the protocol has such faults.
     pub tolerated: Option<u32>,
     /// The template of a link in which f of n replicas try to get quorums for two requests.
@@ -180,7 +183,8 @@ pub struct RunView {
     #[serde(default)]
     pub operations: Vec<OperationView>,
     /// The replicated log, if the protocol has one.
-    pub ledger: Option<ReplicatedLogView>,
+    #[serde(rename = "ledger")]
+    pub log: Option<ReplicatedLogView>,
     /// The grid of ballots, rounds or the like, if the protocol has one.
     #[serde(default)]
     pub grid: Option<GridView>,
@@ -188,7 +192,8 @@ pub struct RunView {
     #[serde(default)]
     pub phases: Vec<Vec<PhaseView>>,
     /// A summary of the protocol's progress, if it provides one.
-    pub account: Option<SummaryView>,
+    #[serde(rename = "account")]
+    pub summary: Option<SummaryView>,
     /// A quantity plotted over time, if one of the properties sets a bound on it.
     pub curve: Option<TimeSeriesView>,
     /// The length, faults and stops of the run's script.
@@ -224,7 +229,7 @@ pub struct RunView {
 impl RunView {
     /// Returns the number of messages in transit that are not in `messages`.
     pub fn unlisted(&self) -> usize {
-        (self.under_way as usize).saturating_sub(self.messages.len())
+        (self.in_flight as usize).saturating_sub(self.messages.len())
     }
 
     /// Returns the two halves of the label that qualifies a violation in a picture, if the program

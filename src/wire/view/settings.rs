@@ -59,7 +59,8 @@ impl ParameterGroup {
 pub struct ProgramView {
     pub source: String,
     /// The errors that prevent the program from running.
-    pub mistakes: Vec<DiagnosticView>,
+    #[serde(rename = "mistakes")]
+    pub diagnostics: Vec<DiagnosticView>,
     /// Probable errors that do not prevent the program from running.
     #[serde(default)]
     pub warnings: Vec<DiagnosticView>,

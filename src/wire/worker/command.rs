@@ -54,7 +54,8 @@ pub enum Command {
     Search {
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-        sought: SearchTarget,
+        #[serde(rename = "sought")]
+        target: SearchTarget,
         round: SearchRound,
     },
     /// Sets the assumptions that restrict later searches of the open run.

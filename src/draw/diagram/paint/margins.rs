@@ -89,7 +89,7 @@ impl DiagramPainter<'_> {
                 }
                 continue;
             }
-            let role = if process.traitor { ShapeRole::Warning } else { ShapeRole::Name };
+            let role = if process.is_byzantine { ShapeRole::Warning } else { ShapeRole::Name };
             if camera.time.is_down() {
                 // Names that do not fit side by side alternate between two rows.
                 let is_staggered = fitting < 10.0;
@@ -115,17 +115,17 @@ impl DiagramPainter<'_> {
     fn circled_name(&mut self, process: &ProcessView, at: Point) {
         let leads = self.marks.show_current_step && process.is_leader();
         let is_down = self.marks.show_current_step && process.status.is_down();
-        let outline = match process.traitor {
+        let outline = match process.is_byzantine {
             true => jagged_outline(at, NAME_RADIUS * 1.15),
             false => Primitive::Circle(at, NAME_RADIUS),
         };
-        let (body, ink) = match (leads, process.traitor) {
+        let (body, ink) = match (leads, process.is_byzantine) {
             (true, _) => (ShapeRole::Name, ShapeRole::CursorLabelText),
             (false, true) => (ShapeRole::Byzantine, ShapeRole::Name),
             _ if is_down => (ShapeRole::NoteMarker, ShapeRole::AxisLabel),
             _ => (ShapeRole::NameCircle, ShapeRole::Name),
         };
-        if leads && process.traitor {
+        if leads && process.is_byzantine {
             self.shapes.push(Shape::plain(ShapeRole::Byzantine, outline.clone()));
         }
         self.shapes.push(Shape::plain(body, outline));

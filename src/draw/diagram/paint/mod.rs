@@ -350,7 +350,7 @@ impl<'a> DiagramPainter<'a> {
     fn byzantine_onsets(&self) -> BTreeMap<u32, f64> {
         let mut since = BTreeMap::new();
         if self.camera().axis == DiagramAxis::Phase && self.marks.is_recorded {
-            let byzantine = self.layout.run.view.processes.iter().filter(|it| it.traitor);
+            let byzantine = self.layout.run.view.processes.iter().filter(|it| it.is_byzantine);
             since.extend(byzantine.map(|process| (process.id, 0.0)));
         }
         for event in self.status_events() {

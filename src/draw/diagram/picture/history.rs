@@ -172,7 +172,7 @@ impl<'a> Scene<'a> {
             marks.into_iter().filter(|(role, _)| picture.shapes.iter().any(|it| it.role == *role));
         let marks =
             marks.map(|(role, meaning)| (Symbol::Shape(role), meaning.say(language).to_owned()));
-        let swaps = self.planner.history.operations.iter().any(|it| it.deed.has_expected());
+        let swaps = self.planner.history.operations.iter().any(|it| it.kind.has_expected());
         let swap = swaps.then(|| {
             (Symbol::Text("CAS".to_owned()), say!(language, "compare-and-set", "比较并交换"))
         });

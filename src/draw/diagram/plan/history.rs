@@ -43,7 +43,7 @@ pub fn steps(operations: &[OperationView]) -> Vec<u32> {
 /// Returns the value to which an operation sets a register that holds `value`, if it sets any.
 fn apply(operation: &OperationView, value: &HistoryValue) -> Option<HistoryValue> {
     let own = &operation.value;
-    match operation.deed {
+    match operation.kind {
         OperationKind::Write => Some(own.clone()),
         OperationKind::Swap | OperationKind::Miss => {
             (operation.expected == *value).then(|| own.clone())
@@ -91,7 +91,7 @@ impl HistoryPlanner<'_> {
             self.history.object_title(operation.of).map(|it| format!(" {it}")).unwrap_or_default();
         let (value, old) = (self.name(&operation.value), self.name(&operation.expected));
         let result = operation.end.map(|_| format!(" → {value}")).unwrap_or_default();
-        match operation.deed {
+        match operation.kind {
             OperationKind::Read => say!(language, "read{of}{result}", "读{of}{result}"),
             OperationKind::Write => say!(language, "write{of} {value}", "写{of} {value}"),
             OperationKind::Append => say!(language, "append{of} {value}", "追加{of} {value}"),
@@ -144,14 +144,14 @@ impl HistoryPlanner<'_> {
         let mut plan = DiagramPlan { length: at(u32::MAX), ..DiagramPlan::default() };
         for (operation, step) in operations.iter().zip(steps(operations)) {
             let text = self.text(operation);
-            let mark = colour(&operation.value).filter(|_| operation.deed != OperationKind::Miss);
+            let mark = colour(&operation.value).filter(|_| operation.kind != OperationKind::Miss);
             plan.bars.push(Bar {
                 step,
                 process: operation.client,
                 span: (at(operation.start), at(operation.end.unwrap_or(u32::MAX))),
                 tone: BarTone::Operation,
                 result: operation.end.map(|_| BarResult { step, text: text.clone(), mark }),
-                mark: mark.filter(|_| !operation.deed.asks()),
+                mark: mark.filter(|_| !operation.kind.asks()),
                 text,
             });
         }

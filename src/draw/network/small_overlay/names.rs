@@ -121,7 +121,7 @@ impl Painter<'_> {
         let space = self.space;
         if process.status.is_down() || process.status == ProcessStatus::Paused {
             Some(process.status_title.clone())
-        } else if process.traitor {
+        } else if process.is_byzantine {
             Some(BYZANTINE_LABEL.say(self.language).to_owned())
         } else if !space.nodes[process.id as usize].is_member {
             process.glance.first().map(|field| field.value.clone())

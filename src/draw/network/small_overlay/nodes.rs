@@ -59,7 +59,7 @@ impl Painter<'_> {
                     None if let Some(repair) = &space.repair => {
                         repair.has_changed(p).then_some("informed")
                     }
-                    None => (self.is_on_route(p) && !process.traitor).then_some("on-route"),
+                    None => (self.is_on_route(p) && !process.is_byzantine).then_some("on-route"),
                 });
                 if process.role.is_some() && !process.is_leader() && !is_dimmed {
                     self.pen.encircle("id-unit-leader", *at);

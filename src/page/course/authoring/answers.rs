@@ -122,8 +122,8 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
         move |(_, until, is_run)| {
             if *is_run {
                 session.send_request_then(Command::Outcome { until: *until }, move |answer| {
-                    if let Answer::Outcome(told) = answer {
-                        outcome.set(Some(told.clone()));
+                    if let Answer::Outcome(description) = answer {
+                        outcome.set(Some(description.clone()));
                     }
                 });
             }
@@ -158,8 +158,8 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
             } else if is_overlay {
                 { checkbox(LOOKUPS.say(language), draft.has_lookups, onlookups) }
             }
-            if let Some(RunOutcomeView { step, told, .. }) = &*outcome {
-                <p class="quiet">{ say!(language, "Step {step} of the run: {told}", "运行的第 {step} 步：{told}") }</p>
+            if let Some(RunOutcomeView { step, description, .. }) = &*outcome {
+                <p class="quiet">{ say!(language, "Step {step} of the run: {description}", "运行的第 {step} 步：{description}") }</p>
             }
             { signature_option(language, draft.signed.as_ref(), onsign) }
             if let Some(doubt) = doubt { <p class="warning" role="status">{ doubt }</p> }

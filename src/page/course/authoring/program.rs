@@ -76,7 +76,7 @@ impl ProgramDraft {
 /// does not.
 fn all_hold_condition(view: &RunView, language: Language) -> Result<String, String> {
     if let Some(property) =
-        view.lanes.iter().find(|property| property.verdict != VerdictStatus::Holds)
+        view.properties.iter().find(|property| property.verdict != VerdictStatus::Holds)
     {
         let title = property_name(language, &property.title);
         let why = &property.why;
@@ -86,7 +86,7 @@ fn all_hold_condition(view: &RunView, language: Language) -> Result<String, Stri
             "你的解答在普通的运行中不满足{title}：{why}"
         ));
     }
-    let conditions = view.lanes.iter().map(|property| format!("{} is holds", property.name));
+    let conditions = view.properties.iter().map(|property| format!("{} is holds", property.name));
     Ok(conditions.collect::<Vec<_>>().join(" and "))
 }
 

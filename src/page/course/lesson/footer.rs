@@ -27,9 +27,9 @@ const PARTS: Phrase = phrase!("Parts of the lesson", "课程进度");
 type WayOn = (Phrase, Callback<MouseEvent>);
 
 /// Returns the position of the section with index `beat` in its chapter, as in "3 of 9".
-pub fn section_count(lesson: &Lesson, beat: usize, language: Language) -> String {
-    let (number, total) = lesson.numbering(beat);
-    match lesson.beats[beat].role {
+pub fn section_count(lesson: &Lesson, section: usize, language: Language) -> String {
+    let (number, total) = lesson.numbering(section);
+    match lesson.sections[section].role {
         Some(SectionRole::Opening) => say!(language, "Intro", "引子"),
         Some(SectionRole::Closing) => say!(language, "Recap", "小结"),
         None => say!(language, "{number} of {total}", "{number} / {total}"),
@@ -44,40 +44,41 @@ pub(super) fn footer(
     saved: &LessonProgress,
     is_next: bool,
 ) -> Html {
-    let (language, beat) = (page.language, reading.beat);
+    let (language, section) = (page.language, reading.section);
     let turn = {
         let (session, lesson) = (page.session.clone(), lesson.clone());
-        Callback::from(move |beat: usize| {
-            go_to_section(&session, &lesson, beat);
+        Callback::from(move |section: usize| {
+            go_to_section(&session, &lesson, section);
             browser::focus_when_rendered(".lesson-text h1");
         })
     };
     let onchange = turn.reform(move |event: Event| {
         let select = event.target_dyn_into::<HtmlSelectElement>();
-        select.and_then(|select| select.value().parse().ok()).unwrap_or(beat)
+        select.and_then(|select| select.value().parse().ok()).unwrap_or(section)
     });
     let has_tick = is_next && !reading.progress.is_shown;
-    let is_done =
-        |index: usize| saved.is_done(lesson.beats[index].names()) || (index == beat && has_tick);
+    let is_done = |index: usize| {
+        saved.is_done(lesson.sections[index].names()) || (index == section && has_tick)
+    };
 
-    let is_last = beat + 1 == lesson.beats.len();
-    let ends_core = beat + 1 == lesson.chapter_of(0).end && !is_last;
+    let is_last = section + 1 == lesson.sections.len();
+    let ends_core = section + 1 == lesson.chapter_of(0).end && !is_last;
     let in_course = if ends_core { after_core(page, lesson) } else { None };
-    let deeper = in_course.is_some().then(|| turn.reform(move |_: MouseEvent| beat + 1));
+    let deeper = in_course.is_some().then(|| turn.reform(move |_: MouseEvent| section + 1));
     let (label, onward) = in_course.unwrap_or_else(|| way_on(page, lesson, reading, &turn));
 
     let session = page.session.clone();
     let present = move |()| set_presentation_mode(&session, true);
     html! {
         <div class="lesson-turn">
-            <button type="button" class="button lesson-back" data-once="" disabled={beat == 0} onclick={turn.reform(move |_: MouseEvent| beat.saturating_sub(1))}>
+            <button type="button" class="button lesson-back" data-once="" disabled={section == 0} onclick={turn.reform(move |_: MouseEvent| section.saturating_sub(1))}>
                 { icons::step_back() }<span>{ BACK.say(language) }</span>
             </button>
             <IconButton class="lesson-present" icon={icons::maximize()} label={texts::PRESENT_LABEL.say(language)} key_hint="F" worded=true
                 onclick={present} />
             <span class="lesson-count">
-                <span aria-hidden="true">{ section_count(lesson, beat, language) }</span>{ icons::chevron_down() }
-                <select aria-label={PARTS.say(language)} {onchange}>{ contents(lesson, beat, &is_done) }</select>
+                <span aria-hidden="true">{ section_count(lesson, section, language) }</span>{ icons::chevron_down() }
+                <select aria-label={PARTS.say(language)} {onchange}>{ contents(lesson, section, &is_done) }</select>
             </span>
             if let Some(onclick) = deeper {
                 <button type="button" class="button lesson-deeper" data-once="" {onclick}>{ GO_DEEPER.say(language) }</button>
@@ -98,15 +99,15 @@ fn way_on(
     reading: &OpenLesson,
     turn: &Callback<usize>,
 ) -> WayOn {
-    let (session, beat) = (page.session.clone(), reading.beat);
+    let (session, section) = (page.session.clone(), reading.section);
 
     // A run that is still playing skips to its end first, so that its result is not missed.
-    if let Some(until) = lesson.beats[beat].until.filter(|_| reading.is_playing_out()) {
+    if let Some(until) = lesson.sections[section].until.filter(|_| reading.is_playing_out()) {
         return (NEXT, Callback::from(move |_| session.seek(until)));
     }
-    if beat + 1 < lesson.beats.len() {
+    if section + 1 < lesson.sections.len() {
         let label = if reading.awaits_prediction() { SKIP } else { NEXT };
-        return (label, turn.reform(move |_| beat + 1));
+        return (label, turn.reform(move |_| section + 1));
     }
 
     let state = page.session.state();
@@ -147,7 +148,7 @@ fn after_core(page: &PageContext, lesson: &Lesson) -> Option<WayOn> {
 /// Renders an option for each section, below the title of its chapter if there are several.
 fn contents(lesson: &Lesson, open: usize, is_done: &dyn Fn(usize) -> bool) -> Html {
     let option = |index: usize| {
-        let section = &lesson.beats[index];
+        let section = &lesson.sections[index];
         let (number, _) = lesson.numbering(index);
         let tick = if is_done(index) { " ✓" } else { "" };
         let text = match section.role {
@@ -156,13 +157,13 @@ fn contents(lesson: &Lesson, open: usize, is_done: &dyn Fn(usize) -> bool) -> Ht
         };
         html! { <option value={index.to_string()} selected={index == open}>{ text }</option> }
     };
-    let all = 0..lesson.beats.len();
+    let all = 0..lesson.sections.len();
     if lesson.chapter_of(0) == all {
         return all.map(option).collect();
     }
 
     let chapter = |start: usize| {
-        let title = lesson.beats[start].chapter.as_ref().unwrap_or(&lesson.title);
+        let title = lesson.sections[start].chapter.as_ref().unwrap_or(&lesson.title);
         html! { <optgroup label={title.clone()}>{ for lesson.chapter_of(start).map(&option) }</optgroup> }
     };
     all.filter(|index| lesson.chapter_of(*index).start == *index).map(chapter).collect()

@@ -45,7 +45,7 @@ pub fn lesson_text(state: &PageState, reading: &OpenLesson, tools: Html) -> Html
     html! {
         <section class="lesson lesson-text" aria-label={LESSON.say(state.language)}>
             if let (Some(lesson), Some(section)) = (&reading.lesson, reading.section()) {
-                <SectionText key={format!("{}/{}", lesson.id, reading.beat)} lesson={lesson.clone()} reading={reading.clone()}
+                <SectionText key={format!("{}/{}", lesson.id, reading.section)} lesson={lesson.clone()} reading={reading.clone()}
                     is_at_end={document.is_some_and(|document| is_at_end(document, section))}
                     step={state.run_view().filter(|_| reading.is_playing_out()).map(|view| view.step)}
                     is_playing={state.playback.is_playing()} link={judged_link(state, reading)}
@@ -94,7 +94,7 @@ fn SectionText(props: &SectionProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let SectionProps { lesson, reading, .. } = props;
-    let section = &lesson.beats[reading.beat];
+    let section = &lesson.sections[reading.section];
     let progress = reading.progress;
     let answer = reading.current_answer();
     let saved = LessonProgress::load(&lesson.id);
@@ -141,7 +141,7 @@ fn SectionText(props: &SectionProps) -> Html {
     html! {
         <>
             <article class="lesson-beat" tabindex="0" {onclick}>
-                if let Some(place) = place(page, lesson, reading.beat) { <p class="lesson-chapter">{ place }</p> }
+                if let Some(place) = place(page, lesson, reading.section) { <p class="lesson-chapter">{ place }</p> }
                 <h1 tabindex="-1">{ &section.title }</h1>
                 { prose(&section.text) }
                 if let Some(prediction) = &section.prediction {
@@ -169,7 +169,7 @@ fn SectionText(props: &SectionProps) -> Html {
                 if explains && can_restart {
                     <p class="ways-out">
                         <button type="button" class="text-link" onclick={restart}>{ AGAIN.say(language) }</button>
-                        if reading.beat + 1 == lesson.beats.len() { { dialog_link(page, ALL_LESSONS, Dialog::Lessons) } }
+                        if reading.section + 1 == lesson.sections.len() { { dialog_link(page, ALL_LESSONS, Dialog::Lessons) } }
                     </p>
                 }
             </article>
@@ -180,10 +180,10 @@ fn SectionText(props: &SectionProps) -> Html {
 
 /// Returns the line above a section's title: the lesson's place in the course for an opening or a
 /// closing, and otherwise the title of a later chapter.
-fn place(page: &PageContext, lesson: &Lesson, beat: usize) -> Option<String> {
-    if lesson.beats[beat].role.is_none() {
-        let start = lesson.chapter_of(beat).start;
-        return lesson.beats[start].chapter.clone().filter(|_| start > 0);
+fn place(page: &PageContext, lesson: &Lesson, section: usize) -> Option<String> {
+    if lesson.sections[section].role.is_none() {
+        let start = lesson.chapter_of(section).start;
+        return lesson.sections[start].chapter.clone().filter(|_| start > 0);
     }
 
     let course = course_lessons(page.catalog.as_ref()?);
@@ -263,10 +263,10 @@ fn linked_challenge(pressed: &Element) -> Option<String> {
 /// Renders the answers to the current section's question. Choosing one plays the run.
 pub fn answers(page: &PageContext, reading: &OpenLesson, chosen: Option<usize>) -> Html {
     let Some(lesson) = reading.lesson.clone() else { return Html::default() };
-    let beat = reading.beat;
-    let Some(prediction) = &lesson.beats[beat].prediction else { return Html::default() };
+    let section = reading.section;
+    let Some(prediction) = &lesson.sections[section].prediction else { return Html::default() };
 
-    let order = lesson.beats[beat].answer_order();
+    let order = lesson.sections[section].answer_order();
     let options = order.iter().map(|index| &prediction.options[*index]);
     let answers: Vec<_> = options.map(|option| (markup(&option.text), option.right)).collect();
     let chosen = order.iter().position(|index| Some(*index) == chosen);
@@ -274,8 +274,8 @@ pub fn answers(page: &PageContext, reading: &OpenLesson, chosen: Option<usize>) 
     let session = page.session.clone();
     let onchoose = Callback::from(move |place: usize| {
         session.pause();
-        lesson::record_answer(&session, &lesson, beat, Some(order[place]));
-        lesson::play_section(&session, &lesson.beats[beat]);
+        lesson::record_answer(&session, &lesson, section, Some(order[place]));
+        lesson::play_section(&session, &lesson.sections[section]);
     });
     html! { <AnswerChoices {answers} {chosen} {onchoose} /> }
 }

@@ -41,14 +41,14 @@ const MAX_FIELD_VALUE: i64 = u32::MAX as i64;
 /// Returns one action per Byzantine behaviour of `process`, so that the engine can check which are
 /// possible.
 pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action> {
-    view.conducts
+    view.behaviours
         .iter()
-        .map(|(conduct, _)| byzantine_intervention(&[process.id], conduct))
+        .map(|(behaviour, _)| byzantine_intervention(&[process.id], behaviour))
         .collect()
 }
 
-fn byzantine_intervention(group: &[u32], conduct: &str) -> Action {
-    Action::SetBehaviour(group.iter().copied().map(ProcessId).collect(), conduct.to_owned())
+fn byzantine_intervention(group: &[u32], behaviour: &str) -> Action {
+    Action::SetBehaviour(group.iter().copied().map(ProcessId).collect(), behaviour.to_owned())
 }
 
 /// The sections of a process's menu that make it Byzantine and replay messages that it has seen.
@@ -57,10 +57,10 @@ pub fn render_byzantine_sections(
     props: &MenuProps,
     process: &ProcessView,
 ) -> Html {
-    if props.view.conducts.is_empty() {
+    if props.view.behaviours.is_empty() {
         return html! {};
     }
-    let title = if process.traitor { CHANGE_BEHAVIOUR } else { MAKE_BYZANTINE };
+    let title = if process.is_byzantine { CHANGE_BEHAVIOUR } else { MAKE_BYZANTINE };
     let turning = html! { <BehaviourForm menu={props.clone()} id={process.id} /> };
     html! {
         <>
@@ -142,9 +142,9 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
     let others =
         ids.filter(|other| *other != id && is_replica(view, *other) == is_replica(view, id));
     let all: Vec<u32> = [id].into_iter().chain(accomplices.iter().copied()).collect();
-    let now = view.processes.get(id as usize).and_then(|process| process.conduct.clone());
+    let now = view.processes.get(id as usize).and_then(|process| process.behaviour.clone());
     let rank = |name: &str| view.actions.behaviours.iter().position(|(known, _)| known == name);
-    let conduct = |(name, title): &(String, String)| {
+    let behaviour = |(name, title): &(String, String)| {
         let is_now = now.as_ref().is_some_and(|(now, _)| now == name);
         let onclick = menu
             .on_apply(page, vec![byzantine_intervention(&all, name)])
@@ -164,13 +164,13 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
     };
     // A behaviour that does not apply to this process is never possible, so it is not listed.
     let refusal = |name: &str| menu.refusal(&byzantine_intervention(&[id], name));
-    let mut listed: Vec<_> = view.conducts.iter().filter(|it| refusal(&it.0).is_none()).collect();
+    let mut listed: Vec<_> = view.behaviours.iter().filter(|it| refusal(&it.0).is_none()).collect();
     // Only following the protocol has no explanation. It comes first once it makes a difference.
     listed.compact_sort_by_key(|(name, _)| rank(name).or(now.is_none().then_some(usize::MAX)));
     let shown = if props.folds { MAIN_BEHAVIOURS } else { listed.len() };
     let (main, rest) = listed.split_at(shown.min(listed.len()));
     let list = |part: &[&(String, String)]| {
-        html! { <div class="buttons">{ for part.iter().copied().map(conduct) }</div> }
+        html! { <div class="buttons">{ for part.iter().copied().map(behaviour) }</div> }
     };
     let ticks = html! {
         <div class="ticks" role="group" aria-label={ACCOMPLICES.say(language)}>
@@ -179,7 +179,7 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
         </div>
     };
     let impossible =
-        view.conducts.first().and_then(|it| refusal(&it.0)).filter(|_| main.is_empty());
+        view.behaviours.first().and_then(|it| refusal(&it.0)).filter(|_| main.is_empty());
     html! {
         <>
             if let Some(reason) = impossible {
@@ -199,8 +199,8 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
 /// Returns true if the process counts towards the fault bound: a replica, or any process if the
 /// protocol has no log.
 fn is_replica(view: &RunView, id: u32) -> bool {
-    match &view.ledger {
-        Some(ledger) => ledger.holders.iter().any(|holder| holder.process == id),
+    match &view.log {
+        Some(log) => log.holders.iter().any(|holder| holder.process == id),
         None => true,
     }
 }
@@ -209,7 +209,8 @@ fn is_replica(view: &RunView, id: u32) -> bool {
 /// tolerates.
 fn warning(view: &RunView, group: &[u32], language: Language) -> Option<String> {
     let most = view.tolerated?;
-    let now = view.processes.iter().filter(|process| process.traitor).map(|process| process.id);
+    let now =
+        view.processes.iter().filter(|process| process.is_byzantine).map(|process| process.id);
     let all: BTreeSet<u32> =
         now.chain(group.iter().copied()).filter(|id| is_replica(view, *id)).collect();
     let count = all.len() as u32;

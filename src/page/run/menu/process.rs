@@ -163,8 +163,8 @@ fn unless_refused(props: &MenuProps, act: &Action, content: impl FnOnce() -> Htm
 /// accept none.
 pub(super) fn accepted_inputs(view: &RunView, id: u32) -> &[InputView] {
     let has_clients = |it: &&ReplicatedLogView| it.holders.len() < view.processes.len();
-    let ledger = view.ledger.as_ref().filter(has_clients);
-    let serves = ledger.is_some_and(|it| it.holders.iter().any(|holder| holder.process == id));
+    let log = view.log.as_ref().filter(has_clients);
+    let serves = log.is_some_and(|it| it.holders.iter().any(|holder| holder.process == id));
     if serves { &[] } else { &view.inputs }
 }
 

@@ -104,7 +104,7 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
             }
         });
     }
-    let errors = diagnostics.as_ref().unwrap_or(&program.mistakes);
+    let errors = diagnostics.as_ref().unwrap_or(&program.diagnostics);
     let ran = program.ran.filter(|_| errors.is_empty());
     let ran = ran.map(|(first, last)| format!("{first}-{last}"));
     let warnings = if errors.is_empty() { &program.warnings[..] } else { &[] };

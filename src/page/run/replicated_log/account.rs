@@ -21,7 +21,7 @@ pub struct LogPanelProps {
 /// A button with a process's name that opens its menu. Byzantine processes get an icon.
 pub fn render_process_button(page: &PageContext, view: &RunView, id: u32) -> Html {
     let process = view.processes.get(id as usize);
-    let is_byzantine = process.is_some_and(|process| process.traitor);
+    let is_byzantine = process.is_some_and(|process| process.is_byzantine);
     let session = page.session.clone();
     let onclick = move |event: MouseEvent| open_menu_at(&session, Selection::Process(id), &event);
     html! {

@@ -34,10 +34,10 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
     let chosen = use_state_eq(|| None::<u32>);
     let language = page.language;
     let view = &props.view;
-    let Some(ledger) = &view.ledger else { return html! {} };
-    let is_there = |place: &u32| ledger.rows.iter().any(|row| row.place == *place);
-    let place = chosen.filter(is_there).or(ledger.focus).filter(is_there);
-    let row = place.and_then(|place| ledger.rows.iter().find(|row| row.place == place));
+    let Some(log) = &view.log else { return html! {} };
+    let is_there = |place: &u32| log.rows.iter().any(|row| row.place == *place);
+    let place = chosen.filter(is_there).or(log.focus).filter(is_there);
+    let row = place.and_then(|place| log.rows.iter().find(|row| row.place == place));
     let choose = {
         let chosen = chosen.setter();
         Callback::from(move |place| chosen.set(place))
@@ -47,21 +47,21 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
     let has_room = !is_narrow && !state.layout.is_presenting();
     let shows_votes = has_details || (shows_details(&state) && has_room);
     // With only two phases, the grid already shows them.
-    let row = row.filter(|_| shows_votes && ledger.stages.len() > 2);
+    let row = row.filter(|_| shows_votes && log.stages.len() > 2);
     html! {
-        <section class="panel ledger" tabindex="0" aria-label={ledger.title.clone()}>
-            <Grid content={GridContent::Log(ledger.clone())} look={props.look} has_menus=true />
+        <section class="panel ledger" tabindex="0" aria-label={log.title.clone()}>
+            <Grid content={GridContent::Log(log.clone())} look={props.look} has_menus=true />
             if let Some(row) = row {
-                { head(page, ledger, row, chosen.is_some(), &choose) }
-                <Grid content={GridContent::Certificates(ledger.clone(), row.clone())} look={props.look} has_menus=true />
+                { head(page, log, row, chosen.is_some(), &choose) }
+                <Grid content={GridContent::Certificates(log.clone(), row.clone())} look={props.look} has_menus=true />
                 if has_details {
-                    { for ledger.holders.iter().zip(&row.cells).filter_map(|(replica, cell)| note(page, props, replica, cell)) }
+                    { for log.holders.iter().zip(&row.cells).filter_map(|(replica, cell)| note(page, props, replica, cell)) }
                 }
             }
             if let Some(CounterpartRun { title, link, .. }) = view.beside.as_ref().filter(|_| has_details) {
                 <p class="quiet">{ OTHER_PROTOCOL.say(language) }<a href={link.clone()}>{ title }</a></p>
             }
-            if let Some(account) = view.account.as_ref().filter(|_| has_details) { { render_activity_summary(page, props, account) } }
+            if let Some(summary) = view.summary.as_ref().filter(|_| has_details) { { render_activity_summary(page, props, summary) } }
         </section>
     }
 }
@@ -71,11 +71,11 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
 pub fn GridPanel(props: &LogPanelProps) -> Html {
     let page = &use_page_context();
     let Some(grid) = &props.view.grid else { return html! {} };
-    let account = props.view.account.as_ref().filter(|_| !page.session.state().is_simple());
+    let summary = props.view.summary.as_ref().filter(|_| !page.session.state().is_simple());
     html! {
         <section class="panel ledger" tabindex="0" aria-label={grid.title.clone()}>
             <Grid content={GridContent::Own(grid.clone(), props.focus.clone())} look={props.look} has_menus=true />
-            if let Some(account) = account { { render_activity_summary(page, props, account) } }
+            if let Some(summary) = summary { { render_activity_summary(page, props, summary) } }
         </section>
     }
 }
@@ -87,7 +87,7 @@ fn slot_title(place: u32, language: Language) -> String {
 /// The selected slot and its request, with buttons for the previous and next slot.
 fn head(
     page: &PageContext,
-    ledger: &ReplicatedLogView,
+    log: &ReplicatedLogView,
     row: &LogRowView,
     is_chosen: bool,
     choose: &Callback<Option<u32>>,
@@ -105,7 +105,7 @@ fn head(
                 title={label.say(language)} aria-disabled={place.is_none().to_string()} {onclick}>{ icon }</button>
         }
     };
-    let places = || ledger.rows.iter().map(|row| row.place);
+    let places = || log.rows.iter().map(|row| row.place);
     let before = places().filter(|place| *place < row.place).max();
     let after = places().filter(|place| *place > row.place).min();
     let known = |cell: &&LogEntryView| cell.what.is_some();

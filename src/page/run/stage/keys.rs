@@ -129,7 +129,7 @@ fn direction(key: &str) -> Option<(i32, i32)> {
 
 /// Returns the next or previous message in drawing order.
 fn adjacent_message(picture: &StageLayout, id: &str, by: i32) -> Option<String> {
-    let tokens = picture.channels.iter().flat_map(|lane| &lane.tokens);
+    let tokens = picture.channels.iter().flat_map(|property| &property.tokens);
     let drawn = tokens.filter(|token| token.count > 0 || picture.is_crowded());
     let all: Vec<&String> =
         drawn.map(|token| &picture.view.messages[token.message_index].id).collect();

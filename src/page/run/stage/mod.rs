@@ -347,7 +347,7 @@ impl StageRenderer<'_> {
         let lit = self.props.highlight.as_ref().filter(|_| self.picture.conflicting().is_empty());
         let Some(lit) = lit.filter(|it| it.is_failure) else { return BTreeSet::new() };
 
-        let property = self.props.view.lanes.iter().find(|it| it.name == lit.property);
+        let property = self.props.view.properties.iter().find(|it| it.name == lit.property);
         match property.and_then(|it| it.conflicting.as_ref()) {
             Some(conflicting) => conflicting.iter().copied().collect(),
             None => lit.witness.iter().filter_map(|it| self.props.log.get(it)?.process).collect(),

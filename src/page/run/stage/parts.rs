@@ -64,7 +64,7 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let InFlightMessagesProps { picture, marks: highlights, roving, aimed } = props;
     let scene = StageScene { picture, language, highlights };
     let messages = &picture.view.messages;
-    let all = || picture.channels.iter().flat_map(|lane| &lane.tokens);
+    let all = || picture.channels.iter().flat_map(|property| &property.tokens);
     // One message is in the tab order, and the arrow keys reach the others.
     let is_next = |token: &&MessageToken| {
         roving.as_ref().is_some_and(|id| messages[token.message_index].id == *id)

@@ -40,7 +40,7 @@ pub fn HistoryDiagram(HistoryDiagramProps { history }: &HistoryDiagramProps) -> 
         }
     };
     let describe = |operation: &OperationView| {
-        let (told, times) = (&operation.told, interval(operation, language));
+        let (told, times) = (&operation.description, interval(operation, language));
         html! { <li>{ say!(language, "{told}, {times}", "{told}，{times}") }</li> }
     };
     html! {

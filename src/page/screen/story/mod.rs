@@ -222,9 +222,10 @@ fn heading(state: &PageState, figure: &Figure) -> (String, String) {
         }
         Some(Document::Run(view)) => (view.title.clone(), view.about.clone()),
         Some(Document::Overlay(it)) => (it.view.title.clone(), it.view.about.clone()),
-        Some(Document::History(view)) => {
-            (view.title.clone(), capitalize(view.lanes.first().map_or(&view.about, |it| &it.why)))
-        }
+        Some(Document::History(view)) => (
+            view.title.clone(),
+            capitalize(view.properties.first().map_or(&view.about, |it| &it.why)),
+        ),
         None => Default::default(),
     };
     let about = match state.figure.alternative() {
@@ -242,7 +243,7 @@ fn verdicts(state: &PageState, figure: &Figure) -> Vec<(VerdictStatus, String)> 
             all.filter(|it| figure.shows(&it.name)).map(|it| (it.verdict, it.title)).collect()
         }
         Some(Document::Overlay(overlay)) => {
-            let shown = overlay.view.lanes.iter().filter(|it| figure.shows(&it.name));
+            let shown = overlay.view.properties.iter().filter(|it| figure.shows(&it.name));
             shown.map(|it| (it.status, it.title.clone())).collect()
         }
         Some(Document::Run(_)) | None => Vec::new(),

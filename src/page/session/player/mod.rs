@@ -46,7 +46,7 @@ fn has_passed_actions(view: &RunView, step: u32) -> bool {
 fn awaits_other_violation(state: &PageState, view: &RunView) -> bool {
     let question = state.course.open_question.as_ref().map(|open| &open.question.asks);
     let Some(QuestionKind::Task(task)) = question else { return false };
-    let mut intact = view.lanes.iter().filter(|it| it.verdict != VerdictStatus::Violated);
+    let mut intact = view.properties.iter().filter(|it| it.verdict != VerdictStatus::Violated);
     intact.any(|property| task.condition.contains(&format!("{} is violated", property.name)))
 }
 
@@ -499,7 +499,8 @@ impl SessionHandle {
         let is_here = |(step, verdict): &(u32, VerdictStatus)| {
             *step == view.step && *verdict == VerdictStatus::Violated
         };
-        let Some(property) = view.lanes.iter().find(|property| property.strip.iter().any(is_here))
+        let Some(property) =
+            view.properties.iter().find(|property| property.strip.iter().any(is_here))
         else {
             return;
         };

@@ -137,7 +137,7 @@ fn show_finding(
     let command = match is_own {
         // A run that has already ended without progress needs no further action.
         true if finding.steps == 0 => Command::View,
-        true => Command::Act { act: finding.way.clone() },
+        true => Command::Act { act: finding.trace.clone() },
         false => Command::Fork { link },
     };
     let is_played = session.state().is_simple();
@@ -166,7 +166,7 @@ fn show_finding(
 /// Opens the workbench's views that show a whole counterexample.
 fn show_pictures(session: &SessionHandle, view: &RunView) {
     let has_own_picture =
-        view.overlay.is_some() || view.ledger.as_ref().is_some_and(|log| log.is_list);
+        view.overlay.is_some() || view.log.as_ref().is_some_and(|log| log.is_list);
     let picture = if has_own_picture { ViewKind::Network } else { ViewKind::Diagram };
     session.dispatch(LayoutAction::ShowPanel(picture));
     // The key steps refer to the program's lines, so the editor keeps a pane that the two share.

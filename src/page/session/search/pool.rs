@@ -265,7 +265,7 @@ impl Pool {
                 worker.open(&series.plan().systems[job.system], &self.request);
             }
             worker.job = Some(job);
-            worker.send(Command::Search { sought: SearchTarget::Violation, round: job.round });
+            worker.send(Command::Search { target: SearchTarget::Violation, round: job.round });
         }
         if series.is_over() {
             self.conclude();

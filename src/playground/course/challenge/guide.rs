@@ -47,7 +47,7 @@ impl Challenge {
             process.timers.retain(|timer| self.is_in_solution(&format!("fire.{}", timer.id)));
 
             // The visitor is the network here, and not the Byzantine process.
-            process.caption.take_if(|_| process.traitor);
+            process.caption.take_if(|_| process.is_byzantine);
         }
         offer_batches(view);
 

@@ -154,7 +154,7 @@ impl HistoryChallenge {
         spent: u32,
         language: Language,
     ) -> Option<ChallengeVerdict> {
-        let statuses = history.lanes.iter().map(|model| (model.name.clone(), model.status));
+        let statuses = history.properties.iter().map(|model| (model.name.clone(), model.status));
         let facts = ConditionFacts::of_lanes(statuses.collect());
 
         // The picture explains the first model that a true condition names.
@@ -206,7 +206,7 @@ fn gesture_between(before: &OperationView, after: &OperationView) -> Option<Gest
 /// Returns the checker's reason if `model` is linearizability and is violated. The reasons of other
 /// models list a whole cycle, which is too long for the bar.
 fn short_reason(history: &HistoryView, model: &str) -> Option<String> {
-    let verdict = history.lanes.iter().find(|verdict| verdict.name == model)?;
+    let verdict = history.properties.iter().find(|verdict| verdict.name == model)?;
     let is_short =
         model == ConsistencyModel::Linearizable.name() && verdict.status == VerdictStatus::Violated;
     is_short.then(|| capitalize(&verdict.why))

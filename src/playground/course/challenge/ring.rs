@@ -30,9 +30,10 @@ pub(super) fn select(
             Ring::Decided => those(|process| process.decided.is_some()),
             Ring::Undecided => those(|it| it.decided.is_none() && !it.status.is_down()),
             Ring::Witnesses => {
-                let violated = view.lanes.iter().filter(|it| it.verdict == VerdictStatus::Violated);
-                let sought = violated.filter(|it| goal.properties().any(|name| name == it.name));
-                sought.flat_map(|it| &it.witness).filter_map(|step| process_of(*step)).collect()
+                let violated =
+                    view.properties.iter().filter(|it| it.verdict == VerdictStatus::Violated);
+                let target = violated.filter(|it| goal.properties().any(|name| name == it.name));
+                target.flat_map(|it| &it.witness).filter_map(|step| process_of(*step)).collect()
             }
             Ring::Process(id) => vec![id],
         };

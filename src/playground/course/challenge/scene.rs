@@ -116,18 +116,18 @@ fn add_history(view: &mut RunView, language: Language) -> Option<()> {
     if !view.screen.pictures.contains(&ViewKind::History) {
         return None;
     }
-    let link = view.lanes.iter().find_map(|property| property.history.as_ref())?;
+    let link = view.properties.iter().find_map(|property| property.history.as_ref())?;
     let mut history =
         HistoryEditor::of_fragment(&LinkFragment::read(link).ok()?).ok()?.view(language);
     history.clients = view.processes.iter().map(|process| process.name.clone()).collect();
 
     let name = ConsistencyModel::Sequential.name();
-    let model = history.lanes.iter().find(|model| model.name == name)?;
+    let model = history.properties.iter().find(|model| model.name == name)?;
     if !view.main_properties.iter().any(|property| property == name) {
         view.main_properties.push(name.to_owned());
     }
-    if !view.lanes.iter().any(|property| property.name == name) {
-        view.lanes.push(PropertyStatus {
+    if !view.properties.iter().any(|property| property.name == name) {
+        view.properties.push(PropertyStatus {
             name: name.to_owned(),
             title: say!(language, "sequential consistency", "顺序一致性"),
             verdict: model.status,
@@ -143,7 +143,7 @@ fn add_history(view: &mut RunView, language: Language) -> Option<()> {
 
 /// Shows a program's log with only the slots in use, and in the colours of the history's values.
 fn fit_log(view: &mut RunView) {
-    let Some(log) = view.ledger.as_mut().filter(|log| log.is_list) else { return };
+    let Some(log) = view.log.as_mut().filter(|log| log.is_list) else { return };
 
     // Only logs that can diverge fill the picture's width with spare slots.
     log.parts = false;

@@ -70,7 +70,8 @@ impl Condition {
 impl Vocabulary {
     fn of_run(run: &mut Session, language: Language) -> Self {
         let view = run.view_without_outcome(language);
-        let properties = view.lanes.iter().map(|it| (it.name.clone(), it.title.clone())).collect();
+        let properties =
+            view.properties.iter().map(|it| (it.name.clone(), it.title.clone())).collect();
         Self { language, properties, view }
     }
 
@@ -80,7 +81,7 @@ impl Vocabulary {
         match opened {
             Document::Run(run) => return Self::of_run(run, language),
             Document::Overlay(overlay) => {
-                for property in overlay.view(language).lanes {
+                for property in overlay.view(language).properties {
                     add(&property.name, &property.title);
                     if is_named(&property.name, CORRECT_DELIVERY) {
                         add(CORRECT_DELIVERY, &property.title);
@@ -89,7 +90,7 @@ impl Vocabulary {
             }
             Document::Lab(lab) => {
                 let lab = lab.view(language);
-                lab.lanes
+                lab.properties
                     .iter()
                     .chain(&lab.weaker)
                     .for_each(|property| add(&property.name, &property.title));

@@ -105,13 +105,13 @@ impl ConditionFacts {
                 both.is_some_and(|(left, right)| relation.holds(left, right))
             }
             (Fact::Property(name, verdict), Subject::Run(run)) => {
-                let properties = &run.view.lanes;
+                let properties = &run.view.properties;
                 properties
                     .iter()
                     .any(|property| property.name == *name && property.verdict == *verdict)
             }
             (Fact::Property(name, status), Subject::Overlay(view)) => view
-                .lanes
+                .properties
                 .iter()
                 .any(|property| is_named(&property.name, name) && property.status == *status),
             (Fact::Property(name, status), Subject::Properties(properties)) => {
@@ -182,14 +182,14 @@ impl RunFacts {
                 let now = processes.iter().filter_map(|p| p.decided);
                 values.into_iter().chain(now).collect::<BTreeSet<u32>>().len()
             }
-            NamedQuantity::Messages => self.view.under_way as usize,
+            NamedQuantity::Messages => self.view.in_flight as usize,
             NamedQuantity::Cuts => self.view.cuts.len(),
             NamedQuantity::Rounds => fair_rounds(processes.len() as u32, &self.events) as usize,
-            NamedQuantity::Byzantine => processes.iter().filter(|p| p.traitor).count(),
+            NamedQuantity::Byzantine => processes.iter().filter(|p| p.is_byzantine).count(),
             NamedQuantity::Losses => self.counted(MessageCounter::Lost, |_| true),
             NamedQuantity::Forged => {
                 let sends = self.events.iter().flat_map(|event| &event.sends);
-                sends.filter(|passage| passage.forged && passage.lost.is_none()).count()
+                sends.filter(|message| message.forged && message.lost.is_none()).count()
             }
             NamedQuantity::Leaders => self.total(&self.leaders, OpenRun::most_leaders)?,
             NamedQuantity::Overwritten => {
@@ -263,15 +263,15 @@ impl RunFacts {
             }
             MessageCounter::Sent => {
                 // A message is listed again in the step that drops or forges it.
-                let matching = sends().filter(|passage| matches_filter(passage));
-                matching.map(|passage| &passage.id).collect::<BTreeSet<_>>().len()
+                let matching = sends().filter(|message| matches_filter(message));
+                matching.map(|message| &message.id).collect::<BTreeSet<_>>().len()
             }
             MessageCounter::Delivered => arrivals()
-                .filter(|passage| passage.lost.is_none() && matches_filter(passage))
+                .filter(|message| message.lost.is_none() && matches_filter(message))
                 .count(),
             MessageCounter::Lost => {
                 let all = sends().chain(arrivals());
-                all.filter(|passage| passage.lost.is_some() && matches_filter(passage)).count()
+                all.filter(|message| message.lost.is_some() && matches_filter(message)).count()
             }
         }
     }
@@ -284,10 +284,10 @@ impl RunFacts {
             Quantity::Clock(p) => self.clock(*p),
             Quantity::Past { of, whose } => Some(self.past(*of, *whose) as u64),
             Quantity::Counted { what, kind, by, to } => {
-                let matches_filter = |passage: &EventMessage| {
-                    passage.kind == *kind
-                        && by.is_none_or(|by| passage.from == by)
-                        && to.is_none_or(|to| passage.to == to)
+                let matches_filter = |message: &EventMessage| {
+                    message.kind == *kind
+                        && by.is_none_or(|by| message.from == by)
+                        && to.is_none_or(|to| message.to == to)
                 };
                 Some(self.counted(*what, matches_filter) as u64)
             }

@@ -23,17 +23,18 @@ pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
     problems.extend(check_names(&english.lesson));
 
     let (mut run, mut translated_run) = (None, None);
-    for (index, (beat, shows)) in english.lesson.beats.iter().zip(&english.shows).enumerate() {
-        let translation = chinese.lesson.beats.get(index);
+    for (index, (section, shows)) in english.lesson.sections.iter().zip(&english.shows).enumerate()
+    {
+        let translation = chinese.lesson.sections.get(index);
 
         // The next section cannot continue the run of a challenge.
-        run = beat.run.clone().or(run).filter(|_| beat.challenge.is_none());
+        run = section.run.clone().or(run).filter(|_| section.challenge.is_none());
         translated_run = translation.and_then(|it| it.run.clone()).or(translated_run);
 
-        let mut found = match (&beat.challenge, &run) {
-            (Some(challenge), _) => check_challenge(challenge, beat, translation),
-            (None, Some(run)) => check_section(beat, run, shows.as_deref()),
-            (None, None) if beat.role == Some(SectionRole::Closing) => Vec::new(),
+        let mut found = match (&section.challenge, &run) {
+            (Some(challenge), _) => check_challenge(challenge, section, translation),
+            (None, Some(run)) => check_section(section, run, shows.as_deref()),
+            (None, None) if section.role == Some(SectionRole::Closing) => Vec::new(),
             (None, None) => vec!["the section has no run".to_owned()],
         };
 
@@ -44,7 +45,7 @@ pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
             let wrong = check_section(translation, translated_run, shows.as_deref());
             found.extend(wrong.into_iter().map(|what| format!("in Chinese, {what}")));
         }
-        problems.extend(found.into_iter().map(|what| format!("{}: {what}", beat.id)));
+        problems.extend(found.into_iter().map(|what| format!("{}: {what}", section.id)));
     }
     problems
 }
@@ -74,31 +75,31 @@ struct SectionStructure<'a> {
     has_yours: bool,
 }
 
-fn structure(beat: &LessonSection) -> SectionStructure<'_> {
-    let options = beat.prediction.iter().flat_map(|prediction| &prediction.options);
-    let goals = beat.task.iter().flat_map(|task| &task.goals);
+fn structure(section: &LessonSection) -> SectionStructure<'_> {
+    let options = section.prediction.iter().flat_map(|prediction| &prediction.options);
+    let goals = section.task.iter().flat_map(|task| &task.goals);
     SectionStructure {
-        id: &beat.id,
-        starts_chapter: beat.chapter.is_some(),
-        role: beat.role,
-        replaces: &beat.replaces,
-        challenge: beat.challenge.as_ref(),
-        rules: &beat.rules,
-        hides_captions: beat.hides_captions,
-        properties: &beat.properties,
+        id: &section.id,
+        starts_chapter: section.chapter.is_some(),
+        role: section.role,
+        replaces: &section.replaces,
+        challenge: section.challenge.as_ref(),
+        rules: &section.rules,
+        hides_captions: section.hides_captions,
+        properties: &section.properties,
         // The link of an opening or a closing contains the translated labels of its diagram.
-        run: beat.run.as_deref().filter(|_| beat.role.is_none()).map(without_program),
-        until: beat.until,
-        does: beat.does.as_deref(),
-        look: beat.look,
-        focus: &beat.focus,
-        tabs: &beat.tabs,
-        figure: beat.figure,
+        run: section.run.as_deref().filter(|_| section.role.is_none()).map(without_program),
+        until: section.until,
+        does: section.does.as_deref(),
+        look: section.look,
+        focus: &section.focus,
+        tabs: &section.tabs,
+        figure: section.figure,
         right: options.map(|option| option.right).collect(),
         conditions: goals.map(|goal| goal.condition.as_str()).collect(),
-        solution: beat.task.as_ref().map(|task| without_program(&task.solution)),
-        has_then: beat.then.is_some(),
-        has_yours: beat.yours.is_some(),
+        solution: section.task.as_ref().map(|task| without_program(&task.solution)),
+        has_then: section.then.is_some(),
+        has_yours: section.yours.is_some(),
     }
 }
 
@@ -111,10 +112,10 @@ fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<Stri
     let left = &english.lesson;
     let right = &chinese.lesson;
     let mut problems = Vec::new();
-    if left.beats.len() != right.beats.len() || left.minutes != right.minutes {
+    if left.sections.len() != right.sections.len() || left.minutes != right.minutes {
         problems.push("the languages differ in the number of sections or in minutes".to_owned());
     }
-    let pairs = left.beats.iter().zip(&right.beats);
+    let pairs = left.sections.iter().zip(&right.sections);
     let differ = pairs.filter(|(one, other)| structure(one) != structure(other));
     let say = |(one, other): (&LessonSection, &LessonSection)| {
         format!(
@@ -125,8 +126,11 @@ fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<Stri
         )
     };
     problems.extend(differ.map(say));
-    let steps =
-        left.beats.iter().zip(&right.beats).filter(|(a, b)| a.linked_steps() != b.linked_steps());
+    let steps = left
+        .sections
+        .iter()
+        .zip(&right.sections)
+        .filter(|(a, b)| a.linked_steps() != b.linked_steps());
     problems.extend(steps.map(|(a, _)| format!("{}: the languages link to different steps", a.id)));
     if english.shows != chinese.shows || english.order != chinese.order {
         problems.push("the languages differ in `shows` or `order`".to_owned());
@@ -140,11 +144,11 @@ fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<Stri
 /// Checks that each name in `numbered` and `replaces` leads to exactly one section.
 fn check_names(lesson: &Lesson) -> Vec<String> {
     let mut problems = Vec::new();
-    let mut known: BTreeSet<&String> = lesson.beats.iter().map(|beat| &beat.id).collect();
+    let mut known: BTreeSet<&String> = lesson.sections.iter().map(|section| &section.id).collect();
     for name in lesson.numbered.iter().filter(|name| !known.contains(name)) {
         problems.push(format!("`numbered` names `{name}`, which is no section"));
     }
-    for name in lesson.beats.iter().flat_map(|beat| &beat.replaces) {
+    for name in lesson.sections.iter().flat_map(|section| &section.replaces) {
         if !known.insert(name) {
             problems.push(format!("`replaces` names `{name}`, which leads to a section already"));
         }
@@ -155,7 +159,7 @@ fn check_names(lesson: &Lesson) -> Vec<String> {
 /// Checks the rules and the limits of a section with a challenge. The challenge has its own tests.
 fn check_challenge(
     challenge: &SectionChallenge,
-    beat: &LessonSection,
+    section: &LessonSection,
     translation: Option<&LessonSection>,
 ) -> Vec<String> {
     let Some(spec) = spec_of(challenge) else {
@@ -165,18 +169,18 @@ fn check_challenge(
     let link = LinkFragment::read(spec.start).ok();
     let protocol = link.and_then(|link| AnyProtocol::from_name(link.name()));
     let rules = protocol.map_or(&[][..], |protocol| protocol.content().rules.rules);
-    let missing = beat.rules.iter().filter(|key| rules.iter().all(|rule| rule.key != *key));
+    let missing = section.rules.iter().filter(|key| rules.iter().all(|rule| rule.key != *key));
     let mut problems: Vec<String> =
         missing.map(|key| format!("the algorithm has no rule `{key}`")).collect();
-    problems.extend(check_focus(beat, &spec.start_link()).err());
+    problems.extend(check_focus(section, &spec.start_link()).err());
     if !spec.guided {
         return problems;
     }
 
-    let terms = |beat: &LessonSection| beat.text.matches("<strong>").count();
-    let most_terms = terms(beat).max(translation.map_or(0, terms));
+    let terms = |section: &LessonSection| section.text.matches("<strong>").count();
+    let most_terms = terms(section).max(translation.map_or(0, terms));
     for (what, count, limit) in [
-        ("words", plain_text(&beat.text).split_whitespace().count(), MAX_GUIDED_WORDS),
+        ("words", plain_text(&section.text).split_whitespace().count(), MAX_GUIDED_WORDS),
         ("bold terms", most_terms, MAX_GUIDED_TERMS),
         ("moves", spec.moves.len(), MAX_GUIDED_MOVES),
     ] {
@@ -253,25 +257,25 @@ fn holds(condition: &str, facts: &ConditionFacts) -> Result<bool, String> {
     Ok(read.holds(facts))
 }
 
-fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<String> {
+fn check_section(section: &LessonSection, run: &str, shows: Option<&str>) -> Vec<String> {
     let mut problems = Vec::new();
     let mut note = |found: Result<(), String>| problems.extend(found.err());
-    match facts(run, beat.until, beat.does.as_deref()) {
+    match facts(run, section.until, section.does.as_deref()) {
         Ok(facts) => {
             note(check_shows(shows, &facts));
-            note(check_unsolved(beat, &facts));
+            note(check_unsolved(section, &facts));
         }
         Err(error) => note(Err(error)),
     }
-    note(check_focus(beat, run));
-    for step in beat.linked_steps() {
+    note(check_focus(section, run));
+    for step in section.linked_steps() {
         note(facts(run, Some(step), None).map(|_| ()));
     }
-    if beat.prediction.is_some() && beat.then.is_none() && beat.role.is_none() {
+    if section.prediction.is_some() && section.then.is_none() && section.role.is_none() {
         note(Err("a prediction must be followed by an explanation: ### then".to_owned()));
     }
-    if let Some(task) = &beat.task {
-        let met = facts(&task.solution, None, None).and_then(|facts| all_hold(beat, &facts));
+    if let Some(task) = &section.task {
+        let met = facts(&task.solution, None, None).and_then(|facts| all_hold(section, &facts));
         note(met.and_then(|met| match met {
             true => Ok(()),
             false => Err(format!("the solution does not meet the task: {}", task.solution)),
@@ -281,20 +285,20 @@ fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<St
 }
 
 /// Checks that the run has the section's views, and has taken the steps in focus when it has played.
-fn check_focus(beat: &LessonSection, run: &str) -> Result<(), String> {
-    if beat.focus == Focus::default() && beat.tabs.is_empty() && beat.figure.is_none() {
+fn check_focus(section: &LessonSection, run: &str) -> Result<(), String> {
+    if section.focus == Focus::default() && section.tabs.is_empty() && section.figure.is_none() {
         return Ok(());
     }
     let mut session =
         open(run).map_err(|_| "only a run has `view`, `tabs`, `figure` and `focus`".to_owned())?;
     let view = session.view(Language::English);
     if let Some(missing) =
-        beat.focus.view.iter().chain(&beat.tabs).find(|kind| !kind.has_tab(&view))
+        section.focus.view.iter().chain(&section.tabs).find(|kind| !kind.has_tab(&view))
     {
         return Err(format!("the run has no view `{missing:?}`").to_lowercase());
     }
-    let end = beat.until.unwrap_or(view.target);
-    match beat.focus.steps.iter().find(|step| **step > end) {
+    let end = section.until.unwrap_or(view.target);
+    match section.focus.steps.iter().find(|step| **step > end) {
         Some(step) => Err(format!("`focus` has step {step}, but the section ends at step {end}")),
         None => Ok(()),
     }
@@ -310,16 +314,16 @@ fn check_shows(shows: Option<&str>, facts: &ConditionFacts) -> Result<(), String
 }
 
 /// Checks that the task is not already solved at its start.
-fn check_unsolved(beat: &LessonSection, facts: &ConditionFacts) -> Result<(), String> {
-    match beat.task.is_some() && all_hold(beat, facts)? {
+fn check_unsolved(section: &LessonSection, facts: &ConditionFacts) -> Result<(), String> {
+    match section.task.is_some() && all_hold(section, facts)? {
         true => Err("the task is already solved at its start".to_owned()),
         false => Ok(()),
     }
 }
 
 /// True if all goals of the section's task hold.
-fn all_hold(beat: &LessonSection, facts: &ConditionFacts) -> Result<bool, String> {
-    let goals = beat.task.iter().flat_map(|task| &task.goals);
+fn all_hold(section: &LessonSection, facts: &ConditionFacts) -> Result<bool, String> {
+    let goals = section.task.iter().flat_map(|task| &task.goals);
     for goal in goals {
         if !holds(&goal.condition, facts)? {
             return Ok(false);

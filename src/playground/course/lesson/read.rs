@@ -69,10 +69,10 @@ pub fn read(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
     let mut shows = Vec::new();
     for part in split(rest, "## ") {
         let (beat, condition) = beat(part)?;
-        if lesson.beats.iter().any(|other| other.id == beat.id) {
+        if lesson.sections.iter().any(|other| other.id == beat.id) {
             return Err(LessonError::at(part[0].0, format!("duplicate section name {}", beat.id)));
         }
-        lesson.beats.push(beat);
+        lesson.sections.push(beat);
         shows.push(condition);
     }
     Ok(ParsedLesson { lesson, order, shows })

@@ -19,7 +19,7 @@ pub fn candidate_goals(opened: &mut Document, language: Language) -> Vec<(String
         Document::Overlay(overlay) => {
             let view = overlay.view(language);
             let properties = view
-                .lanes
+                .properties
                 .iter()
                 .map(|property| (&*property.name, &*property.title, property.status));
             let mut goals = property_goals(properties, language);
@@ -54,7 +54,7 @@ pub fn candidate_goals(opened: &mut Document, language: Language) -> Vec<(String
         Document::Lab(editor) => {
             let view = editor.view(language);
             let properties = view
-                .lanes
+                .properties
                 .iter()
                 .map(|property| (&*property.name, &*property.title, property.status));
             property_goals(properties, language)
@@ -76,8 +76,10 @@ fn property_goals<'a>(
 }
 
 fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
-    let properties =
-        view.lanes.iter().map(|property| (&*property.name, &*property.title, property.verdict));
+    let properties = view
+        .properties
+        .iter()
+        .map(|property| (&*property.name, &*property.title, property.verdict));
 
     // This goal comes first, because the form preselects the first one that needs an intervention.
     let blocked = say!(language, "Some or all processes are blocked", "部分或全部进程阻塞");
@@ -95,7 +97,7 @@ fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
             "至少 {decided} 个进程已做出决定"
         );
         offer(format!("decided >= {decided}"), title);
-    } else if view.lanes.iter().any(|property| property.name == VALIDITY) {
+    } else if view.properties.iter().any(|property| property.name == VALIDITY) {
         offer(
             "decided = 0".to_owned(),
             say!(language, "No process has decided", "没有进程做出决定"),
@@ -111,8 +113,8 @@ fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
         ),
     }
     offer("losses = 0".to_owned(), say!(language, "No message was lost", "没有丢失任何消息"));
-    if !view.conducts.is_empty() {
-        let traitors = count(|it| it.traitor);
+    if !view.behaviours.is_empty() {
+        let traitors = count(|it| it.is_byzantine);
         let title = say!(
             language,
             "Byzantine processes: at most {traitors}",

@@ -35,7 +35,7 @@ pub fn outcome(
     let decided = values.first().filter(|_| values.len() == 1).map(|value| view.value_name(*value));
     Ok(RunOutcomeView {
         step: view.step,
-        told: describe(ending, &view, language),
+        description: describe(ending, &view, language),
         decided,
         first: first.map(|p| view.name(p)),
     })
@@ -43,7 +43,7 @@ pub fn outcome(
 
 /// Lists the verdicts after the run's ending.
 fn describe(ending: String, view: &RunView, language: Language) -> String {
-    view.lanes.iter().fold(ending, |text, PropertyStatus { title, verdict_title, .. }| {
+    view.properties.iter().fold(ending, |text, PropertyStatus { title, verdict_title, .. }| {
         let verdict = say!(language, "{title}: {verdict_title}.", "{title}：{verdict_title}。");
         join_sentences(&[&text, &verdict], language)
     })
@@ -57,7 +57,7 @@ mod tests {
     fn outcome_is_computed_without_advancing_the_run() {
         let mut opened =
             Document::open("#v1/ben-or?n=3&values=same&at=2").expect("the link is good");
-        let RunOutcomeView { step, decided, told: text, .. } =
+        let RunOutcomeView { step, decided, description: text, .. } =
             outcome(&opened, None, Language::English).expect("it is a run");
         assert!(step > 10 && decided.as_deref() == Some("1"), "{step} {text}");
         let run = opened.run(Language::English).expect("it is a run");

@@ -157,7 +157,7 @@ impl<'a> ProgramTask<'a> {
         searches.retain(|it| it.trial.world.kind != WorldKind::Racing);
         let bounds = searches.iter().map(|Search { trial, portfolio, .. }| {
             let bounds = portfolio.summarize_bounds(language);
-            SearchBounds { told: trial.explain(bounds.told, language), ..bounds }
+            SearchBounds { description: trial.explain(bounds.description, language), ..bounds }
         });
         Ok(bounds.min_by_key(|it| it.is_complete))
     }

@@ -29,7 +29,7 @@ impl Refusal {
     pub fn of_finding(start: &Session, finding: &Counterexample, language: Language) -> Self {
         let timing = finding.timing.map(|it| it.describe(language)).unwrap_or_default();
         Self {
-            why: join_sentences(&[&finding.told, &finding.why, &timing], language),
+            why: join_sentences(&[&finding.description, &finding.why, &timing], language),
             failure: Some(Box::new(start.driver().refine(finding.clone(), language))),
         }
     }
@@ -42,7 +42,7 @@ impl Refusal {
             .any(|(name, verdict)| *name == property && verdict.status == VerdictStatus::Violated);
         let finding = Counterexample {
             headline: why.clone(),
-            told: why.clone(),
+            description: why.clone(),
             steps: run.current_step(),
             last_step: run.current_step(),
             property: property.to_owned(),
@@ -69,7 +69,7 @@ impl Refusal {
         }
 
         let step = run.current_step();
-        let properties = run.view_without_outcome(language).lanes;
+        let properties = run.view_without_outcome(language).properties;
         let failed = properties.iter().find(|property| match violated {
             Some(name) => property.name == name,
             None => {

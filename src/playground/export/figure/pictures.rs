@@ -149,7 +149,7 @@ fn canvases(wide: u32, height: u32, language: Language) -> [Canvas; 2] {
 
 /// Returns the operations of a run's clients up to its current step.
 fn history_of(run: &RunView, language: Language) -> Option<HistoryView> {
-    let link = run.lanes.iter().find_map(|property| property.history.as_ref())?;
+    let link = run.properties.iter().find_map(|property| property.history.as_ref())?;
     let history = HistoryEditor::of_fragment(&LinkFragment::read(link).ok()?).ok()?.view(language);
     let clients = run.processes.iter().map(|process| process.name.clone()).collect();
     Some(HistoryView { clients, ..history })
@@ -204,7 +204,7 @@ pub fn draw_step(
                 let options = GridOptions { width, look, values: &run.values, focus, language };
                 let grid = match view {
                     ViewKind::Log => run
-                        .ledger
+                        .log
                         .as_ref()
                         .map(|log| draw_log_grid(log, options).with_legend(log.legend.as_deref())),
                     ViewKind::Inspector => draw_routing_table(run, width, language),

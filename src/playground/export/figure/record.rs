@@ -224,7 +224,7 @@ fn record_run(
     session.seek(story.end);
     let (first, _) = range(figure, session.current_step())?;
     let whole = session.view(language);
-    check_properties(figure, &whole.lanes)?;
+    check_properties(figure, &whole.properties)?;
     let views = story.views();
     if let Some(view) = views.iter().find(|view| !view.is_available(&whole)) {
         return Err(FilmError::View(view));
@@ -305,7 +305,7 @@ impl Replay<'_> {
             if step == whole.step {
                 failure::mark_missed_goals(session, &mut view, language);
             }
-            on_step(&view.lanes);
+            on_step(&view.properties);
 
             let view = IdentityRc::new(view);
             let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
@@ -386,12 +386,12 @@ fn record_history(
     {
         return Err(FilmError::View(view));
     }
-    let all = whole.lanes.iter().chain(&whole.weaker);
+    let all = whole.properties.iter().chain(&whole.weaker);
     let mut properties: Vec<PropertyStatus> =
         all.map(|it| property(&it.name, &it.title, it.status, language)).collect();
     check_properties(figure, &properties)?;
     if figure.properties.is_none() {
-        properties.truncate(whole.lanes.len());
+        properties.truncate(whole.properties.len());
     }
     let count = whole.operations.len() as u32;
     let (first, last) = range(figure, count)?;
@@ -407,12 +407,12 @@ fn record_history(
     let mut moments = Vec::new();
     for step in first..=last {
         let operations = &operations[..step as usize];
-        let text = operations.last().map_or(&opening, |operation| &operation.told);
+        let text = operations.last().map_or(&opening, |operation| &operation.description);
         let mut moment =
             Moment { duration: SLOW_FRAME_MS, text: text.clone(), ..Moment::default() };
         if step == count {
             moment.verdicts = figure.summarize(&properties, language);
-            let shown = || whole.lanes.iter().filter(|verdict| figure.shows(&verdict.name));
+            let shown = || whole.properties.iter().filter(|verdict| figure.shows(&verdict.name));
             let violated = shown().find(|verdict| verdict.status == VerdictStatus::Violated);
             if let Some(verdict) = violated.or(shown().next()) {
                 moment.text.clone_from(&verdict.why);
@@ -457,8 +457,11 @@ fn record_overlay(
     }
     let whole = overlay.view(language);
     let outline = overlay.outline();
-    let properties: Vec<PropertyStatus> =
-        whole.lanes.iter().map(|it| property(&it.name, &it.title, it.status, language)).collect();
+    let properties: Vec<PropertyStatus> = whole
+        .properties
+        .iter()
+        .map(|it| property(&it.name, &it.title, it.status, language))
+        .collect();
     check_properties(figure, &properties)?;
     let steps = match &whole.route {
         Some(route) => route_steps(&whole, route, outline.names(), language),

@@ -56,7 +56,7 @@ pub fn render_report(session: &mut Session, figure: FigureOptions, language: Lan
     ]
     .map(|title| title.say(language));
     let verdicts: String =
-        view.lanes.iter().map(|property| verdict_html(property, language)).collect();
+        view.properties.iter().map(|property| verdict_html(property, language)).collect();
     let list: String = film.moments.iter().zip(first..).map(event_html).collect();
     let made = say!(
         language,

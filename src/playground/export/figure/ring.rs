@@ -19,7 +19,8 @@ pub fn ring_svg(
 ) -> String {
     let (width, height) = if options.small { THUMBNAIL_SIZE } else { FULL_SIZE };
     let cascade = Cascade::parse(&(colours(options.shade) + SCENE_STYLES));
-    let verdicts: Vec<&str> = view.lanes.iter().map(|property| property.why.as_str()).collect();
+    let verdicts: Vec<&str> =
+        view.properties.iter().map(|property| property.why.as_str()).collect();
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
          height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, sans-serif\">\n\

@@ -88,7 +88,7 @@ impl ExampleProgram {
         let scenario = self.scenario_with_bug(language);
         // An ordinary run may not show the bug, but the tests check that the search finds it.
         let incorrect = ExpectedVerdict {
-            lane: "correctness".to_owned(),
+            property: "correctness".to_owned(),
             title: say!(language, "correctness", "正确性"),
             verdict: VerdictStatus::Violated,
         };
@@ -117,7 +117,7 @@ fn verdicts(scenario: &Scenario, language: Language) -> Vec<ExpectedVerdict> {
     let monitors = Own.monitors(&scenario.settings);
     let verdicts = machine.state().statuses().zip(&monitors).map(|((name, verdict), monitor)| {
         let title = monitor.title().say(language).to_owned();
-        ExpectedVerdict { lane: name.to_owned(), title, verdict }
+        ExpectedVerdict { property: name.to_owned(), title, verdict }
     });
     verdicts.collect()
 }

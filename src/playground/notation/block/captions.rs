@@ -103,7 +103,7 @@ impl Steps {
         let last = figure.to.unwrap_or(u32::MAX).min(operations.len() as u32);
 
         let steps = (1..=last).zip(operations).filter(|(step, _)| Some(*step) >= figure.from);
-        let texts = steps.map(|(step, it)| (step, comparable(&it.told))).collect();
+        let texts = steps.map(|(step, it)| (step, comparable(&it.description))).collect();
         Self { texts, outlines: Vec::new(), unnamed: Vec::new(), last }
     }
 

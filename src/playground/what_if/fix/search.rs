@@ -63,7 +63,7 @@ impl OriginalFailure {
 
         let mut search = || {
             let portfolio = run_rounds(&start, FaultBudget::default(), &|_| {}, language).ok()?;
-            play(&mut start, &portfolio.searched_counterexample()?.way, language).ok()?;
+            play(&mut start, &portfolio.searched_counterexample()?.trace, language).ok()?;
             Some(Self::of(&start)).filter(|found| found.property == self.property)
         };
         let timeouts = search().map_or(u8::MAX, |found| found.faults.timeouts);
@@ -99,7 +99,7 @@ impl Searched {
 
     /// Continues the start with the run that the search has found, if it has found one.
     pub fn play(&mut self, language: Language) -> Result<(), String> {
-        let found = self.portfolio.counterexample().map(|found| &*found.way);
+        let found = self.portfolio.counterexample().map(|found| &*found.trace);
         let trace = found.or(self.portfolio.stuck_trace()).unwrap_or_default();
         play(&mut self.start, trace, language)
     }
@@ -179,7 +179,7 @@ pub fn simulate_failure(
 ) -> Option<Box<Session>> {
     let result = start.search(SearchTarget::Violation, SearchRound::MoreDelays, language).ok()?;
     let finding = result.finding.filter(|it| !(replaces_violation && it.is_liveness))?;
-    play(&mut start, &finding.way, language).ok()?;
+    play(&mut start, &finding.trace, language).ok()?;
     Some(start)
 }
 

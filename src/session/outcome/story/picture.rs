@@ -30,7 +30,7 @@ pub(super) fn usual_views(run: &RunView) -> FigureViews {
 }
 
 fn has_log_entries(run: &RunView) -> bool {
-    let rows = run.ledger.iter().flat_map(|log| &log.rows);
+    let rows = run.log.iter().flat_map(|log| &log.rows);
     rows.flat_map(|row| &row.cells).any(|cell| cell.what.is_some())
 }
 

@@ -176,6 +176,6 @@ impl Wording<'_> {
     fn unfinished_operation(&self, p: ProcessId) -> Option<OperationKind> {
         let histories = self.now.state.monitors().iter().map(|monitor| monitor.history());
         let last = histories.flatten().rfind(|it| ProcessId(it.client) == p)?;
-        last.end.is_none().then_some(last.deed)
+        last.end.is_none().then_some(last.kind)
     }
 }

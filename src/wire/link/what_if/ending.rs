@@ -52,7 +52,7 @@ impl ComparedEnding {
 impl Ending {
     pub fn of_run(run: &RunView, figure: &Figure, language: Language) -> Self {
         let guarantees = run
-            .lanes
+            .properties
             .iter()
             .filter(|it| !is_assumption(&it.name) && figure.shows(&it.name))
             .cloned();
@@ -70,7 +70,7 @@ impl Ending {
     }
 
     pub fn of_history(history: &HistoryView, figure: &Figure) -> Self {
-        let properties = history.lanes.iter().map(|it| PropertyStatus {
+        let properties = history.properties.iter().map(|it| PropertyStatus {
             name: it.name.clone(),
             title: it.title.clone(),
             verdict: it.status,

@@ -86,7 +86,7 @@ impl DiagramPainter<'_> {
                 self.add(ShapeRole::ProcessUp, stem);
                 names.push((
                     name,
-                    if process.traitor { ShapeRole::Warning } else { ShapeRole::Name },
+                    if process.is_byzantine { ShapeRole::Warning } else { ShapeRole::Name },
                 ));
             }
         }

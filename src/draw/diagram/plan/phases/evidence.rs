@@ -21,7 +21,7 @@ impl<'a> Evidence<'a> {
         column_of: impl Fn(&EventMessage) -> Option<usize>,
     ) -> Option<Self> {
         let is_violation = matches!(view.emphasis(), Some(Emphasis::Violation(_)));
-        let log = view.ledger.as_ref().filter(|_| is_violation && view.challenge.is_none())?;
+        let log = view.log.as_ref().filter(|_| is_violation && view.challenge.is_none())?;
         let row = log.rows.iter().find(|row| log.is_disputed(row))?;
         let entries: Vec<(u32, &LogEntryView)> = log.final_entries(row).collect();
 

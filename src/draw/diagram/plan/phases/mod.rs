@@ -282,10 +282,11 @@ fn put_crashes_first(
 /// Returns the event that names the fault of a Byzantine or crashed process.
 fn fault(process: &ProcessView, events: &[&EventView]) -> Option<PlanNode> {
     let is_fault = |it: &&EventLabel| it.process == process.id && it.tone == LabelTone::Fault;
-    let mut latest = events.iter().rev().filter(|_| process.traitor || process.status.is_down());
+    let mut latest =
+        events.iter().rev().filter(|_| process.is_byzantine || process.status.is_down());
     let (step, label) = latest.find_map(|it| Some((it.step, it.labels.iter().find(is_fault)?)))?;
-    let conduct = process.conduct.as_ref().filter(|(_, title)| text_width(title, 12.0) < 60.0);
-    let label = Some(EventLabel::fault(conduct.map_or(&label.text, |(_, title)| title)));
+    let behaviour = process.behaviour.as_ref().filter(|(_, title)| text_width(title, 12.0) < 60.0);
+    let label = Some(EventLabel::fault(behaviour.map_or(&label.text, |(_, title)| title)));
     Some(PlanNode { step, process: process.id, label, ..PlanNode::default() })
 }
 

@@ -39,7 +39,7 @@ pub fn reword(
 }
 
 fn is_byzantine(run: DiagramInput<'_>, node: &PlanNode) -> bool {
-    run.view.process(node.process).is_some_and(|it| it.traitor)
+    run.view.process(node.process).is_some_and(|it| it.is_byzantine)
 }
 
 fn mark(node: &PlanNode) -> Option<u32> {
@@ -113,7 +113,7 @@ fn equivocation(
     // An accomplice gets both versions, and belongs to neither side.
     let is_accomplice = |to: u32| {
         let gets = |mark| sent_with(a.from).any(|it| it.receiver == to && it.mark == mark);
-        run.view.process(to).is_some_and(|it| it.traitor) && gets(a.mark) && gets(b.mark)
+        run.view.process(to).is_some_and(|it| it.is_byzantine) && gets(a.mark) && gets(b.mark)
     };
     let receivers = |arrow: &PlanArrow| {
         let same = sent_with(arrow.from).filter(|it| it.mark == arrow.mark);

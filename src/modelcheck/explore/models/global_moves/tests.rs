@@ -135,7 +135,7 @@ fn assert_cleared(link: &str) {
 #[track_caller]
 fn refute(link: &str) -> Counterexample {
     let found = exhaustive(link).finding.expect("there is a counterexample");
-    let run = replayed(link, &found.way);
+    let run = replayed(link, &found.trace);
     let mut statuses = run.tree().current_run().state().statuses();
     assert_eq!(statuses.any(|it| is_violated(&it)), !found.is_liveness);
     found
@@ -167,14 +167,14 @@ fn following_the_suggestions_clears_a_correct_program() {
 #[test]
 fn no_line_is_suggested_if_the_program_is_wrong_with_it_too() {
     let found = refute(&program(&[NO_CRASH, &SEQUENCE.replace(", [1, 2])", ")")]));
-    assert_eq!((&*found.way, suggested(&found).len()), ("next.0-2", 0));
+    assert_eq!((&*found.trace, suggested(&found).len()), ("next.0-2", 0));
 }
 
 #[test]
 fn declared_link_faults_are_searched_and_not_questioned() {
     for (links, action) in [("'fifo', 'lossy'", "drop"), ("'fifo', 'duplicating'", "dup")] {
         let found = refute(&program(&["links: assume = ", links, "\n", NO_CRASH, SEQUENCE]));
-        assert!(found.way.contains(action), "{}", found.way);
+        assert!(found.trace.contains(action), "{}", found.trace);
         assert_eq!(suggested(&found), [""; 0]);
     }
 }
@@ -190,8 +190,8 @@ fn crash_interrupts_a_broadcast() {
     assert_cleared(&program(&[RELIABLE, NO_CRASH, "RELAYS = False", BROADCAST]));
     let link = program(&[RELIABLE, ONE_STOP, "RELAYS = False", BROADCAST]);
     let found = refute(&link);
-    assert!(found.way.starts_with("next.0-1;crash.0;drop.0-"), "{}", found.way);
-    assert!(replayed(&link, &found.way).tree().current_run().engine().is_quiescent());
+    assert!(found.trace.starts_with("next.0-1;crash.0;drop.0-"), "{}", found.trace);
+    assert!(replayed(&link, &found.trace).tree().current_run().engine().is_quiescent());
     assert_eq!(random(&link).map(|it| it.steps), Some(found.steps));
 }
 
@@ -199,7 +199,7 @@ fn crash_interrupts_a_broadcast() {
 fn flooding_needs_synchronous_rounds_and_one_more_than_crashes() {
     assert_cleared(&program(&[RELIABLE, ON_TIME, ONE_STOP, "ROUNDS = 2", FLOODING]));
     let found = refute(&program(&[RELIABLE, ON_TIME, ONE_STOP, "ROUNDS = 1", FLOODING]));
-    assert_eq!((found.way.matches("crash").count(), suggested(&found).len()), (1, 0));
+    assert_eq!((found.trace.matches("crash").count(), suggested(&found).len()), (1, 0));
     let found = refute(&program(&[RELIABLE, NO_CRASH, "ROUNDS = 1", FLOODING]));
     assert_eq!(suggested(&found), [ON_TIME.trim()]);
     let found = refute(&program(&[ON_TIME, NO_CRASH, "ROUNDS = 1", FLOODING]));
@@ -211,7 +211,7 @@ fn repaired_program_is_cleared_from_every_step_of_the_old_counterexample() {
     let found = refute(&program(&[RELIABLE, ON_TIME, ONE_STOP, "ROUNDS = 1", FLOODING]));
     let repaired = program(&[RELIABLE, ON_TIME, ONE_STOP, "ROUNDS = 2", FLOODING]);
     for step in 1..=found.steps {
-        let link = repaired.replace("at=0", &format!("do={}&at={step}", found.way));
+        let link = repaired.replace("at=0", &format!("do={}&at={step}", found.trace));
         assert_eq!(exhaustive(&link).finding, None, "from step {step}");
     }
 }
@@ -250,7 +250,7 @@ def never_restarted(processes):
     assert_cleared(&program(&[ONE_STOP, "LIMIT = 1", once]));
     assert_cleared(&program(&[recover, "LIMIT = 2", once]));
     assert_cleared(&program(&[recover, "correct: assume = 0, 1, 2\nLIMIT = 1", once]));
-    assert_eq!(refute(&program(&[recover, "LIMIT = 1", once])).way, "crash.0;recover.0");
+    assert_eq!(refute(&program(&[recover, "LIMIT = 1", once])).trace, "crash.0;recover.0");
     assert_eq!(suggested(&refute(&program(&["LIMIT = 1", once]))), [ONE_STOP.trim()]);
 }
 
@@ -270,7 +270,7 @@ def never_disagreement(processes):
     let byzantine = "byzantine: assume = 1\n";
     assert_cleared(&program(&[RELIABLE, NO_CRASH, byzantine, "correct: assume = 0\n", trusting]));
     let link = program(&[RELIABLE, NO_CRASH, byzantine, trusting]);
-    assert!(refute(&link).way.starts_with("turn.0."));
+    assert!(refute(&link).trace.starts_with("turn.0."));
     assert!(random(&link).is_some());
 }
 
@@ -290,7 +290,7 @@ def never_outvoted(processes):
     return len(processes[0].votes) > 1
 ";
     let link = program(&[RELIABLE, NO_CRASH, counting]);
-    assert_eq!(refute(&link).way.matches("-0.vote.s-no").count(), 2);
+    assert_eq!(refute(&link).trace.matches("-0.vote.s-no").count(), 2);
     assert!(random(&link).is_some());
     let senders = counting.replace("'no':", "'no' and sender not in votes:");
     assert_cleared(&program(&[RELIABLE, NO_CRASH, &senders]));
@@ -345,7 +345,7 @@ def never_halfway(processes):
 ";
     for links in [RELIABLE, "links: assume = 'fifo', 'reliable'\n"] {
         let found = refute(&program(&[links, "crashes: assume = 1, 'recover'", torn]));
-        assert!(found.way.starts_with("crashduring.1"), "{}", found.way);
+        assert!(found.trace.starts_with("crashduring.1"), "{}", found.trace);
     }
 }
 
@@ -399,8 +399,8 @@ def on_value(sender):
 ";
     assert_cleared(&program(&[RELIABLE, NO_CRASH, waiting]));
     assert_cleared(&program(&[NO_CRASH, waiting]));
-    assert!(refute(&program(&[ONE_STOP, waiting])).told.contains("termination"));
-    assert!(refute(&program(&[RELIABLE, ONE_STOP, waiting])).told.contains("termination"));
+    assert!(refute(&program(&[ONE_STOP, waiting])).description.contains("termination"));
+    assert!(refute(&program(&[RELIABLE, ONE_STOP, waiting])).description.contains("termination"));
 }
 
 #[test]
@@ -408,11 +408,11 @@ def on_value(sender):
 fn only_a_fair_loop_is_a_counterexample() {
     assert_cleared(&program(&[RELIABLE, NO_CRASH, "STOPS = True", TOKEN]));
     let lossy = |stops| program(&["links: assume = 'lossy'\n", NO_CRASH, stops, TOKEN]);
-    assert!(refute(&lossy("STOPS = True")).way.contains("drop"), "nobody sends `stop` again");
+    assert!(refute(&lossy("STOPS = True")).trace.contains("drop"), "nobody sends `stop` again");
     assert_eq!(refute(&lossy("STOPS = False")).loop_steps, 2, "the loop needs no loss");
     let link = program(&[RELIABLE, NO_CRASH, "STOPS = False", TOKEN]);
     for found in [refute(&link), random(&link).expect("it loops")] {
-        let actions: Vec<_> = found.way.split(';').collect();
+        let actions: Vec<_> = found.trace.split(';').collect();
         assert_eq!(found.loop_steps, 2);
         let [entry, end] = [actions.len() - 2, actions.len()].map(|len| match len {
             0 => snapshot(open(&link).tree().current_run().state()),
@@ -604,7 +604,7 @@ fn episodes_find_a_chain_of_crashes_in_successive_rounds() {
         let work = 8 * RANDOM_BATCH_WORK_BUDGET;
         run_round(&link, SearchRound::Random { limits: BUDGET, from: 0, work }).finding
     };
-    assert_eq!(found("ROUNDS = 2").map(|it| it.way.matches("crash").count()), Some(2));
+    assert_eq!(found("ROUNDS = 2").map(|it| it.trace.matches("crash").count()), Some(2));
     assert_eq!(found("ROUNDS = 3"), None);
 }
 
@@ -613,7 +613,7 @@ fn episodes_duplicate_a_message_whose_copy_has_only_a_local_effect() {
     let links = "links: assume = 'fifo', 'reliable', 'duplicating'\n";
     for timers in [ON_TIME, ""] {
         let found = random(&program(&[links, timers, NO_CRASH, SEQUENCE]));
-        assert!(found.is_some_and(|it| it.way.contains("dup")), "{timers}");
+        assert!(found.is_some_and(|it| it.trace.contains("dup")), "{timers}");
     }
 }
 
@@ -649,7 +649,7 @@ fn published_overlays_are_refuted_and_corrected_ones_are_not() {
         for bug in bugs {
             let search = portfolio(&format!("#v1/{link}&bug={bug}"), 8);
             let found = search.counterexample().unwrap_or_else(|| panic!("{bug} is missed"));
-            assert!(found.is_rule_at_fault && found.way.contains("lookup"), "{bug}: {found:?}");
+            assert!(found.is_rule_at_fault && found.trace.contains("lookup"), "{bug}: {found:?}");
         }
         assert_eq!(portfolio(&format!("#v1/{link}"), 4).counterexample(), None);
     }

@@ -475,6 +475,6 @@ impl CanvasState {
     /// Returns the id of the message that is delivered or lost at `step`.
     fn message_at(&self, step: u32) -> Option<String> {
         let event = self.data.as_ref()?.log.get(&step)?;
-        event.received.as_ref().map(|passage| passage.id.clone())
+        event.received.as_ref().map(|message| message.id.clone())
     }
 }

@@ -223,7 +223,7 @@ fn of_run(
     // An error at the start, or in a packed program, is not placed below a line.
     let is_error =
         |it: &&PropertyStatus| it.name == NO_ERRORS && it.verdict == VerdictStatus::Violated;
-    if let Some(error) = view.lanes.iter().find(is_error)
+    if let Some(error) = view.properties.iter().find(is_error)
         && failure::assertion(run).is_none()
     {
         let headline = say!(language, "The program stops with an error.", "程序因出错而停止。");

@@ -148,17 +148,17 @@ fn tell(
         return None;
     }
     replay.seek(steps.end);
-    let sought = steps.start..steps.end.min(steps.start + MAX_STEPS);
+    let target = steps.start..steps.end.min(steps.start + MAX_STEPS);
 
     // Stops at the causes explain a violation better than a recovery that has failed.
     let is_violated = analysis.is_some_and(|it| it.kind == OutcomeKind::Violated);
     let script = if is_violated { replay.planned_script(language) } else { ScriptView::default() };
     let mut chapters = match script.violation.filter(|it| it.step >= steps.start) {
-        None => chapters(replay, sought, language),
+        None => chapters(replay, target, language),
         // Without a recognized cause, the titles are whole lines of the event log.
         Some(violation) if violation.cause.is_none() => Vec::new(),
         Some(_) => {
-            let is_cause = |it: &&Stop| it.kind == StopKind::Cause && sought.contains(&it.step);
+            let is_cause = |it: &&Stop| it.kind == StopKind::Cause && target.contains(&it.step);
             let causes = script.stops.iter().filter(is_cause).take(MAX_CHAPTERS);
             causes.map(|cause| Told::of_cause(cause, language)).collect()
         }

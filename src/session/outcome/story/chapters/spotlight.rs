@@ -95,7 +95,7 @@ impl OpenRun {
             let group = grid.groups.iter().find(|group| group.attempt.as_ref() == Some(attempt));
             grid.pinned = group.map(|group| group.id);
         }
-        if let Some(log) = &mut view.ledger {
+        if let Some(log) = &mut view.log {
             focus_log(log, chapters, step, result);
         }
 
