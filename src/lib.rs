@@ -54,13 +54,14 @@
 //! |---|---|
 //! | `content/` | reads the TOML files of scenarios and exercises, for build scripts and tests |
 //! | `testing/` | the sizes of the samples that tests take |
-//! | `wire/` | commands, views, link syntax, localised text, the schedule of the search portfolio |
+//! | `wire/` | commands, views, link syntax, localised text |
+//! | `portfolio/` | the schedule of the model checker's rounds, and their budgets |
 //! | `draw/` | layout of the stage and the space-time diagram, as shapes and SVG |
 //! | `raster/` | SVG to PNG, with an embedded font |
 //! | `consistency/` | checkers for linearizability and other consistency models |
 //! | `history/` | history files (Jepsen, JSON), verdicts as text, the history editor |
 //! | `engine/` | the simulator ([`sim`]), property monitors ([`check`]), scenarios and branches ([`run`]) |
-//! | `language/` | the Python-like language for users' own protocols |
+//! | `python/` | the interpreter of the Python subset for users' own protocols |
 //! | `overlay/` | Pastry, One-Hop, Chord and Kademlia |
 //! | `protocols/` | Paxos, Raft, PBFT and the others, each with its scenarios and injected bugs |
 //! | `statespace/` | exploration of a state space whose states are numbered, and its reductions |
@@ -69,7 +70,7 @@
 //! | `playground/` | joins runs, overlays and histories: worker, gallery, courses, exports |
 //! | `validation/` | reproduces figures of papers, and fuzzes the verdicts |
 //! | `cli/` | the `bivalent` command |
-//! | `page/` | the user interface, in Yew; it uses only `wire` and `draw` |
+//! | `page/` | the user interface, in Yew; it uses only `wire`, `portfolio` and `draw` |
 //! | `web/` | entry points of the WebAssembly programs: page, embed and worker |
 
 #[doc(inline)]
@@ -88,7 +89,7 @@ pub use bivalent_draw as draw;
 pub use bivalent_modelcheck::flp;
 pub use bivalent_overlay as overlay;
 #[cfg(feature = "cli")]
-pub use bivalent_playground::{course::exercises, course::lesson};
+pub use bivalent_playground::course::{exercises, lesson};
 pub use bivalent_protocols as protocols;
 #[cfg(feature = "cli")]
 pub use bivalent_validation::{papers, refute};

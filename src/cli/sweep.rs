@@ -195,11 +195,11 @@ fn property<'a>(view: &'a RunView, name: &str) -> Option<&'a PropertyStatus> {
 }
 
 fn title<'a>(view: &'a RunView, name: &'a str) -> &'a str {
-    property(view, name).map_or(name, |lane| &lane.title)
+    property(view, name).map_or(name, |status| &status.title)
 }
 
 fn why<'a>(view: &'a RunView, name: &str) -> &'a str {
-    property(view, name).map_or("", |lane| &lane.why)
+    property(view, name).map_or("", |status| &status.why)
 }
 
 impl SweepResult {

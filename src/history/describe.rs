@@ -115,7 +115,7 @@ impl RecordedHistory {
     }
 
     /// Describes an operation with its client and, if it has one, its key.
-    pub fn told(&self, index: usize, language: Language) -> String {
+    pub fn describe_operation(&self, index: usize, language: Language) -> String {
         let client = self.client(index, language);
         let action = self.describe_action(index, language);
         match self.key(index) {
@@ -239,8 +239,8 @@ impl RecordedHistory {
                 }
             }
             ConflictReason::MissingAppend { read, append } => {
-                let found = self.told(read, language);
-                let added = self.told(append, language);
+                let found = self.describe_operation(read, language);
+                let added = self.describe_operation(append, language);
                 say!(
                     language,
                     "{found}, which lacks a part that was there before: {added}.",
@@ -248,8 +248,10 @@ impl RecordedHistory {
                 )
             }
             ConflictReason::LastResponse => {
-                let told =
-                    list(language, conflict.operations.iter().map(|it| self.told(*it, language)));
+                let told = list(
+                    language,
+                    conflict.operations.iter().map(|it| self.describe_operation(*it, language)),
+                );
                 say!(
                     language,
                     "The history can be explained until {told}; with this result, no valid order remains.",
@@ -296,7 +298,10 @@ impl RecordedHistory {
         let precedence = |earlier: usize, later: usize| {
             let first = accesses(earlier).min_by_key(|index| self.end(*index))?;
             let is_before = self.end(first) <= operations[later].start;
-            let (first, later) = (self.told(first, language), self.told(later, language));
+            let (first, later) = (
+                self.describe_operation(first, language),
+                self.describe_operation(later, language),
+            );
             is_before.then(|| say!(language, "{first} before {later}", "“{first}”先于“{later}”"))
         };
 

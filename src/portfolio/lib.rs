@@ -23,15 +23,9 @@ pub use report::{
 };
 pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 
-use bivalent_wire::compact::CompactSort;
-use bivalent_wire::words::{Language, Phrase, concat_spaced, list};
 use bivalent_wire::{
-    Counterexample, FaultBudget, PropertyResult, PropertyRow, RoundResult, SearchRound,
-    SearchScope, SearchTarget,
-};
-use bivalent_wire::{DEFAULT_FAULT_BUDGET, UNLIMITED};
-use bivalent_wire::{
-    FindingKind, Observations, SimulatedRuns, StuckCause, SuggestedAssumption, phrase, say,
+    Counterexample, DEFAULT_FAULT_BUDGET, FaultBudget, Observations, PropertyResult, PropertyRow,
+    RoundResult, SearchRound, SearchScope, SearchTarget, SimulatedRuns, StuckCause, UNLIMITED,
 };
 use delays::{Delays, MORE_DELAYS_ROUND};
 use proof::{PROOF_ROUND, Proof};
@@ -501,6 +495,8 @@ impl SearchPortfolio {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_wire::SuggestedAssumption;
+    use bivalent_wire::words::Language;
 
     /// Runs a search on `workers` workers in which the rounds selected by `finds` succeed. Returns
     /// the round whose counterexample wins.

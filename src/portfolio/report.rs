@@ -1,12 +1,13 @@
 //! Describes the result and bounds of a search that found no counterexample.
 
 use crate::SearchPortfolio;
-use bivalent_wire::UNLIMITED;
 use bivalent_wire::words::{Language, Phrase, group_digits, join_sentences, list, one_of};
 use bivalent_wire::{
     PropertyResult, PropertyRow, SearchBounds, SearchScope, SearchSummary, SearchTarget,
 };
-use bivalent_wire::{ResultTable, SearchEvidence, Verdict, phrase, say};
+use bivalent_wire::{
+    ResultTable, SearchEvidence, UNLIMITED, Verdict, describe_unreached_handlers, phrase, say,
+};
 
 const NO_FURTHER_REQUESTS: Phrase =
     phrase!(", as long as no further request is made", "只要不再有新的请求，");

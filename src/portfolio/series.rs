@@ -8,8 +8,8 @@ use crate::SearchPortfolio;
 use crate::tuning::{HEAD_START_ROUNDS, MAX_COMPARISON_ROUNDS, MAX_SHORT_TRACE_STEPS};
 use bivalent_wire::words::{Language, Phrase, join_sentences};
 use bivalent_wire::{
-    Conclusion, Counterexample, FaultBudget, RoundResult, SearchPlan, SearchRound, SearchSummary,
-    SearchSystem, ShownFinding, SystemKind, phrase, say,
+    Conclusion, Counterexample, RoundResult, SearchPlan, SearchRound, SearchSummary, SearchSystem,
+    SystemKind, phrase, say,
 };
 
 const USE_THE_COMMAND: Phrase = phrase!(
@@ -181,6 +181,7 @@ impl SearchSeries {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_wire::FaultBudget;
     use bivalent_wire::{SearchScope, SearchTarget};
 
     fn series() -> SearchSeries {

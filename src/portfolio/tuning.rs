@@ -6,8 +6,6 @@
 //!
 //! After changing a constant, run the slow tests of `search`, as `docs/testing.md` describes.
 
-use bivalent_wire::FaultBudget;
-
 // The schedule of the portfolio.
 
 /// The limits of successive exhaustive searches: (total faults, maximum states). Each entry gives

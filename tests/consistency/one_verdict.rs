@@ -407,7 +407,7 @@ fn values_that_differ_never_look_alike() {
                     assert!(one != other && !one.contains(char::is_control), "{one}");
                 }
                 assert_eq!(
-                    record(&text).told(0, English).contains('…'),
+                    record(&text).describe_operation(0, English).contains('…'),
                     length + pair[0].len() > 121
                 );
             }

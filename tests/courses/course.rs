@@ -3,7 +3,7 @@
 
 use super::harmless_edits::{FAST_TASKS, SLOW_TASKS, shipped_program};
 use bivalent::exercises::exercises;
-use bivalent::session::task::{attempt, checklist, propose_tasks};
+use bivalent::session::course::task::{attempt, checklist, propose_tasks};
 use bivalent::session::{Document, Link, open_at_link_step};
 use bivalent::wire::ShownFinding;
 use bivalent::wire::link::fragment::{LinkFragment, pack, unpack};

@@ -1,6 +1,6 @@
 //! Tests that no truncation of a shared link goes unnoticed, and that its seal changes nothing else.
 
-use bivalent::session::{Document, Link, gallery, task};
+use bivalent::session::{Document, Link, course::task, gallery};
 use bivalent::wire::link::fragment::{
     FragmentError, LinkEncoding, LinkFragment, as_written, pack, seal, unseal,
 };

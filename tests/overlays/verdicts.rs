@@ -17,8 +17,8 @@ fn open(link: &str) -> Box<Session> {
 #[track_caller]
 fn assert_verdict(link: &str, property: &str, status: VerdictStatus, reason: &str) {
     let properties = open(link).view(English).properties;
-    let lane = properties.iter().find(|lane| lane.name == property).expect("the property exists");
-    assert!(lane.verdict == status && lane.why.contains(reason), "{link}: {lane:?}");
+    let found = properties.iter().find(|it| it.name == property).expect("the property exists");
+    assert!(found.verdict == status && found.why.contains(reason), "{link}: {found:?}");
 }
 
 #[track_caller]

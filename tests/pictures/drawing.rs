@@ -85,7 +85,7 @@ fn deliveries_are_drawn_at_their_step_and_process() {
         assert!(shapes.iter().any(is_there), "step {} is not drawn at {at:?}", event.step);
     }
     let arrived = fixture.event_log.values().filter_map(|event| event.received.as_ref());
-    let arrived = arrived.filter(|passage| passage.from != passage.to).count();
+    let arrived = arrived.filter(|message| message.from != message.to).count();
     let in_flight = fixture.view.messages.iter().filter(|message| message.from != message.to);
     assert_eq!(of_role(&shapes, ShapeRole::Head), arrived + in_flight.count());
     assert_eq!(of_role(&shapes, ShapeRole::Cursor), 1);

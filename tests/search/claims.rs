@@ -3,7 +3,7 @@
 use crate::support::exhaustive;
 use bivalent::check::VerdictStatus;
 use bivalent::protocols::python;
-use bivalent::session::task::grade;
+use bivalent::session::course::task::grade;
 use bivalent::session::{Document, Session, open};
 use bivalent::wire::link::fragment::{pack, unpack};
 use bivalent::wire::{

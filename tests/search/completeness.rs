@@ -163,9 +163,9 @@ const MODELS: [Model; 10] = [
 ];
 
 /// Returns the states of a random run, each with the faults that it has had.
-fn random_run(link: &str, verbs: &str, rng: &mut KeyedRng) -> Vec<(RunState<Own>, FaultCounts)> {
+fn random_run(link: &str, verbs: &str, rng: &mut KeyedRng) -> Vec<(RunState<Python>, FaultCounts)> {
     let scenario = Link::read(link).expect("it is a link").scenario;
-    let mut machine = TimeMachine::new(Own, &scenario).expect("the scenario runs");
+    let mut machine = TimeMachine::new(Python, &scenario).expect("the scenario runs");
     machine.seek(scenario.at);
     let (mut run, mut used) = (machine.state().clone(), FaultCounts::NONE);
     let mut states = vec![(run.clone(), used)];
@@ -200,7 +200,7 @@ fn random_run(link: &str, verbs: &str, rng: &mut KeyedRng) -> Vec<(RunState<Own>
 }
 
 /// Returns a property that the state of `run` violates.
-fn property_against(run: &RunState<Own>, reads_crashes: bool) -> String {
+fn property_against(run: &RunState<Python>, reads_crashes: bool) -> String {
     let views = [0, 1].map(|p| {
         let state = run.engine().configuration().state_of(ProcessId(p));
         let [.., x, d] = state.process.inner.variables() else { panic!("it has two variables") };
@@ -297,7 +297,7 @@ fn reduction_preserves_the_verdicts_of_random_programs_with_declarations() {
             let source = format!("{declarations}\n{}", finite_program(rng));
             let link = format!("#v1/own?n=2&code={}", pack(&source));
             let scenario = Link::read(&link).expect("it is a link").scenario;
-            let machine = TimeMachine::new(Own, &scenario).expect("the scenario runs");
+            let machine = TimeMachine::new(Python, &scenario).expect("the scenario runs");
             let [crashes, timeouts, duplicates] = [2, 4, 2].map(|bound| rng.below(bound) as u8);
             let budget = FaultCounts { crashes, timeouts, duplicates, byzantine: 1 };
             let context = format!("seed {seed}, {budget:?}:\n{source}");

@@ -60,7 +60,7 @@ const RUNS: u64 = 40;
 const STEPS: usize = 30;
 
 /// Plays a run of random interventions within a budget. Returns true if it violates a property.
-fn violates(mut run: RunState<Own>, mut left: FaultBudget, seed: u64) -> bool {
+fn violates(mut run: RunState<Python>, mut left: FaultBudget, seed: u64) -> bool {
     let rng = &mut KeyedRng::new(seed, 0);
     let spend = |count: &mut u8| count.checked_sub(1).map(|rest| *count = rest).is_some();
     for _ in 0..STEPS {
@@ -105,7 +105,7 @@ fn compare(link: &str, faults: FaultBudget) -> (bool, bool) {
     let covered = searched.excluded.unwrap_or(faults);
     assert!(searched.excluded.is_some() || searched.finding.is_some(), "{link} is too large");
     let scenario = Link::read(link).expect("it is a link").scenario;
-    let machine = TimeMachine::new(Own, &scenario).expect("the scenario runs");
+    let machine = TimeMachine::new(Python, &scenario).expect("the scenario runs");
     let start = machine.state();
     let seed = (0..RUNS).find(|seed| violates(start.with_random_schedule(*seed), covered, *seed));
     assert!(searched.excluded.is_none() || seed.is_none(), "{link} {covered:?}, seed {seed:?}");

@@ -4,7 +4,7 @@
 //! The fixes of the cases are judged in `tests/protocols/programs.rs`.
 
 use bivalent::protocols::cases::{CASES, Case};
-use bivalent::protocols::python::{self, Own};
+use bivalent::protocols::python::{self, Python};
 use bivalent::run::{Protocol, Scenario};
 use bivalent::session::{Link, link_of, open};
 use bivalent::wire::link::fragment::{pack, unpack};
@@ -70,7 +70,7 @@ fn scenario_of(source: &str) -> Scenario {
 
 /// Returns the built-in examples, which include the model solutions of the exercises.
 fn examples() -> Vec<(String, Scenario)> {
-    let mut scenarios = Own.scenarios();
+    let mut scenarios = Python.scenarios();
     scenarios.retain(|it| it.expect.iter().all(|(_, status)| *status != VerdictStatus::Violated));
     let scenarios = scenarios.into_iter().map(|it| (it.name.to_owned(), it.scenario));
 
@@ -156,7 +156,7 @@ fn figure_of(case: &Case) -> Scenario {
 /// Returns each case with each of its fixes, the exercises and the built-in examples, as links
 /// by name.
 fn programs_and_fixes() -> BTreeMap<String, String> {
-    let examples = Own.scenarios().into_iter();
+    let examples = Python.scenarios().into_iter();
     let mut all: Vec<_> =
         examples.map(|it| (format!("example {}", it.name), it.scenario)).collect();
     for case in CASES {

@@ -210,7 +210,7 @@ proptest! {
         let known = session.current_step();
         let before = events(&session, known);
         let sent = before.iter().flat_map(|event| &event.sends);
-        let sent: Vec<_> = sent.filter(|passage| passage.lost.is_none()).collect();
+        let sent: Vec<_> = sent.filter(|message| message.lost.is_none()).collect();
         prop_assume!(!sent.is_empty());
         let message = sent[nth as usize % sent.len()];
         let arrives = before.iter().position(|event| {

@@ -78,7 +78,7 @@ fn view_lists_held_messages_and_those_due_first() {
         session.step(1);
         let event =
             session.events(session.current_step(), session.current_step() + 1, Language::English);
-        let arrived = event.events[0].received.as_ref().map(|passage| &passage.id);
+        let arrived = event.events[0].received.as_ref().map(|message| &message.id);
         let was_listed = |id: &String| view.messages.iter().any(|message| message.id == *id);
         assert!(arrived.is_none_or(was_listed), "{arrived:?} was not listed");
     }

@@ -46,11 +46,11 @@ impl Cut {
     pub fn crossing_messages<'a>(&self, run: DiagramInput<'a>) -> CrossingMessages<'a> {
         let mut crossing = CrossingMessages::default();
         for event in run.events.values() {
-            for passage in event.received.iter().filter(|passage| passage.from != passage.to) {
-                let is_sent = self.contains(passage.from, passage.sent_step);
-                let has_come = self.contains(passage.to, event.step);
-                if has_come && !is_sent && passage.lost.is_none() {
-                    crossing.orphans.push((event, passage));
+            for message in event.received.iter().filter(|message| message.from != message.to) {
+                let is_sent = self.contains(message.from, message.sent_step);
+                let has_come = self.contains(message.to, event.step);
+                if has_come && !is_sent && message.lost.is_none() {
+                    crossing.orphans.push((event, message));
                 }
                 crossing.in_transit += usize::from(is_sent && !has_come);
             }

@@ -35,13 +35,13 @@ impl MovableDelivery {
     /// Looks up a message that is in transit or arrives in a loaded step.
     pub fn from_message_id(run: DiagramInput<'_>, message: &str) -> Option<Self> {
         let arrived = run.events.values().rev().find_map(|event| {
-            let passage = event.received.as_ref().filter(|passage| passage.id == message)?;
+            let received = event.received.as_ref().filter(|received| received.id == message)?;
             Some(Self {
                 message: message.to_owned(),
-                sent: passage.sent_step,
-                from: passage.from,
-                to: passage.to,
-                text: passage.text.clone(),
+                sent: received.sent_step,
+                from: received.from,
+                to: received.to,
+                text: received.text.clone(),
                 arrival: Some(event.step),
             })
         });

@@ -120,7 +120,7 @@ pub fn render_run_svg(
 fn verdicts_of(view: &RunView, language: Language) -> Vec<(String, String)> {
     let is_shown =
         |it: &&PropertyStatus| it.is_noteworthy() || view.main_properties.contains(&it.name);
-    let shown = view.lanes.iter().filter(is_shown);
+    let shown = view.properties.iter().filter(is_shown);
     let verdict = |property: &PropertyStatus| match &property.progress {
         Some(word) if property.is_shown_as_stuck() => word.clone(),
         _ if property.holds_for_running() => {
@@ -130,7 +130,7 @@ fn verdicts_of(view: &RunView, language: Language) -> Vec<(String, String)> {
     };
     let mut all: Vec<_> = shown.map(|it| (it.title.clone(), verdict(it))).collect();
 
-    if view.lanes.iter().any(|it| it.verdict == VerdictStatus::Violated) {
+    if view.properties.iter().any(|it| it.verdict == VerdictStatus::Violated) {
         all.extend(view.difference_label(language));
     }
     all
@@ -152,12 +152,12 @@ pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: L
         shapes.push(title_shape(title));
         size.height += 2.0 * FOOTER_HEIGHT;
         let verdicts =
-            view.lanes.iter().map(|it| (it.title.as_str(), it.status.title().say(language)));
+            view.properties.iter().map(|it| (it.title.as_str(), it.status.title().say(language)));
         size.height += append_verdicts(verdicts, size, language, &mut shapes);
     }
     let operations: Vec<&str> = view.operations.iter().map(|it| it.description.as_str()).collect();
     let verdicts: Vec<String> =
-        view.lanes.iter().map(|it| format!("{}: {}", it.title, it.why)).collect();
+        view.properties.iter().map(|it| format!("{}: {}", it.title, it.why)).collect();
     render_svg(&SvgDocument {
         size,
         title,

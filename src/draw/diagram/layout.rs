@@ -163,9 +163,9 @@ impl LayoutCache {
 fn undelivered_messages(view: &RunView, events: &EventCache) -> Vec<usize> {
     let mut open: BTreeSet<&str> = view.messages.iter().map(|message| &*message.id).collect();
     for (_, event) in events.range(view.step.saturating_add(1)..) {
-        let lost = event.sends.iter().filter(|passage| passage.lost.is_some());
-        for passage in event.received.iter().chain(lost) {
-            open.remove(&*passage.id);
+        let lost = event.sends.iter().filter(|message| message.lost.is_some());
+        for message in event.received.iter().chain(lost) {
+            open.remove(&*message.id);
         }
     }
     let is_open = |(_, message): &(usize, &MessageView)| {

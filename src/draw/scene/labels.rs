@@ -13,10 +13,10 @@ const FIXED_LOOKS: [&str; 3] = ["X", "Y", "Z"];
 /// Returns the label of a Byzantine process, with its current behaviour. `None` for other
 /// processes.
 pub fn byzantine_label(language: Language, process: &ProcessView) -> Option<String> {
-    let traitor = BYZANTINE_LABEL.say(language);
+    let byzantine = BYZANTINE_LABEL.say(language);
     process.is_byzantine.then(|| match &process.behaviour {
-        Some((_, title)) => say!(language, "{traitor}: {title}", "{traitor}：{title}"),
-        None => traitor.to_owned(),
+        Some((_, title)) => say!(language, "{byzantine}: {title}", "{byzantine}：{title}"),
+        None => byzantine.to_owned(),
     })
 }
 

@@ -177,7 +177,7 @@ impl RegisterHistory {
         let mut why = record.explain(self.failure.as_ref().unwrap_or(&explained), language);
         if let Some(history::ConsistencyVerdict::No(conflict)) = &self.failure {
             let one = |index: &usize| {
-                let told = record.told(*index, language);
+                let told = record.describe_operation(*index, language);
                 match self.steps_of(*index) {
                     (from, to) if from == to => {
                         say!(language, "{told} (step {to})", "{told}（第 {to} 步）")

@@ -200,11 +200,11 @@ impl<P: Process> Configuration<P> {
     /// A 128-bit fingerprint, equal for equal configurations. Collisions are negligible.
     pub fn fingerprint(&self) -> u128 {
         // A sum, so that the order in the buffer does not matter.
-        let under_way = self
+        let in_flight = self
             .buffer
             .iter()
             .fold(0u128, |sum, (_, e)| sum.wrapping_add(digest_of(&(e.id.from, e.to, &e.message))));
         let slots: Vec<&ProcessState<P>> = self.states.iter().map(|slot| &**slot).collect();
-        digest_of(&(slots, under_way))
+        digest_of(&(slots, in_flight))
     }
 }

@@ -112,8 +112,8 @@ pub trait GlobalState<P: Process> {
                 all().flat_map(|from| all().map(move |to| (from, to))).filter(is_late).collect()
             }
         };
-        let under_way = (0..self.key_bound()).filter(|_| around.has_rescheduled());
-        let delayed = under_way.filter(|key| {
+        let in_flight = (0..self.key_bound()).filter(|_| around.has_rescheduled());
+        let delayed = in_flight.filter(|key| {
             let flight = around.delivery_state(*key);
             flight.held || flight.due.since(flight.sent) > span
         });

@@ -104,7 +104,7 @@ impl DrawnHistory {
         let order: Vec<usize> = self.order.iter().map(|index| *index as usize).collect();
         let returned = (0..self.operations.len()).filter(|it| self.operations[*it].end.is_some());
         let left = returned.filter(|index| !order.contains(index)).count();
-        let describe = |index: usize| record.told(index, language);
+        let describe = |index: usize| record.describe_operation(index, language);
         let (status, why, conflict) = match record.flaw(&order) {
             Some(OrderFlaw::Answer(index)) => {
                 let describe = describe(index);

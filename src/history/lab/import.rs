@@ -127,7 +127,7 @@ impl ImportedHistory {
 
     /// Describes the `nth` of the imported operations that the editor draws.
     pub fn describe_operation(&self, nth: usize, language: Language) -> Option<String> {
-        self.drawn.get(nth).map(|index| self.record.told(*index, language))
+        self.drawn.get(nth).map(|index| self.record.describe_operation(*index, language))
     }
 
     /// Describes the operations that violate linearizability, or the linearization of a short

@@ -59,7 +59,8 @@ impl HistoryEditor {
         let told = |index| imported.and_then(|it| it.describe_operation(index, language));
         let operations =
             self.current.operations.iter().enumerate().map(|(index, operation)| OperationView {
-                description: told(index).unwrap_or_else(|| record.told(index, language)),
+                description: told(index)
+                    .unwrap_or_else(|| record.describe_operation(index, language)),
                 may_return: self.current.linearizable_results(index),
                 ..operation.clone()
             });

@@ -89,7 +89,7 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     fn unexplained(&self, index: usize) -> String {
-        let told = self.problem.record.told(index, self.language);
+        let told = self.problem.record.describe_operation(index, self.language);
         say!(
             self.language,
             "{told}, and no order of the other operations leads to that result.",
@@ -235,7 +235,7 @@ impl Writer<'_> {
         if self.language == Language::Chinese {
             return match action {
                 Action::Set(SetAction::Read(_)) => format!("“{client} 读取集合”"),
-                _ => format!("“{}”", record.told(index, self.language)),
+                _ => format!("“{}”", record.describe_operation(index, self.language)),
             };
         }
         let noun = noun(action);
@@ -268,7 +268,7 @@ impl Writer<'_> {
 
     fn wrong_result(&self, index: usize, possible: &BTreeSet<Content>) -> Option<String> {
         let language = self.language;
-        let told = self.problem.record.told(index, language);
+        let told = self.problem.record.describe_operation(index, language);
         let mut values: Vec<String> = possible.iter().map(|it| self.content(it)).collect();
         if values.len() > MAX_ITEMS {
             let more = values.len() - MAX_ITEMS + 1;

@@ -176,8 +176,8 @@ impl InspectorSections<'_> {
                         <span class="hidden">{ texts::decision_label(self.language(), &self.value(value)) }</span>
                     }
                     <span>
-                        if let Some(traitor) = texts::byzantine_label(self.language(), process) {
-                            <b>{ traitor }</b>{ " " }
+                        if let Some(label) = texts::byzantine_label(self.language(), process) {
+                            <b>{ label }</b>{ " " }
                         }
                         { glance }
                     </span>
@@ -302,8 +302,8 @@ impl InspectorSections<'_> {
         html! {
             <p class="status">
                 <span>{ &process.status_title }</span>
-                if let Some(traitor) = texts::byzantine_label(language, process) {
-                    <span>{ icons::byzantine() }{ traitor }</span>
+                if let Some(label) = texts::byzantine_label(language, process) {
+                    <span>{ icons::byzantine() }{ label }</span>
                 }
                 if let Some(value) = process.decided {
                     <span><ValueBadge {value} double={true} />{ texts::decision_label(language, &self.value(value)) }</span>

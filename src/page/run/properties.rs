@@ -102,7 +102,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
         let details = html! {
             <>
                 // The extra step gives a verdict that changed in the last step some width.
-                if *is_open { <VerdictStrip lane={property.clone()} steps={props.view.steps + 1} /> }
+                if *is_open { <VerdictStrip property={property.clone()} steps={props.view.steps + 1} /> }
                 if let Some(highlight) = highlight {
                     { explanation(page, property, highlight, None) }
                 } else if *is_open {

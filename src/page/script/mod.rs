@@ -33,8 +33,8 @@ pub fn emit_change_events(before: Option<&RunView>, after: &RunView) {
     for item in script_events(before, after) {
         match item {
             ScriptEvent::Step => emit_event("step", &RunPosition::from_view(after)),
-            ScriptEvent::Verdict { property: lane, was } => {
-                let PropertyStatus { name: property, title, verdict, why, .. } = lane;
+            ScriptEvent::Verdict { property: status, was } => {
+                let PropertyStatus { name: property, title, verdict, why, .. } = status;
                 emit_event(
                     "verdict",
                     &VerdictChange { step, property, title, verdict: *verdict, was, why },

@@ -283,13 +283,13 @@ pub fn go_to_section(session: &SessionHandle, lesson: &IdentityRc<Lesson>, secti
 }
 
 /// Opens the challenge of section `beat`, or its run at the step at which the section begins.
-fn open_section_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
-    let section = &lesson.sections[beat];
+fn open_section_run(session: &SessionHandle, lesson: &Lesson, index: usize) {
+    let section = &lesson.sections[index];
     if let Some(challenge) = &section.challenge {
         return session.open_lesson_challenge(&challenge.ladder, challenge.index as usize);
     }
 
-    if let Some(run) = lesson.sections[..=beat].iter().rev().find_map(|beat| beat.run.as_ref()) {
+    if let Some(run) = lesson.sections[..=index].iter().rev().find_map(|it| it.run.as_ref()) {
         session.open_scenario_url(run, false);
     }
     session.when_answered(|session| {

@@ -57,8 +57,8 @@ impl OpenLesson {
 
     /// Returns the address of the current section.
     pub fn address(&self) -> LessonAddress {
-        let beat = self.section().map_or("", |section| &section.id);
-        LessonAddress { algorithm: self.algorithm.clone(), ..LessonAddress::new(&self.id, beat) }
+        let section = self.section().map_or("", |section| &section.id);
+        LessonAddress { algorithm: self.algorithm.clone(), ..LessonAddress::new(&self.id, section) }
     }
 
     /// True if a challenge supplies the current section's run and task.

@@ -29,7 +29,7 @@ pub(super) fn labels(
         labels.extend(own.map(|label| EventLabel { process: step.process.0, ..label }));
     }
     for effect in log.effects(event.step) {
-        if let LoggedEffect::Ignored(p, AnyReason::Own(reason)) = effect {
+        if let LoggedEffect::Ignored(p, AnyReason::Python(reason)) = effect {
             let label = python::label_of_ignored(reason, language);
             labels.extend(label.map(|label| EventLabel { process: p.0, ..label }));
         }

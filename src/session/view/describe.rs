@@ -331,7 +331,7 @@ fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<
     let on_arrival = |why: &LossReason| *why == LossReason::ReceiverDown;
     let is_arrival =
         log.step_record(step).is_some_and(|r| matches!(r.event, Event::Deliver { .. }));
-    let passage = |happening: &LoggedEffect<AnyProcess>| {
+    let sent_message = |happening: &LoggedEffect<AnyProcess>| {
         let (id, to, message, sent_step, lost, forged) = match happening {
             LoggedEffect::Sent { id, to, message, forged } => {
                 (id, to, message, step, None, *forged)
@@ -365,5 +365,5 @@ fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<
             label: log.protocol().arrow_label(message, language),
         })
     };
-    log.effects(step).iter().filter_map(passage).collect()
+    log.effects(step).iter().filter_map(sent_message).collect()
 }

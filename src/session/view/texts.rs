@@ -109,13 +109,13 @@ macro_rules! texts {
 }
 
 texts! {
-    RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
+    RunView [title about happened warnings properties processes messages branches log grid summary curve script overlay
         broken_rules parameters outcome conclusion screen losses value_bands difference]
         rules rules_note off_rule fails_with_rule
         challenge protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
-        trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
+        trace outline target now coming timed quiescent digest in_flight topology cuts quality links by_hand
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
-        schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases
+        schedule_title crashes crashes_title kinds values behaviours tolerated has_history quorum_attack operations phases
         undelivered hidden;
     ValueBands [segments messages timers] last failure;
     BandSegment [tokens] step process status colour is_outlined;
@@ -130,7 +130,7 @@ texts! {
     PropertyStatus [why progress] name title verdict verdict_title witness conflicting strip history is_stuck awaits_minority awaits_only_crashed is_unproved;
     ProcessView [name glance caption state stable timers choices seen gathering]
         id status status_title role x y clock clock_offset clock_drift decided doomed
-        fails traitor conduct lag;
+        fails is_byzantine behaviour lag;
     StateField [value was mark] name title changed;
     TimerView [title] id set due is_prominent;
     ReplayableMessage [title text] id from to;

@@ -183,7 +183,9 @@ impl BandCache {
         });
         let delivered = self.recording.deliveries(p.0, &delivered.collect::<Vec<_>>());
         let on_disk = match &state.stable {
-            AnyStable::Own(disk) if state.status.is_down() => Some(script.inner.after_crash(disk)),
+            AnyStable::Python(disk) if state.status.is_down() => {
+                Some(script.inner.after_crash(disk))
+            }
             _ => None,
         };
         self.bytes += script.size().variables + delivered.estimated_bytes();

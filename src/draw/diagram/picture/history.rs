@@ -193,7 +193,8 @@ fn conflict_meaning(verdict: Option<&ConsistencyVerdictView>) -> Phrase {
 /// `k`-th, and the last step also the verdict's marks.
 pub fn draw_history(history: &HistoryView, options: &PictureOptions<'_>) -> DiagramPicture {
     let figure = options.figure;
-    let shown = || history.lanes.iter().chain(&history.weaker).filter(|it| figure.shows(&it.name));
+    let shown =
+        || history.properties.iter().chain(&history.weaker).filter(|it| figure.shows(&it.name));
     let verdict = shown().find(|it| it.status == VerdictStatus::Violated).or(shown().next());
     let mut scene = Scene::new(history, verdict, *options);
     let clients = (scene.view.processes.len() - scene.planner.value_lines.len()) as u32;
@@ -249,7 +250,7 @@ pub fn draw_history_thumbnail(
     height: f64,
 ) -> DiagramPicture {
     let mut scene =
-        Scene::new(history, history.lanes.iter().find(|it| !it.conflict.is_empty()), *options);
+        Scene::new(history, history.properties.iter().find(|it| !it.conflict.is_empty()), *options);
     scene.view.processes.iter_mut().for_each(|client| client.name = format!("c{}", client.id));
     let (camera, plan) =
         scene.arrange(TimeDirection::Across, (height - 24.0) / scene.view.processes.len() as f64);

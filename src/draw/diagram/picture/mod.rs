@@ -227,7 +227,7 @@ pub fn draw_run(
     // Bands and the labels of arrows need more room between the lines.
     let (all_rows, least) = if view.value_bands.is_some() { (272.0, 62.0) } else { (260.0, 52.0) };
     let row_height = (all_rows / rows as f64).clamp(least, 84.0).min(900.0 / rows as f64).floor();
-    let violated = view.lanes.iter().filter(|it| {
+    let violated = view.properties.iter().filter(|it| {
         it.verdict == VerdictStatus::Violated && figure.shows(&it.name) && !is_assumption(&it.name)
     });
     let violated = violated.min_by_key(|it| !view.main_properties.contains(&it.name));

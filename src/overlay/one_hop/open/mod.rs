@@ -161,7 +161,7 @@ impl Overlay for OneHopOverlay {
     }
 
     fn properties(&self, language: Language) -> Vec<OverlayPropertyStatus> {
-        view::lanes(self, language)
+        view::properties(self, language)
     }
 
     /// Looks for the first key of each long gap, from a node far away, which hears of failures last.

@@ -18,7 +18,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 
-pub fn lanes(open: &OneHopOverlay, language: Language) -> Vec<OverlayPropertyStatus> {
+pub fn properties(open: &OneHopOverlay, language: Language) -> Vec<OverlayPropertyStatus> {
     vec![owner(open, language), first_try(open, language), once(open, language)]
 }
 

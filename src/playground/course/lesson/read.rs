@@ -68,11 +68,14 @@ pub fn read(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
     }
     let mut shows = Vec::new();
     for part in split(rest, "## ") {
-        let (beat, condition) = beat(part)?;
-        if lesson.sections.iter().any(|other| other.id == beat.id) {
-            return Err(LessonError::at(part[0].0, format!("duplicate section name {}", beat.id)));
+        let (section, condition) = read_section(part)?;
+        if lesson.sections.iter().any(|other| other.id == section.id) {
+            return Err(LessonError::at(
+                part[0].0,
+                format!("duplicate section name {}", section.id),
+            ));
         }
-        lesson.sections.push(beat);
+        lesson.sections.push(section);
         shows.push(condition);
     }
     Ok(ParsedLesson { lesson, order, shows })
@@ -196,39 +199,39 @@ fn html_of(lines: &[Line<'_>]) -> Result<String, LessonError> {
     markdown_to_html(&whole, line)
 }
 
-fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonError> {
+fn read_section(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonError> {
     let (line, heading) = lines[0];
     let (title, id) = heading
         .trim_start_matches("## ")
         .strip_suffix('}')
         .and_then(|heading| heading.split_once(" {#"))
         .ok_or_else(|| LessonError::at(line, "a section begins with ## Title {#name}"))?;
-    let mut beat =
+    let mut section =
         LessonSection { id: id.to_owned(), title: title.to_owned(), ..LessonSection::default() };
     let mut shows = None;
     let mut selection = None;
     let fields: Fields<'_> = lines[1..].iter().map_while(|line| field(*line)).collect();
     for &(line, name, value) in &fields {
         match name {
-            "chapter" => beat.chapter = Some(value.to_owned()),
-            "role" => beat.role = Some(variant(line, value)?),
-            "replaces" => beat.replaces = names(value),
-            "challenge" => beat.challenge = Some(challenge(line, value)?),
-            "rules" => beat.rules = names(value),
+            "chapter" => section.chapter = Some(value.to_owned()),
+            "role" => section.role = Some(variant(line, value)?),
+            "replaces" => section.replaces = names(value),
+            "challenge" => section.challenge = Some(challenge(line, value)?),
+            "rules" => section.rules = names(value),
             "properties" => selection = Some((line, value)),
-            "captions" if value == "none" => beat.hides_captions = true,
-            "run" => beat.run = Some(value.to_owned()),
-            "until" => beat.until = Some(number(line, value)?),
-            "does" => beat.does = Some(value.to_owned()),
-            "look" => beat.look = Some(number(line, value)?),
+            "captions" if value == "none" => section.hides_captions = true,
+            "run" => section.run = Some(value.to_owned()),
+            "until" => section.until = Some(number(line, value)?),
+            "does" => section.does = Some(value.to_owned()),
+            "look" => section.look = Some(number(line, value)?),
             "shows" => shows = Some(value.to_owned()),
-            "view" => beat.focus.view = Some(variant(line, value)?),
+            "view" => section.focus.view = Some(variant(line, value)?),
             "tabs" => {
                 let tabs = names(value).into_iter().map(|tab| variant(line, &tab));
-                beat.tabs = tabs.collect::<Result<_, _>>()?;
+                section.tabs = tabs.collect::<Result<_, _>>()?;
             }
-            "figure" => beat.figure = Some(variant(line, value)?),
-            "focus" => beat.focus.steps = steps(line, value)?,
+            "figure" => section.figure = Some(variant(line, value)?),
+            "focus" => section.focus.steps = steps(line, value)?,
             _ => {
                 let what = "expected run, until, does, look, shows, view, tabs, figure, focus, \
                             challenge, rules, properties, `captions: none`, chapter, role or \
@@ -242,49 +245,53 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
     let first = rest.iter().position(|(_, text)| text.starts_with("### ")).unwrap_or(rest.len());
 
     let mut introduction = &rest[..first];
-    let has_diagram = match beat.role {
-        Some(SectionRole::Opening) => beat.run.is_none(),
-        Some(SectionRole::Closing) => beat.run.is_none() && diagram_start(introduction).is_some(),
+    let has_diagram = match section.role {
+        Some(SectionRole::Opening) => section.run.is_none(),
+        Some(SectionRole::Closing) => {
+            section.run.is_none() && diagram_start(introduction).is_some()
+        }
         None => false,
     };
     if has_diagram {
         let (link, after) = diagram(line, introduction)?;
-        (beat.run, introduction) = (Some(link), after);
+        (section.run, introduction) = (Some(link), after);
     }
-    beat.text = html_of(introduction)?;
+    section.text = html_of(introduction)?;
 
-    let may_ask = beat.role == Some(SectionRole::Closing);
+    let may_ask = section.role == Some(SectionRole::Closing);
     let is_excluded = |section: &&[Line<'_>]| !may_ask || section[0].1 != "### predict";
-    if beat.role.is_some() && (beat.plays() || sections.iter().any(is_excluded)) {
+    if section.role.is_some() && (section.plays() || sections.iter().any(is_excluded)) {
         let what = "`role` excludes until, does and ### headings, except predict in a closing";
         return Err(LessonError::at(line, what));
     }
-    for section in sections {
-        let (line, heading) = section[0];
-        let body = &section[1..];
+    for part in sections {
+        let (line, heading) = part[0];
+        let body = &part[1..];
         match heading.trim_start_matches("### ") {
-            "predict" => beat.prediction = Some(prediction(line, body)?),
-            "then" => beat.then = Some(html_of(body)?),
-            "do" => beat.task = Some(task(line, body)?),
-            "yours" => beat.yours = Some(html_of(body)?),
+            "predict" => section.prediction = Some(prediction(line, body)?),
+            "then" => section.then = Some(html_of(body)?),
+            "do" => section.task = Some(task(line, body)?),
+            "yours" => section.yours = Some(html_of(body)?),
             _ => return Err(LessonError::at(line, "expected predict, then, do or yours")),
         }
     }
-    if beat.text.is_empty() {
+    if section.text.is_empty() {
         return Err(LessonError::at(line, "a section begins with text"));
     }
-    check_challenge_keys(line, &beat, &fields)?;
-    let goals = beat.task.iter().flat_map(|task| &task.goals).map(|goal| &goal.condition);
+    check_challenge_keys(line, &section, &fields)?;
+    let goals = section.task.iter().flat_map(|task| &task.goals).map(|goal| &goal.condition);
     // `check` reports the conditions that do not parse.
     let conditions = shows.iter().chain(goals).filter_map(|text| text.parse::<Condition>().ok());
     for condition in conditions {
-        beat.properties.extend(condition.properties().map(str::to_owned));
+        section.properties.extend(condition.properties().map(str::to_owned));
     }
-    beat.properties.extend(beat.challenge.as_ref().and_then(goal_properties).unwrap_or_default());
+    section
+        .properties
+        .extend(section.challenge.as_ref().and_then(goal_properties).unwrap_or_default());
     if let Some((line, text)) = selection {
-        beat.properties = select_properties(line, text, &beat.properties)?;
+        section.properties = select_properties(line, text, &section.properties)?;
     }
-    Ok((beat, shows))
+    Ok((section, shows))
 }
 
 /// Returns the index of the Mermaid fence with which the lines begin, if they do.
@@ -318,12 +325,12 @@ fn diagram<'a, 'b>(
 /// Checks that the section at `line` has either a challenge or a run of its own.
 fn check_challenge_keys(
     line: usize,
-    beat: &LessonSection,
+    section: &LessonSection,
     fields: &Fields<'_>,
 ) -> Result<(), LessonError> {
-    if beat.challenge.is_none() {
+    if section.challenge.is_none() {
         let what = "only a section with a challenge has `rules` or `captions`";
-        return match beat.rules.is_empty() && !beat.hides_captions {
+        return match section.rules.is_empty() && !section.hides_captions {
             true => Ok(()),
             false => Err(LessonError::at(line, what)),
         };
@@ -332,7 +339,7 @@ fn check_challenge_keys(
     if let Some((line, name, _)) = fields.iter().find(|it| !KEYS_BESIDE_CHALLENGE.contains(&it.1)) {
         return Err(LessonError::at(*line, format!("`challenge` excludes `{name}`")));
     }
-    if beat.prediction.is_some() || beat.is_hands_on() || !beat.linked_steps().is_empty() {
+    if section.prediction.is_some() || section.is_hands_on() || !section.linked_steps().is_empty() {
         let what = "`challenge` excludes predict, do, yours and links to steps";
         return Err(LessonError::at(line, what));
     }

@@ -4,7 +4,7 @@
 
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
 use bivalent_protocols::cases::{CASES, Case, ListedAlgorithm};
-use bivalent_protocols::python::{self, Own};
+use bivalent_protocols::python::{self, Python};
 use bivalent_session::link_of;
 use bivalent_wire::navigation::catalog::{Algorithm, Catalog, compact};
 use bivalent_wire::words::{Language, Phrase};
@@ -112,9 +112,9 @@ fn scenario(name: &str, source: &str) -> Scenario {
 
 /// Returns the verdicts after [`STEPS`] steps of an ordinary run.
 fn verdicts(scenario: &Scenario, language: Language) -> Vec<ExpectedVerdict> {
-    let mut machine = TimeMachine::new(Own, scenario).expect("an example has no interventions");
+    let mut machine = TimeMachine::new(Python, scenario).expect("an example has no interventions");
     machine.seek(STEPS);
-    let monitors = Own.monitors(&scenario.settings);
+    let monitors = Python.monitors(&scenario.settings);
     let verdicts = machine.state().statuses().zip(&monitors).map(|((name, verdict), monitor)| {
         let title = monitor.title().say(language).to_owned();
         ExpectedVerdict { property: name.to_owned(), title, verdict }
