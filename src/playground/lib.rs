@@ -20,8 +20,6 @@ mod what_if;
 pub mod worker;
 
 pub use bivalent_engine::run::MAX_STEPS;
-#[cfg(feature = "cluster")]
-pub use bivalent_modelcheck::explore::{DistributedSearch, VisitedSet, WorkItem};
 #[cfg(feature = "cli")]
 pub use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
 #[cfg(feature = "cli")]

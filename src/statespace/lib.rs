@@ -31,8 +31,6 @@ mod table_space;
 mod tables;
 mod varint;
 mod visited;
-#[cfg(feature = "parallel")]
-mod work_item;
 
 pub use budget::FaultCounts;
 pub use closure::{InitialState, ReachableSet};
@@ -43,6 +41,3 @@ pub use misses::{Miss, Misses};
 pub use parallel::{Cluster, Network};
 pub use space::{Evaluator, Listing, StateSpace};
 pub use tables::{Id, Model, StepOutcome, TransitionTables};
-pub use visited::VisitedSet;
-#[cfg(feature = "parallel")]
-pub use work_item::WorkItem;

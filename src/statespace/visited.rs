@@ -6,7 +6,7 @@ const SEGMENTS: usize = 256;
 const INITIAL_CAPACITY: usize = 16;
 
 /// A hash set of 64-bit fingerprints with open addressing and linear probing; 0 is an empty slot.
-pub struct VisitedSet {
+pub(crate) struct VisitedSet {
     segments: Vec<Segment>,
     count: usize,
 }
@@ -28,11 +28,6 @@ impl VisitedSet {
     /// The number of fingerprints.
     pub fn len(&self) -> usize {
         self.count
-    }
-
-    /// True if the set is empty.
-    pub fn is_empty(&self) -> bool {
-        self.count == 0
     }
 
     /// Adds a fingerprint. Returns true if it is new.

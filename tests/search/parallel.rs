@@ -169,7 +169,6 @@ fn search_of_large_states_keeps_to_its_memory_limit() {
 #[cfg(feature = "cluster")]
 mod cluster {
     use super::*;
-    use bivalent::session::VisitedSet;
     use std::io::{BufRead, BufReader};
     use std::net::{TcpListener, TcpStream};
     use std::path::PathBuf;
@@ -233,19 +232,8 @@ mod cluster {
         let [(code, result), other] = [0, 1].map(|it| hosts.start(it, search)).map(finish);
         assert_eq!((code, other.0), (Some(0), Some(0)), "{result}");
 
-        let run = open("#v1/raft?n=3&at=0").expect("the link opens");
-        let faults = FaultBudget { timeouts: 2, ..FaultBudget::default() };
-        let mut workers =
-            [(); 2].map(|()| run.driver().start_distributed(faults).expect("it can be searched"));
-        let (mut visited, mut stack) = (VisitedSet::default(), vec![workers[0].initial_item()]);
-        while let Some(item) = stack.pop() {
-            if visited.insert(item.0) {
-                let worker = &mut workers[(item.0 >> 7) as usize % 2];
-                assert!(!worker.is_violation(&item));
-                worker.expand(&item, &mut |next| stack.push(next));
-            }
-        }
-        assert_eq!(result["distinct_states"], visited.len());
+        let (_, alone) = finish(start(search, &[]));
+        assert_eq!(result["distinct_states"], alone["distinct_states"]);
     }
 
     #[test]

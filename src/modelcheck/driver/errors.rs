@@ -27,8 +27,3 @@ pub(super) const TOO_MANY_NODES: Phrase = phrase!(
     "The search handles overlays of up to 16 nodes. Use fewer nodes, or inject faults by hand.",
     "搜索最多支持 16 个节点的覆盖网络。请减少节点数，或者手动注入故障。",
 );
-#[cfg(feature = "cluster")]
-pub(super) const NO_WORK_ITEMS: Phrase = phrase!(
-    "A search under these assumptions cannot be split into work items. Use `explore --workers N`.",
-    "这些假设下的搜索无法拆分成工作项。请使用 `explore --workers N`。",
-);

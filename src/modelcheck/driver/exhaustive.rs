@@ -427,23 +427,3 @@ fn proof(
     }
     Ok(search.with_memory_limit(driver.limits.bytes))
 }
-
-#[cfg(feature = "cluster")]
-impl Driver<'_> {
-    /// Creates one worker of an exhaustive search that the caller schedules.
-    ///
-    /// # Errors
-    /// Returns an error if no search can start from the current step, or if the system model has
-    /// global moves.
-    pub fn start_distributed(
-        &self,
-        faults: FaultBudget,
-    ) -> Result<Box<dyn crate::explore::DistributedSearch>, Phrase> {
-        let mut search = standalone(self, self.query(SearchTarget::Violation, faults), false)?;
-        if search.has_global_moves() {
-            return Err(super::errors::NO_WORK_ITEMS);
-        }
-        search.apply_reductions(Reductions::MERGING, MAX_REDUCTION_CALLS);
-        Ok(Box::new(search))
-    }
-}

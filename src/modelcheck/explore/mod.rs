@@ -29,15 +29,11 @@ mod shape;
 mod shrinking;
 
 pub use bivalent_statespace::{FaultCounts, SearchStatus, TraceStep};
-#[cfg(feature = "cluster")]
-pub use bivalent_statespace::{VisitedSet, WorkItem};
 pub use check::{Check, Limits, Obstacle};
 pub(crate) use counterexample::Replay;
 pub use episodes::{EpisodeConfig, Guidance};
 pub use models::global_moves::Deadlock;
 pub(crate) use models::global_moves::Waits;
-#[cfg(feature = "cluster")]
-pub use parallel::DistributedSearch;
 pub use rules::{checks_liveness, max_faults, system_model};
 pub use shrinking::{ShrinkableMove, shrink_list};
 
@@ -561,13 +557,7 @@ impl<P: Protocol> ModelChecker<P> {
             return self.declared_counterexample();
         }
         let steps = self.explorer.trace_to(&mut self.tables, to);
-        self.counterexample_from_steps(&steps)
-    }
-
-    /// Returns the counterexample for a trace of transitions. `None` if it does not replay in an
-    /// ordinary run.
-    fn counterexample_from_steps(&self, steps: &[TraceStep]) -> Option<CounterexampleTrace> {
-        self.shrink_and_replay(self.model.trace_to_moves(steps))
+        self.shrink_and_replay(self.model.trace_to_moves(&steps))
     }
 
     fn shrink_and_replay(&self, mut trace: Vec<Move<P::Process>>) -> Option<CounterexampleTrace> {

@@ -1,11 +1,7 @@
 //! The model checker's part in a search on several workers, within a memory limit.
 
-#[cfg(feature = "cluster")]
-use super::CounterexampleTrace;
 use super::{ModelChecker, Reductions};
 use bivalent_engine::run::Protocol;
-#[cfg(feature = "cluster")]
-use bivalent_statespace::WorkItem;
 use bivalent_statespace::{Cluster, Explorer};
 use std::sync::Arc;
 
@@ -49,39 +45,5 @@ impl<P: Protocol> ModelChecker<P> {
     /// [`Self::total_bytes`], it includes the transition cache.
     pub(crate) fn process_bytes(&self) -> u64 {
         self.total_bytes() + self.tables.memory_bytes() as u64
-    }
-}
-
-/// One worker of a search that the caller schedules. Any worker can expand any work item, which
-/// takes time in proportion to the item's depth.
-#[cfg(feature = "cluster")]
-pub trait DistributedSearch {
-    /// Returns the initial state.
-    fn initial_item(&self) -> WorkItem;
-    /// True if a property is violated in this state.
-    fn is_violation(&self, visit: &WorkItem) -> bool;
-    /// Passes every successor state to `emit`.
-    fn expand(&mut self, visit: &WorkItem, emit: &mut dyn FnMut(WorkItem));
-    /// Returns the counterexample that consists of these moves.
-    fn replay_counterexample(&mut self, moves: &[u32]) -> Option<CounterexampleTrace>;
-}
-
-#[cfg(feature = "cluster")]
-impl<P: Protocol> DistributedSearch for ModelChecker<P> {
-    fn initial_item(&self) -> WorkItem {
-        self.explorer.initial_item(&self.tables)
-    }
-
-    fn is_violation(&self, (_, _, violation): &WorkItem) -> bool {
-        !violation.is_empty()
-    }
-
-    fn expand(&mut self, visit: &WorkItem, emit: &mut dyn FnMut(WorkItem)) {
-        self.explorer.expand(&mut self.model, &mut self.tables, visit, emit);
-    }
-
-    fn replay_counterexample(&mut self, moves: &[u32]) -> Option<CounterexampleTrace> {
-        let (steps, _) = self.explorer.follow_path(&mut self.model, &mut self.tables, moves);
-        self.counterexample_from_steps(&steps)
     }
 }
