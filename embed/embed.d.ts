@@ -32,8 +32,8 @@ export interface VerdictChange {
   property: string;
   /** Its name in words. */
   title: string;
-  verdict: VerdictName;
-  was: VerdictName;
+  verdict: VerdictStatus;
+  was: VerdictStatus;
   /** The reason, in a sentence. */
   why: string;
 }
@@ -78,7 +78,7 @@ export interface Asked {
   /** Carries out a command. Rejects if that is not possible. */
   command(command: Command): Promise<Answer>;
   /** The run at its present step, as data. */
-  view(): Promise<View>;
+  view(): Promise<RunView>;
   /** The address of exactly this run at this step. */
   link(): Promise<string>;
 }
@@ -155,13 +155,6 @@ declare global {
   }
 }
 
-/** A short text summary of the protocol's progress across all processes. */
-export interface AccountView {
-  title: string;
-  /** The sections of the summary. */
-  parts: Array<ChapterView>;
-}
-
 /** A named action, which chooses its own target and moment. */
 export interface ActionButton {
   /** The name that the `perform` command takes. */
@@ -176,8 +169,6 @@ export interface ActionHints {
   request: string | null;
   /** The protocol's word for its leader, such as `primary`; null if it has none. */
   leader: string | null;
-  /** True if the protocol has bugs that can be injected. */
-  has_bugs: boolean;
   /** The Byzantine behaviours, the most instructive first: (identifier, explanation). */
   behaviours: Array<[string, string]>;
 }
@@ -194,56 +185,6 @@ export type ActionKind =
   | "request"
   | "lookup"
   | "setting";
-
-/** The result of a run after its last intervention. */
-export interface ActionOutcome {
-  kind: OutcomeKind;
-  /** The answer in a few words, with its final punctuation: `Blocked.` */
-  headline: string;
-  /** The reason in the protocol's terms: `p1 and p2 voted yes and cannot decide without p0.` */
-  reason: string;
-  /** The step at which the run shows the outcome. */
-  step: number;
-  /** The actions that were found to serve every waiting process, if applied at `step`. */
-  remedy: Proposal | null;
-  /** For an action that came too late: the same action at the step where it matters most. */
-  earlier: Proposal | null;
-  /**
-   * The requests that the sentence assumes and the run lacks, as in a link. `step` is then the
-   * last step before them.
-   */
-  assumed: string | null;
-  /** The link that shows the outcome, with those requests. */
-  link: string;
-  /** True if the outcome must not get a tick, because of a warning or an earlier violation. */
-  is_unproved: boolean;
-  /** The setting with which the same run neither stalls nor keeps losing its leader. */
-  setting: OfferedSetting | null;
-  /**
-   * True if the run has not come to the outcome. The text then says what would happen, and
-   * `link` shows it.
-   */
-  is_forecast: boolean;
-  /** The index in a replicated log of the first command that the text names. */
-  log_index: number | null;
-  /** The command that is overwritten between the action and the outcome. */
-  overwritten: OverwrittenEntry | null;
-  /** The result of the maintenance that the text tells of. */
-  repair: RepairResult | null;
-  /** The step of the event that the text tells of, after an edit of a drawing. */
-  edited_step: number | null;
-}
-
-/** A condition that holds in the open run and could be the goal of a task. */
-export interface Aim {
-  condition: string;
-  /** A description of the condition. */
-  title: string;
-  /** True if the condition already holds when the task begins. */
-  at_start: boolean;
-  /** True if the condition also becomes true without any user action. */
-  by_itself: boolean;
-}
 
 /** A what-if with its outcome. */
 export interface Alternative {
@@ -278,66 +219,43 @@ export interface Announcement {
 
 /** The answer to a command. */
 export type Answer =
-  | { view: View }
-  | { events: Events }
+  | { view: RunView }
+  | { events: EventBatch }
   | { gallery: Gallery }
   | {
       ran: {
         /** The run at the step where it stopped. */
-        view: View;
+        view: RunView;
         met: boolean;
       };
     }
   | { possible: Array<string | null> }
-  | { explored: Explored }
-  | { searched: Searched }
+  | { searched: RoundResult }
   | { planned: SearchPlan }
   | { refined: ShownFinding }
   | { graph: GraphView }
-  | { outlook: Outlook }
-  | { retried: { violated: number; runs: number } }
-  | { failures: FailureRow | null }
-  | { comparison: Comparison }
-  | { matrix: Matrix }
-  | { sideBySide: Array<Telling> }
+  | { matrix: MessageMatrix }
+  | { sideBySide: Array<SideBySideRun> }
   | { kept: string }
   | { drawing: string }
   | { link: string }
-  | { file: File }
+  | { file: ExportedFile }
   | { figure: FigureFiles }
-  | { slides: Array<File> }
-  | { judged: Array<Judgement> }
-  | { attempted: Attempt }
-  | { checklist: Checklist }
-  | { posed: Posed }
-  | { outcome: Outcome }
+  | { slides: Array<ExportedFile> }
+  | { judged: Array<ConditionResult> }
+  | { attempted: TaskAttempt }
+  | { checklist: TaskChecklist }
+  | { posed: TaskSuggestions }
+  | { outcome: RunOutcomeView }
   | { overlay: OverlayAnswer }
-  | { lab: LabView }
+  | { lab: HistoryView }
   | "nothing"
-  | { mistakes: Array<MistakeView> }
+  | { mistakes: Array<DiagnosticView> }
   | { alternatives: Alternatives }
   | { invitation: Invitation }
   | { whatIf: WhatIf }
   | { story: Story }
   | { checked: TextCheck };
-
-/**
- * A segment of One-Hop's identifier ring. The ring is divided into slices, and each slice into
- * such units.
- */
-export interface ArcView {
-  slice: number;
-  /** The unit's index within its slice. */
-  unit: number;
-  /** The first node of the unit. */
-  first: number;
-  /** The number of nodes in the unit, up or down. */
-  count: number;
-  /** The node that leads this unit of the ring, if any. */
-  leader: number | null;
-  /** The node that leads the slice containing this unit, if any. */
-  slice_leader: number | null;
-}
 
 export type ArrowHead = "filled" | "hollow" | "open" | "upperfilled" | "lowerfilled" | "upperopen" | "loweropen";
 
@@ -371,35 +289,6 @@ export interface ArrowStyle {
   /** The number that `autonumber` gives the arrow. */
   number: string | null;
 }
-
-/** Assumptions that restrict the runs of a search, besides its fault budget. */
-export interface Assumed {
-  /** True if FIFO network links lose no message, unless the run gives them a loss rate. */
-  lossless_fifo: boolean;
-  /** The index of the only property to check; null for all. */
-  property?: number | null;
-}
-
-/** The result of grading the open session against a task. */
-export interface Attempt {
-  /** True if the goal is reached and no restriction is violated. */
-  solved: boolean;
-  /** For a task whose goal is a count, such as `decided >= 3`: (current number, required number). */
-  progress: [number, number] | null;
-  /** A description of the violated restriction; null if there is none. */
-  refused: string | null;
-  /** The number of user actions since the task began. */
-  acts: number;
-  /** The user's actions since the task began, by kind: (display name, count). */
-  means: Array<[string, number]>;
-  /** For a program that solves its task: the bounds of the search that found no counterexample. */
-  bounds: Bounds | null;
-  /** For a program that is refused because of a run: that run. */
-  failure: ShownFinding | null;
-}
-
-/** The horizontal axis of a space-time diagram. */
-export type Axis = "order" | "lamport" | "time" | "causal" | "phase";
 
 /** The violation of a safety property, or the end of a run in which a liveness property is false. */
 export interface BandFailure {
@@ -436,29 +325,22 @@ export interface BandToken {
   is_secondary: boolean;
 }
 
+/** The bandwidth of a node of one role, in thousandths of a byte per second. */
+export interface BandwidthView {
+  /** The display name of the role. */
+  role: string;
+  measured: number;
+  /** The bandwidth that the paper predicts, in thousandths of a byte per second. */
+  formula: number;
+  /** The formula for the predicted bandwidth, as text. */
+  text: string;
+}
+
 /** The beginning or end of a bar on a process's line. A crash ends a bar too. */
 export type BarChange = { open: [BarTone, string] } | "close" | { return: string };
 
 /** The state that a bar stands for. */
 export type BarTone = "waiting" | "operation" | "holding" | "error" | "value";
-
-/** A run of the same scenario under another protocol. */
-export interface Beside {
-  /** The protocol's display name. */
-  protocol: string;
-  /** The run's display name. */
-  title: string;
-  /** The run's scenario URL. */
-  link: string;
-}
-
-/** The bounds of a search that found no counterexample. */
-export interface Bounds {
-  /** A description of the result and its bounds. */
-  told: string;
-  /** True if every run within the fault budget was visited; false if the search was cut off. */
-  is_complete: boolean;
-}
 
 /** A branch of the tree of runs. */
 export interface BranchView {
@@ -476,42 +358,31 @@ export interface BranchView {
   current: boolean;
 }
 
-/**
- * An injected bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
- * is not a flaw of the algorithm.
- */
-export interface BrokenRule {
-  /** A one-sentence description: `Injected bug: promises are not persisted`. */
-  title: string;
-  /** The parameter that enables the bug. */
-  parameter: string;
-  /** The value of that parameter that restores the correct algorithm. */
-  restored: string;
-}
-
-/** Counts of the messages of one kind from one process to another. */
-export interface Cell {
-  /** The sender. */
-  from: number;
-  /** The receiver. */
-  to: number;
-  /** The kind of message, as an index into the matrix's `kinds`. */
-  kind: number;
-  /** The number of messages sent, excluding duplicates made by the network. */
-  sent: number;
-  /** The number of messages delivered, including duplicates. */
-  delivered: number;
-  /** The number of messages lost, including duplicates. */
-  lost: number;
-  /** The total size of the sent messages' contents, in bytes. */
-  bytes: number;
-}
-
 /** The appearance of a cell. */
 export type CellForm = "plain" | "check" | "badge" | "ringed" | "tentative" | "final";
 
+/** The answer to whether a run meets a challenge. */
+export interface ChallengeVerdict {
+  /** The step at which the run shows the verdict. */
+  step: number;
+  is_solved: boolean;
+  /** True if the run replays a win with the challenge's repair, which defeats it. */
+  is_repaired: boolean;
+  /** What has happened in a win, or the reason for a miss. */
+  headline: string;
+  text: string;
+  /** True if the headline of a miss reports a property that has failed. */
+  is_failure: boolean;
+  /** The processes that the picture of a win marks. */
+  ring: Array<number>;
+  /** A few words beside the first of those processes, or nothing. */
+  callout: string;
+  /** The consistency model whose order or conflict the picture of a history shows. */
+  model: string;
+}
+
 /** The open challenge. */
-export interface Challenge {
+export interface ChallengeView {
   /** The position in the ladder, from 0. It is past the ladder's steps if only lessons show this one. */
   index: number;
   name: string;
@@ -550,29 +421,7 @@ export interface Challenge {
   /** The settings with which the command `switch`, or the move `setting`, starts that replay. */
   repair_settings: Array<[string, string]>;
   /** The clients' operations so far, if they are among the pictures of a run. */
-  history: LabView | null;
-}
-
-/** The answer to whether a run meets a challenge. */
-export interface ChallengeVerdict {
-  /** The step at which the run shows the verdict. */
-  step: number;
-  is_solved: boolean;
-  /** True if the run replays a win with the challenge's repair, which defeats it. */
-  is_repaired: boolean;
-  /** What has happened in a win, or the reason for a miss. */
-  headline: string;
-  text: string;
-  /** True if the headline of a miss reports a property that has failed. */
-  is_failure: boolean;
-  /** The processes that the picture of a win marks. */
-  ring: Array<number>;
-  /** A few words beside the first of those processes, or nothing. */
-  callout: string;
-  /** The consistency model whose order or conflict the picture of a history shows. */
-  model: string;
-  /** Always empty. Scripts may still read it. */
-  also_solved: [];
+  history: HistoryView | null;
 }
 
 /**
@@ -590,26 +439,6 @@ export interface Chapter {
   kinds: Array<string>;
   /** True if it follows the latest move. */
   is_latest: boolean;
-}
-
-/** A section of a progress summary. */
-export interface ChapterView {
-  title: string;
-  /** If the title is a question: its short answer, which the lines explain. */
-  answer: string | null;
-  lines: Array<LineView>;
-}
-
-/** One condition of a task. */
-export interface Check {
-  text: string;
-  /**
-   * The state of the condition: `holds` if it is met, `pending` if it is not met yet, `violated`
-   * for a violated restriction.
-   */
-  status: VerdictName;
-  /** The current value of the quantity that the condition constrains, if any. */
-  current: number | null;
 }
 
 export type CheckResult = "pending" | "error" | "counterexample" | "proved" | "notProved" | "noProperty" | "shown";
@@ -647,59 +476,28 @@ export interface CheckedTrack {
   /** The lines that depend on the fix. */
   marked: Array<number>;
   /** The still picture, as SVG. */
-  poster: File;
+  poster: ExportedFile;
 }
 
-/** The conditions that a task checks, each with its current state. */
-export interface Checklist {
-  /** The clauses of the task's condition. */
-  goals: Array<Check>;
-  /** The restrictions on how the goals are reached. */
-  rules: Array<Check>;
+/** One condition of a task. */
+export interface ChecklistItem {
+  text: string;
   /**
-   * True if the task is solved. Always false for a programming task, which only the model
-   * checker can grade.
+   * The state of the condition: `holds` if it is met, `pending` if it is not met yet, `violated`
+   * for a violated restriction.
    */
-  solved: boolean;
-  /**
-   * An explanation of the first violated restriction; null if there is none, and for a
-   * programming task.
-   */
-  refused: string | null;
+  status: VerdictStatus;
+  /** The current value of the quantity that the condition constrains, if any. */
+  current: number | null;
 }
 
-/**
- * The logical clocks whose timestamps are shown at the events of a run. Written in a scenario URL
- * as `lamport.vector.hidden`.
- */
-export interface Clocks {
-  lamport?: boolean;
-  vector?: boolean;
-  hybrid?: boolean;
-  /** True if the timestamps are hidden, so that the reader can work them out first. */
-  hidden?: boolean;
-}
+/** The colour theme of a drawing. */
+export type ColourTheme = "light" | "dark";
 
 /** A column heading. */
 export interface ColumnView {
   /** The text of the column heading: a word or a digit. */
   title: string;
-}
-
-/** A preview of the next step. */
-export interface Coming {
-  /** The virtual time of the next step, in microseconds. */
-  time: number;
-  /** The message that will be delivered, or lost at its receiver. */
-  message: string | null;
-  /** The timer that will fire. */
-  timer: string | null;
-  /** The process at which the next step will happen. */
-  process: number | null;
-  /** False if the next step changes nothing, like the delivery of a message that is ignored. */
-  matters: boolean;
-  /** True if the next step violates a property that holds so far. */
-  violates: boolean;
 }
 
 /**
@@ -729,7 +527,7 @@ export type Command =
   | {
       until: {
         /** The condition to stop at. */
-        until: Until;
+        until: StopCondition;
         /**
          * The maximum number of steps. Callers split a longer run into several commands, so that
          * they can show progress and cancel.
@@ -737,38 +535,15 @@ export type Command =
         steps: number;
       };
     }
-  | {
-      explore: {
-        sought?: Sought;
-        /** The fault budget. */
-        faults: Faults;
-        /** The number of further global states to visit before answering. */
-        more: number;
-      };
-    }
-  | { search: { sought?: Sought; round: Round } }
-  | { assume: { assumed: Assumed } }
+  | { search: { sought?: SearchTarget; round: SearchRound } }
+  | { assume: { assumed: SearchAssumptions } }
   | "planSearch"
-  | { refine: { finding: Finding } }
+  | { refine: { finding: Counterexample } }
   | { fork: { link: string } }
-  | { fail: { row: number } }
   | {
       graph: {
         /** The approximate number of further states to visit. */
         more: number;
-      };
-    }
-  | {
-      foresee: {
-        /** True to also look for a next step that keeps the run undecided. */
-        advise: boolean;
-      };
-    }
-  | {
-      retry: {
-        /** The property's identifier, such as `agreement`. */
-        property: string;
-        step: number;
       };
     }
   | {
@@ -825,14 +600,6 @@ export type Command =
         until: number | null;
       };
     }
-  | {
-      compare: {
-        /** The number of the first branch. */
-        left: number;
-        /** The number of the second branch. */
-        right: number;
-      };
-    }
   | "matrix"
   | "sideBySide"
   | "keep"
@@ -866,7 +633,7 @@ export type Command =
         /** The last step to draw, if `link` is given; null for the step that the URL names. */
         step: number | null;
         /** The drawing options. */
-        figure: Figure;
+        figure: FigureOptions;
       };
     }
   | {
@@ -881,22 +648,22 @@ export type Command =
   | {
       export: {
         /** The format of the file. */
-        format: Format;
+        format: ExportFormat;
         /** The drawing options, if the file contains a diagram. */
-        figure: Figure;
+        figure: FigureOptions;
       };
     }
   | {
       figure: {
         /** The colours of the still picture. */
-        shade: Shade;
+        shade: ColourTheme;
         /** The language of the files. */
         language: Language;
         /** The step to preview; null for the step of the still picture. */
         step: number | null;
       };
     }
-  | { slides: { figure: Figure } }
+  | { slides: { figure: FigureOptions } }
   | { import: { text: string } }
   | "list"
   | "look"
@@ -950,381 +717,32 @@ export type Command =
 export interface ComparedEnding {
   text: string;
   /** The verdict on the compared property, and the property's title. */
-  verdict: [VerdictName, string] | null;
+  verdict: [VerdictStatus, string] | null;
 }
 
-/** Statistics of one overlay network in a comparison. */
-export interface ComparedView {
-  /** The overlay network's identifier in URLs, such as `chord`. */
-  name: string;
-  /** The display name. */
-  title: string;
-  /** A histogram: the number of lookups that took 0, 1, 2, ... hops. */
-  hops: Array<number>;
-  /** The number of lookups that have ended. */
-  lookups: number;
-  /** The mean number of hops, in thousandths. */
-  mean: number;
-  /** The distance travelled relative to the direct one, in thousandths. */
-  stretch: number;
-  /** The mean number of entries in a node's tables, in thousandths. */
-  state: number;
-  /** The mean number of messages per lookup, in thousandths. */
-  messages: number;
-  /** The number of lookups that tried to contact a failed node. */
-  delayed: number;
-  /** Lookups that did not find the live owner of the key. */
-  failed: number;
-  /** Maintenance traffic under churn, in thousandths of a byte per node and second. */
-  upkeep: number;
-  /** Lookup traffic, in thousandths of a byte per node and second. */
-  looking: number;
-  /** The simulator's memory for the tables without churn, in bytes. */
-  bytes: number;
-  /** The nodes that a lookup for the user's last key visits in this network. */
-  path: Array<number>;
+/** The result of evaluating a condition. */
+export interface ConditionResult {
+  /** True if the condition holds. */
+  met: boolean;
+  /** For a condition on a count, such as `decided >= 3`: (current number, required number). */
+  progress: [number, number] | null;
 }
 
-/** Two branches compared after the same number of steps. The shorter one is extended to be compared. */
-export interface Comparison {
-  /** The last step that the two branches have in common; null if they begin differently. */
-  same_until: number | null;
-  /** The first branch. */
-  left: Side;
-  /** The second branch. */
-  right: Side;
-}
-
-/** The share of the runs within its bounds that a search has visited. */
-export type Coverage = "exhaustive" | "partial" | "random";
-
-/**
- * A quantity plotted over virtual time, with the bound that the protocol guarantees for it. All
- * numbers are in microseconds.
- */
-export interface CurveView {
-  /** The display name of the quantity. */
-  title: string;
-  /** (virtual time, value) pairs in order. Each value is the maximum since the previous point. */
-  points: Array<[number, number]>;
-  bound: number;
-  /** The virtual time from which the bound is guaranteed. */
-  since: number;
-  /** An explanation of the bound. */
-  promised: string;
-  /** The measurements of the processes, whose greatest difference is the quantity. */
-  series: Array<Series>;
-}
-
-/** The values that violate a property of a program, and the lines that they passed through. */
-export interface DataFlow {
-  /** The key lines, in the order in which they ran. */
-  lines: Array<KeyLine>;
-  /** The line at which the property failed, if the program defines the property. */
-  check: KeyLine | null;
-  /** The variables on which the property's result depends. */
-  variables: Array<ReadVariable>;
-}
-
-/** The kind of an operation. */
-export type Deed =
-  | "read"
-  | "write"
-  | "append"
-  | "add"
-  | "swap"
-  | "miss"
-  | "enqueue"
-  | "dequeue"
-  | "acquire"
-  | "release";
-
-/** The outcome of a run or history. */
-export interface Ending {
-  /** What the run has achieved, or why it is blocked. */
-  summary: string | null;
-  /** The title of the last caption of an unchanged built-in scenario, which replaces the summary. */
-  headline: string | null;
-  /** The guarantees to compare, the most important first. */
-  properties: Array<Lane>;
-  /** The name of the property that a run reports, if any has failed. */
-  failed_property: string | null;
-}
-
-/** An entry of a node's routing table. */
-export interface EntryView {
-  /** The node that the entry points to; null if the entry is empty. */
-  node: number | null;
-  /** The prefix that the entry's identifier shares with that of the table's owner. */
-  shared: string;
-  /** The first digit of the entry's identifier that differs from that of the table's owner. */
-  digit: string;
-  /** The next few digits of the entry's identifier, after `digit`. */
-  rest: string;
-  /** True if the node that the entry points to is up. */
-  up: boolean;
-  /** True if this cell is in the column of the table owner's own digit, and so needs no entry. */
-  own: boolean;
-}
-
-/** The kind of a step. */
-export type EventKind = "start" | "deliver" | "lost" | "timer" | "choose" | "act" | "refused" | "idle";
-
-/** The label of an event that matters. Events without one are drawn only if they lead to one. */
-export interface EventLabel {
-  /** The process on whose line the label lies. */
-  process: number;
-  /** A word or two, such as `votes X`. If it is empty, the event is drawn as a dot. */
-  text: string;
-  /** The value that determines the label's colour. */
-  mark: number | null;
-  tone: LabelTone;
-  /** A remark beside the label, which is drawn where it fits. */
-  note: string | null;
-  /** An explanation of the text, for the diagram's key: `promises ballot 5`. */
-  meaning: string | null;
-  /** An identifier for labels that share one entry of the key although their meanings differ. */
-  kind: string | null;
-  /** The bar that begins or ends at this event. */
-  bar: BarChange | null;
-  /** True if the label is dropped when the process has had the same one, as in a retransmission. */
-  repeats: boolean;
-  /** True if the event is left out when space is short, unless a verdict cites it. */
-  is_minor: boolean;
-  /**
-   * A title, if the event is a milestone: `p2 becomes leader`. A block's caption can name its step
-   * by it, and a protocol without moments takes its chapters from these.
-   */
-  milestone: string | null;
-  /**
-   * The label's place in a phase figure: (instance, kind of message that it follows). The kind
-   * is empty for the first column.
-   */
-  phase: [string, string] | null;
-}
-
-/** The event of one step. */
-export interface EventView {
-  /** The number of the step in which the event happened. */
-  step: number;
-  /** Virtual time, in microseconds. */
-  time: number;
-  kind: EventKind;
-  /** The process at which the event happened. */
-  process: number | null;
-  /** A one-sentence description. */
-  text: string;
-  /** The message that arrived or was lost. */
-  received: Passage | null;
-  /** The messages that were sent. */
-  sends: Array<Passage>;
-  /** The value that the process decided. */
-  decided: number | null;
-  /** The value that the process proposed. */
-  proposed: number | null;
-  /** The reason why the process ignored the event, if it did. */
-  ignored: string | null;
-  /**
-   * The steps that directly precede the event in the happened-before order: the last step of the
-   * same process, and the one that sent the message.
-   */
-  causes: Array<number>;
-  /** The event's Lamport timestamp. */
-  lamport: number;
-  /** The event's timestamp, if the protocol has its own logical clocks. */
-  clock: number | null;
-  /**
-   * The reading of the process's local clock at the event, in microseconds, if it differs from
-   * virtual time.
-   */
-  reading: number | null;
-  /** The change of the process's status, if there was one. */
-  turn: Turn | null;
-  /**
-   * The processes that this event partitioned from all others; empty if it healed all network
-   * links.
-   */
-  cut_off: Array<number> | null;
-  /** The processes that became Byzantine. */
-  turned: Array<number>;
-  /** The event's labels in the diagram; empty if it does not matter by itself. */
-  labels: Array<EventLabel>;
-}
-
-/** Consecutive events of one branch. */
-export interface Events {
-  /** The number of the branch. */
-  branch: number;
-  /** The step of the first event in the list. */
-  from: number;
-  /** The events, one per step. */
-  events: Array<EventView>;
-}
-
-/** The expected verdict on a property. */
-export interface Expectation {
-  /** The property's name in scripts. */
-  lane: string;
-  /** The property's display name. */
-  title: string;
-  verdict: VerdictName;
-}
-
-/** The progress of a search, or its result. */
-export interface Explored {
-  /** The number of global states visited. */
-  configurations: number;
-  /** The depth that was reached, in steps. */
-  steps: number;
-  /** A description of the result; null while the search is running. */
-  told: string | null;
-  /** The trace that was found, as user actions in the syntax of the `act` command. */
-  way: string | null;
-  /** True if the trace violates no property but ends in a state that cannot make progress. */
-  is_stuck: boolean;
-  /** True if the search can continue, to look for a shorter trace. */
-  goes_on: boolean;
-  /** The result of a search for a violation, once it has one. */
-  table: ResultTable | null;
-  /** The explanation of `way`, if there is one. */
-  finding: Finding | null;
-  /** The runs that were simulated after the search, to check termination. */
-  simulated: SimulatedRuns | null;
-  /** The explanation of `way`, if that is a stuck run of a program and no counterexample. */
-  stuck_cause: StuckCause | null;
-}
-
-/** The result for one protocol under one failure model. */
-export interface FailureCell {
-  /** The protocol's display name. */
-  protocol: string;
-  /**
-   * `holds` if the other processes finish, `pending` if they block, `violated` if a property is
-   * violated. Null if no process of the protocol fails this way.
-   */
-  fate: VerdictName | null;
-  /** A description of the experiment and its result. */
-  told: string;
-  /** The scenario URL of a run that shows the result. */
-  link: string;
-}
-
-/**
- * The ways in which a process may fail, from the weakest assumption to the strongest. Each model
- * includes those below it.
- */
-export type FailureModel = "any" | "amnesia" | "recovery" | "omission" | "stop" | "correct";
-
-/** A failure model, and the result for each protocol when one process fails that way. */
-export interface FailureRow {
-  title: string;
-  about: string;
-  /** The number of processes needed in theory to tolerate one such failure. */
-  needed: string;
-  cells: Array<FailureCell>;
-}
-
-/** The kind of a [`ScriptedFault`]. */
-export type FaultKind = "crash" | "repair" | "network" | "byzantine";
-
-/** The bounds on one kind of fault. */
-export interface FaultRow {
-  /** `losses`, or the name of a field of the fault budget. */
+/** A verdict on a history under one consistency model. */
+export interface ConsistencyVerdictView {
+  /** The identifier of the consistency model, as used in task conditions. */
   name: string;
   title: string;
-  /** The maximum number in a run, for each search of the table; null for any number. */
-  bounds: Array<number | null>;
-  /** True if the fault cannot occur. Displays omit such a row. */
-  is_impossible: boolean;
+  status: VerdictStatus;
+  why: string;
+  /** A legal order of the operations, as indexes of the history; empty if there is none. */
+  order: Array<number>;
+  /** Operations that no legal order explains. */
+  conflict: Array<number>;
 }
-
-/** The fault budget of a search. Messages may always be late or lost. */
-export interface Faults {
-  /** The maximum number of crashes with recovery. */
-  crashes: number;
-  /** The maximum number of timers that fire. */
-  timeouts: number;
-  /** The maximum number of duplicated messages. */
-  duplicates: number;
-  /** The maximum number of Byzantine actions by one process. */
-  lies?: number;
-}
-
-/** A labelled value of a process's state. */
-export interface Field {
-  /**
-   * The name by which scripts find the field. It depends on the language, but not on the
-   * version.
-   */
-  name: string;
-  /** The label to display. */
-  title: string;
-  /** The current value. */
-  value: string;
-  /** The proposed value that the field holds, if any, which determines its colour and shape. */
-  mark: number | null;
-  /** True if the current step changed the value. */
-  changed: boolean;
-  /** The value before the current step, if that step changed it. */
-  was: string | null;
-}
-
-/** Options for drawing a space-time diagram. */
-export interface Figure {
-  /** The horizontal axis. */
-  axis?: Axis;
-  /** Light or dark colours. */
-  shade?: Shade;
-  /** True for a thumbnail, or for an animation in the layout for phones. */
-  small?: boolean;
-  /** The clocks whose timestamps are shown at events. */
-  clocks?: Clocks;
-}
-
-/** The files that an author publishes for a figure. */
-export interface FigureFiles {
-  /** The still picture, as SVG. */
-  poster: File;
-  /** The web page that plays the figure without the engine. */
-  player: File;
-  /** The alternative text of the picture. */
-  description: string;
-  /** The width and height of the picture, in pixels. */
-  size: [number, number];
-  /** The frame at the requested step, as SVG. */
-  preview: string;
-  /** The same frame without its title, caption and verdicts, as SVG. */
-  thumbnail: string;
-  /** The first step, the step of the picture, and the last step. */
-  steps: [number, number, number];
-  /** The still picture for phones. */
-  narrow_poster: File;
-  /** The height that the player needs in an article and on a phone, in pixels. */
-  heights: [number, number];
-  /** The captions to list in print, one per line. */
-  captions: string;
-  /** The what-ifs that the player offers. */
-  what_ifs: Array<Alternative>;
-  /** The warnings of the run and of its what-ifs. */
-  warnings: Array<string>;
-}
-
-/** An exported file. */
-export interface File {
-  /** A suitable file name. */
-  name: string;
-  /** The media type. */
-  media: string;
-  content: FileContent;
-  /** A remark to show to the user. */
-  remark: string | null;
-}
-
-/** The content of a file. */
-export type FileContent = { text: string } | { bytes: Array<number> };
 
 /** A counterexample that a search found. */
-export interface Finding {
+export interface Counterexample {
   /** What happens, in one short sentence: `Counterexample: two values are chosen.` */
   headline: string;
   /** Why it happens, in one or two sentences. */
@@ -1372,6 +790,286 @@ export interface Finding {
   forces_timer: boolean;
 }
 
+/** A run of the same scenario under another protocol. */
+export interface CounterpartRun {
+  /** The protocol's display name. */
+  protocol: string;
+  /** The run's display name. */
+  title: string;
+  /** The run's scenario URL. */
+  link: string;
+}
+
+/** The values that violate a property of a program, and the lines that they passed through. */
+export interface DataFlow {
+  /** The key lines, in the order in which they ran. */
+  lines: Array<KeyLine>;
+  /** The line at which the property failed, if the program defines the property. */
+  check: KeyLine | null;
+  /** The variables on which the property's result depends. */
+  variables: Array<ReadVariable>;
+}
+
+/** An error or warning in a user-written program. */
+export interface DiagnosticView {
+  /** The line, counted from 1. */
+  line: number;
+  /** The column in characters, counted from 1. */
+  column: number;
+  /** The message, with a suggested fix. */
+  text: string;
+}
+
+/** The horizontal axis of a space-time diagram. */
+export type DiagramAxis = "order" | "lamport" | "time" | "causal" | "phase";
+
+/** A message that announced a node's join or departure. */
+export interface DisseminationView {
+  from: number;
+  to: number;
+  /** The send time, in microseconds. */
+  sent: number;
+  /** The arrival time, in microseconds. */
+  arrived: number;
+  /** The identifier of the message's purpose: `report`, `across`, `to unit`, `keep-alive`. */
+  kind: string;
+}
+
+/** The outcome of a run or history. */
+export interface Ending {
+  /** What the run has achieved, or why it is blocked. */
+  summary: string | null;
+  /** The title of the last caption of an unchanged built-in scenario, which replaces the summary. */
+  headline: string | null;
+  /** The guarantees to compare, the most important first. */
+  properties: Array<PropertyStatus>;
+  /** The name of the property that a run reports, if any has failed. */
+  failed_property: string | null;
+}
+
+/** An entry of a node's routing table. */
+export interface EntryView {
+  /** The node that the entry points to; null if the entry is empty. */
+  node: number | null;
+  /** The prefix that the entry's identifier shares with that of the table's owner. */
+  shared: string;
+  /** The first digit of the entry's identifier that differs from that of the table's owner. */
+  digit: string;
+  /** The next few digits of the entry's identifier, after `digit`. */
+  rest: string;
+  /** True if the node that the entry points to is up. */
+  up: boolean;
+  /** True if this cell is in the column of the table owner's own digit, and so needs no entry. */
+  own: boolean;
+}
+
+/** Consecutive events of one branch. */
+export interface EventBatch {
+  /** The number of the branch. */
+  branch: number;
+  /** The step of the first event in the list. */
+  from: number;
+  /** The events, one per step. */
+  events: Array<EventView>;
+}
+
+/** The kind of a step. */
+export type EventKind = "start" | "deliver" | "lost" | "timer" | "choose" | "act" | "refused" | "idle";
+
+/** The label of an event that matters. Events without one are drawn only if they lead to one. */
+export interface EventLabel {
+  /** The process on whose line the label lies. */
+  process: number;
+  /** A word or two, such as `votes X`. If it is empty, the event is drawn as a dot. */
+  text: string;
+  /** The value that determines the label's colour. */
+  mark: number | null;
+  tone: LabelTone;
+  /** A remark beside the label, which is drawn where it fits. */
+  note: string | null;
+  /** An explanation of the text, for the diagram's key: `promises ballot 5`. */
+  meaning: string | null;
+  /** An identifier for labels that share one entry of the key although their meanings differ. */
+  kind: string | null;
+  /** The bar that begins or ends at this event. */
+  bar: BarChange | null;
+  /** True if the label is dropped when the process has had the same one, as in a retransmission. */
+  repeats: boolean;
+  /** True if the event is left out when space is short, unless a verdict cites it. */
+  is_minor: boolean;
+  /**
+   * A title, if the event is a milestone: `p2 becomes leader`. A block's caption can name its step
+   * by it, and a protocol without moments takes its chapters from these.
+   */
+  milestone: string | null;
+  /**
+   * The label's place in a phase figure: (instance, kind of message that it follows). The kind
+   * is empty for the first column.
+   */
+  phase: [string, string] | null;
+}
+
+/** A message as part of a send or receive event. */
+export interface EventMessage {
+  /** The message ID: `2-4`. */
+  id: string;
+  /** The sender. */
+  from: number;
+  /** The receiver. */
+  to: number;
+  /** The identifier of the message's kind: `prepare`. */
+  kind: string;
+  /** A description of the message's content. */
+  text: string;
+  /** The proposed value that the message carries, if any. */
+  mark: number | null;
+  /** The step that sent the message. */
+  sent_step: number;
+  /** The reason why the message was lost in this event, if it was. */
+  lost: string | null;
+  /** True if the message was lost because its receiver had crashed. */
+  is_receiver_down: boolean;
+  /** True if a Byzantine process forged the message or sent it outside the protocol. */
+  forged: boolean;
+  /** The way in which the diagram treats the message. */
+  label: ArrowLabel;
+}
+
+/** The event of one step. */
+export interface EventView {
+  /** The number of the step in which the event happened. */
+  step: number;
+  /** Virtual time, in microseconds. */
+  time: number;
+  kind: EventKind;
+  /** The process at which the event happened. */
+  process: number | null;
+  /** A one-sentence description. */
+  text: string;
+  /** The message that arrived or was lost. */
+  received: EventMessage | null;
+  /** The messages that were sent. */
+  sends: Array<EventMessage>;
+  /** The value that the process decided. */
+  decided: number | null;
+  /** The value that the process proposed. */
+  proposed: number | null;
+  /** The reason why the process ignored the event, if it did. */
+  ignored: string | null;
+  /**
+   * The steps that directly precede the event in the happened-before order: the last step of the
+   * same process, and the one that sent the message.
+   */
+  causes: Array<number>;
+  /** The event's Lamport timestamp. */
+  lamport: number;
+  /** The event's timestamp, if the protocol has its own logical clocks. */
+  clock: number | null;
+  /**
+   * The reading of the process's local clock at the event, in microseconds, if it differs from
+   * virtual time.
+   */
+  reading: number | null;
+  /** The change of the process's status, if there was one. */
+  turn: StatusChange | null;
+  /**
+   * The processes that this event partitioned from all others; empty if it healed all network
+   * links.
+   */
+  cut_off: Array<number> | null;
+  /** The processes that became Byzantine. */
+  turned: Array<number>;
+  /** The event's labels in the diagram; empty if it does not matter by itself. */
+  labels: Array<EventLabel>;
+}
+
+/** The expected verdict on a property. */
+export interface ExpectedVerdict {
+  /** The property's name in scripts. */
+  lane: string;
+  /** The property's display name. */
+  title: string;
+  verdict: VerdictStatus;
+}
+
+/** The format of an exported file. */
+export type ExportFormat = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn" | "animatedSvg" | "panels";
+
+/** An exported file. */
+export interface ExportedFile {
+  /** A suitable file name. */
+  name: string;
+  /** The media type. */
+  media: string;
+  content: FileContent;
+  /** A remark to show to the user. */
+  remark: string | null;
+}
+
+/**
+ * The ways in which a process may fail, from the weakest assumption to the strongest. Each model
+ * includes those below it.
+ */
+export type FailureModel = "any" | "amnesia" | "recovery" | "omission" | "stop" | "correct";
+
+/** The fault budget of a search. Messages may always be late or lost. */
+export interface FaultBudget {
+  /** The maximum number of crashes with recovery. */
+  crashes: number;
+  /** The maximum number of timers that fire. */
+  timeouts: number;
+  /** The maximum number of duplicated messages. */
+  duplicates: number;
+  /** The maximum number of Byzantine actions by one process. */
+  lies?: number;
+}
+
+/** The kind of a [`ScriptedFault`]. */
+export type FaultKind = "crash" | "repair" | "network" | "byzantine";
+
+/** The files that an author publishes for a figure. */
+export interface FigureFiles {
+  /** The still picture, as SVG. */
+  poster: ExportedFile;
+  /** The web page that plays the figure without the engine. */
+  player: ExportedFile;
+  /** The alternative text of the picture. */
+  description: string;
+  /** The width and height of the picture, in pixels. */
+  size: [number, number];
+  /** The frame at the requested step, as SVG. */
+  preview: string;
+  /** The same frame without its title, caption and verdicts, as SVG. */
+  thumbnail: string;
+  /** The first step, the step of the picture, and the last step. */
+  steps: [number, number, number];
+  /** The still picture for phones. */
+  narrow_poster: ExportedFile;
+  /** The height that the player needs in an article and on a phone, in pixels. */
+  heights: [number, number];
+  /** The captions to list in print, one per line. */
+  captions: string;
+  /** The what-ifs that the player offers. */
+  what_ifs: Array<Alternative>;
+  /** The warnings of the run and of its what-ifs. */
+  warnings: Array<string>;
+}
+
+/** Options for drawing a space-time diagram. */
+export interface FigureOptions {
+  /** The horizontal axis. */
+  axis?: DiagramAxis;
+  /** Light or dark colours. */
+  shade?: ColourTheme;
+  /** True for a thumbnail, or for an animation in the layout for phones. */
+  small?: boolean;
+  /** The clocks whose timestamps are shown at events. */
+  clocks?: ShownClocks;
+}
+
+/** The content of a file. */
+export type FileContent = { text: string } | { bytes: Array<number> };
+
 /** The evidence that a counterexample gives. */
 export type FindingKind = "violation" | "impossible" | "stuck" | "loop" | "stall" | "replayed_loop";
 
@@ -1383,20 +1081,26 @@ export interface Focus {
   steps: Array<number>;
 }
 
-/** The format of an exported file. */
-export type Format = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn" | "animatedSvg" | "panels";
-
-/** The decision that a run reaches if one process stays silent and the user does nothing further. */
-export interface Future {
-  /** The silent process; null if there is none. */
-  silent: number | null;
-  /** The first value decided; null if there is no decision within the look-ahead. */
+/** A field of a message that a Byzantine sender can forge. */
+export interface ForgeableField {
+  /** The field's identifier in URLs. */
+  name: string;
+  /** The display name. */
+  title: string;
+  /** The field's current value, if that is a number. */
   value: number | null;
+  /** Another value that the sender can give the field now, if one is known. */
+  proposed: number | null;
   /**
-   * The user actions that lead to this decision, in the syntax of the `act` command; null if
-   * none are needed.
+   * The display names of the values that the field can take, by number; empty if it takes any
+   * number.
    */
-  act: string | null;
+  options: Array<string>;
+  /**
+   * The process that signed the field, if that is not the sender. The field then cannot be
+   * forged.
+   */
+  sealed: number | null;
 }
 
 /** All protocols and their scenarios. */
@@ -1410,19 +1114,7 @@ export interface Gallery {
   /** The built-in histories of operations, listed like the scenarios of a protocol. */
   histories: ProtocolView;
   /** The topics by which the gallery can be searched. */
-  subjects: Array<Subject>;
-}
-
-/** The progress of a process towards a quorum. */
-export interface Gathering {
-  /** The display name of the kind of reply. */
-  title: string;
-  /** The processes that have replied. */
-  have: Array<number>;
-  /** The size of the quorum. */
-  need: number;
-  /** The proposed value that the replies support. */
-  mark: number | null;
+  subjects: Array<SearchTopic>;
 }
 
 /** A kind of move on the picture. */
@@ -1438,6 +1130,17 @@ export type Gesture =
   | "flip"
   | "click"
   | "bit";
+
+/** A condition that holds in the open run and could be the goal of a task. */
+export interface GoalCandidate {
+  condition: string;
+  /** A description of the condition. */
+  title: string;
+  /** True if the condition already holds when the task begins. */
+  at_start: boolean;
+  /** True if the condition also becomes true without any user action. */
+  by_itself: boolean;
+}
 
 /** A move that is possible now. */
 export interface GraphMove {
@@ -1626,62 +1329,58 @@ export interface GridView {
   pinned: number | null;
 }
 
-/** A lookup that the user forwards hop by hop. */
-export interface HandView {
-  /** The node that currently holds the lookup. */
-  at: number;
-  /** The length of the prefix that this node shares with the key, in digits. */
-  shared: number;
-  /** The next digit of the key. */
-  next: string;
-  /** True if the lookup has ended. */
-  over: boolean;
-  /** The number of hops that automatic routing takes from the same start node. */
-  usual: number;
-}
+/** A value in a history. */
+export type HistoryValue = "nothing" | { number: number } | { text: string };
 
-/** The data type of the shared objects in a history. */
-export type HistoryObject = "register" | "queue" | "lock";
-
-/** A replica of the log. */
-export interface HolderView {
-  /** The id of the replica's process. */
-  process: number;
-  /** The display name of the replica's role, such as leader. */
-  part: string;
-  /** True for the leader. */
-  leads: boolean;
+/** The open history of operations, with its verdicts. */
+export interface HistoryView {
+  title: string;
+  about: string;
+  /** The name of the built-in history, until it is edited. */
+  scenario: string | null;
+  /** The URL fragment, including `#`, that reopens exactly this history. */
+  link: string;
+  object: ObjectType;
+  /** The initial value of each register. */
+  initial: HistoryValue;
+  operations: Array<OperationView>;
+  /** The names of the clients, for those that are named. */
+  clients: Array<string>;
   /**
-   * The replica's low and high water marks: it accepts log indexes above the first and up to the
-   * second.
+   * True if the history is drawn as a timeline. False for imported files that are too large or
+   * use other data types; only their verdicts are shown.
    */
-  room: [number, number];
-  /** The display name of the replica's process. */
-  name: string;
-  role: RoleView | null;
-  status: ProcessStatus;
-  /** True if the replica is or was Byzantine. */
-  byzantine: boolean;
-  /** The index up to which the replica knows that all entries have passed the last phase. */
-  commit_index: number;
-  /** The leader's (nextIndex, matchIndex) for this replica, if it tracks them. */
-  progress: [number, number] | null;
-}
-
-/** One replica's entry at one log index. */
-export interface HoldingView {
-  /** A description of the entry; null if the replica has none. */
-  what: string | null;
-  /** The proposed value in the entry, which determines its colour and shape. */
-  mark: number | null;
-  /** The term of the entry, if logs can diverge. */
-  term: number | null;
-  /** The number of phases, such as stored and committed, that the entry has passed. */
-  stage: number;
-  /** The quorums being gathered for the entry: (index of the phase, votes so far). */
-  votes: Array<[number, Gathering]>;
-  /** An optional remark for display. */
-  note: string | null;
+  is_drawn: boolean;
+  /** True if `operations` are only a part of an imported file. `about` then gives both counts. */
+  is_excerpt: boolean;
+  /** The conflicting operations or a valid order, as text, if `is_drawn` is false. */
+  listed: Array<string>;
+  /**
+   * The interval in which each value had to be current, if there is one register and all values
+   * are distinct.
+   */
+  zones: Array<ZoneView>;
+  /** A prefix of the linearization that the user proposes, as indexes into `operations`. */
+  proposed: Array<number>;
+  /**
+   * The consistency verdicts on the history. The last one judges the order that the user
+   * proposes.
+   */
+  lanes: Array<ConsistencyVerdictView>;
+  /** Verdicts on weaker consistency models, for registers. */
+  weaker: Array<ConsistencyVerdictView>;
+  can_undo: boolean;
+  can_redo: boolean;
+  /** The what-ifs of the built-in history, unless it was changed. */
+  what_ifs: Array<WhatIf>;
+  /** The names of the objects, for those that have another than their letter. */
+  objects: Array<string>;
+  /** True if times only order the operations of each client, so that linearizability is undefined. */
+  is_untimed: boolean;
+  /** The challenges about histories. Only the worker supplies them. */
+  ladder: Ladder | null;
+  /** The open challenge, while the history is an attempt at it. */
+  challenge: ChallengeView | null;
 }
 
 /** A hop of a lookup. */
@@ -1771,6 +1470,19 @@ export interface InformedNode {
   time: number | null;
 }
 
+/**
+ * An injected bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
+ * is not a flaw of the algorithm.
+ */
+export interface InjectedBug {
+  /** A one-sentence description: `Injected bug: promises are not persisted`. */
+  title: string;
+  /** The parameter that enables the bug. */
+  parameter: string;
+  /** The value of that parameter that restores the correct algorithm. */
+  restored: string;
+}
+
 /** A kind of client request that a process accepts. */
 export interface InputView {
   /** The request's identifier in scenario URLs: `propose`. */
@@ -1791,6 +1503,24 @@ export interface InputView {
   choices: Array<[number, string]>;
 }
 
+/** Statistics of an interval of virtual time. */
+export interface IntervalStatsView {
+  /** The end of the interval, in microseconds. */
+  until: number;
+  lookups: number;
+  /**
+   * The number of lookups that failed or reached the wrong node. In One-Hop, those whose first
+   * attempt failed.
+   */
+  failed: number;
+  /** The mean number of hops, in thousandths. */
+  hops: number;
+  /** Bytes sent by all nodes. */
+  bytes: number;
+  /** The number of nodes up at the end of the interval. */
+  live: number;
+}
+
 /** The point at which a reader takes over a run. */
 export interface Invitation {
   step: number;
@@ -1800,8 +1530,17 @@ export interface Invitation {
   original: Ending;
 }
 
-/** A value in a history. */
-export type Item = "nothing" | { number: number } | { text: string };
+/** The progress of a long-running job, such as building a network or running many lookups. */
+export interface JobProgressView {
+  /** A description of the job. */
+  what: string;
+  /** The steps done. */
+  done: number;
+  /** The total number of steps, estimated if it is not known. */
+  total: number;
+  /** True if cancelling keeps what was done. */
+  can_cancel: boolean;
+}
 
 /** A node from which a new node has copied a part of its tables. */
 export interface JoinSupplier {
@@ -1825,7 +1564,7 @@ export interface JoinView {
 /** The result for a fix, in one language. */
 export interface JudgedFix {
   /** `holds` only after an exhaustive search. */
-  status: VerdictName;
+  status: VerdictStatus;
   /** The answer: `It still fails.` */
   headline: string;
   /** The evidence, in one sentence. May be empty. */
@@ -1846,14 +1585,6 @@ export interface JudgedFix {
   start: string;
 }
 
-/** The result of evaluating a condition. */
-export interface Judgement {
-  /** True if the condition holds. */
-  met: boolean;
-  /** For a condition on a count, such as `decided >= 3`: (current number, required number). */
-  progress: [number, number] | null;
-}
-
 /** One execution of a source line. */
 export interface KeyLine {
   step: number;
@@ -1863,57 +1594,6 @@ export interface KeyLine {
   code: string;
   /** The line's effect in a few words: `p0 creates (3, 1)`. */
   text: string;
-}
-
-/** The open history of operations, with its verdicts. */
-export interface LabView {
-  title: string;
-  about: string;
-  /** The name of the built-in history, until it is edited. */
-  scenario: string | null;
-  /** The URL fragment, including `#`, that reopens exactly this history. */
-  link: string;
-  object: HistoryObject;
-  /** The initial value of each register. */
-  initial: Item;
-  operations: Array<OperationView>;
-  /** The names of the clients, for those that are named. */
-  clients: Array<string>;
-  /**
-   * True if the history is drawn as a timeline. False for imported files that are too large or
-   * use other data types; only their verdicts are shown.
-   */
-  is_drawn: boolean;
-  /** True if `operations` are only a part of an imported file. `about` then gives both counts. */
-  is_excerpt: boolean;
-  /** The conflicting operations or a valid order, as text, if `is_drawn` is false. */
-  listed: Array<string>;
-  /**
-   * The interval in which each value had to be current, if there is one register and all values
-   * are distinct.
-   */
-  zones: Array<ZoneView>;
-  /** A prefix of the linearization that the user proposes, as indexes into `operations`. */
-  proposed: Array<number>;
-  /**
-   * The consistency verdicts on the history. The last one judges the order that the user
-   * proposes.
-   */
-  lanes: Array<OrderView>;
-  /** Verdicts on weaker consistency models, for registers. */
-  weaker: Array<OrderView>;
-  can_undo: boolean;
-  can_redo: boolean;
-  /** The what-ifs of the built-in history, unless it was changed. */
-  what_ifs: Array<WhatIf>;
-  /** The names of the objects, for those that have another than their letter. */
-  objects: Array<string>;
-  /** True if times only order the operations of each client, so that linearizability is undefined. */
-  is_untimed: boolean;
-  /** The challenges about histories. Only the worker supplies them. */
-  ladder: Ladder | null;
-  /** The open challenge, while the history is an attempt at it. */
-  challenge: Challenge | null;
 }
 
 /** The emphasis of a label. */
@@ -1944,83 +1624,8 @@ export interface LadderStep {
   former_names: Array<string>;
 }
 
-/** A property with its verdict. */
-export interface Lane {
-  /** The property's name in scripts: `agreement`. */
-  name: string;
-  /** The property's display name. */
-  title: string;
-  verdict: VerdictName;
-  /** The verdict's display name. */
-  verdict_title: string;
-  /** The reason for the verdict, in one sentence. */
-  why: string;
-  /** The numbers of the steps that are evidence for the verdict. */
-  witness: Array<number>;
-  /** The processes that contradict each other in a violation, if the property names them. */
-  conflicting: Array<number> | null;
-  /** The verdict's history in the run: (step at which it changed, new verdict). */
-  strip: Array<[number, VerdictName]>;
-  /** A URL that opens the checked history of operations in the history editor. */
-  history: string | null;
-  /** The progress of a pending liveness property: `3 of 5 decided`, or `stuck`. */
-  progress: string | null;
-  /** True if the property cannot come to hold without a repair. */
-  is_stuck: boolean;
-  /** True if it is stuck only for processes that are cut off from a quorum, which goes on. */
-  awaits_minority: boolean;
-  /** True if the running processes are done, and the verdict is pending only for crashed ones. */
-  awaits_only_crashed: boolean;
-  /** True if the verdict `holds` must not get a tick, because of a warning about the program. */
-  is_unproved: boolean;
-}
-
-/** A correctness property of an overlay network, with its verdict. */
-export interface LaneView {
-  /** The property's name in code. */
-  name: string;
-  /** The property's display name. */
-  title: string;
-  status: VerdictName;
-  /** The reason for the verdict, in one sentence. */
-  why: string;
-  /** A user action that demonstrates the verdict, such as the lookup `route.3.9f2c...`. */
-  witness: string | null;
-}
-
 /** A language of the user interface. */
 export type Language = "en" | "zh-Hans";
-
-/**
- * A replicated log as each replica holds it. Every entry advances through the same phases, such as
- * stored and committed.
- */
-export interface LedgerView {
-  /** The display name of the log. */
-  title: string;
-  /** The display names of the phases that a log entry goes through, in order. */
-  stages: Array<string>;
-  /** The replicas. */
-  holders: Array<HolderView>;
-  /** The entries in order. */
-  rows: Array<RowView>;
-  /** The log index that the outcome names, or else the one that the replicas are working on. */
-  focus: number | null;
-  /** True if the logs can diverge. They are compared by the terms of their entries. */
-  parts: boolean;
-  /** The protocol's word for a term; empty if logs cannot diverge. */
-  number: string;
-  /** The protocol's word for a log index. */
-  index_title: string;
-  /** The protocol's name for the replicas' `commit_index`. */
-  commit_title: string;
-  /** True for a list in a program. Its indices are shown from 0, and its entries without terms. */
-  is_list: boolean;
-  /** The lost command that the outcome or a chapter tells of. */
-  overwritten: OverwrittenEntry | null;
-  /** The line with which a figure explains the commands' names, if the app has chosen them. */
-  legend: string | null;
-}
 
 /** The other version of a Byzantine process's message. */
 export interface Lie {
@@ -2034,22 +1639,70 @@ export interface Lie {
   label: MessageLabel;
 }
 
-/** A line of a progress summary. */
-export interface LineView {
-  /** The process that the line is about. */
-  who: number | null;
-  text: string;
-  /** The proposed value in the line, which determines its colour and shape. */
-  mark: number | null;
+/** The fault rates and extra delay of a network link. Probabilities are in thousandths. */
+export interface LinkQualityView {
+  /** The probability that a message is lost. */
+  loss: number;
+  /** The probability that a message arrives twice. */
+  duplicate: number;
+  /** The probability that a message is delayed so that later ones overtake it. */
+  reorder: number;
+  /** The latency added on top of the distance-based latency, in milliseconds. */
+  slow: number;
 }
 
-/** One direction of a network link. */
-export interface LinkView {
-  /** The sender. */
-  from: number;
-  /** The receiver. */
-  to: number;
-  quality: QualityView;
+/** One replica's entry at one log index. */
+export interface LogEntryView {
+  /** A description of the entry; null if the replica has none. */
+  what: string | null;
+  /** The proposed value in the entry, which determines its colour and shape. */
+  mark: number | null;
+  /** The term of the entry, if logs can diverge. */
+  term: number | null;
+  /** The number of phases, such as stored and committed, that the entry has passed. */
+  stage: number;
+  /** The quorums being gathered for the entry: (index of the phase, votes so far). */
+  votes: Array<[number, QuorumProgress]>;
+  /** An optional remark for display. */
+  note: string | null;
+}
+
+/** One log index, across all replicas. */
+export interface LogRowView {
+  /** The log index. */
+  place: number;
+  /** Each replica's entry at this index, in the order of `holders`. */
+  cells: Array<LogEntryView>;
+}
+
+/** Statistics of lookups. */
+export interface LookupStatsView {
+  /** The number of lookups. */
+  lookups: number;
+  /** The number of lookups delivered to the node responsible for the key. */
+  right: number;
+  /** The number of lookups delivered to a node that is not responsible for the key. */
+  wrong: number;
+  /** The number of lookups that were dropped, lost or given up. */
+  failed: number;
+  /** A histogram: the number of lookups that took 0, 1, 2, ... hops. */
+  hops: Array<number>;
+  /** The distribution of hops that a paper gives for this setting. */
+  published: PaperFigureView | null;
+  /** The mean number of hops, in thousandths. */
+  mean: number;
+  /** The distance travelled relative to the direct one, in thousandths. */
+  stretch: number;
+  /** The number of timeouts. */
+  timeouts: number;
+  /** The mean number of entries in a node's tables, in thousandths, from a sample. */
+  state: number;
+  /** The number and size of the messages sent, by kind. */
+  traffic: Array<TrafficView>;
+  /** Bandwidth of a node, by role. */
+  rates: Array<BandwidthView>;
+  /** In One-Hop, the joins and departures per second, in thousandths. */
+  event_rate: number | null;
 }
 
 /** The verdict on a lookup. */
@@ -2093,46 +1746,18 @@ export interface LossView {
   mark: number | null;
 }
 
-/** Message counts by sender, receiver and kind, up to one step. */
-export interface Matrix {
-  /** The last step whose messages are counted. */
-  step: number;
-  /** The kinds of message: (name in code, display name). */
-  kinds: Array<[string, string]>;
-  /** The cells that are not empty. */
-  cells: Array<Cell>;
-  /** The message complexity, if the protocol's paper gives it. */
-  tariff: TariffView | null;
-}
-
-/** Statistics of lookups. */
-export interface MeasureView {
-  /** The number of lookups. */
-  lookups: number;
-  /** The number of lookups delivered to the node responsible for the key. */
-  right: number;
-  /** The number of lookups delivered to a node that is not responsible for the key. */
-  wrong: number;
-  /** The number of lookups that were dropped, lost or given up. */
-  failed: number;
-  /** A histogram: the number of lookups that took 0, 1, 2, ... hops. */
-  hops: Array<number>;
-  /** The distribution of hops that a paper gives for this setting. */
-  published: PublishedView | null;
-  /** The mean number of hops, in thousandths. */
-  mean: number;
-  /** The distance travelled relative to the direct one, in thousandths. */
-  stretch: number;
-  /** The number of timeouts. */
-  timeouts: number;
-  /** The mean number of entries in a node's tables, in thousandths, from a sample. */
-  state: number;
-  /** The number and size of the messages sent, by kind. */
-  traffic: Array<TrafficView>;
-  /** Bandwidth of a node, by role. */
-  rates: Array<RateView>;
-  /** In One-Hop, the joins and departures per second, in thousandths. */
-  event_rate: number | null;
+/** A lookup that the user forwards hop by hop. */
+export interface ManualLookupView {
+  /** The node that currently holds the lookup. */
+  at: number;
+  /** The length of the prefix that this node shares with the key, in digits. */
+  shared: number;
+  /** The next digit of the key. */
+  next: string;
+  /** True if the lookup has ended. */
+  over: boolean;
+  /** The number of hops that automatic routing takes from the same start node. */
+  usual: number;
 }
 
 /** A join or departure that every node must learn of. */
@@ -2150,18 +1775,14 @@ export interface MembershipEventView {
   delays: Array<number>;
 }
 
-/** A message that a Byzantine process can replay. */
-export interface Memento {
-  /** The message ID: `2-4`. */
-  id: string;
-  /** The sender. */
-  from: number;
-  /** The receiver. */
-  to: number;
-  /** The display name of the message's kind. */
-  title: string;
-  /** A description of the message's content. */
-  text: string;
+/** Message complexity: the number of messages per request in a run without faults. */
+export interface MessageComplexityView {
+  /** For each kind of message: (index in `kinds`, formula, value of the formula in this run). */
+  prices: Array<[number, string, number]>;
+  /** The formula for the total number of messages per request. */
+  formula: string;
+  /** The number of requests up to this step. */
+  requests: number;
 }
 
 /** The parts of a message's label besides the name of its kind. */
@@ -2181,6 +1802,36 @@ export interface MessageLabel {
    * token.
    */
   is_routine: boolean;
+}
+
+/** Message counts by sender, receiver and kind, up to one step. */
+export interface MessageMatrix {
+  /** The last step whose messages are counted. */
+  step: number;
+  /** The kinds of message: (name in code, display name). */
+  kinds: Array<[string, string]>;
+  /** The cells that are not empty. */
+  cells: Array<MessageMatrixCell>;
+  /** The message complexity, if the protocol's paper gives it. */
+  tariff: MessageComplexityView | null;
+}
+
+/** Counts of the messages of one kind from one process to another. */
+export interface MessageMatrixCell {
+  /** The sender. */
+  from: number;
+  /** The receiver. */
+  to: number;
+  /** The kind of message, as an index into the matrix's `kinds`. */
+  kind: number;
+  /** The number of messages sent, excluding duplicates made by the network. */
+  sent: number;
+  /** The number of messages delivered, including duplicates. */
+  delivered: number;
+  /** The number of messages lost, including duplicates. */
+  lost: number;
+  /** The total size of the sent messages' contents, in bytes. */
+  bytes: number;
 }
 
 /** The label of a message's arrow: its kind, up to two arguments, and its duration if it is slow. */
@@ -2227,13 +1878,13 @@ export interface MessageView {
   /** True if a Byzantine process forged the message or sent it outside the protocol. */
   forged: boolean;
   /** The message's fields that can be forged, if its sender is Byzantine. */
-  parts: Array<Part>;
+  parts: Array<ForgeableField>;
   /** The other version of the message, if its sender is Byzantine and has one to tell. */
   lie: Lie | null;
 }
 
-/** A strategy of randomized search. */
-export type Method = "beam" | "walks" | "episodes";
+/** The lesson or scenario that illustrates a paper in the timeline. */
+export type MilestoneTarget = { lesson: string } | { link: string };
 
 /** A paper in the timeline of distributed computing. */
 export interface MilestoneView {
@@ -2243,21 +1894,48 @@ export interface MilestoneView {
   /** The paper's authors and title. */
   paper: string;
   /** The lesson or run that illustrates the paper. */
-  play: Play;
-}
-
-/** An error or warning in a user-written program. */
-export interface MistakeView {
-  /** The line, counted from 1. */
-  line: number;
-  /** The column in characters, counted from 1. */
-  column: number;
-  /** The message, with a suggested fix. */
-  text: string;
+  play: MilestoneTarget;
 }
 
 /** The argument of the `perform` command. */
 export type Move = { gesture: string } | { button: string } | "remedy" | "earlier" | "setting";
+
+/** One direction of a network link. */
+export interface NetworkLinkView {
+  /** The sender. */
+  from: number;
+  /** The receiver. */
+  to: number;
+  quality: LinkQualityView;
+}
+
+/** A preview of the next step. */
+export interface NextStep {
+  /** The virtual time of the next step, in microseconds. */
+  time: number;
+  /** The message that will be delivered, or lost at its receiver. */
+  message: string | null;
+  /** The timer that will fire. */
+  timer: string | null;
+  /** The process at which the next step will happen. */
+  process: number | null;
+  /** False if the next step changes nothing, like the delivery of a message that is ignored. */
+  matters: boolean;
+  /** True if the next step violates a property that holds so far. */
+  violates: boolean;
+}
+
+/** The identifiers and positions of all nodes. Index `i` of each list is node `i`, in ring order. */
+export interface NodePositionsView {
+  /** The 32 highest bits of the identifiers. */
+  ids: Array<number>;
+  /** The nodes' horizontal positions, in thousandths of a distance unit. */
+  xs: Array<number>;
+  /** The nodes' vertical positions, in thousandths of a distance unit. */
+  ys: Array<number>;
+  /** The bits per digit in the names of nodes and keys. */
+  bits: number;
+}
 
 /** The state of a node. */
 export interface NodeView {
@@ -2275,16 +1953,11 @@ export interface NodeView {
   tables: Array<TableView>;
 }
 
-/** A user's note attached to a step. */
-export interface Note {
-  /** The step that the note is attached to. */
-  step: number;
-  /** The text as its author typed it, never markup. */
-  text: string;
-}
-
 /** The way in which an internal event is drawn. */
 export type NoteForm = "left" | "over" | "right" | { arrow: ArrowStyle };
+
+/** The data type of the shared objects in a history. */
+export type ObjectType = "register" | "queue" | "lock";
 
 /** The observations from a search's runs. A built-in protocol has none. */
 export interface Observations {
@@ -2340,6 +2013,19 @@ export interface OfferedSetting {
   parameter: string;
 }
 
+/** The kind of an operation. */
+export type OperationKind =
+  | "read"
+  | "write"
+  | "append"
+  | "add"
+  | "swap"
+  | "miss"
+  | "enqueue"
+  | "dequeue"
+  | "acquire"
+  | "release";
+
 /**
  * An operation of a client. In text form, `1.w5.10-25` means that client 1 wrote 5 between times
  * 10 and 25.
@@ -2351,101 +2037,74 @@ export interface OperationView {
   end: number | null;
   /** The index of the object that the operation acts on. */
   of: number;
-  deed: Deed;
+  deed: OperationKind;
   /** The value that the operation wrote or returned. */
-  value: Item;
+  value: HistoryValue;
   /** The expected value of a compare-and-set. */
-  expected: Item;
+  expected: HistoryValue;
   /** A description of the operation. */
   told: string;
   /**
    * The values that the operation could return with the history staying linearizable, in
    * increasing order.
    */
-  may_return: Array<Item>;
+  may_return: Array<HistoryValue>;
 }
 
-/** A verdict on a history under one consistency model. */
-export interface OrderView {
-  /** The identifier of the consistency model, as used in task conditions. */
-  name: string;
-  title: string;
-  status: VerdictName;
-  why: string;
-  /** A legal order of the operations, as indexes of the history; empty if there is none. */
-  order: Array<number>;
-  /** Operations that no legal order explains. */
-  conflict: Array<number>;
-}
-
-/** The decisions and verdicts that a run reaches if it continues without further user actions. */
+/** The result of a run after its last intervention. */
 export interface Outcome {
-  /** The step that was reached. */
+  kind: OutcomeKind;
+  /** The answer in a few words, with its final punctuation: `Blocked.` */
+  headline: string;
+  /** The reason in the protocol's terms: `p1 and p2 voted yes and cannot decide without p0.` */
+  reason: string;
+  /** The step at which the run shows the outcome. */
   step: number;
-  /** A description of the decisions and verdicts. */
-  told: string;
-  /** The decided value, if there is exactly one. */
-  decided: string | null;
-  /** The process that decided first. */
-  first: string | null;
+  /** The actions that were found to serve every waiting process, if applied at `step`. */
+  remedy: Proposal | null;
+  /** For an action that came too late: the same action at the step where it matters most. */
+  earlier: Proposal | null;
+  /**
+   * The requests that the sentence assumes and the run lacks, as in a link. `step` is then the
+   * last step before them.
+   */
+  assumed: string | null;
+  /** The link that shows the outcome, with those requests. */
+  link: string;
+  /** True if the outcome must not get a tick, because of a warning or an earlier violation. */
+  is_unproved: boolean;
+  /** The setting with which the same run neither stalls nor keeps losing its leader. */
+  setting: OfferedSetting | null;
+  /**
+   * True if the run has not come to the outcome. The text then says what would happen, and
+   * `link` shows it.
+   */
+  is_forecast: boolean;
+  /** The index in a replicated log of the first command that the text names. */
+  log_index: number | null;
+  /** The command that is overwritten between the action and the outcome. */
+  overwritten: OverwrittenEntry | null;
+  /** The result of the maintenance that the text tells of. */
+  repair: RepairResult | null;
+  /** The step of the event that the text tells of, after an edit of a drawing. */
+  edited_step: number | null;
 }
 
 /** The kind of an [`Outcome`]. The first that applies wins. */
 export type OutcomeKind = "violated" | "safe" | "stalled" | "partial" | "blocked" | "too-late" | "unchanged" | "survived";
 
-/** The identifiers and positions of all nodes. Index `i` of each list is node `i`, in ring order. */
-export interface OutlineView {
-  /** The 32 highest bits of the identifiers. */
-  ids: Array<number>;
-  /** The nodes' horizontal positions, in thousandths of a distance unit. */
-  xs: Array<number>;
-  /** The nodes' vertical positions, in thousandths of a distance unit. */
-  ys: Array<number>;
-  /** The bits per digit in the names of nodes and keys. */
-  bits: number;
-}
-
-/**
- * For each process, the value decided if it is silent from now on. Each prediction comes from one
- * run, so it rules no value out.
- */
-export interface Outlook {
-  /**
-   * The decision reached for each choice of silent process. Empty once a process has decided, or
-   * if none ever will.
-   */
-  futures: Array<Future>;
-  /**
-   * The number of fair rounds without a decision. In a fair round, every message that was in
-   * transit at its start arrives and every process takes a step.
-   */
-  rounds: number;
-  /** The step at which the silent process must next be chosen, or a process decides. */
-  until: number;
-  /**
-   * True if the predicted values are a storage protocol's next response instead of a consensus
-   * decision.
-   */
-  is_answer: boolean;
-  /**
-   * The index in `futures` of the choice that keeps both decisions reachable, if it was
-   * requested and exists.
-   */
-  advice: number | null;
-}
-
 /** The answer to a command for an overlay network. */
 export type OverlayAnswer =
   | { view: OverlayView }
-  | { outline: OutlineView }
+  | { outline: NodePositionsView }
   | { node: NodeView }
   | {
       compared: {
-        work: WorkView | null;
+        work: JobProgressView | null;
         /** The number of nodes in each compared network. */
         nodes: number;
         /** The measurements so far, one entry per compared network. */
-        overlays: Array<ComparedView>;
+        overlays: Array<OverlayStatsView>;
       };
     };
 
@@ -2470,6 +2129,51 @@ export type OverlayCommand =
       };
     };
 
+/** A correctness property of an overlay network, with its verdict. */
+export interface OverlayPropertyStatus {
+  /** The property's name in code. */
+  name: string;
+  /** The property's display name. */
+  title: string;
+  status: VerdictStatus;
+  /** The reason for the verdict, in one sentence. */
+  why: string;
+  /** A user action that demonstrates the verdict, such as the lookup `route.3.9f2c...`. */
+  witness: string | null;
+}
+
+/** Statistics of one overlay network in a comparison. */
+export interface OverlayStatsView {
+  /** The overlay network's identifier in URLs, such as `chord`. */
+  name: string;
+  /** The display name. */
+  title: string;
+  /** A histogram: the number of lookups that took 0, 1, 2, ... hops. */
+  hops: Array<number>;
+  /** The number of lookups that have ended. */
+  lookups: number;
+  /** The mean number of hops, in thousandths. */
+  mean: number;
+  /** The distance travelled relative to the direct one, in thousandths. */
+  stretch: number;
+  /** The mean number of entries in a node's tables, in thousandths. */
+  state: number;
+  /** The mean number of messages per lookup, in thousandths. */
+  messages: number;
+  /** The number of lookups that tried to contact a failed node. */
+  delayed: number;
+  /** Lookups that did not find the live owner of the key. */
+  failed: number;
+  /** Maintenance traffic under churn, in thousandths of a byte per node and second. */
+  upkeep: number;
+  /** Lookup traffic, in thousandths of a byte per node and second. */
+  looking: number;
+  /** The simulator's memory for the tables without churn, in bytes. */
+  bytes: number;
+  /** The nodes that a lookup for the user's last key visits in this network. */
+  path: Array<number>;
+}
+
 /** The current state of a peer-to-peer overlay network. */
 export interface OverlayView {
   /** The overlay network's identifier in URLs: `pastry`, `one-hop`, `chord`, `kademlia`. */
@@ -2479,7 +2183,7 @@ export interface OverlayView {
   /** A description of the scenario. */
   about: string;
   /** The injected bugs that are enabled. */
-  broken_rules: Array<BrokenRule>;
+  broken_rules: Array<InjectedBug>;
   /** The paper that describes the overlay network. */
   paper: string;
   /** The URL fragment, including `#`, that reopens exactly this state. */
@@ -2496,7 +2200,7 @@ export interface OverlayView {
   /** The nodes that drop messages instead of forwarding them. */
   droppers: Array<number>;
   /** The progress of the current long-running job, such as building the network, if there is one. */
-  work: WorkView | null;
+  work: JobProgressView | null;
   /**
    * True if a comparison of overlay networks is running. `advance` continues it along with the
    * current job.
@@ -2515,25 +2219,25 @@ export interface OverlayView {
   /** The kinds of user action that this overlay network supports: `kill`, `move`, ... */
   verbs: Array<string>;
   /** The properties with their verdicts. */
-  lanes: Array<LaneView>;
+  lanes: Array<OverlayPropertyStatus>;
   /** The last lookup that the user started. */
   route: RouteView | null;
   /** The state of the user's last lookup, if the user forwards it hop by hop. */
-  hand: HandView | null;
+  hand: ManualLookupView | null;
   /** Statistics of all lookups since the network last changed. */
-  measured: MeasureView;
+  measured: LookupStatsView;
   /** Lookup statistics for successive intervals of virtual time, oldest first. */
-  samples: Array<SampleView>;
+  samples: Array<IntervalStatsView>;
   /**
    * In One-Hop, the parts into which the identifier ring is divided: slices, and units within
    * them.
    */
-  arcs: Array<ArcView>;
+  arcs: Array<RingUnitView>;
   /**
    * The messages that announced the last join or departure, in networks that notify all nodes.
    * Of more than 4,000, it has those between slice leaders and those in the event's own slice.
    */
-  wave: Array<WaveView>;
+  wave: Array<DisseminationView>;
   /** That join or departure, with the time at which each node learned of it. */
   event: MembershipEventView | null;
   /**
@@ -2551,6 +2255,14 @@ export interface OverwrittenEntry {
   index: number;
   /** The name of the command, such as `command 7`. */
   command: string;
+}
+
+/** Values from a figure of a paper. */
+export interface PaperFigureView {
+  /** A reference to the figure. */
+  source: string;
+  /** The values, in ten thousandths. */
+  values: Array<number>;
 }
 
 /** The group under which a parameter is listed. */
@@ -2583,56 +2295,8 @@ export interface ParameterView {
   text: boolean;
 }
 
-/** A field of a message that a Byzantine sender can forge. */
-export interface Part {
-  /** The field's identifier in URLs. */
-  name: string;
-  /** The display name. */
-  title: string;
-  /** The field's current value, if that is a number. */
-  value: number | null;
-  /** Another value that the sender can give the field now, if one is known. */
-  proposed: number | null;
-  /**
-   * The display names of the values that the field can take, by number; empty if it takes any
-   * number.
-   */
-  options: Array<string>;
-  /**
-   * The process that signed the field, if that is not the sender. The field then cannot be
-   * forged.
-   */
-  sealed: number | null;
-}
-
 /** A `box` around the participants from `first` to `last`. */
 export interface ParticipantGroup { title: string; tint: Tint | null; first: number; last: number }
-
-/** A message as part of a send or receive event. */
-export interface Passage {
-  /** The message ID: `2-4`. */
-  id: string;
-  /** The sender. */
-  from: number;
-  /** The receiver. */
-  to: number;
-  /** The identifier of the message's kind: `prepare`. */
-  kind: string;
-  /** A description of the message's content. */
-  text: string;
-  /** The proposed value that the message carries, if any. */
-  mark: number | null;
-  /** The step that sent the message. */
-  sent_step: number;
-  /** The reason why the message was lost in this event, if it was. */
-  lost: string | null;
-  /** True if the message was lost because its receiver had crashed. */
-  is_receiver_down: boolean;
-  /** True if a Byzantine process forged the message or sent it outside the protocol. */
-  forged: boolean;
-  /** The way in which the diagram treats the message. */
-  label: ArrowLabel;
-}
 
 /** A cell of a node's table. */
 export interface PeerCell {
@@ -2694,32 +2358,8 @@ export interface PhaseView {
   about: string;
 }
 
-/** The lesson or scenario that illustrates a paper in the timeline. */
-export type Play = { lesson: string } | { link: string };
-
 /** The table that a pointer comes from. */
 export type PointerKind = "successor" | "leaf" | "finger" | "row" | "contact" | "evicted";
-
-/** A draft of a task that the open run solves, offered to its author. */
-export interface Posed {
-  /** The scenario URL at which the task begins. */
-  start: string;
-  /**
-   * The number of steps before the task begins; for an overlay network, the number of user
-   * actions.
-   */
-  from: number;
-  /** The possible starting points: (value of `from`, description). */
-  begins: Array<[number, string]>;
-  /** The number of user actions in the author's solution. */
-  acts: number;
-  /** The number of crashes in the author's solution. */
-  crashes: number;
-  /** True if the author's solution changes only the timing of events. */
-  only_timing: boolean;
-  /** The conditions that hold now and could serve as goals. */
-  aims: Array<Aim>;
-}
 
 /** The effect of a click on a process, in place of a crash. */
 export interface ProcessClick {
@@ -2759,19 +2399,19 @@ export interface ProcessView {
   /** The drift of the process's clock, in parts per million. */
   clock_drift: number;
   /** The most important values of the process's state. */
-  glance: Array<Field>;
+  glance: Array<StateField>;
   /** A few words that the network drawing shows in place of the state: `wants X`. */
   caption: string | null;
   /** The process's volatile state, which a crash erases. */
-  state: Array<Field>;
+  state: Array<StateField>;
   /** The process's state in stable storage. */
-  stable: Array<Field>;
+  stable: Array<StateField>;
   /** The timers that the process has set and that have not fired yet. */
   timers: Array<TimerView>;
   /** Descriptions of the options of the process's next random choice; empty if it makes none. */
   choices: Array<string>;
   /** The process's progress towards the quorum that it is waiting for, if any. */
-  gathering: Gathering | null;
+  gathering: QuorumProgress | null;
   /** The value that the process decided, if any. */
   decided: number | null;
   /**
@@ -2789,16 +2429,16 @@ export interface ProcessView {
   /** The process's current Byzantine behaviour: (identifier, display name). */
   conduct: [string, string] | null;
   /** The messages that the process can replay if it is Byzantine, oldest first. */
-  seen: Array<Memento>;
+  seen: Array<ReplayableMessage>;
 }
 
 /** The editable program that the processes run. */
 export interface ProgramView {
   source: string;
   /** The errors that prevent the program from running. */
-  mistakes: Array<MistakeView>;
+  mistakes: Array<DiagnosticView>;
   /** Probable errors that do not prevent the program from running. */
-  warnings: Array<MistakeView>;
+  warnings: Array<DiagnosticView>;
   /** The line of a warning that withholds the tick, such as a difference from Python. */
   difference_line: number | null;
   /** The first and last line (from 1) that the last step executed. */
@@ -2817,6 +2457,37 @@ export interface PropertyRow {
   result: PropertyResult;
   /** The reason or the condition of the result, as sentences. May be empty. */
   note: string;
+}
+
+/** A property with its verdict. */
+export interface PropertyStatus {
+  /** The property's name in scripts: `agreement`. */
+  name: string;
+  /** The property's display name. */
+  title: string;
+  verdict: VerdictStatus;
+  /** The verdict's display name. */
+  verdict_title: string;
+  /** The reason for the verdict, in one sentence. */
+  why: string;
+  /** The numbers of the steps that are evidence for the verdict. */
+  witness: Array<number>;
+  /** The processes that contradict each other in a violation, if the property names them. */
+  conflicting: Array<number> | null;
+  /** The verdict's history in the run: (step at which it changed, new verdict). */
+  strip: Array<[number, VerdictStatus]>;
+  /** A URL that opens the checked history of operations in the history editor. */
+  history: string | null;
+  /** The progress of a pending liveness property: `3 of 5 decided`, or `stuck`. */
+  progress: string | null;
+  /** True if the property cannot come to hold without a repair. */
+  is_stuck: boolean;
+  /** True if it is stuck only for processes that are cut off from a quorum, which goes on. */
+  awaits_minority: boolean;
+  /** True if the running processes are done, and the verdict is pending only for crashed ones. */
+  awaits_only_crashed: boolean;
+  /** True if the verdict `holds` must not get a tick, because of a warning about the program. */
+  is_unproved: boolean;
 }
 
 /** Actions that an [`Outcome`] offers as a button. */
@@ -2847,35 +2518,16 @@ export interface ProtocolView {
   exercise: string | null;
 }
 
-/** Values from a figure of a paper. */
-export interface PublishedView {
-  /** A reference to the figure. */
-  source: string;
-  /** The values, in ten thousandths. */
-  values: Array<number>;
-}
-
-/** The fault rates and extra delay of a network link. Probabilities are in thousandths. */
-export interface QualityView {
-  /** The probability that a message is lost. */
-  loss: number;
-  /** The probability that a message arrives twice. */
-  duplicate: number;
-  /** The probability that a message is delayed so that later ones overtake it. */
-  reorder: number;
-  /** The latency added on top of the distance-based latency, in milliseconds. */
-  slow: number;
-}
-
-/** The bandwidth of a node of one role, in thousandths of a byte per second. */
-export interface RateView {
-  /** The display name of the role. */
-  role: string;
-  measured: number;
-  /** The bandwidth that the paper predicts, in thousandths of a byte per second. */
-  formula: number;
-  /** The formula for the predicted bandwidth, as text. */
-  text: string;
+/** The progress of a process towards a quorum. */
+export interface QuorumProgress {
+  /** The display name of the kind of reply. */
+  title: string;
+  /** The processes that have replied. */
+  have: Array<number>;
+  /** The size of the quorum. */
+  need: number;
+  /** The proposed value that the replies support. */
+  mark: number | null;
 }
 
 /** A variable of one process at a violation. */
@@ -2905,20 +2557,92 @@ export interface RepairView {
   hides_lookup: boolean;
 }
 
-/** The result of a search. */
-export interface ResultTable {
-  properties: Array<PropertyRow>;
-  /** The searches whose bounds `faults` lists. */
-  searches: Array<Coverage>;
-  /** The fault budget of each of those searches. 255 marks a fault that has no effect. */
-  budgets: Array<Faults>;
-  faults: Array<FaultRow>;
-  /** What the simulator can do and these searches leave out, as noun phrases. */
-  omissions: Array<string>;
-  /** The handlers of a user's program that no search has run. */
-  unreached: Array<string>;
-  /** The observations of a user's program. `properties` already accounts for them. */
-  observed: Observations;
+/** A message that a Byzantine process can replay. */
+export interface ReplayableMessage {
+  /** The message ID: `2-4`. */
+  id: string;
+  /** The sender. */
+  from: number;
+  /** The receiver. */
+  to: number;
+  /** The display name of the message's kind. */
+  title: string;
+  /** A description of the message's content. */
+  text: string;
+}
+
+/** A replica of the log. */
+export interface ReplicaView {
+  /** The id of the replica's process. */
+  process: number;
+  /** The display name of the replica's role, such as leader. */
+  part: string;
+  /** True for the leader. */
+  leads: boolean;
+  /**
+   * The replica's low and high water marks: it accepts log indexes above the first and up to the
+   * second.
+   */
+  room: [number, number];
+  /** The display name of the replica's process. */
+  name: string;
+  role: RoleView | null;
+  status: ProcessStatus;
+  /** True if the replica is or was Byzantine. */
+  byzantine: boolean;
+  /** The index up to which the replica knows that all entries have passed the last phase. */
+  commit_index: number;
+  /** The leader's (nextIndex, matchIndex) for this replica, if it tracks them. */
+  progress: [number, number] | null;
+}
+
+/**
+ * A replicated log as each replica holds it. Every entry advances through the same phases, such as
+ * stored and committed.
+ */
+export interface ReplicatedLogView {
+  /** The display name of the log. */
+  title: string;
+  /** The display names of the phases that a log entry goes through, in order. */
+  stages: Array<string>;
+  /** The replicas. */
+  holders: Array<ReplicaView>;
+  /** The entries in order. */
+  rows: Array<LogRowView>;
+  /** The log index that the outcome names, or else the one that the replicas are working on. */
+  focus: number | null;
+  /** True if the logs can diverge. They are compared by the terms of their entries. */
+  parts: boolean;
+  /** The protocol's word for a term; empty if logs cannot diverge. */
+  number: string;
+  /** The protocol's word for a log index. */
+  index_title: string;
+  /** The protocol's name for the replicas' `commit_index`. */
+  commit_title: string;
+  /** True for a list in a program. Its indices are shown from 0, and its entries without terms. */
+  is_list: boolean;
+  /** The lost command that the outcome or a chapter tells of. */
+  overwritten: OverwrittenEntry | null;
+  /** The line with which a figure explains the commands' names, if the app has chosen them. */
+  legend: string | null;
+}
+
+/**
+ * A segment of One-Hop's identifier ring. The ring is divided into slices, and each slice into
+ * such units.
+ */
+export interface RingUnitView {
+  slice: number;
+  /** The unit's index within its slice. */
+  unit: number;
+  /** The first node of the unit. */
+  first: number;
+  /** The number of nodes in the unit, up or down. */
+  count: number;
+  /** The node that leads this unit of the ring, if any. */
+  leader: number | null;
+  /** The node that leads the slice containing this unit, if any. */
+  slice_leader: number | null;
 }
 
 /** The class of a role, which determines the shape of a process. */
@@ -2935,17 +2659,50 @@ export interface RoleView {
   is_unelected: boolean;
 }
 
-/**
- * One bounded search for a counterexample, exhaustive or randomized. Its result depends only on
- * the state in which it starts.
- */
-export type Round =
-  | { exhaustive: { faults: Faults; most: number } }
-  | { proof: { faults: Faults; work: number } }
-  | { random: { method: Method; limits: Faults; from: number; work: number } }
-  | { simulated: { nth: number; limits: Faults; drops_assumptions: boolean } }
-  | "delays"
-  | "more_delays";
+/** The result of one bounded search for a counterexample ([`SearchRound`]). */
+export interface RoundResult {
+  /** The number of global states visited. */
+  configurations: number;
+  /** The number of randomized searches that were run. */
+  samples: number;
+  /**
+   * For an exhaustive search: the largest fault budget within which no violation exists. 255
+   * marks a kind of fault that has no effect.
+   */
+  excluded: FaultBudget | null;
+  /** True if the processes accept client requests, which an exhaustive search does not issue. */
+  omits_requests: boolean;
+  /** True if an exhaustive search gave up because its memory was full. */
+  is_full: boolean;
+  /** The properties that were checked, as a list for display. */
+  properties: string;
+  /**
+   * Other findings, such as a deadlock, of an exhaustive search that found no violation, as text
+   * for display.
+   */
+  besides: string;
+  /** The user actions that lead to a state that cannot make progress, if the search found one. */
+  stuck: string | null;
+  /** The explanation of `stuck`. */
+  stuck_cause: StuckCause | null;
+  /** True if a check of a program has given up before it had an answer. */
+  gave_up: boolean;
+  finding: Counterexample | null;
+  /**
+   * For a randomized search, or one with a counterexample: its fault budget.
+   * 255 marks a kind of fault that cannot occur.
+   */
+  sampled: FaultBudget | null;
+  scope: SearchScope;
+  /** The handlers of a user's program that did not run. */
+  unreached: Array<string>;
+  /** The result of this search for each property, apart from its counterexample. */
+  outcomes: Array<PropertyRow>;
+  /** For a simulated round: its runs, unless the protocol has no property for it. */
+  simulated: SimulatedRuns | null;
+  /** For a user's program: what this round and the earlier ones from the same open run have met. */
+  observed: Observations | null;
+}
 
 /** A lookup, hop by hop. */
 export interface RouteView {
@@ -3005,14 +2762,6 @@ export interface RoutingChoice {
   referrer: number | null;
 }
 
-/** One log index, across all replicas. */
-export interface RowView {
-  /** The log index. */
-  place: number;
-  /** Each replica's entry at this index, in the order of `holders`. */
-  cells: Array<HoldingView>;
-}
-
 /** The first step at which a run differs from the same run without a rule. */
 export interface RunDifference {
   /** The step; null if none of the first 1,000 steps differs. */
@@ -3025,30 +2774,211 @@ export interface RunDifference {
   is_scripted: boolean;
 }
 
+/** The decisions and verdicts that a run reaches if it continues without further user actions. */
+export interface RunOutcomeView {
+  /** The step that was reached. */
+  step: number;
+  /** A description of the decisions and verdicts. */
+  told: string;
+  /** The decided value, if there is exactly one. */
+  decided: string | null;
+  /** The process that decided first. */
+  first: string | null;
+}
+
+/** The state of a run at one step, as the page displays it. */
+export interface RunView {
+  /** The protocol's identifier in URLs. */
+  protocol: string;
+  /** The protocol's display name. */
+  algorithm: string;
+  /** The views that open in the first and the second pane. */
+  opens: [ViewKind, ViewKind];
+  /** The protocol-specific parts of the row of actions. */
+  actions: ActionHints;
+  /** The name of the lesson about this protocol. */
+  lesson: string | null;
+  /** The run's display name. */
+  title: string;
+  /** A description of the scenario. */
+  about: string;
+  /** The same scenario under another protocol. */
+  beside: CounterpartRun | null;
+  /** The injected bugs that are enabled. */
+  broken_rules: Array<InjectedBug>;
+  /** The built-in scenario that the run started from. */
+  scenario: string | null;
+  /** The program, if the protocol is user-written. */
+  program: ProgramView | null;
+  /** The step that is shown. */
+  step: number;
+  /** The number of steps simulated so far on this branch. The run may go on. */
+  steps: number;
+  /** The step at which the scenario URL asked to open the run. */
+  target: number;
+  /** Virtual time at this step, in microseconds. */
+  now: number;
+  /** The next step, if there is one. */
+  coming: NextStep | null;
+  /**
+   * True if events happen in the order of their due times. In an asynchronous schedule any
+   * waiting event may be next.
+   */
+  timed: boolean;
+  /** True if nothing more happens without a user action. */
+  quiescent: boolean;
+  /** A digest of everything up to this step, 16 hexadecimal digits. */
+  digest: string;
+  /** The properties with their verdicts. */
+  lanes: Array<PropertyStatus>;
+  /** The names of up to three properties that are always shown. */
+  main_properties: Array<string>;
+  /** The name of the property to report, if any is violated or has become impossible. */
+  failed_property: string | null;
+  /** The processes by number. */
+  processes: Array<ProcessView>;
+  /** The messages in transit. Of very many, only the next to arrive and those that are held. */
+  messages: Array<MessageView>;
+  /** The number of messages in transit, including unlisted ones. */
+  under_way: number;
+  /** The IDs of the messages in transit that a scripted run never delivers. */
+  undelivered: Array<string>;
+  /** The kinds of message and the processes, such as `p4`, that the run's figure leaves out. */
+  hidden: Array<string>;
+  /** The network links that have recently lost messages, the latest first. */
+  losses: Array<LossView>;
+  /**
+   * The lag that makes a process slower than the protocol's timeouts, in milliseconds; 0 if
+   * latencies have no effect on the run.
+   */
+  edge_lag: number;
+  /**
+   * The network links that the protocol uses, as (from, to); empty if each process sends to all
+   * others.
+   */
+  topology: Array<[number, number]>;
+  /** The network links that are cut, as (from, to). */
+  cuts: Array<[number, number]>;
+  /** The default fault rates and extra delay of a network link. */
+  quality: LinkQualityView;
+  /** The network links that have their own fault rates or delay. */
+  links: Array<NetworkLinkView>;
+  /**
+   * True for a manual run: nothing happens by itself, so the user can draw messages anywhere in
+   * it.
+   */
+  by_hand: boolean;
+  /** The clocks whose timestamps are shown at events. */
+  clocks: ShownClocks;
+  /** The minimum latency of a network link, in microseconds. */
+  base: number;
+  /** The latency per unit of distance, in microseconds. */
+  per_unit: number;
+  /** The maximum random latency, in milliseconds. */
+  jitter: number;
+  /** True if network links deliver messages in the order sent. */
+  fifo: boolean;
+  /** A one-sentence description of this step. */
+  happened: string;
+  /** The keys of the algorithm's rules that this step uses, that of its trigger first. */
+  rules: Array<string>;
+  /** The numbers that the rules have in this run, such as the size of a quorum. */
+  rules_note: string | null;
+  /** The rule of which a clause is switched off. */
+  off_rule: OffRule | null;
+  /** The comparison with the run from which the `switch` command has made this branch. */
+  difference: RunDifference | null;
+  /**
+   * Whether the same moves also make `failed_property` fail with all rules restored. Null if no
+   * rule is off, nothing has failed, or the failure comes after the first 1,000 steps.
+   */
+  fails_with_rule: boolean | null;
+  /** The branches in the order in which they were made. */
+  branches: Array<BranchView>;
+  /** True if there is a user action to undo. */
+  can_undo: boolean;
+  /** True if there is a user action to redo. */
+  can_redo: boolean;
+  /** The URL fragment, including `#`, that reopens exactly this run and step. */
+  link: string;
+  /**
+   * Warnings for the user, such as an action that could not be applied or a URL from another
+   * version.
+   */
+  warnings: Array<string>;
+  /** The user's notes on steps, which are stored in the scenario URL. */
+  notes: Array<StepNote>;
+  /** The parameters of the scenario. */
+  parameters: Array<ParameterView>;
+  /** The requests that a process accepts. */
+  inputs: Array<InputView>;
+  /** The timing model, as written in a scenario URL: `timed`, `async`, `gst.300`. */
+  schedule: string;
+  /** A description of the timing model. */
+  schedule_title: string;
+  /**
+   * The crash semantics (which state a crash erases), as written in a scenario URL:
+   * `stable.lost.kept.lost`.
+   */
+  crashes: string;
+  /** A description of the crash semantics. */
+  crashes_title: string;
+  /** The kinds of message in the run so far: (name in code, display name). */
+  kinds: Array<[string, string]>;
+  /** The names of proposed values, by number; empty if they are shown as numbers. */
+  values: Array<string>;
+  /**
+   * The Byzantine behaviours that a process can be given: (identifier, display name). Empty if
+   * the protocol has no Byzantine faults.
+   */
+  conducts: Array<[string, string]>;
+  /** The number of Byzantine processes tolerated, if the protocol has such faults. */
+  tolerated: number | null;
+  /** The template of a link in which f of n replicas try to get quorums for two requests. */
+  quorum_attack: string | null;
+  /** True if the page offers the history of the clients' operations. */
+  has_history: boolean;
+  /** The latest client operations, if the page offers their history. Times are steps. */
+  operations: Array<OperationView>;
+  /** The replicated log, if the protocol has one. */
+  ledger: ReplicatedLogView | null;
+  /** The grid of ballots, rounds or the like, if the protocol has one. */
+  grid: GridView | null;
+  /** The columns of each phase figure of the protocol. */
+  phases: Array<Array<PhaseView>>;
+  /** A summary of the protocol's progress, if it provides one. */
+  account: SummaryView | null;
+  /** A quantity plotted over time, if one of the properties sets a bound on it. */
+  curve: TimeSeriesView | null;
+  /** The length, faults and stops of the run's script. */
+  script: ScriptView;
+  /**
+   * The outcome of the last intervention, which may lie ahead. Null if the run has only the
+   * interventions of its built-in scenario, or none.
+   */
+  outcome: Outcome | null;
+  /** What a run without an outcome has come to: a failed property, or its result at its end. */
+  conclusion: Outcome | null;
+  /** The title, pictures and named actions of the simple screen. */
+  screen: ScreenView;
+  /** The challenge by which the run is judged; null in free play. */
+  challenge: ChallengeView | null;
+  /** The identifiers, pointers and tables of the nodes, if the protocol is an overlay. */
+  overlay: IdSpaceView | null;
+  /** The size of the trace, if the run is written as a sequence diagram. */
+  trace: TraceCounts | null;
+  /** The structure of the trace's text; empty for other runs. */
+  outline: TraceOutline;
+  /** The values in the diagram of a program; null for other runs, and late in a long one. */
+  value_bands: ValueBands | null;
+}
+
 /** A warning that a step of a program has met. */
 export interface RunWarning {
   line: number;
   /** The number that stands for its text in links. */
   kind: number;
   text: string;
-}
-
-/** Statistics of an interval of virtual time. */
-export interface SampleView {
-  /** The end of the interval, in microseconds. */
-  until: number;
-  lookups: number;
-  /**
-   * The number of lookups that failed or reached the wrong node. In One-Hop, those whose first
-   * attempt failed.
-   */
-  failed: number;
-  /** The mean number of hops, in thousandths. */
-  hops: number;
-  /** Bytes sent by all nodes. */
-  bytes: number;
-  /** The number of nodes up at the end of the interval. */
-  live: number;
 }
 
 /** One scenario of the gallery. */
@@ -3066,7 +2996,7 @@ export interface ScenarioView {
   /** The step at which the expected verdicts hold. */
   until: number;
   /** The verdicts expected at step `until`. */
-  expect: Array<Expectation>;
+  expect: Array<ExpectedVerdict>;
   /** The injected bugs that are enabled: (parameter, value), as written in a scenario URL. */
   broken: Array<[string, string]>;
 }
@@ -3077,68 +3007,11 @@ export interface SceneView {
   about: string;
   /** The scenario URL of the run at this point. */
   link: string;
-  ledger: LedgerView;
-}
-
-/** The runs and properties that a search covers, besides its fault budget. */
-export interface Scope {
-  /** True if the processes run a user's program. */
-  is_program: boolean;
-  /**
-   * True if the user's program defines buttons (client requests), which only randomized searches
-   * press.
-   */
-  has_buttons: boolean;
-  /** True if no message is lost. */
-  is_lossless: boolean;
-  /** The program's properties that the search does not check, as a list for display. */
-  unchecked: string;
-  /** The declared system model, as a sentence for display. Empty if nothing is declared. */
-  assumptions: string;
-  /**
-   * The largest fault budget that the declared system model can use; 255 means no limit. Its
-   * `lies` count Byzantine processes, as do those of all budgets under this model.
-   */
-  max_faults: Faults | null;
-  /** The runs of the declared system model that every search leaves out, as sentences for display. */
-  model_bounds: string;
-  /** True if the protocol has periodic rounds, of which randomized searches take more. */
-  has_rounds: boolean;
-  /** True if a search can look for a run that breaks the protocol's liveness assumptions. */
-  has_liveness_assumptions: boolean;
-  /** The names of proposed values, by number. A value past the end has none. */
-  values: Array<string>;
-  /** The result for each property before any search. */
-  properties: Array<PropertyRow>;
-  loss: LossBound;
-  /** The kind of crashes, for display. */
-  crash_title: string;
-  /** The behaviours of the simulator that every search leaves out, as noun phrases. */
-  omissions: Array<string>;
-  /** True if the run depends on requests, which only randomized searches make. */
-  needs_requests: boolean;
-  /** The number of processes. */
-  processes: number;
-  /** The number of those processes that are clients of the others. */
-  clients: number;
-  /** True if the protocol serves commands or requests, of which exhaustive searches submit no new ones. */
-  omits_commands: boolean;
-  /** The faults that the protocol exists to tolerate. A search without them verifies nothing. */
-  tolerated: Faults;
-  /** True if a link is cut at the start. No search heals it. */
-  has_cuts: boolean;
-  /** The timeouts that a change of leader needs; 0 if the protocol never replaces a leader. */
-  leader_change_timeouts: number;
-  /** True if a bug is injected. No search then verifies the protocol. */
-  has_bug: boolean;
-  /** True if the program has `assert` statements, which `no-errors` then stands for. */
-  has_assertions: boolean;
-  /** True if the program contains a call of `now()`. Only simulated runs advance its clocks. */
-  reads_clocks: boolean;
+  ledger: ReplicatedLogView;
 }
 
 /** The parts of the simple screen that depend on the algorithm. */
-export interface Screen {
+export interface ScreenView {
   /** The title in free play. Its second part names the bug or the clause that is off, or is empty. */
   headline: [string, string];
   /** The algorithm's promise: `Five processes must choose one value.` Empty if it has none. */
@@ -3164,8 +3037,6 @@ export interface Screen {
   keeps_drawing: boolean;
   /** The named actions. */
   buttons: Array<ActionButton>;
-  /** Always null. Scripts may still read it. */
-  next: ActionButton | null;
   /** The user's actions on this branch, in the order of their steps. */
   acted: Array<UserAction>;
   /** The number of the run: 1, until an action starts a new one. A link does not keep it. */
@@ -3175,7 +3046,7 @@ export interface Screen {
 }
 
 /** The planned course of a run. It includes steps that have not been played yet. */
-export interface Script {
+export interface ScriptView {
   /** The last step of the script; 0 if the run has none. The run may continue after it. */
   length: number;
   /** The injected faults and repairs, in the order of their steps. */
@@ -3183,12 +3054,12 @@ export interface Script {
   /** The steps that have a caption, in order. A step has at most one stop. */
   stops: Array<Stop>;
   /** The first violation of a safety property, if the script or the steps so far contain one. */
-  violation: Violation | null;
+  violation: ViolationView | null;
   /**
    * The liveness property of a program that is false when its run ends, unless the run has a
    * violation.
    */
-  missed_goal: Violation | null;
+  missed_goal: ViolationView | null;
   /**
    * If an injected bug needs a restart and the failure model forbids restarts: the value of the
    * parameter `crashes` that allows them.
@@ -3224,6 +3095,22 @@ export interface ScriptedFault {
   title: string;
 }
 
+/** Assumptions that restrict the runs of a search, besides its fault budget. */
+export interface SearchAssumptions {
+  /** True if FIFO network links lose no message, unless the run gives them a loss rate. */
+  lossless_fifo: boolean;
+  /** The index of the only property to check; null for all. */
+  property?: number | null;
+}
+
+/** The bounds of a search that found no counterexample. */
+export interface SearchBounds {
+  /** A description of the result and its bounds. */
+  told: string;
+  /** True if every run within the fault budget was visited; false if the search was cut off. */
+  is_complete: boolean;
+}
+
 /** The systems in which to look for a counterexample to the open run. */
 export interface SearchPlan {
   /** At least one system, the most promising first. */
@@ -3231,6 +3118,75 @@ export interface SearchPlan {
   /** The injected bug's own scenario, for a search that finds nothing. */
   prepared: ShownFinding | null;
   has_bug: boolean;
+}
+
+/**
+ * One bounded search for a counterexample, exhaustive or randomized. Its result depends only on
+ * the state in which it starts.
+ */
+export type SearchRound =
+  | { exhaustive: { faults: FaultBudget; most: number } }
+  | { proof: { faults: FaultBudget; work: number } }
+  | { random: { limits: FaultBudget; from: number; work: number } }
+  | { simulated: { nth: number; limits: FaultBudget; drops_assumptions: boolean } }
+  | "delays"
+  | "more_delays";
+
+/** The runs and properties that a search covers, besides its fault budget. */
+export interface SearchScope {
+  /** True if the processes run a user's program. */
+  is_program: boolean;
+  /**
+   * True if the user's program defines buttons (client requests), which only randomized searches
+   * press.
+   */
+  has_buttons: boolean;
+  /** True if no message is lost. */
+  is_lossless: boolean;
+  /** The program's properties that the search does not check, as a list for display. */
+  unchecked: string;
+  /** The declared system model, as a sentence for display. Empty if nothing is declared. */
+  assumptions: string;
+  /**
+   * The largest fault budget that the declared system model can use; 255 means no limit. Its
+   * `lies` count Byzantine processes, as do those of all budgets under this model.
+   */
+  max_faults: FaultBudget | null;
+  /** The runs of the declared system model that every search leaves out, as sentences for display. */
+  model_bounds: string;
+  /** True if the protocol has periodic rounds, of which randomized searches take more. */
+  has_rounds: boolean;
+  /** True if a search can look for a run that breaks the protocol's liveness assumptions. */
+  has_liveness_assumptions: boolean;
+  /** The names of proposed values, by number. A value past the end has none. */
+  values: Array<string>;
+  /** The result for each property before any search. */
+  properties: Array<PropertyRow>;
+  loss: LossBound;
+  /** The kind of crashes, for display. */
+  crash_title: string;
+  /** The behaviours of the simulator that every search leaves out, as noun phrases. */
+  omissions: Array<string>;
+  /** True if the run depends on requests, which only randomized searches make. */
+  needs_requests: boolean;
+  /** The number of processes. */
+  processes: number;
+  /** The number of those processes that are clients of the others. */
+  clients: number;
+  /** True if the protocol serves commands or requests, of which exhaustive searches submit no new ones. */
+  omits_commands: boolean;
+  /** The faults that the protocol exists to tolerate. A search without them verifies nothing. */
+  tolerated: FaultBudget;
+  /** True if a link is cut at the start. No search heals it. */
+  has_cuts: boolean;
+  /** The timeouts that a change of leader needs; 0 if the protocol never replaces a leader. */
+  leader_change_timeouts: number;
+  /** True if a bug is injected. No search then verifies the protocol. */
+  has_bug: boolean;
+  /** True if the program has `assert` statements, which `no-errors` then stands for. */
+  has_assertions: boolean;
+  /** True if the program contains a call of `now()`. Only simulated runs advance its clocks. */
+  reads_clocks: boolean;
 }
 
 /** A run from which a search starts. */
@@ -3241,52 +3197,22 @@ export interface SearchSystem {
   /** The way in which it differs from the open run, as a sentence. Empty for that run. */
   note: string;
   /** The faults with which an exhaustive search should run early. */
-  proof: Faults | null;
+  proof: FaultBudget | null;
 }
 
-/** The result of one bounded search for a counterexample ([`SearchRound`]). */
-export interface Searched {
-  /** The number of global states visited. */
-  configurations: number;
-  /** The number of randomized searches that were run. */
-  samples: number;
-  /**
-   * For an exhaustive search: the largest fault budget within which no violation exists. 255
-   * marks a kind of fault that has no effect.
-   */
-  excluded: Faults | null;
-  /** True if the processes accept client requests, which an exhaustive search does not issue. */
-  omits_requests: boolean;
-  /** True if an exhaustive search gave up because its memory was full. */
-  is_full: boolean;
-  /** The properties that were checked, as a list for display. */
-  properties: string;
-  /**
-   * Other findings, such as a deadlock, of an exhaustive search that found no violation, as text
-   * for display.
-   */
-  besides: string;
-  /** The user actions that lead to a state that cannot make progress, if the search found one. */
-  stuck: string | null;
-  /** The explanation of `stuck`. */
-  stuck_cause: StuckCause | null;
-  /** True if a check of a program has given up before it had an answer. */
-  gave_up: boolean;
-  finding: Finding | null;
-  /**
-   * For a randomized search, or one with a counterexample: its fault budget.
-   * 255 marks a kind of fault that cannot occur.
-   */
-  sampled: Faults | null;
-  scope: Scope;
-  /** The handlers of a user's program that did not run. */
-  unreached: Array<string>;
-  /** The result of this search for each property, apart from its counterexample. */
-  outcomes: Array<PropertyRow>;
-  /** For a simulated round: its runs, unless the protocol has no property for it. */
-  simulated: SimulatedRuns | null;
-  /** For a user's program: what this round and the earlier ones from the same open run have met. */
-  observed: Observations | null;
+/** The kind of state that the model checker searches for. */
+export type SearchTarget = "violation" | { decision_other_than: number };
+
+/** A topic in the gallery's search index. */
+export interface SearchTopic {
+  /** The topic's names and abbreviations in both languages, in lower case. */
+  names: Array<string>;
+  /** The runs that illustrate the topic: protocol names, or `protocol/scenario`. */
+  runs: Array<string>;
+  /** The names of the lessons about the topic. */
+  lessons: Array<string>;
+  /** If the gallery does not cover the topic: a note that says so and names the closest match. */
+  missing: string | null;
 }
 
 export type SectionKind =
@@ -3311,27 +3237,27 @@ export interface Series {
   is_down: boolean;
 }
 
-/** The colour theme of a drawing. */
-export type Shade = "light" | "dark";
+/**
+ * The logical clocks whose timestamps are shown at the events of a run. Written in a scenario URL
+ * as `lamport.vector.hidden`.
+ */
+export interface ShownClocks {
+  lamport?: boolean;
+  vector?: boolean;
+  hybrid?: boolean;
+  /** True if the timestamps are hidden, so that the reader can work them out first. */
+  hidden?: boolean;
+}
 
 /** A counterexample, with the link of the run that shows it. */
-export interface ShownFinding { finding: Finding; link: string }
+export interface ShownFinding { finding: Counterexample; link: string }
 
-/** One of two branches that are compared. */
-export interface Side {
-  branch: BranchView;
-  /** The first event that differs, in a sentence; null if the branch ends before. */
-  parts_with: string | null;
-  /** The step at which the branch is compared. */
-  step: number;
-  /** The virtual time at the compared step, in microseconds. */
-  time: number;
-  /** The number of messages sent. */
-  messages: number;
-  /** The properties with their verdicts at the compared step. */
-  lanes: Array<Lane>;
-  /** The decisions up to the compared step: (process, value). */
-  decided: Array<[number, number]>;
+/** One protocol's column in a side-by-side comparison of the same scenario. */
+export interface SideBySideRun {
+  /** The protocol's display name. */
+  title: string;
+  /** The run at each compared point. Every run of a comparison has the same number of points. */
+  scenes: Array<SceneView>;
 }
 
 /** The runs that were simulated without a conclusive counterexample. */
@@ -3351,11 +3277,8 @@ export interface SimulatedRuns {
   /** The claim of an exhaustive search of all fair runs, as a sentence. */
   proof: string | null;
   /** A run that made no progress, for no known reason. */
-  stall: Finding | null;
+  stall: Counterexample | null;
 }
-
-/** The kind of state that the model checker searches for. */
-export type Sought = "violation" | { decision_other_than: number };
 
 /** The progress of a join or a departure that every node must learn of. */
 export interface SpreadView {
@@ -3367,6 +3290,36 @@ export interface SpreadView {
   informed: Array<InformedNode>;
   /** The recent messages that carried it. */
   trail: Array<TrailMessage>;
+}
+
+/** A labelled value of a process's state. */
+export interface StateField {
+  /**
+   * The name by which scripts find the field. It depends on the language, but not on the
+   * version.
+   */
+  name: string;
+  /** The label to display. */
+  title: string;
+  /** The current value. */
+  value: string;
+  /** The proposed value that the field holds, if any, which determines its colour and shape. */
+  mark: number | null;
+  /** True if the current step changed the value. */
+  changed: boolean;
+  /** The value before the current step, if that step changed it. */
+  was: string | null;
+}
+
+/** A change of a process's status in a step. */
+export type StatusChange = "crash" | "recover" | "pause" | "resume";
+
+/** A user's note attached to a step. */
+export interface StepNote {
+  /** The step that the note is attached to. */
+  step: number;
+  /** The text as its author typed it, never markup. */
+  text: string;
 }
 
 /** A step of a run that has a caption. */
@@ -3385,6 +3338,26 @@ export interface Stop {
   is_milestone: boolean;
   chapter: Chapter | null;
 }
+
+/** The condition at which stepping stops. */
+export type StopCondition =
+  | "decision"
+  | "violation"
+  | {
+      message: {
+        /** The identifier of the message kind, such as `prepare`. */
+        kind: string;
+      };
+    }
+  | {
+      field: {
+        process: number;
+        /** The field's label, in the current language. */
+        field: string;
+        /** The value to wait for; null for any change. */
+        value: string | null;
+      };
+    };
 
 /** The origin of a [`Stop`]. */
 export type StopKind = "caption" | "note" | "event" | "cause";
@@ -3411,11 +3384,11 @@ export interface Story {
   /** The details that the title leaves out. */
   about: string | null;
   /** The injected bugs that neither the title nor the rule that is off names. */
-  bugs: Array<BrokenRule>;
+  bugs: Array<InjectedBug>;
   /** The derived stops, in order, even if the author has written captions. */
   stops: Array<Stop>;
   /** The author's captions, or else those of `stops`. */
-  captions: Array<Note>;
+  captions: Array<StepNote>;
   view: ViewKind;
   second_view: ViewKind | null;
   /** The step whose picture stands for the whole run. */
@@ -3426,9 +3399,9 @@ export interface Story {
    * The outcome, if the run shows it by its last step without further requests. If nothing was
    * done to the run, what it has come to by then.
    */
-  outcome: ActionOutcome | null;
+  outcome: Outcome | null;
   /** What happens if the run goes on, if the story stops before its outcome. */
-  forecast: ActionOutcome | null;
+  forecast: Outcome | null;
 }
 
 /** The reason why a run of a program is stuck, although it breaks nothing that the program promises. */
@@ -3437,18 +3410,6 @@ export interface StuckCause {
   text: string;
   /** The line at which a task waits for a lock forever; null if a fault is the cause. */
   deadlock_line: number | null;
-}
-
-/** A topic in the gallery's search index. */
-export interface Subject {
-  /** The topic's names and abbreviations in both languages, in lower case. */
-  names: Array<string>;
-  /** The runs that illustrate the topic: protocol names, or `protocol/scenario`. */
-  runs: Array<string>;
-  /** The names of the lessons about the topic. */
-  lessons: Array<string>;
-  /** If the gallery does not cover the topic: a note that says so and names the closest match. */
-  missing: string | null;
 }
 
 /**
@@ -3460,6 +3421,30 @@ export interface SuggestedAssumption {
   told: string;
   /** The line to add to the program. It replaces a declaration of the same name. */
   line: string;
+}
+
+/** A line of a progress summary. */
+export interface SummaryLineView {
+  /** The process that the line is about. */
+  who: number | null;
+  text: string;
+  /** The proposed value in the line, which determines its colour and shape. */
+  mark: number | null;
+}
+
+/** A section of a progress summary. */
+export interface SummarySectionView {
+  title: string;
+  /** If the title is a question: its short answer, which the lines explain. */
+  answer: string | null;
+  lines: Array<SummaryLineView>;
+}
+
+/** A short text summary of the protocol's progress across all processes. */
+export interface SummaryView {
+  title: string;
+  /** The sections of the summary. */
+  parts: Array<SummarySectionView>;
 }
 
 /** The relation of a searched system to the open run. */
@@ -3495,22 +3480,61 @@ export interface TableView {
   rows: Array<TableRowView>;
 }
 
-/** Message complexity: the number of messages per request in a run without faults. */
-export interface TariffView {
-  /** For each kind of message: (index in `kinds`, formula, value of the formula in this run). */
-  prices: Array<[number, string, number]>;
-  /** The formula for the total number of messages per request. */
-  formula: string;
-  /** The number of requests up to this step. */
-  requests: number;
+/** The result of grading the open session against a task. */
+export interface TaskAttempt {
+  /** True if the goal is reached and no restriction is violated. */
+  solved: boolean;
+  /** For a task whose goal is a count, such as `decided >= 3`: (current number, required number). */
+  progress: [number, number] | null;
+  /** A description of the violated restriction; null if there is none. */
+  refused: string | null;
+  /** The number of user actions since the task began. */
+  acts: number;
+  /** The user's actions since the task began, by kind: (display name, count). */
+  means: Array<[string, number]>;
+  /** For a program that solves its task: the bounds of the search that found no counterexample. */
+  bounds: SearchBounds | null;
+  /** For a program that is refused because of a run: that run. */
+  failure: ShownFinding | null;
 }
 
-/** One protocol's column in a side-by-side comparison of the same scenario. */
-export interface Telling {
-  /** The protocol's display name. */
-  title: string;
-  /** The run at each compared point. Every run of a comparison has the same number of points. */
-  scenes: Array<SceneView>;
+/** The conditions that a task checks, each with its current state. */
+export interface TaskChecklist {
+  /** The clauses of the task's condition. */
+  goals: Array<ChecklistItem>;
+  /** The restrictions on how the goals are reached. */
+  rules: Array<ChecklistItem>;
+  /**
+   * True if the task is solved. Always false for a programming task, which only the model
+   * checker can grade.
+   */
+  solved: boolean;
+  /**
+   * An explanation of the first violated restriction; null if there is none, and for a
+   * programming task.
+   */
+  refused: string | null;
+}
+
+/** A draft of a task that the open run solves, offered to its author. */
+export interface TaskSuggestions {
+  /** The scenario URL at which the task begins. */
+  start: string;
+  /**
+   * The number of steps before the task begins; for an overlay network, the number of user
+   * actions.
+   */
+  from: number;
+  /** The possible starting points: (value of `from`, description). */
+  begins: Array<[number, string]>;
+  /** The number of user actions in the author's solution. */
+  acts: number;
+  /** The number of crashes in the author's solution. */
+  crashes: number;
+  /** True if the author's solution changes only the timing of events. */
+  only_timing: boolean;
+  /** The conditions that hold now and could serve as goals. */
+  aims: Array<GoalCandidate>;
 }
 
 /** What is known about a text after one stage of its check. Lines are counted from 1. */
@@ -3530,13 +3554,31 @@ export interface TextCheck {
   detail: string;
   /** The line that the answer names. */
   line: number | null;
-  errors: Array<MistakeView>;
-  warnings: Array<MistakeView>;
+  errors: Array<DiagnosticView>;
+  warnings: Array<DiagnosticView>;
   figure: CheckedFigure | null;
   /** True if `checkFurther` has a stage to run: the search, or that of a fix. */
   has_more: boolean;
   /** True if the search has found no failure, and a longer one would try nothing new. */
   is_exhausted: boolean;
+}
+
+/**
+ * A quantity plotted over virtual time, with the bound that the protocol guarantees for it. All
+ * numbers are in microseconds.
+ */
+export interface TimeSeriesView {
+  /** The display name of the quantity. */
+  title: string;
+  /** (virtual time, value) pairs in order. Each value is the maximum since the previous point. */
+  points: Array<[number, number]>;
+  bound: number;
+  /** The virtual time from which the bound is guaranteed. */
+  since: number;
+  /** An explanation of the bound. */
+  promised: string;
+  /** The measurements of the processes, whose greatest difference is the quantity. */
+  series: Array<Series>;
 }
 
 /** A timer that fires, or that a crash cancels. */
@@ -3638,30 +3680,7 @@ export type TrailStage = "report" | "toSlice" | "toUnit" | "keepAlive";
 /** The fate of a message. */
 export type Transit = "inFlight" | "delivered" | "lost";
 
-/** A change of a process's status in a step. */
-export type Turn = "crash" | "recover" | "pause" | "resume";
-
 export interface UnreachedAssertion { line: number; title: string }
-
-/** The condition at which stepping stops. */
-export type Until =
-  | "decision"
-  | "violation"
-  | {
-      message: {
-        /** The identifier of the message kind, such as `prepare`. */
-        kind: string;
-      };
-    }
-  | {
-      field: {
-        process: number;
-        /** The field's label, in the current language. */
-        field: string;
-        /** The value to wait for; null for any change. */
-        value: string | null;
-      };
-    };
 
 /** An action that the user has taken. */
 export interface UserAction {
@@ -3691,194 +3710,7 @@ export interface ValueBands {
 }
 
 /** The verdict on a property at some step of a run. */
-export type VerdictName = "holds" | "pending" | "violated" | "impossible" | "unknown";
-
-/** The state of a run at one step, as the page displays it. */
-export interface View {
-  /** The protocol's identifier in URLs. */
-  protocol: string;
-  /** The protocol's display name. */
-  algorithm: string;
-  /** The views that open in the first and the second pane. */
-  opens: [ViewKind, ViewKind];
-  /** The protocol-specific parts of the row of actions. */
-  actions: ActionHints;
-  /** The name of the lesson about this protocol. */
-  lesson: string | null;
-  /** The run's display name. */
-  title: string;
-  /** A description of the scenario. */
-  about: string;
-  /** The same scenario under another protocol. */
-  beside: Beside | null;
-  /** The injected bugs that are enabled. */
-  broken_rules: Array<BrokenRule>;
-  /** The built-in scenario that the run started from. */
-  scenario: string | null;
-  /** The program, if the protocol is user-written. */
-  program: ProgramView | null;
-  /** The step that is shown. */
-  step: number;
-  /** The number of steps simulated so far on this branch. The run may go on. */
-  steps: number;
-  /** The step at which the scenario URL asked to open the run. */
-  target: number;
-  /** Virtual time at this step, in microseconds. */
-  now: number;
-  /** The next step, if there is one. */
-  coming: Coming | null;
-  /**
-   * True if events happen in the order of their due times. In an asynchronous schedule any
-   * waiting event may be next.
-   */
-  timed: boolean;
-  /** True if nothing more happens without a user action. */
-  quiescent: boolean;
-  /** A digest of everything up to this step, 16 hexadecimal digits. */
-  digest: string;
-  /** The properties with their verdicts. */
-  lanes: Array<Lane>;
-  /** The names of up to three properties that are always shown. */
-  main_properties: Array<string>;
-  /** The name of the property to report, if any is violated or has become impossible. */
-  failed_property: string | null;
-  /** The processes by number. */
-  processes: Array<ProcessView>;
-  /** The messages in transit. Of very many, only the next to arrive and those that are held. */
-  messages: Array<MessageView>;
-  /** The number of messages in transit, including unlisted ones. */
-  under_way: number;
-  /** The IDs of the messages in transit that a scripted run never delivers. */
-  undelivered: Array<string>;
-  /** The kinds of message and the processes, such as `p4`, that the run's figure leaves out. */
-  hidden: Array<string>;
-  /** The network links that have recently lost messages, the latest first. */
-  losses: Array<LossView>;
-  /**
-   * The lag that makes a process slower than the protocol's timeouts, in milliseconds; 0 if
-   * latencies have no effect on the run.
-   */
-  edge_lag: number;
-  /**
-   * The network links that the protocol uses, as (from, to); empty if each process sends to all
-   * others.
-   */
-  topology: Array<[number, number]>;
-  /** The network links that are cut, as (from, to). */
-  cuts: Array<[number, number]>;
-  /** The default fault rates and extra delay of a network link. */
-  quality: QualityView;
-  /** The network links that have their own fault rates or delay. */
-  links: Array<LinkView>;
-  /**
-   * True for a manual run: nothing happens by itself, so the user can draw messages anywhere in
-   * it.
-   */
-  by_hand: boolean;
-  /** The clocks whose timestamps are shown at events. */
-  clocks: Clocks;
-  /** The minimum latency of a network link, in microseconds. */
-  base: number;
-  /** The latency per unit of distance, in microseconds. */
-  per_unit: number;
-  /** The maximum random latency, in milliseconds. */
-  jitter: number;
-  /** True if network links deliver messages in the order sent. */
-  fifo: boolean;
-  /** A one-sentence description of this step. */
-  happened: string;
-  /** The keys of the algorithm's rules that this step uses, that of its trigger first. */
-  rules: Array<string>;
-  /** The numbers that the rules have in this run, such as the size of a quorum. */
-  rules_note: string | null;
-  /** The rule of which a clause is switched off. */
-  off_rule: OffRule | null;
-  /** The comparison with the run from which the `switch` command has made this branch. */
-  difference: RunDifference | null;
-  /**
-   * Whether the same moves also make `failed_property` fail with all rules restored. Null if no
-   * rule is off, nothing has failed, or the failure comes after the first 1,000 steps.
-   */
-  fails_with_rule: boolean | null;
-  /** The branches in the order in which they were made. */
-  branches: Array<BranchView>;
-  /** True if there is a user action to undo. */
-  can_undo: boolean;
-  /** True if there is a user action to redo. */
-  can_redo: boolean;
-  /** The URL fragment, including `#`, that reopens exactly this run and step. */
-  link: string;
-  /**
-   * Warnings for the user, such as an action that could not be applied or a URL from another
-   * version.
-   */
-  warnings: Array<string>;
-  /** The user's notes on steps, which are stored in the scenario URL. */
-  notes: Array<Note>;
-  /** The parameters of the scenario. */
-  parameters: Array<ParameterView>;
-  /** The requests that a process accepts. */
-  inputs: Array<InputView>;
-  /** The timing model, as written in a scenario URL: `timed`, `async`, `gst.300`. */
-  schedule: string;
-  /** A description of the timing model. */
-  schedule_title: string;
-  /**
-   * The crash semantics (which state a crash erases), as written in a scenario URL:
-   * `stable.lost.kept.lost`.
-   */
-  crashes: string;
-  /** A description of the crash semantics. */
-  crashes_title: string;
-  /** The kinds of message in the run so far: (name in code, display name). */
-  kinds: Array<[string, string]>;
-  /** The names of proposed values, by number; empty if they are shown as numbers. */
-  values: Array<string>;
-  /**
-   * The Byzantine behaviours that a process can be given: (identifier, display name). Empty if
-   * the protocol has no Byzantine faults.
-   */
-  conducts: Array<[string, string]>;
-  /** The number of Byzantine processes tolerated, if the protocol has such faults. */
-  tolerated: number | null;
-  /** The template of a link in which f of n replicas try to get quorums for two requests. */
-  quorum_attack: string | null;
-  /** True if the page offers the history of the clients' operations. */
-  has_history: boolean;
-  /** The latest client operations, if the page offers their history. Times are steps. */
-  operations: Array<OperationView>;
-  /** The replicated log, if the protocol has one. */
-  ledger: LedgerView | null;
-  /** The grid of ballots, rounds or the like, if the protocol has one. */
-  grid: GridView | null;
-  /** The columns of each phase figure of the protocol. */
-  phases: Array<Array<PhaseView>>;
-  /** A summary of the protocol's progress, if it provides one. */
-  account: AccountView | null;
-  /** A quantity plotted over time, if one of the properties sets a bound on it. */
-  curve: CurveView | null;
-  /** The length, faults and stops of the run's script. */
-  script: Script;
-  /**
-   * The outcome of the last intervention, which may lie ahead. Null if the run has only the
-   * interventions of its built-in scenario, or none.
-   */
-  outcome: ActionOutcome | null;
-  /** What a run without an outcome has come to: a failed property, or its result at its end. */
-  conclusion: ActionOutcome | null;
-  /** The title, pictures and named actions of the simple screen. */
-  screen: Screen;
-  /** The challenge by which the run is judged; null in free play. */
-  challenge: Challenge | null;
-  /** The identifiers, pointers and tables of the nodes, if the protocol is an overlay. */
-  overlay: IdSpaceView | null;
-  /** The size of the trace, if the run is written as a sequence diagram. */
-  trace: TraceCounts | null;
-  /** The structure of the trace's text; empty for other runs. */
-  outline: TraceOutline;
-  /** The values in the diagram of a program; null for other runs, and late in a long one. */
-  value_bands: ValueBands | null;
-}
+export type VerdictStatus = "holds" | "pending" | "violated" | "impossible" | "unknown";
 
 /** A view of a run: a tab of the page, or the picture of a figure. */
 export type ViewKind =
@@ -3901,7 +3733,7 @@ export type ViewKind =
   | "quorums";
 
 /** A violation of a safety property, with its cause. */
-export interface Violation {
+export interface ViolationView {
   step: number;
   /** The display name of the property. */
   property: string;
@@ -3916,18 +3748,6 @@ export interface Violation {
   reason: string;
   /** The values and source lines behind the violation, if the protocol is a user's program. */
   data_flow: DataFlow | null;
-}
-
-/** A message that announced a node's join or departure. */
-export interface WaveView {
-  from: number;
-  to: number;
-  /** The send time, in microseconds. */
-  sent: number;
-  /** The arrival time, in microseconds. */
-  arrived: number;
-  /** The identifier of the message's purpose: `report`, `across`, `to unit`, `keep-alive`. */
-  kind: string;
 }
 
 /** An alternative to a run or history. */
@@ -3946,21 +3766,9 @@ export type WhatIfCommand =
   | { rewind: { step: number } }
   | { record: { original: string } };
 
-/** The progress of a long-running job, such as building a network or running many lookups. */
-export interface WorkView {
-  /** A description of the job. */
-  what: string;
-  /** The steps done. */
-  done: number;
-  /** The total number of steps, estimated if it is not known. */
-  total: number;
-  /** True if cancelling keeps what was done. */
-  can_cancel: boolean;
-}
-
 /** An interval during which a register must have held a value for the history to be linearizable. */
 export interface ZoneView {
-  value: Item;
+  value: HistoryValue;
   from: number;
   to: number;
   /** A description of the interval. */
