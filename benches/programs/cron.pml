@@ -3,7 +3,7 @@
 mtype = { ASLEEP, LOCKING, REFUSED, GRANTED, RUNNING, UNLOCKING, UNLOCKED, DONE };
 mtype phase[N] = ASLEEP;
 bool locked;
-byte last_slot, runs[N], all_runs;
+byte last_slot, runs;
 #define AT(p) phase[_pid] == p
 #define GO(p) phase[_pid] = p
 active [N] proctype Replica() {
@@ -14,7 +14,7 @@ end: do
          :: else -> locked = true; last_slot = 1; GO(GRANTED)
       fi }
  :: d_step { AT(REFUSED) -> GO(DONE) }
- :: d_step { AT(GRANTED) -> runs[_pid]++; all_runs++; assert(all_runs <= 1); GO(RUNNING) }
+ :: d_step { AT(GRANTED) -> runs++; assert(runs <= 1); GO(RUNNING) }
  :: d_step { AT(RUNNING) -> GO(UNLOCKING) }
  :: d_step { AT(UNLOCKING) -> locked = false; GO(UNLOCKED) }
  :: d_step { AT(UNLOCKED) -> GO(DONE) }
