@@ -182,7 +182,7 @@ fn wrong_solutions_are_refused_with_their_failing_run() {
 #[test]
 fn solution_cannot_rely_on_who_starts_or_on_agreeing_clocks() {
     let decides_one = shipped_program("paxos", "exercise").replace("decide(value)", "decide(1)");
-    assert_refused("write-the-acceptor", &decides_one, "With p0 down from the start");
+    assert_refused("write-the-acceptor", &decides_one, "With the proposals");
 
     let idle_rival = shipped_program("paxos", "exercise")
         .replace("        ballot = (", "        if me != 0: return\n        ballot = (");
