@@ -200,10 +200,13 @@ fn a_title_repeats_no_clause() {
 
 #[test]
 fn a_repeated_action_has_one_sentence() {
-    let link = "lamport?n=3&pattern=quiet&do=ask.0.send.2;ask.0.send.2;ask.0.send.2";
+    let link = "lamport?n=3&pattern=quiet&name=opening\
+        &do=ask.0.event;ask.0.send.1;4:ask.2.send.1;6:ask.0.send.2;ask.0.send.2;ask.0.send.2";
     let told = story(link, None);
     assert_eq!(told.title, "Logical clocks: the clock condition still holds");
-    assert_eq!(told.captions[0].text, "p0 is asked to send to p2 (3 times).");
+
+    let repeated = "p0 is asked to send to p2 (3 times).";
+    assert!(told.captions.iter().any(|it| it.text == repeated), "{:?}", told.captions);
 }
 
 #[test]
