@@ -315,7 +315,12 @@ fn timeout_that_causes_a_violation_is_drawn_with_the_late_messages() {
         assert_eq!(["timeout", "commits", "Prepare"].map(|text| count(&picture, text)), [1; 3]);
         assert_eq!(
             picture.messages,
-            ["p0 to p1, not delivered: prepare", "p0 to p2, not delivered: prepare"]
+            [
+                "p0 to p1, not delivered: prepare",
+                "p0 to p2, not delivered: prepare",
+                "p0 to p1, not delivered: commit",
+                "p0 to p2, not delivered: commit",
+            ]
         );
     }
 }
