@@ -22,10 +22,11 @@ pub fn compare() {
     let seconds = search_until(&link(&source("quorum-register.py")), has_tick);
     print_row("quorum-register.py: seconds until the tick", &format!("{seconds:.2}"), "tick", true);
 
-    // A tick covers four timeouts, so these are the smallest bounds that claim as much.
-    for file in ["lock-service.py", "lease-election.py", "job-queue.py"] {
+    // A tick covers four timeouts, but the election's goal needs runs that no bound cuts off.
+    for (file, timeouts) in [("lock-service.py", 4), ("lease-election.py", 30), ("job-queue.py", 4)]
+    {
         let link = link(&source(file));
-        let explicit = explore(&link, "--timeouts 4 --reduce none");
+        let explicit = explore(&link, &format!("--timeouts {timeouts} --reduce none"));
         let ratio = search_until(&link, has_tick) / explicit;
         print_ratio(&format!("{file}: until the tick / explicit"), ratio, 2.0);
     }

@@ -35,7 +35,8 @@ impl PausedProof {
 
     /// Returns the memory that the search fills before it tries merging, which starts it again.
     fn bytes_before_merging(&self, limits: Limits) -> u64 {
-        // The proof that earns the tick merges where the app does, so that more memory never delays it.
+        // The proof that usually earns the tick merges where the app does, so that more memory
+        // never delays it.
         let may_earn_tick = self.search.query().faults.timeouts <= MIN_PROOF_TIMEOUTS;
         if may_earn_tick { limits.bytes.min(Limits::ROUND.bytes) } else { limits.bytes }
     }
