@@ -234,7 +234,7 @@ fn an_overlay_ends_with_what_its_picture_shows() {
         (ONE_HOP, 74, "One-Hop: N2 crashes, and every node learns that N2 is gone"),
         (ONE_HOP, 20, "One-Hop: N2 crashes"),
         (CHORD, 8, "Chord: a lookup of key 54 finds N54"),
-        (CHORD, 2, "Chord: a lookup of key 54 is under way"),
+        (CHORD, 2, "Chord: a lookup of key 54 is in progress"),
         ("chord?n=24&do=ask.1.lookup.54;9:crash.5", 9, "Chord: N14 crashes"),
         (PASTRY, 2, "Pastry: node 2333 is asked to join"),
         (PASTRY, 32, "Pastry: node 2333 joins, and the new node copies its tables from 0210, 2001"),

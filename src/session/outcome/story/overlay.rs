@@ -39,7 +39,7 @@ impl Narrator<'_> {
                 say!(language, "a lookup of key {key} finds {p}", "查找键 {key}，到达了 {p}")
             }
             (LookupStatus::Running, _) => {
-                say!(language, "a lookup of key {key} is under way", "正在查找键 {key}")
+                say!(language, "a lookup of key {key} is in progress", "正在查找键 {key}")
             }
             _ => return None,
         }))
