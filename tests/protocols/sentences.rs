@@ -125,7 +125,7 @@ fn finished_opening(protocol: &str) -> Box<Session> {
 /// Presses each button of a first screen, and then each one that this makes appear.
 fn describe_buttons(protocol: &str) -> String {
     let first = finished_opening(protocol).view(English).screen.buttons;
-    let mut known: Vec<String> = first.iter().map(|it| it.name.clone()).collect();
+    let mut known: Vec<String> = first.iter().map(|it| it.label.clone()).collect();
     let mut sequences: VecDeque<Vec<_>> = first.into_iter().map(|it| vec![it]).collect();
 
     let mut lines = vec![protocol.to_owned()];
@@ -143,8 +143,8 @@ fn describe_buttons(protocol: &str) -> String {
         }
 
         for next in run.view(English).screen.buttons {
-            if !known.contains(&next.name) {
-                known.push(next.name.clone());
+            if !known.contains(&next.label) {
+                known.push(next.label.clone());
                 sequences.push_back([&sequence[..], &[next]].concat());
             }
         }
