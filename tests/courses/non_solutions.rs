@@ -101,7 +101,7 @@ fn damaged_copies(code: &str) -> Vec<Damaged> {
 }
 
 fn assert_only_right_copies_count(tasks: &[Task]) {
-    let mut diagnostics = Vec::new();
+    let mut mistakes = Vec::new();
     for (exercise, folder) in tasks {
         for file in ["exercise", "program"] {
             let source = shipped_program(folder, file);
@@ -115,12 +115,12 @@ fn assert_only_right_copies_count(tasks: &[Task]) {
                 let is_listed = RIGHT.iter().any(|it| it.0 == *exercise && it.1 == damage);
                 let is_right = is_listed && file == "program";
                 if attempt.solved != is_right {
-                    diagnostics.push(format!("{exercise}, {file}.py, {damage}. {why}"));
+                    mistakes.push(format!("{exercise}, {file}.py, {damage}. {why}"));
                 }
             }
         }
     }
-    assert!(diagnostics.is_empty(), "{}", diagnostics.join("\n"));
+    assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
 }
 
 #[test]

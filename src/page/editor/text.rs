@@ -84,7 +84,7 @@ pub fn TextPane(TextPaneProps { editor, check, position }: &TextPaneProps) -> Ht
             <textarea ref={field} aria-label={LABEL.say(language)} spellcheck="false" autocapitalize="off"
                 autocomplete="off" wrap="off" data-whole-text="" data-syntax={syntax} data-keys={KEYS.say(language)}
                 data-ran={ran.map(|(first, last)| format!("{first}-{last}"))}
-                data-marked={marked.join(",")} data-diagnostics={encode_diagnostics(errors)}
+                data-marked={marked.join(",")} data-mistakes={encode_diagnostics(errors)}
                 data-warnings={encode_diagnostics(warnings)} {oninput} />
             <ul class="hidden editor-messages" aria-live="polite">{ for errors.iter().chain(warnings).map(message) }</ul>
         </section>

@@ -37,7 +37,7 @@ pub fn ProgramListing(ProgramListingProps { program, notes }: &ProgramListingPro
                     <textarea ref={field} aria-label={title} readonly=true wrap="off" value={program.source.clone()}
                         data-source={program.source.clone()} data-ran={ran} data-notes={notes.encoded.clone()}
                         data-key-line={notes.current.map(|line| line.to_string())}
-                        data-diagnostics={encode_diagnostics(&program.diagnostics)} data-warnings={encode_diagnostics(&program.warnings)} />
+                        data-mistakes={encode_diagnostics(&program.diagnostics)} data-warnings={encode_diagnostics(&program.warnings)} />
                 </div>
                 <div class="program-tools">
                     { session_button(&page.session, "button", edit, SessionHandle::edit_source) }
