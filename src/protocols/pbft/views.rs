@@ -157,7 +157,8 @@ fn log_cell(replica: &Replica, sequence: SequenceNumber, language: Language) -> 
     // A state transfer may have overtaken a proposal that never committed.
     let pending = pending.filter(|_| sequence > state.last_executed);
     // A second commit at an executed number violates agreement, which the log must show.
-    let digest = entry.committed.or(entry.executed).or(pending);
+    let second = second_commit(state, entry);
+    let digest = second.or(entry.executed).or(entry.committed).or(pending);
     let lacks =
         digest.is_some_and(|digest| !state.has_request(digest) && sequence > state.last_executed);
     let note = lacks.then(|| say!(language, "the request body is missing", "缺少请求内容"));
@@ -168,7 +169,7 @@ fn log_cell(replica: &Replica, sequence: SequenceNumber, language: Language) -> 
         stage,
         votes: votes(replica, entry, language),
         note: note
-            .or_else(|| executed_before(entry, language))
+            .or_else(|| second.and_then(|_| executed_before(entry, language)))
             .or_else(|| checkpoint_note(state, sequence, language))
             .or_else(|| committed_before(replica, entry, language)),
     }
@@ -198,10 +199,16 @@ fn votes(replica: &Replica, entry: &LogEntry, language: Language) -> Vec<(u32, Q
     ]
 }
 
-/// Returns a note for an entry that has committed another request than the one that it executed.
+/// Returns the request that an entry has committed after it executed another.
+fn second_commit(state: &ReplicaState, entry: &LogEntry) -> Option<Digest> {
+    let (committed, executed) = entry.committed.zip(entry.executed)?;
+    // A replica that does not check digests may store, and execute, a request under a wrong one.
+    let stored = state.bodies.get(&committed).map_or(committed, |it| Digest::of_request(it));
+    (stored != executed).then_some(committed)
+}
+
 fn executed_before(entry: &LogEntry, language: Language) -> Option<String> {
-    let committed = entry.committed?;
-    let name = name_of(entry.executed.filter(|executed| *executed != committed)?, language);
+    let name = name_of(entry.executed?, language);
     Some(say!(language, "has already executed {name} here", "此前已在该序号执行 {name}"))
 }
 
