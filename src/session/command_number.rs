@@ -84,8 +84,8 @@ impl OpenRun {
         log.legend = (has_numbers && generates_commands).then(|| {
             say!(
                 language,
-                "{first} and up: client commands; auto: the leader's own",
-                "{first} 起：客户端的命令；自动：领导者生成的命令"
+                "Commands from {first} up are the clients'; the rest are automatic",
+                "{first} 起的命令来自客户端，其余是自动生成的"
             )
         });
         log

@@ -84,6 +84,7 @@ impl Frame {
             look: Look::new(Surface::Card, &[]),
             values: &self.view().values,
             focus: &[],
+            has_key: false,
             language: self.language,
         }
     }

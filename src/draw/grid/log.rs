@@ -48,6 +48,9 @@ pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridP
     }
     grid.groups = columns.iter().map(|column| entries(log, column, language)).collect();
     grid.key = key(log, is_compact || room / (columns.len() as f64) < 50.0, language);
+    if !has_index_marks {
+        grid.key.retain(|(symbol, _)| !matches!(symbol, GridSymbol::Triangle | GridSymbol::Dot));
+    }
 
     // The text of a lesson is about terms, for which a bare number would be mistaken.
     if look.surface == Surface::Lesson {
@@ -190,6 +193,10 @@ fn entry(
     let stage = log.stages.get(entry.stage as usize - 1).cloned().unwrap_or_default();
     let what = entry.what.clone().unwrap_or_default();
     let (text, note) = match entry.term {
+        // A narrow cell omits the note, and a bare count would then read as a term.
+        _ if count > 1 && log.parts => {
+            (say!(language, "{count} entries", "{count} 个条目"), String::new())
+        }
         _ if count > 1 => (count.to_string(), say!(language, "entries", "个条目")),
         _ if log.is_list => (what, String::new()),
         Some(term) => (format!("{} {term}", log.number), command_label(language, entry)),
@@ -207,7 +214,7 @@ fn entry(
         text,
         short: match term {
             _ if log.is_list => None,
-            // A count would read as a term. The header gives the range.
+            // The header gives the range.
             None => (count > 1 && log.parts).then(|| "…".to_owned()),
             Some(term) => Some(term.to_string()),
         },

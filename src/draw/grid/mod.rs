@@ -68,6 +68,8 @@ pub struct GridOptions<'a> {
     pub values: &'a [String],
     /// The steps whose cells are highlighted. If no cell has one of them, nothing is dimmed.
     pub focus: &'a [u32],
+    /// True if the symbols are explained below the grid.
+    pub has_key: bool,
     pub language: Language,
 }
 
@@ -246,7 +248,7 @@ impl<'a> GridPainter<'a> {
             self.overwritten_mark(bottom, right.unwrap_or(self.options.width)).unzip();
         let bottom = mark_end.unwrap_or(bottom);
 
-        let has_key = self.options.look.has_details() && !self.grid.key.is_empty();
+        let has_key = self.options.has_key && !self.grid.key.is_empty();
         let (key, key_end) = has_key.then(|| key::draw_key(self, bottom)).unzip();
         let height = key_end.unwrap_or(bottom);
         let used_width = right.filter(|_| !has_key).unwrap_or(self.options.width);

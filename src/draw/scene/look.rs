@@ -34,7 +34,7 @@ impl Look {
     }
 
     /// True if a picture must explain itself, as a grid does with its key.
-    pub(crate) fn has_details(self) -> bool {
+    pub fn has_details(self) -> bool {
         let stands_alone = self.surface == Surface::Card && !self.has_second_picture;
         stands_alone || self.surface == Surface::Workbench
     }

@@ -83,8 +83,14 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> Option<()> {
 
 impl GridContent {
     fn draw(&self, width: f64, look: Look, page: &PageContext) -> GridPicture {
-        let options =
-            GridOptions { width, look, values: &page.values, focus: &[], language: page.language };
+        let options = GridOptions {
+            width,
+            look,
+            values: &page.values,
+            focus: &[],
+            has_key: look.has_details(),
+            language: page.language,
+        };
         match self {
             Self::Own(grid, focus) => draw_grid(grid, GridOptions { focus, ..options }),
             Self::Log(log) => draw_log_grid(log, options),

@@ -201,7 +201,15 @@ pub fn draw_step(
             ViewKind::Log | ViewKind::Grid | ViewKind::Inspector | ViewKind::Route => {
                 let margin = if size.width < 500.0 { 14.0 } else { 24.0 };
                 let width = size.width - 2.0 * margin;
-                let options = GridOptions { width, look, values: &run.values, focus, language };
+                // The reader of a still picture cannot point at a symbol to learn its meaning.
+                let options = GridOptions {
+                    width,
+                    look,
+                    values: &run.values,
+                    focus,
+                    has_key: true,
+                    language,
+                };
                 let grid = match view {
                     ViewKind::Log => run
                         .log
