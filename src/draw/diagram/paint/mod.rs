@@ -313,9 +313,10 @@ impl<'a> DiagramPainter<'a> {
                 (from, state) = (*x, *next);
             }
             self.line_segment(state, from, destroyed, y);
+            let crashed_at = matches!(state, LineState::Down).then_some(from);
             if let Some(since) = byzantine_since.get(&process) {
                 let from = since.max(self.left());
-                let to = end.min(self.right());
+                let to = end.min(self.right()).min(crashed_at.unwrap_or(end));
                 if to > from {
                     let teeth = zigzag(Point::new(from, y), Point::new(to, y), ZIGZAG_SIZE);
                     teeth.into_iter().for_each(|tooth| self.add(ShapeRole::Byzantine, tooth));

@@ -82,9 +82,11 @@ impl<'a> Group<'a> {
         })
     }
 
-    /// True if `next` restarts the processes that this group crashes.
-    fn is_undone_by(&self, next: &Self) -> bool {
-        (self.verb, next.verb) == (Verb::Crash, Verb::Restart) && self.processes == next.processes
+    /// True if `next` restarts the processes that this group crashes, or crashes those that lie.
+    fn is_continued_by(&self, next: &Self) -> bool {
+        let verbs = (self.verb, next.verb);
+        matches!(verbs, (Verb::Crash, Verb::Restart) | (Verb::Lie, Verb::Crash))
+            && self.processes == next.processes
     }
 
     /// True if one clause tells of both. With `is_detailed`, their messages must be alike.
@@ -224,7 +226,7 @@ impl Narrator<'_> {
             }
             // By itself, the last fault would seem to be the only cause.
             all @ [.., last] if all.len() > MAX_CLAUSES => {
-                let last = self.clause_with_restart(last);
+                let last = self.shared_clause(last);
                 vec![Clause::new(say!(
                     language,
                     "after earlier faults, {last}",
@@ -232,7 +234,7 @@ impl Narrator<'_> {
                 ))]
             }
             all => {
-                let mut clauses = Vec::from_iter(all.iter().map(|it| self.clause_with_restart(it)));
+                let mut clauses = Vec::from_iter(all.iter().map(|it| self.shared_clause(it)));
                 // A brief clause leaves out the details in which two actions differ.
                 clauses.dedup();
                 clauses
@@ -246,11 +248,17 @@ impl Narrator<'_> {
         is_built_in && self.view.failed_property.as_deref() == Some(AGREEMENT)
     }
 
-    fn clause_with_restart(&self, groups: &[Group<'_>]) -> Clause {
-        let clause = self.clause(&groups[0]);
-        let [_, restart] = groups else { return clause };
-        let restarts = agreeing(restart.processes.len(), "restarts", "restart");
-        clause.followed_by(&say!(self.language, " and {restarts}", "后重启"))
+    fn shared_clause(&self, groups: &[Group<'_>]) -> Clause {
+        let mut clause = self.clause(&groups[0]);
+        for next in &groups[1..] {
+            let count = next.processes.len();
+            let (s, es) = (agreeing(count, "s", ""), agreeing(count, "es", ""));
+            clause = clause.followed_by(&match next.verb {
+                Verb::Crash => say!(self.language, " and crash{es}", "后崩溃"),
+                _ => say!(self.language, " and restart{s}", "后重启"),
+            });
+        }
+        clause
     }
 
     /// Returns the violation that the title names, unless that is the last move's own result.
@@ -532,9 +540,9 @@ impl Narrator<'_> {
     }
 }
 
-/// Returns the groups of each clause. A crash shares one with its restart.
+/// Returns the groups of each clause. A crash shares one with the same processes' lie or restart.
 fn by_clause<'a, 'b>(groups: &'a [Group<'b>]) -> Vec<&'a [Group<'b>]> {
-    groups.chunk_by(Group::is_undone_by).collect()
+    groups.chunk_by(Group::is_continued_by).collect()
 }
 
 fn joined(clauses: &[Clause], language: Language) -> String {
