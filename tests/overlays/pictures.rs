@@ -90,7 +90,7 @@ fn each_hop_names_its_rule_and_its_entry() {
     let link = format!("{PASTRY}&do=ask.1.lookup.2322&at=3");
     assert_eq!(
         route(&link),
-        ["row 0: 2001 Delivered", "row 1: 2302 Delivered", "leaf set: 2320 InFlight"]
+        ["table row 0: 2001 Delivered", "table row 1: 2302 Delivered", "leaf set: 2320 InFlight"]
     );
     assert_shows(&link, &["2|001", "23|02", "232|0", "232|2", "row 0", "2…"]);
 }
@@ -98,7 +98,10 @@ fn each_hop_names_its_rule_and_its_entry() {
 #[test]
 fn hop_keeps_its_entry_after_the_table_has_changed() {
     let hops = route(&format!("{PASTRY}&do=crash.7;ask.1.lookup.2322&at=100"));
-    assert_eq!(hops[..3], ["row 0: 2001 Delivered", "row 1: 2302 Lost", "rare case:  Delivered"]);
+    assert_eq!(
+        hops[..3],
+        ["table row 0: 2001 Delivered", "table row 1: 2302 Lost", "closer node:  Delivered"]
+    );
 }
 
 #[test]

@@ -421,10 +421,10 @@ fn offered_step_brings_a_slow_node_back_to_its_place() {
 #[test]
 fn repair_names_each_entry_that_has_changed() {
     let pastry = [
-        "2130's leaf 2302 is now 2320",
-        "2210's leaf 2302 is now 2331",
-        "2320's leaf 2302 is now 2130",
-        "2331's leaf 2302 is now 2210",
+        "2130 replaces leaf 2302 by 2320",
+        "2210 replaces leaf 2302 by 2331",
+        "2320 replaces leaf 2302 by 2130",
+        "2331 replaces leaf 2302 by 2210",
     ];
     let chord = [
         "N42's successor list is now N48 and N56",

@@ -53,7 +53,7 @@ pub fn explain(
     let plural = if row == 1 { "" } else { "s" };
     let (rule, why) = match rule {
         Rule::Table => (
-            say!(language, "row {row}", "第 {row} 行"),
+            say!(language, "table row {row}", "路由表第 {row} 行"),
             say!(
                 language,
                 "{me} shares {row} digit{plural} with the key, whose next digit is {column:x}.",
@@ -70,7 +70,7 @@ pub fn explain(
             ),
         ),
         _ => (
-            say!(language, "rare case", "罕见情形"),
+            say!(language, "closer node", "更近的节点"),
             say!(
                 language,
                 "Row {row} has no usable entry for the digit {column:x}. {next} shares at least as many digits with the key, and is numerically closer.",

@@ -35,7 +35,7 @@ pub fn changed_set<P: Overlay>(
         let [old, new] = [removed, added].map(|nodes| list(language, nodes.iter()));
         return vec![say!(
             language,
-            "{p}'s {noun} {old} is now {new}",
+            "{p} replaces {noun} {old} by {new}",
             "{p} 的{table}：{old} 换成 {new}"
         )];
     }
