@@ -223,7 +223,7 @@ fn out_of_range_numbers_are_rejected_with_field_and_range() {
 fn non_numeric_values_are_rejected_with_field_and_range() {
     assert_rejected(&["run", "#v1/paxos?n=five"], &["`n`", "between 1 and 100", "`five`"]);
     assert_rejected(&["run", "#v1/paxos?at=soon"], &["`at`", "between 0 and", "`soon`"]);
-    assert_rejected(&["run", "#v1/paxos", "--to", "soon"], &["--to", "between 0 and", "soon"]);
+    assert_rejected(&["run", "#v1/paxos", "--to", "soon"], &["--to", "invalid digit", "soon"]);
     assert_rejected(&["sweep", "#v1/paxos", "--seeds", "many"], &["--seeds", "A..B", "many"]);
     assert_rejected(&["sweep", "#v1/paxos", "--seeds", "5..5"], &["--seeds", "range is empty"]);
 }

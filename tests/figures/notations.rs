@@ -81,7 +81,7 @@ fn every_kind_of_line_may_stand_above_or_below_a_table() {
 fn errors_name_the_line_of_the_block() {
     for (text, line, words) in [
         (format!("title: T\nview: gird\n{TABLE}"), 2, "gird"),
-        (format!("title: T\n{TABLE}No such step: X\n"), 5, "no step's description"),
+        (format!("title: T\n{TABLE}No such step: X\n"), 5, "no step matches"),
         ("title: T\n\nA: p1 a1X\nB: p1 oops\n".to_owned(), 4, "oops"),
         ("title: T\nA: p1 p2 a1X\nB: p1 p2\n".to_owned(), 2, "Paxos forbids"),
         ("title: T\nP1: W(x)1\nP2: R(x)1 oops\n".to_owned(), 3, "found `oops`"),

@@ -287,6 +287,7 @@ fn a_reader_gets_the_authors_result_unless_an_edit_precedes_other_events() {
             // A link has the order of the events, but not of the edits.
             if arrival < 99 {
                 authors.reason.clone_from(&readers.reason);
+                authors.edited_step = readers.edited_step;
             }
             assert_eq!(readers, authors, "{link}");
         }

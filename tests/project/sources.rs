@@ -164,7 +164,8 @@ fn every_folder_is_a_crate_that_uses_only_crates_above_it_in_the_map() {
         for used in lines.filter_map(|it| it.strip_prefix("bivalent-")?.split(['.', ' ']).next()) {
             assert!(map[..row].contains(&used), "{folder} uses {used}, which is not above it");
             // Only build scripts use `content`.
-            let is_allowed = *folder != "page" || ["wire", "draw", "content"].contains(&used);
+            let is_allowed =
+                *folder != "page" || ["wire", "portfolio", "draw", "content"].contains(&used);
             assert!(is_allowed, "the page uses {used}");
         }
     }

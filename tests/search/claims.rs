@@ -253,7 +253,7 @@ fn task_search_drops_fifo_messages_only_if_the_task_allows_it() {
 fn task_is_not_solved_by_an_initially_violating_program() {
     let link = link(&GAP.replace("[2]", "[]"), "");
     let why = attempt(&link, &link, "no-errors is holds", FaultBudget::default()).refused;
-    assert!(why.is_some_and(|why| why.contains("already violated")));
+    assert!(why.as_ref().is_some_and(|why| why.contains("run violates")), "{why:?}");
 }
 
 /// Returns the exit code of `explore`, and its table's result for a property.

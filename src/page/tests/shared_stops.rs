@@ -241,7 +241,7 @@ fn a_partition_and_its_healing_have_a_result_each() {
     assert_eq!(captions[0], "A partition cuts off p3.");
     assert!(captions.iter().all(|text| !text.contains("receives command")), "{captions:?}");
 
-    let first_result = story.captions.iter().rfind(|caption| caption.step <= 109).unwrap();
+    let first_result = story.captions.iter().rfind(|caption| caption.step < 109).unwrap();
     assert!(first_result.text.starts_with("p0 is the new leader"), "{captions:?}");
     assert!(first_result.text.contains("test command 902"), "{captions:?}");
 }
