@@ -92,7 +92,7 @@ fn each_hop_names_its_rule_and_its_entry() {
         route(&link),
         ["table row 0: 2001 Delivered", "table row 1: 2302 Delivered", "leaf set: 2320 InFlight"]
     );
-    assert_shows(&link, &["2|001", "23|02", "232|0", "232|2", "row 0", "2…"]);
+    assert_shows(&link, &["2|001", "23|02", "232|0", "232|2", "table row 0", "2…"]);
 }
 
 #[test]

@@ -285,9 +285,12 @@ fn a_reader_gets_the_authors_result_unless_an_edit_precedes_other_events() {
             let mut authors = run.outcome(English).expect("an edit has an outcome");
             let readers = finished(&link).outcome(English).expect("its link has one too");
             // A link has the order of the events, but not of the edits.
+            let edited_step = authors.edited_step.take();
             if arrival < 99 {
                 authors.reason.clone_from(&readers.reason);
-                authors.edited_step = readers.edited_step;
+            } else {
+                let last = finished(&link).current_step();
+                assert!(edited_step.is_none_or(|step| step == last), "{link}: {edited_step:?}");
             }
             assert_eq!(readers, authors, "{link}");
         }
