@@ -293,8 +293,8 @@ test("an embed whose program does not load leaves the author's picture, or says 
   });
   await load(page, home);
   await page.locator("bivalent-run").nth(1).frameLocator("iframe").getByText("The connection was lost").waitFor();
+  await until(async () => String(await frames(page)) === "1", "the removal of the first frame");
   await until(() => page.locator("bivalent-run img").isVisible(), "the picture");
-  assert.deepEqual(await frames(page), [1]);
   page.faults.length = 0;
 });
 
@@ -314,8 +314,8 @@ test("a link that cannot be opened leaves the author's picture and tells the pag
   const [, second, third] = [0, 1, 2].map((nth) => frame(page, nth).inside);
   await second.getByText("there is no protocol `paxoz`").waitFor();
   await third.locator(".card-warnings .warning", { hasText: "This link is incomplete" }).waitFor();
+  await until(async () => String(await frames(page)) === "1,2", "the removal of the first frame");
   await until(() => page.locator("bivalent-run img").isVisible(), "the picture");
-  assert.deepEqual(await frames(page), [1, 2]);
   assert.equal(await second.locator("[data-process]").count(), 0);
   const told = await page.evaluate(() => globalThis.errors);
   assert.equal(told.length, 2, "each says it once");
