@@ -51,7 +51,6 @@ export function head(bytes) {
   for (const _ of ["first pane", "second pane"]) number();
   // The action hints.
   for (const _ of ["request", "leader"]) skipIfThere();
-  number();
   for (let texts = 2 * number(); texts > 0; texts--) skip(); // the Byzantine behaviours
   skipIfThere(); // its lesson
   for (const _ of ["title", "about"]) skip();
