@@ -14,7 +14,7 @@ const LABEL_SIZE: f64 = 11.0;
 
 /// The box for which a presentation lays out each picture. Two of them magnified to a screen of
 /// 1280 × 720 have labels of at least 16 px.
-const SLIDE_BOX: Size = Size::new(384.0, 344.0);
+const SLIDE_BOX: Size = Size::new(384.0, 342.0);
 
 /// Returns the smallest scale of a picture: `usual`, or on a phone one that keeps its labels legible.
 pub fn min_zoom(usual: f64) -> f64 {
