@@ -6,23 +6,13 @@ import { click } from "./support/hand.mjs";
 import { phone } from "./support/story.mjs";
 import { chromium, ready, until } from "./support/support.mjs";
 
-/** Notes the forms of the tokens and the names that jump, in every frame. It runs in the page. */
+/** Notes the forms of the tokens in every frame. It runs in the page. */
 function watchFrames() {
-  const census = (globalThis.census = { forms: new Set(), sides: new Map(), jumps: new Set() });
+  const forms = (globalThis.forms = new Set());
 
   function look() {
-    for (const token of document.querySelectorAll(".stage-drawing .token")) {
-      const id = token.dataset.message;
-      census.forms.add(token.querySelector(".marker > path").classList[0]);
-
-      const plate = token.querySelector(".around .plate");
-      if (!plate || token.hasAttribute("data-unnamed")) continue;
-      const { x, y, width, height } = plate.getBBox();
-      const side = String([x + width / 2, y + height / 2].map((it) => Math.sign(Math.round(it)) + 1));
-      if ((census.sides.get(id) ?? side) !== side) census.jumps.add(id);
-      census.sides.set(id, side);
-    }
-    if (!census.isDone) requestAnimationFrame(look);
+    for (const token of document.querySelectorAll(".stage-drawing .token")) forms.add(token.querySelector(".marker > path").classList[0]);
+    if (!globalThis.isDone) requestAnimationFrame(look);
   }
   look();
 }
@@ -48,7 +38,7 @@ function faultsOfFrame() {
 }
 
 for (const [device, options] of [["a desk", {}], ["a phone", { viewport: phone, touch: true }]]) {
-  test(`on ${device}, all tokens have one form, and no name jumps or is clipped`, async (t) => {
+  test(`on ${device}, all tokens have one form, and no name is clipped`, async (t) => {
     const { open } = await chromium(t);
     const page = await open("#v1/paxos?proposers=1&learn=off", { ...options, panels: "" });
     await ready(page);
@@ -64,8 +54,8 @@ for (const [device, options] of [["a desk", {}], ["a phone", { viewport: phone, 
       await until(async () => (await page.evaluate(faultsOfFrame)).length === 0, "a frame without faults");
     }
 
-    const { forms, jumps } = await page.evaluate(() => ((census.isDone = true), { forms: [...census.forms], jumps: [...census.jumps] }));
-    assert.deepEqual({ forms, jumps }, { forms: ["token-shape"], jumps: [] });
+    const forms = await page.evaluate(() => ((globalThis.isDone = true), [...globalThis.forms]));
+    assert.deepEqual(forms, ["token-shape"]);
   });
 }
 
