@@ -301,7 +301,7 @@ impl OpenRun {
         self.tree.continue_with(planned.collect(), end)
     }
 
-    /// Applies user actions like [`Self::parse_and_apply`], but keeps the later scripted
+    /// Applies user actions like [`Self::act`], but keeps the later scripted
     /// interventions that remain possible.
     ///
     /// # Errors

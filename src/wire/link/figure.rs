@@ -104,7 +104,7 @@ impl ViewKind {
     }
 
     /// Returns the view in which a reader acts on an embedded run, if its author chose none. A
-    /// recorded figure has that of its [`Story`](crate::Story).
+    /// recorded figure has that of its [`Story`].
     pub fn default_for(run: &RunView) -> Self {
         match run.opens.0 {
             _ if Self::Game.is_available(run) => Self::Game,
