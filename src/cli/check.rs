@@ -108,7 +108,7 @@ fn read_history(
     let input = input::resolve(source, Options::default(), language)?;
     let is_program = matches!(input, Input::Program(..));
     let document = input.into_document(language)?;
-    if matches!(&document, Document::Lab(editor) if editor.lacks_file()) {
+    if matches!(&document, Document::History(editor) if editor.lacks_file()) {
         return Err(ONLY_EXCERPT.say(language).into());
     }
     document.history().ok_or_else(|| {

@@ -66,7 +66,7 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
             let file = export_overlay(&overlay, ExportFormat::Svg, figure, language, None)?;
             String::from_utf8_lossy(file.content.bytes()).into_owned()
         }
-        Document::Lab(lab) => render_history_svg(&lab.view(language), figure, language),
+        Document::History(editor) => render_history_svg(&editor.view(language), figure, language),
     };
     files::write_result(&file, FileContent::Text(picture), notices, language)
 }

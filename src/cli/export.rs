@@ -175,7 +175,7 @@ pub fn open_document(
         }
         _ if to.is_some() => return Err("--to applies only to runs".into()),
         Document::Overlay(overlay) => finish_simulation(overlay, language),
-        Document::Lab(_) => {}
+        Document::History(_) => {}
     }
     Ok(document)
 }
@@ -224,8 +224,8 @@ fn make_files(
                 Document::Overlay(overlay) => {
                     export_overlay(&overlay, format, figure, language, Some(&rasterize))?
                 }
-                Document::Lab(lab) => {
-                    export_history(&lab, format, figure, language, Some(&rasterize))?
+                Document::History(editor) => {
+                    export_history(&editor, format, figure, language, Some(&rasterize))?
                 }
             }
         }

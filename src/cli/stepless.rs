@@ -31,8 +31,8 @@ pub fn report_overlay_or_history(
                 format_overlay(&view, overlay.outline().names(), language)
             }
         }
-        Document::Lab(lab) => {
-            let view = lab.view(language);
+        Document::History(editor) => {
+            let view = editor.view(language);
             if format.json { text::format_json(&view)? } else { format_history(&view, language) }
         }
         Document::Run(run) => text::format_json(&run.view(language))?,

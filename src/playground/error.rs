@@ -20,7 +20,7 @@ pub enum OpenError {
     Overlay(#[from] OverlayError),
     /// A history of operations cannot be opened.
     #[error(transparent)]
-    Lab(#[from] HistoryEditorError),
+    History(#[from] HistoryEditorError),
 }
 
 impl From<LinkError> for OpenError {
@@ -35,7 +35,7 @@ impl LocalizedError for OpenError {
             Self::Run(error) => error.chinese(),
             Self::Notation(error) => error.chinese(),
             Self::Overlay(error) => error.chinese(),
-            Self::Lab(error) => error.chinese(),
+            Self::History(error) => error.chinese(),
         }
     }
 }

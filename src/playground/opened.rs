@@ -28,7 +28,7 @@ const NO_PARAMETERS: Phrase =
 pub enum Document {
     Run(Box<Session>),
     Overlay(Box<OverlaySession>),
-    Lab(Box<HistoryEditor>),
+    History(Box<HistoryEditor>),
 }
 
 impl Document {
@@ -48,7 +48,7 @@ impl Document {
         }
         if fragment.name() == lab::NAME {
             check_linked(&HISTORIES)?;
-            return Ok(Self::Lab(Box::new(HistoryEditor::of_fragment(&fragment)?)));
+            return Ok(Self::History(Box::new(HistoryEditor::of_fragment(&fragment)?)));
         }
         check_linked(&RUNS)?;
         Ok(Self::Run(open_at_link_step(Link::of_fragment(&fragment)?)?))
@@ -72,7 +72,7 @@ impl Document {
                     return Err(LinkError::from(error).into());
                 }
                 check_linked(&HISTORIES)?;
-                Ok(Self::Lab(Box::new(HistoryEditor::open_leniently(&fragment)?)))
+                Ok(Self::History(Box::new(HistoryEditor::open_leniently(&fragment)?)))
             }
             _ => {
                 check_linked(&RUNS)?;
@@ -128,7 +128,7 @@ impl Document {
                     && !text.contains("\"bivalent-run\"")
                     && lab::is_history(text) =>
             {
-                Ok(Self::Lab(Box::new(HistoryEditor::import(text)?)))
+                Ok(Self::History(Box::new(HistoryEditor::import(text)?)))
             }
             false => import(text).map(Self::Run).map_err(|error| unrecognized(text, error)),
         }
@@ -152,7 +152,7 @@ impl Document {
             Self::Overlay(overlay) => {
                 OVERLAYS.require(overlay).act(act).map_err(|error| error.explain(language))
             }
-            Self::Lab(editor) => {
+            Self::History(editor) => {
                 HISTORIES.require(editor).act(act).map_err(|error| error.explain(language))
             }
         }
@@ -169,7 +169,7 @@ impl Document {
             match self {
                 Self::Run(run) => RUNS.require(run).set_figure(figure),
                 Self::Overlay(overlay) => OVERLAYS.require(overlay).set_figure(figure),
-                Self::Lab(editor) => HISTORIES.require(editor).set_figure(figure),
+                Self::History(editor) => HISTORIES.require(editor).set_figure(figure),
             }
             return Ok(());
         }
@@ -189,7 +189,7 @@ impl Document {
                 .require(overlay)
                 .set(parameter, value)
                 .map_err(|error| error.explain(language)),
-            Self::Lab(_) => Err(NO_PARAMETERS.say(language).to_owned()),
+            Self::History(_) => Err(NO_PARAMETERS.say(language).to_owned()),
         }
     }
 
@@ -198,7 +198,7 @@ impl Document {
         match self {
             Self::Run(run) => RUNS.require(run).undo(),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).undo(),
-            Self::Lab(editor) => HISTORIES.require(editor).undo(),
+            Self::History(editor) => HISTORIES.require(editor).undo(),
         }
     }
 
@@ -207,7 +207,7 @@ impl Document {
         match self {
             Self::Run(run) => RUNS.require(run).redo(),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).redo(),
-            Self::Lab(editor) => HISTORIES.require(editor).redo(),
+            Self::History(editor) => HISTORIES.require(editor).redo(),
         }
     }
 
@@ -217,7 +217,7 @@ impl Document {
         let record = match self {
             Self::Run(run) => lab::to_recorded_history(RUNS.require(run).history()),
             Self::Overlay(_) => return None,
-            Self::Lab(editor) => HISTORIES.require(editor).record(),
+            Self::History(editor) => HISTORIES.require(editor).record(),
         };
         Some(record).filter(|record| !record.is_empty())
     }
@@ -229,7 +229,7 @@ impl Document {
             Self::Overlay(overlay) => Answer::Overlay(OverlayAnswer::View(Box::new(
                 OVERLAYS.require(overlay).view(language),
             ))),
-            Self::Lab(editor) => {
+            Self::History(editor) => {
                 Answer::History(Box::new(HISTORIES.require(editor).view(language)))
             }
         }
@@ -240,7 +240,7 @@ impl Document {
         match self {
             Self::Run(run) => RUNS.require(run).link().write_as(form),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).link().write_as(form),
-            Self::Lab(editor) => HISTORIES.require(editor).link(form),
+            Self::History(editor) => HISTORIES.require(editor).link(form),
         }
     }
 
@@ -249,7 +249,7 @@ impl Document {
         match self {
             Self::Run(run) => RUNS.require(run).serialize_branches(),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).link().write(),
-            Self::Lab(editor) => HISTORIES.require(editor).link(LinkEncoding::Readable),
+            Self::History(editor) => HISTORIES.require(editor).link(LinkEncoding::Readable),
         }
     }
 
@@ -261,7 +261,7 @@ impl Document {
             Self::Overlay(overlay) => {
                 ConditionFacts::of_overlay(OVERLAYS.require(overlay).view(language))
             }
-            Self::Lab(editor) => ConditionFacts::of_lanes(HISTORIES.require(editor).statuses()),
+            Self::History(editor) => ConditionFacts::of_lanes(HISTORIES.require(editor).statuses()),
         }
     }
 
@@ -272,7 +272,7 @@ impl Document {
     pub fn run(&mut self, language: Language) -> Result<&mut Session, String> {
         match self {
             Self::Run(run) => Ok(RUNS.require(run).as_mut()),
-            Self::Overlay(_) | Self::Lab(_) => Err(NO_RUN.say(language).to_owned()),
+            Self::Overlay(_) | Self::History(_) => Err(NO_RUN.say(language).to_owned()),
         }
     }
 }

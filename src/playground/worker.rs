@@ -112,7 +112,7 @@ impl Worker {
     fn is_attempt(&self) -> bool {
         match (&self.opened, &self.history_challenge) {
             (Some(Document::Run(run)), _) => run.is_attempt(),
-            (Some(Document::Lab(editor)), Some(challenge)) => {
+            (Some(Document::History(editor)), Some(challenge)) => {
                 HISTORIES.require(challenge).applies_to(editor)
             }
             _ => false,
@@ -418,7 +418,7 @@ impl Worker {
     fn perform(&mut self, action: &Move, is_free_play: bool) -> Result<Answer, String> {
         let language = self.language;
         if let Some(challenge) = &self.history_challenge
-            && let Some(Document::Lab(editor)) = &mut self.opened
+            && let Some(Document::History(editor)) = &mut self.opened
         {
             HISTORIES.require(challenge).make(editor, action, language)?;
         } else {
@@ -431,7 +431,7 @@ impl Worker {
         let language = self.language;
         if let Some(challenge) = &self.history_challenge {
             let solved = HISTORIES.require(challenge).solved(language)?;
-            self.opened = Some(Document::Lab(Box::new(solved)));
+            self.opened = Some(Document::History(Box::new(solved)));
             return self.view();
         }
 
@@ -540,7 +540,7 @@ impl Worker {
         let file = match document {
             Document::Run(run) => export(run.as_mut(), format, figure, language, raster),
             Document::Overlay(overlay) => export_overlay(overlay, format, figure, language, raster),
-            Document::Lab(lab) => export_history(lab, format, figure, language, raster),
+            Document::History(editor) => export_history(editor, format, figure, language, raster),
         };
         file.map(Answer::File).map_err(|error| error.explain(language))
     }

@@ -160,7 +160,7 @@ fn known_field_is_not_called_truncation() {
         let warnings = match Document::open_leniently(&format!("#v1/{link}")).expect(link) {
             Document::Run(mut run) => run.view(English).warnings,
             Document::Overlay(overlay) => overlay.view(English).warnings,
-            Document::Lab(_) => Vec::new(),
+            Document::History(_) => Vec::new(),
         };
         assert!(warnings[0].contains(reason) && !warnings[0].contains("truncated"), "{warnings:?}");
     }

@@ -19,7 +19,7 @@ pub(crate) fn record(original: &str, changed: &str, language: Language) -> Resul
     let before = read(&link, language)?;
     let difference = match (&mut original, &mut changed) {
         (Document::Run(original), Document::Run(changed)) => of_runs(original, changed, language),
-        (Document::Lab(original), Document::Lab(changed)) => {
+        (Document::History(original), Document::History(changed)) => {
             of_histories(&original.view(language), &changed.view(language), language)
         }
         _ => None,

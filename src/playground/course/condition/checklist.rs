@@ -88,11 +88,11 @@ impl Vocabulary {
                     }
                 }
             }
-            Document::Lab(lab) => {
-                let lab = lab.view(language);
-                lab.properties
+            Document::History(editor) => {
+                let view = editor.view(language);
+                view.properties
                     .iter()
-                    .chain(&lab.weaker)
+                    .chain(&view.weaker)
                     .for_each(|property| add(&property.name, &property.title));
             }
         }

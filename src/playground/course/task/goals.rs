@@ -51,7 +51,7 @@ pub fn candidate_goals(opened: &mut Document, language: Language) -> Vec<(String
             }
             goals
         }
-        Document::Lab(editor) => {
+        Document::History(editor) => {
             let view = editor.view(language);
             let properties = view
                 .properties

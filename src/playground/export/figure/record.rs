@@ -80,7 +80,7 @@ pub fn record(
             }
         }
         Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
-        Document::Lab(editor) => record_history(&editor.view(language), &figure, language)?,
+        Document::History(editor) => record_history(&editor.view(language), &figure, language)?,
     };
     if let Some(alternative) = what_if {
         for moment in &mut recording.moments {

@@ -61,7 +61,7 @@ fn convert(text: &str, language: Language) -> Option<String> {
         None if has_unknown_settings(text, language) => return None,
         None => match Document::import_in(text, 0, language) {
             // The link would replace the history by a part of it.
-            Ok(Document::Lab(history)) if history.is_excerpt() => return None,
+            Ok(Document::History(history)) if history.is_excerpt() => return None,
             imported => imported,
         },
     };

@@ -65,7 +65,7 @@ impl<'a> ImportedBlock<'a> {
         let document = Document::import_in(&self.notation, 0, language)
             .map_err(|error| self.locate(&error, language))?;
         let verdicts = match &document {
-            Document::Lab(history) if history.is_excerpt() => {
+            Document::History(history) if history.is_excerpt() => {
                 HISTORIES.require(history).file_verdicts(language)
             }
             _ => None,
@@ -74,7 +74,7 @@ impl<'a> ImportedBlock<'a> {
     }
 
     fn locate(&self, error: &OpenError, language: Language) -> BlockError {
-        if let OpenError::Lab(HistoryEditorError::File(error)) = error
+        if let OpenError::History(HistoryEditorError::File(error)) = error
             && let Some(line) = error.line()
         {
             return BlockError { line, message: error.reason(language) };

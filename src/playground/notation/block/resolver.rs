@@ -351,7 +351,7 @@ pub fn has_property(run: &Session) -> bool {
 fn history_of(block: &Block, language: Language) -> Option<HistoryView> {
     let link = block.link();
     LinkFragment::read(&link).ok().filter(|fragment| fragment.name() == lab::NAME)?;
-    let Document::Lab(editor) = Document::open(&link).ok()? else { return None };
+    let Document::History(editor) = Document::open(&link).ok()? else { return None };
     Some(HISTORIES.require(&editor).view(language))
 }
 
