@@ -430,8 +430,8 @@ impl OpenRun {
     /// Returns the first property to reach `status`, and the step at which it did. `None` if no
     /// property ever reached it.
     pub fn first_property_with_status(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
-        let first = self.tree.current_run().verdict_timelines().filter_map(|(name, strip)| {
-            let (at, _) = strip.iter().find(|(_, found)| *found == status)?;
+        let first = self.tree.current_run().verdict_timelines().filter_map(|(name, timeline)| {
+            let (at, _) = timeline.iter().find(|(_, found)| *found == status)?;
             Some((name, *at))
         });
         first.min_by_key(|(_, at)| *at)

@@ -19,8 +19,10 @@ impl OpenRun {
                 LoggedEffect::Output(_, output) => self.protocol().values(output).0.is_some(),
                 _ => false,
             }),
-            StopCondition::Violation => machine.verdict_timelines().any(|(_, strip)| {
-                strip.iter().any(|(at, status)| *at == step && *status == VerdictStatus::Violated)
+            StopCondition::Violation => machine.verdict_timelines().any(|(_, timeline)| {
+                timeline
+                    .iter()
+                    .any(|(at, status)| *at == step && *status == VerdictStatus::Violated)
             }),
             StopCondition::Message { kind } => {
                 match log.step_record(step).map(|record| &record.event) {

@@ -25,7 +25,7 @@ fn assert_verdict(link: &str, property: &str, status: VerdictStatus, reason: &st
 fn assert_never_violated(link: &str) {
     for property in open(link).view(English).properties {
         assert!(
-            property.strip.iter().all(|(_, status)| *status != Violated),
+            property.timeline.iter().all(|(_, status)| *status != Violated),
             "{link}: {property:?}"
         );
     }

@@ -89,7 +89,7 @@ fn run(answer: Answer) -> RunView {
 
 /// Clears the fields of a view that depend on how its state was reached.
 fn normalized(mut view: RunView) -> RunView {
-    view.properties.iter_mut().for_each(|property| property.strip.clear());
+    view.properties.iter_mut().for_each(|property| property.timeline.clear());
     // Like the strips, the bands extend as far as the run has been played.
     view.value_bands = None;
     // The user's own interventions become part of the script only when their link is opened.

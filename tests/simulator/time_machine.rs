@@ -37,7 +37,7 @@ fn normalized_view(session: &mut Session) -> RunView {
     let properties = view.properties.into_iter();
     // A property's future statuses are known only as far as the run has been played.
     let properties = properties.map(|mut property| {
-        property.strip.retain(|(at, _)| *at <= view.step);
+        property.timeline.retain(|(at, _)| *at <= view.step);
         property
     });
     RunView {

@@ -11,7 +11,7 @@ pub const ROW_HEIGHT: f64 = 6.0;
 /// scaled to a width of 1000.
 fn render_verdict_bar(row: usize, property: &PropertyStatus, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
-    let ends = property.strip.iter().skip(1).map(|(step, _)| *step).chain([steps]);
+    let ends = property.timeline.iter().skip(1).map(|(step, _)| *step).chain([steps]);
     let piece = |((from, verdict), to): (&(u32, VerdictStatus), u32)| {
         // The height encodes the verdict too, so that it does not depend on colour alone.
         let (top, height) = match verdict {
@@ -28,7 +28,7 @@ fn render_verdict_bar(row: usize, property: &PropertyStatus, steps: u32) -> Html
                 height={format_tenths(height)} />
         }
     };
-    html! { <g><title>{ &property.title }</title>{ for property.strip.iter().zip(ends).map(piece) }</g> }
+    html! { <g><title>{ &property.title }</title>{ for property.timeline.iter().zip(ends).map(piece) }</g> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -144,7 +144,7 @@ pub fn Track(TrackProps { view, end, shows_script }: &TrackProps) -> Html {
     };
     let faults: Html = faults.iter().map(fault).collect();
 
-    let changes = view.properties.iter().flat_map(|property| &property.strip);
+    let changes = view.properties.iter().flat_map(|property| &property.timeline);
     let violated = changes.filter(|(_, it)| *it == VerdictStatus::Violated).map(|it| it.0).min();
     let line = |class: &'static str, from: u32, to: u32| {
         html! { <path {class} d={format!("M{} 0H{}", format_tenths(x(from)), format_tenths(x(to)))} /> }

@@ -201,7 +201,7 @@ impl Narrator {
 
         let violation = (step, VerdictStatus::Violated);
         let is_violation =
-            view.properties.iter().any(|property| property.strip.contains(&violation));
+            view.properties.iter().any(|property| property.timeline.contains(&violation));
         // An author who composed a sequence wants it to continue after a violation.
         let is_composed = figure.looping || figure.to.is_some() || !view.notes.is_empty();
         let resumes = if is_violation { is_composed } else { milliseconds > 0 };

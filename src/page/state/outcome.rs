@@ -125,7 +125,7 @@ pub fn allows_emphasis(state: &PageState) -> bool {
 fn blocked_property(view: &RunView) -> Option<&PropertyStatus> {
     let is_own = view.scenario.is_none() && !view.script.faults.is_empty();
     let change = (view.step, VerdictStatus::Impossible);
-    view.failure().filter(|property| is_own && property.strip.last() == Some(&change))
+    view.failure().filter(|property| is_own && property.timeline.last() == Some(&change))
 }
 
 /// True if the run alone shows that it is a counterexample, which ends at the current step.

@@ -572,7 +572,7 @@ pub(super) fn property_statuses(
         witness: property.verdict.witness,
         conflicting: (!property.conflicting.is_empty())
             .then(|| property.conflicting.iter().map(|p| p.0).collect()),
-        strip: property.timeline.to_vec(),
+        timeline: property.timeline.to_vec(),
         history: lab::link_of(property.history),
     };
     machine.properties(language).into_iter().map(show).collect()

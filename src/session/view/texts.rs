@@ -127,7 +127,7 @@ texts! {
     Outcome [headline reason remedy earlier overwritten] kind step assumed link is_unproved setting is_forecast log_index repair edited_step;
     Proposal [label] act step;
     Story [title about stops outcome forecast] bugs captions view second_view poster end;
-    PropertyStatus [why progress] name title verdict verdict_title witness conflicting strip history is_stuck awaits_minority awaits_only_crashed is_unproved;
+    PropertyStatus [why progress] name title verdict verdict_title witness conflicting timeline history is_stuck awaits_minority awaits_only_crashed is_unproved;
     ProcessView [name glance caption state stable timers choices seen gathering]
         id status status_title role x y clock clock_offset clock_drift decided doomed
         fails is_byzantine behaviour lag;

@@ -226,7 +226,7 @@ impl Replay {
         // service, no earlier failure does.
         let state = self.run.tree().current_run().state();
         let is_old = |property: &PropertyStatus| {
-            let mut earlier = property.strip.iter().filter(|(step, _)| *step < self.action_step);
+            let mut earlier = property.timeline.iter().filter(|(step, _)| *step < self.action_step);
             self.goal.purpose.is_service() && earlier.any(|(_, it)| *it == VerdictStatus::Violated)
         };
         require(

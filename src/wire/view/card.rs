@@ -33,7 +33,7 @@ impl RunView {
 
         let ends_script = self.step == self.script.length && !self.script.is_changed;
         if let Some(property) = violated {
-            let is_new = property.strip.contains(&(self.step, VerdictStatus::Violated));
+            let is_new = property.timeline.contains(&(self.step, VerdictStatus::Violated));
             let conflicting = property.conflicting.clone().unwrap_or_default();
             return (is_new || ends_script).then_some(Emphasis::Violation(conflicting));
         }

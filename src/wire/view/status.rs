@@ -258,7 +258,8 @@ pub struct PropertyStatus {
     #[serde(default)]
     pub conflicting: Option<Vec<u32>>,
     /// The verdict's history in the run: (step at which it changed, new verdict).
-    pub strip: Vec<(u32, VerdictStatus)>,
+    #[serde(rename = "strip")]
+    pub timeline: Vec<(u32, VerdictStatus)>,
     /// A URL that opens the checked history of operations in the history editor.
     pub history: Option<String>,
     /// The progress of a pending liveness property: `3 of 5 decided`, or `stuck`.

@@ -500,7 +500,7 @@ impl SessionHandle {
             *step == view.step && *verdict == VerdictStatus::Violated
         };
         let Some(property) =
-            view.properties.iter().find(|property| property.strip.iter().any(is_here))
+            view.properties.iter().find(|property| property.timeline.iter().any(is_here))
         else {
             return;
         };
