@@ -39,7 +39,7 @@ struct Challenge {
     replaces: Vec<String>,
     /// The failure model that the first gesture introduces. If all challenges of a ladder have one,
     /// the page shows them nested, except the first.
-    rung: Option<Text>,
+    failure_model: Option<Text>,
     /// The premise. The default is the algorithm's promise.
     text: Option<Text>,
     /// The task.
@@ -240,7 +240,7 @@ impl Challenge {
 
         let (premise, lead) = (option(self.text.as_ref()), option(self.lead.as_ref()));
         let (start, callout) = (&self.start.0, option(callout.as_ref()));
-        let (rung, hint) = (option(self.rung.as_ref()), option(hint.as_ref()));
+        let (failure_model, hint) = (option(self.failure_model.as_ref()), option(hint.as_ref()));
         let budget = if *guided { Some(GUIDED_BUDGET) } else { *budget };
         let sketch = self.sketch || self.gestures.contains(&Gesture::Lie);
         let program = option(self.program.as_deref().map(included));
@@ -253,9 +253,9 @@ impl Challenge {
         let repair = option(self.repair.as_ref().map(Repair::to_rust));
 
         format!(
-            "ChallengeSpec {{ name: {name:?}, replaces: &{replaces:?}, rung: {rung}, \
-             premise: {premise}, title: {title}, lead: {lead}, program: {program}, \
-             start: {start:?}, guided: {guided}, pictures: {pictures}, \
+            "ChallengeSpec {{ name: {name:?}, replaces: &{replaces:?}, \
+             failure_model: {failure_model}, premise: {premise}, title: {title}, lead: {lead}, \
+             program: {program}, start: {start:?}, guided: {guided}, pictures: {pictures}, \
              result_pictures: {result_pictures}, sketch: {sketch}, gestures: {gestures}, \
              click: {click}, budget: {budget:?}, then: &{then:?}, condition: {condition:?}, \
              stop: {stop:?}, moves: &{moves:?}, hint: {hint}, ring: {ring}, \

@@ -162,7 +162,8 @@ fn page_entry(page: &Algorithm, about: &str) -> SearchEntry {
 /// Lists a ladder's challenges by their failure models, or else by their goals.
 fn ladder_summary(ladder: &Ladder) -> String {
     let steps = ladder.steps.iter();
-    let names = steps.map(|step| if step.rung.is_empty() { &step.title } else { &step.rung });
+    let names = steps
+        .map(|step| if step.failure_model.is_empty() { &step.title } else { &step.failure_model });
     names.map(String::as_str).collect::<Vec<_>>().join(" · ")
 }
 
@@ -178,8 +179,8 @@ fn challenge_entries(catalog: &Catalog, language: Language) -> Vec<SearchEntry> 
             let title = spec.title.say(language);
             let premise = spec.premise.map_or("", |it| it.say(language));
             let mut own = entry(EntryKind::Challenge, spec.name, title, &algorithm.title, premise);
-            if let Some(rung) = spec.rung {
-                own.names += &format!("|{}", normalize(rung.say(language)));
+            if let Some(model) = spec.failure_model {
+                own.names += &format!("|{}", normalize(model.say(language)));
             }
 
             // A title sets a task, and only these texts name what it teaches.

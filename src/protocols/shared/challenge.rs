@@ -40,7 +40,7 @@ pub struct ChallengeSpec {
     /// The names of deleted challenges, whose addresses and stars lead to this one.
     pub replaces: &'static [&'static str],
     /// The name of the failure model that the challenge introduces.
-    pub rung: Option<Phrase>,
+    pub failure_model: Option<Phrase>,
     /// The first half of the title, in place of the algorithm's promise.
     pub premise: Option<Phrase>,
     pub title: Phrase,
@@ -146,7 +146,7 @@ impl ChallengeSpec {
         LadderStep {
             name: self.name.to_owned(),
             title: self.title.say(language).to_owned(),
-            rung: self.rung.map_or("", |rung| rung.say(language)).to_owned(),
+            failure_model: self.failure_model.map_or("", |model| model.say(language)).to_owned(),
             former_names: self.replaces.iter().map(ToString::to_string).collect(),
         }
     }

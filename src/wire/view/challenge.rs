@@ -36,8 +36,8 @@ pub struct LadderStep {
     /// The goal: `Get two leaders at once.`
     pub title: String,
     /// The failure model that the challenge introduces: `Omission`. Empty in most ladders.
-    #[serde(default)]
-    pub rung: String,
+    #[serde(default, rename = "rung")]
+    pub failure_model: String,
     /// The names of the deleted challenges that this one replaces.
     #[serde(default)]
     pub former_names: Vec<String>,

@@ -129,7 +129,7 @@ fn new_gesture(state: &PageState, challenge: &ChallengeView, is_touch: bool) -> 
     let language = state.language;
     let instruction = instruction(challenge, *challenge.gestures.first()?, is_touch, language);
 
-    let is_rung = !state.ladder()?.steps.get(challenge.index as usize)?.rung.is_empty();
+    let is_rung = !state.ladder()?.steps.get(challenge.index as usize)?.failure_model.is_empty();
     if is_rung && challenge.index > 0 {
         let instruction = instruction.to_ascii_lowercase();
         return Some(say!(language, "Your new power: {instruction}", "新能力：{instruction}"));

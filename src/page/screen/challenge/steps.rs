@@ -40,7 +40,8 @@ pub fn step_buttons(page: &PageContext, state: &PageState) -> Html {
 /// Renders the ladder of failure models, each with an outline around those that it includes.
 /// Returns `None` for any other ladder.
 pub fn rungs(page: &PageContext, state: &PageState) -> Option<Html> {
-    let ladder = state.ladder().filter(|it| it.steps.iter().all(|step| !step.rung.is_empty()))?;
+    let ladder =
+        state.ladder().filter(|it| it.steps.iter().all(|step| !step.failure_model.is_empty()))?;
     let button = |index| step_button(page, state, ladder, index);
 
     // The first rung is a cause of failures and not a model, so it stands outside.
@@ -62,7 +63,7 @@ fn step_button(page: &PageContext, state: &PageState, ladder: &Ladder, index: us
 
     let title = &step.title;
     let is_solved = state.challenge.is_solved(step);
-    let label = if !step.rung.is_empty() {
+    let label = if !step.failure_model.is_empty() {
         // A rung is named by its visible text.
         None
     } else if is_solved {
@@ -80,8 +81,8 @@ fn step_button(page: &PageContext, state: &PageState, ladder: &Ladder, index: us
         <button type="button" aria-label={label} title={title.clone()} aria-current={is_current.then_some("step")}
             onclick={move |_| session.go_to_challenge(index)}>
             { step_mark(ladder, index, &state.challenge) }
-            if !step.rung.is_empty() {
-                <span>{ &step.rung }</span>
+            if !step.failure_model.is_empty() {
+                <span>{ &step.failure_model }</span>
                 if is_solved { <span class="hidden">{ texts::SOLVED.say(language) }</span> }
             }
         </button>
