@@ -155,7 +155,7 @@ fn raft_labels_an_overwrite_exactly_when_an_entry_changes_its_term() {
             let before = std::mem::take(&mut terms);
             for row in session.view_without_outcome(English).log.expect("Raft has logs").rows {
                 for (server, cell) in row.cells.iter().enumerate() {
-                    terms.extend(cell.term.map(|term| ((server, row.place), term)));
+                    terms.extend(cell.term.map(|term| ((server, row.index), term)));
                 }
             }
             let has_changed =

@@ -120,7 +120,7 @@ impl Frame {
         for replica in log.holders.iter().filter(|replica| !replica.byzantine) {
             let executed = log.rows.iter().filter_map(|row| {
                 let (_, entry) = log.final_entries(row).find(|(id, _)| *id == replica.process)?;
-                Some((row.place, entry.what.clone()?))
+                Some((row.index, entry.what.clone()?))
             });
             let executed: Vec<_> = executed.collect();
             let is_in_log = |cell: &String| {

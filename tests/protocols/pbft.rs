@@ -375,7 +375,7 @@ fn log_view_shows_phases_votes_and_water_marks() {
     assert_eq!(votes(3, 1), (vec![0, 3], 3));
     let end = view_at("#v1/pbft?requests=9", 500).log.expect("PBFT has a log");
     assert!(end.holders.iter().all(|holder| holder.room == (8, 16)), "two checkpoints are stable");
-    let done = end.rows.iter().find(|row| row.place == 9).expect("place 9 is in the log");
+    let done = end.rows.iter().find(|row| row.index == 9).expect("place 9 is in the log");
     assert!(done.cells.iter().all(|cell| cell.stage == 4));
 }
 

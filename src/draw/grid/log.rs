@@ -281,7 +281,7 @@ fn columns(log: &ReplicatedLogView, capacity: usize) -> Vec<Column<'_>> {
     let is_common = |row: &LogRowView| {
         row.cells.iter().all(|cell| is_final(log, cell) && !conflicts(log, row, cell))
     };
-    let is_foldable = |row: &&LogRowView| is_common(row) && Some(row.place) != log.focus;
+    let is_foldable = |row: &&LogRowView| is_common(row) && Some(row.index) != log.focus;
 
     let mut columns = Vec::new();
     while rows.first().is_some_and(is_common) {
@@ -291,24 +291,24 @@ fn columns(log: &ReplicatedLogView, capacity: usize) -> Vec<Column<'_>> {
         }
         let count = rows.iter().take_while(is_foldable).count().clamp(1, excess + 1);
         let last = &rows[count - 1];
-        columns.push(Column { first: rows[0].place, last: last.place, row: Some(last) });
+        columns.push(Column { first: rows[0].index, last: last.index, row: Some(last) });
         rows = &rows[count..];
     }
     if (log.is_list || !log.parts) && columns.len() + rows.len() > capacity {
         // Without terms, a narrow cell says nothing. Show the first conflict or the current entry.
         let folded = columns.first().filter(|it| it.first < it.last).map_or(0, |it| it.last);
-        rows = &log.rows[log.rows.partition_point(|row| row.place <= folded)..];
+        rows = &log.rows[log.rows.partition_point(|row| row.index <= folded)..];
         let has_conflict =
             |row: &LogRowView| row.cells.iter().any(|cell| conflicts(log, row, cell));
-        let focus = || rows.iter().position(|row| Some(row.place) == log.focus);
+        let focus = || rows.iter().position(|row| Some(row.index) == log.focus);
         let start = rows.iter().position(has_conflict).or_else(focus).unwrap_or(0);
         let count = capacity.min(rows.len());
         rows = &rows[start.min(rows.len() - count)..][..count];
         columns.clear();
     }
     columns.extend(rows.iter().map(|row| Column {
-        first: row.place,
-        last: row.place,
+        first: row.index,
+        last: row.index,
         row: Some(row),
     }));
     let least = if log.parts { capacity } else { capacity.min(3) };
@@ -329,9 +329,9 @@ mod tests {
     /// Returns the logs of two servers, of which the second knows `committed` entries as committed.
     fn log(length: u32, committed: u32) -> ReplicatedLogView {
         let cell = |stage| LogEntryView { term: Some(1), stage, ..LogEntryView::default() };
-        let row = |place| LogRowView {
-            place,
-            cells: vec![cell(2), cell(1 + u32::from(place <= committed))],
+        let row = |index| LogRowView {
+            index,
+            cells: vec![cell(2), cell(1 + u32::from(index <= committed))],
         };
         let stages = vec![String::new(); 2];
         let rows = (1..=length).map(row).collect();

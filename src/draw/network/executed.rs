@@ -36,7 +36,7 @@ impl ExecutedRows {
         let Some(log) = byzantine_log(view) else { return Self::default() };
 
         let mut rows: Vec<&LogRowView> = Vec::new();
-        let mut has_discarded = log.rows.first().is_some_and(|row| row.place > 1);
+        let mut has_discarded = log.rows.first().is_some_and(|row| row.index > 1);
         for row in &log.rows {
             let Some(name) = executed_name(log, row) else {
                 has_discarded |= log.final_entries(row).next().is_some();
@@ -66,7 +66,7 @@ impl ExecutedRows {
             let (_, entry) = byzantine_log(view)?.final_entries(row).find(|it| it.0 == process)?;
             let LogEntryView { what, mark, .. } = entry;
             let fill = mark.filter(|_| nth == 0 && self.fills_discs);
-            Some(Executed { sequence: row.place, name: what.as_deref()?, fill })
+            Some(Executed { sequence: row.index, name: what.as_deref()?, fill })
         };
         self.rows.iter().enumerate().filter_map(executed).collect()
     }

@@ -93,7 +93,7 @@ impl LogStrip {
 
         let cell = |row: &LogRowView| {
             let text = |entry: &LogEntryView| match &entry.what {
-                Some(name) if !is_short => format!("#{} {name}", row.place),
+                Some(name) if !is_short => format!("#{} {name}", row.index),
                 name => name.clone().unwrap_or_default(),
             };
             let widths = row.cells.iter().map(|it| text_width(&text(it), FONT_SIZE));

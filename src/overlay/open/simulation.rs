@@ -234,7 +234,7 @@ impl Simulation {
         NodeView {
             node,
             id: population.id(node).to_string(),
-            place: (position.x, position.y),
+            position: (position.x, position.y),
             up: self.overlay.up().contains(node),
             roles: roles.into_iter().map(|role| role.say(language).to_owned()).collect(),
             tables: self.overlay.tables(node, language),

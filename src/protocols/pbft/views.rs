@@ -88,7 +88,7 @@ pub fn log_table(
     let from = first.max(focus.unwrap_or(last).saturating_sub(MAX_ROWS / 2));
     let to = last.min(from + MAX_ROWS - 1);
     let row = |sequence| LogRowView {
-        place: sequence,
+        index: sequence,
         cells: all.iter().map(|(_, replica)| log_cell(replica, sequence, language)).collect(),
     };
     Some(ReplicatedLogView {

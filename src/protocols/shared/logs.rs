@@ -100,7 +100,7 @@ pub fn log_table_view(
         ..LogEntryView::default()
     };
     let row = |index| LogRowView {
-        place: index,
+        index,
         cells: logs.iter().map(|log| (log.cell)(index).map(held).unwrap_or_default()).collect(),
     };
     let holder = |log: &LogRow<'_>| ReplicaView {

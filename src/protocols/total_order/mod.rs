@@ -318,7 +318,7 @@ impl ProtocolText for TotalOrder {
             })
         };
         let row = |index| LogRowView {
-            place: index as u32 + 1,
+            index: index as u32 + 1,
             cells: replicas.iter().map(|(_, it)| cell(it, index)).collect(),
         };
         let holder = |(p, it): &(ProcessId, &Replica)| ReplicaView {

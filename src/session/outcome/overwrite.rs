@@ -79,7 +79,7 @@ impl Overwrite {
         Some(Self {
             step: now.step(),
             process: ProcessId(old.holders.get(replica)?.process),
-            index: row.place,
+            index: row.index,
             term: entry.term.filter(|_| keeps_terms(now)),
             command,
             has_namesake: false,
@@ -109,7 +109,7 @@ impl Overwrite {
 
     /// True if the view leaves out the row as an old one, of which only a commit index is known.
     fn may_be_in_hidden_row(&self, logs: &ReplicatedLogView) -> bool {
-        let is_shown = logs.rows.iter().any(|row| row.place == self.index);
+        let is_shown = logs.rows.iter().any(|row| row.index == self.index);
         !is_shown && logs.holders.iter().any(|replica| replica.commit_index >= self.index)
     }
 
@@ -124,14 +124,14 @@ impl Overwrite {
 
     fn has_namesake_in(&self, logs: &ReplicatedLogView) -> bool {
         logs.rows.iter().any(|row| {
-            row.cells.iter().any(|it| it.mark == Some(self.command) && !self.is_copy(row.place, it))
+            row.cells.iter().any(|it| it.mark == Some(self.command) && !self.is_copy(row.index, it))
         })
     }
 
     fn may_be_committed(&self, logs: &ReplicatedLogView) -> bool {
         logs.rows.iter().any(|row| {
             let copies: Vec<_> =
-                row.cells.iter().filter(|it| self.is_copy(row.place, it)).collect();
+                row.cells.iter().filter(|it| self.is_copy(row.index, it)).collect();
 
             // In Multi-Paxos, a majority chooses a command before any replica knows that.
             let is_on_majority = 2 * copies.len() > row.cells.len();
@@ -190,7 +190,7 @@ pub(super) fn replaced_entries<'a>(
 ) -> impl Iterator<Item = (&'a LogRowView, usize)> {
     let keeps_terms = keeps_terms(now);
     old.rows.iter().flat_map(move |before| {
-        let after = new.rows.iter().find(|row| row.place == before.place);
+        let after = new.rows.iter().find(|row| row.index == before.index);
         let pairs = before.cells.iter().zip(after.into_iter().flat_map(|row| &row.cells));
         pairs.enumerate().filter_map(move |(replica, (was, is))| {
             let differs = was.mark != is.mark || keeps_terms && was.term != is.term;
@@ -214,7 +214,7 @@ fn lost_entries<'a>(
 
     for replica in 0..old.holders.len() {
         let conflicts = |before: &LogRowView| {
-            let after = new.rows.iter().find(|row| row.place == before.place);
+            let after = new.rows.iter().find(|row| row.index == before.index);
             let terms = before.cells[replica].term.zip(after.and_then(|it| it.cells[replica].term));
             terms.is_some_and(|(was, is)| was != is)
         };

@@ -142,7 +142,7 @@ texts! {
     OverwrittenEntry [command] process index;
     ReplicatedLogView [holders rows overwritten] title stages focus parts number index_title commit_title is_list legend;
     ReplicaView [name part] process leads room role status byzantine commit_index progress;
-    LogRowView [cells] place;
+    LogRowView [cells] index;
     LogEntryView [what note mark votes] term stage;
     SummaryView [title parts];
     SummarySectionView [title answer lines];

@@ -46,7 +46,7 @@ fn shared_command(run: &mut OpenRun, end: u32) -> Option<String> {
         for row in protocol.replicated_log(run.tree().current_run().engine(), English)?.rows {
             for cell in row.cells {
                 let Some(command) = cell.mark else { continue };
-                let entry = (row.place, cell.term.filter(|_| has_terms));
+                let entry = (row.index, cell.term.filter(|_| has_terms));
                 if *entries.entry(command).or_insert(entry) != entry {
                     return Some(format!("command {command}"));
                 }

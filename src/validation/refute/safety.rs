@@ -213,7 +213,7 @@ impl SafetyOracle {
                 let is_byzantine = configuration.state_of(p).byzantine.is_some();
                 let is_sound = !is_byzantine && !self.lost_disk.contains(&p);
                 if let Some(what) = cell.what.clone().filter(|_| is_sound && cell.stage == last) {
-                    self.committed.entry(row.place).or_default().insert(what);
+                    self.committed.entry(row.index).or_default().insert(what);
                 }
             }
         }

@@ -347,7 +347,8 @@ pub struct NodeView {
     /// The node's identifier, in hexadecimal.
     pub id: String,
     /// The node's (x, y) position, in thousandths of a distance unit.
-    pub place: (u32, u32),
+    #[serde(rename = "place")]
+    pub position: (u32, u32),
     /// True if the node is up.
     pub up: bool,
     /// The display names of the node's roles: joined, joining, unit leader, ...

@@ -108,7 +108,8 @@ pub struct ReplicaView {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LogRowView {
     /// The log index.
-    pub place: u32,
+    #[serde(rename = "place")]
+    pub index: u32,
     /// Each replica's entry at this index, in the order of `holders`.
     pub cells: Vec<LogEntryView>,
 }

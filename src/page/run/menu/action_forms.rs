@@ -35,7 +35,7 @@ fn usual_target(view: &RunView) -> Option<u32> {
 
 /// Returns the request that appends a new command to a replicated log, if its receiver is clear.
 pub fn next_command(view: &RunView) -> Option<Action> {
-    let last = view.log.as_ref()?.rows.last().map_or(0, |row| row.place);
+    let last = view.log.as_ref()?.rows.last().map_or(0, |row| row.index);
     let input = view.inputs.first().filter(|input| input.number.is_some() && !input.is_process)?;
     let request = format!("{}.{}", input.name, last % input.high.max(1) + 1);
     Some(Action::Input(ProcessId(usual_target(view)?), request))

@@ -35,12 +35,12 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
     let language = page.language;
     let view = &props.view;
     let Some(log) = &view.log else { return html! {} };
-    let is_there = |place: &u32| log.rows.iter().any(|row| row.place == *place);
-    let place = chosen.filter(is_there).or(log.focus).filter(is_there);
-    let row = place.and_then(|place| log.rows.iter().find(|row| row.place == place));
+    let is_there = |index: &u32| log.rows.iter().any(|row| row.index == *index);
+    let index = chosen.filter(is_there).or(log.focus).filter(is_there);
+    let row = index.and_then(|index| log.rows.iter().find(|row| row.index == index));
     let choose = {
         let chosen = chosen.setter();
-        Callback::from(move |place| chosen.set(place))
+        Callback::from(move |index| chosen.set(index))
     };
     let state = page.session.state();
     let has_details = !state.is_simple();
@@ -80,8 +80,8 @@ pub fn GridPanel(props: &LogPanelProps) -> Html {
     }
 }
 
-fn slot_title(place: u32, language: Language) -> String {
-    say!(language, "Sequence number {place}", "序号 {place}")
+fn slot_title(index: u32, language: Language) -> String {
+    say!(language, "Sequence number {index}", "序号 {index}")
 }
 
 /// The selected slot and its request, with buttons for the previous and next slot.
@@ -93,21 +93,21 @@ fn head(
     choose: &Callback<Option<u32>>,
 ) -> Html {
     let language = page.language;
-    let to = |place: Option<u32>, icon: Html, label: Phrase| {
+    let to = |index: Option<u32>, icon: Html, label: Phrase| {
         let choose = choose.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            if place.is_some() {
-                choose.emit(place);
+            if index.is_some() {
+                choose.emit(index);
             }
         });
         html! {
             <button type="button" class="tool" aria-label={label.say(language)}
-                title={label.say(language)} aria-disabled={place.is_none().to_string()} {onclick}>{ icon }</button>
+                title={label.say(language)} aria-disabled={index.is_none().to_string()} {onclick}>{ icon }</button>
         }
     };
-    let places = || log.rows.iter().map(|row| row.place);
-    let before = places().filter(|place| *place < row.place).max();
-    let after = places().filter(|place| *place > row.place).min();
+    let indices = || log.rows.iter().map(|row| row.index);
+    let before = indices().filter(|index| *index < row.index).max();
+    let after = indices().filter(|index| *index > row.index).min();
     let known = |cell: &&LogEntryView| cell.what.is_some();
     let what = row.cells.iter().filter(known).max_by_key(|cell| cell.stage);
     let follow = choose.reform(|_: MouseEvent| None);
@@ -115,7 +115,7 @@ fn head(
         <div class="ledger-head">
             { to(before, icons::step_back(), BEFORE) }
             <h3 aria-live="off">
-                { slot_title(row.place, language) }
+                { slot_title(row.index, language) }
                 if let Some(cell) = what {
                     <span>{ cell.what.clone().unwrap_or_default() }</span>
                 }

@@ -95,7 +95,7 @@ impl Wording<'_> {
         let Value(command) = self.followed_command()?;
         let mut rows = logs(self.now, self.language)?.rows.into_iter();
         let row = rows.rfind(|row| row.cells.iter().any(|entry| entry.mark == Some(command)))?;
-        Some(row.place)
+        Some(row.index)
     }
 
     /// True for a replicated log in which no server knows of a committed entry.

@@ -47,10 +47,10 @@ impl Wording<'_> {
         let is_copy = |entry: &LogEntryView| entry.mark == Some(command);
         let index = |now: &Cursor| {
             let mut rows = logs(now, language)?.rows.into_iter();
-            Some(rows.rfind(|row| row.cells.iter().any(is_copy))?.place)
+            Some(rows.rfind(|row| row.cells.iter().any(is_copy))?.index)
         };
         let (index, logs) = (index(&self.analysis.start)?, logs(self.now, language)?);
-        let row = logs.rows.iter().find(|row| row.place == index)?;
+        let row = logs.rows.iter().find(|row| row.index == index)?;
 
         let is_final = |entry: &LogEntryView| entry.stage as usize == logs.stages.len();
         let is_committed = row.cells.iter().any(|entry| is_copy(entry) && is_final(entry));

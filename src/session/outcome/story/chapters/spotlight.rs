@@ -49,11 +49,11 @@ pub(super) fn find_entries(replay: &OpenRun, told: &mut Told, language: Language
 /// Returns the first index at which some replica has a new entry.
 fn first_written(old: &ReplicatedLogView, new: &ReplicatedLogView) -> Option<u32> {
     let content = |entry: &LogEntryView| (entry.term, entry.mark);
-    let is_written = |row: &&LogRowView| match old.rows.iter().find(|it| it.place == row.place) {
+    let is_written = |row: &&LogRowView| match old.rows.iter().find(|it| it.index == row.index) {
         Some(was) => !was.cells.iter().map(content).eq(row.cells.iter().map(content)),
         None => true,
     };
-    new.rows.iter().find(is_written).map(|row| row.place)
+    new.rows.iter().find(is_written).map(|row| row.index)
 }
 
 /// Keeps the entry of the chapter at `step` in view. An overwritten one stays marked for the rest
