@@ -11,9 +11,7 @@ use bivalent::sim::{KeyedRng, Time};
 fn figure(name: &str) -> ResultTable {
     let figure =
         all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
-    experiment.finish();
-    let table = experiment.table();
+    let table = figure.measure(ExperimentSize::Small, 1, &|_| {});
     assert!(!table.rows.is_empty(), "{name} measures nothing");
     assert_eq!(table.cells_outside_tolerance(), [], "{name} is too far from the paper's");
     assert!(table.rows.iter().any(|row| row.cells.iter().any(|cell| cell.tolerance.is_some())));

@@ -6,9 +6,7 @@ use bivalent::papers::{ExperimentSize, ResultTable, all_figures};
 fn figure(name: &str) -> ResultTable {
     let figure =
         all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
-    experiment.finish();
-    experiment.table()
+    figure.measure(ExperimentSize::Small, 1, &|_| {})
 }
 
 /// Returns the measured values of one column.

@@ -10,9 +10,7 @@ use bivalent::sim::Time;
 fn figure(name: &str) -> ResultTable {
     let figure =
         all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
-    experiment.finish();
-    let table = experiment.table();
+    let table = figure.measure(ExperimentSize::Small, 1, &|_| {});
     assert_eq!(table.cells_outside_tolerance(), [], "{name} is too far from what is known");
     assert!(!table.rows.is_empty());
     table

@@ -8,10 +8,9 @@ use bivalent::sim::Time;
 fn figure(name: &str) -> ResultTable {
     let figure =
         all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
-    experiment.finish();
-    assert_eq!(experiment.table().cells_outside_tolerance(), []);
-    experiment.table()
+    let table = figure.measure(ExperimentSize::Small, 1, &|_| {});
+    assert_eq!(table.cells_outside_tolerance(), []);
+    table
 }
 
 /// Builds 30 nodes in three slices of three units, without churn and with every message logged.

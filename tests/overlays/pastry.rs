@@ -19,9 +19,7 @@ use proptest::prelude::*;
 fn figure(name: &str) -> ResultTable {
     let figure =
         all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
-    let mut experiment = (figure.start)(ExperimentSize::Small, 1);
-    experiment.finish();
-    let table = experiment.table();
+    let table = figure.measure(ExperimentSize::Small, 1, &|_| {});
     assert!(!table.rows.is_empty(), "{name} measures nothing");
     let measured = table.rows.iter().flat_map(|row| &row.cells).all(|cell| cell.measured.is_some());
     assert!(measured, "{name} leaves something out");

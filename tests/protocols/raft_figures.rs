@@ -8,9 +8,7 @@ fn votes_message_counts_and_downtime_match_the_paper() {
     let figures: Vec<_> = all_figures().filter(|figure| figure.name.starts_with("raft")).collect();
     assert_eq!(figures.len(), 3);
     for figure in figures {
-        let mut experiment = (figure.start)(ExperimentSize::Small, 1);
-        experiment.finish();
-        let table = experiment.table();
+        let table = figure.measure(ExperimentSize::Small, 1, &|_| {});
         assert!(table.rows.iter().any(|row| row.cells.iter().any(|cell| cell.tolerance.is_some())));
         assert_eq!(
             table.cells_outside_tolerance(),

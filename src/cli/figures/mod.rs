@@ -3,10 +3,10 @@
 
 mod plot;
 
-use super::overlay::run_with_progress;
+use super::overlay::progress_bar;
 use super::{CommandResult, NOT_WRITTEN, OutputFormat, Report, VIOLATED, files, print, text};
 use bivalent_validation::papers::{
-    ExperimentSize, PaperFigure, ResultCell, ResultRow, ResultTable, all_figures,
+    ExperimentSize, PaperFigure, ProgressMeter, ResultCell, ResultRow, ResultTable, all_figures,
 };
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip};
@@ -42,10 +42,10 @@ pub fn reproduce_figures(arguments: &Arguments, language: Language) -> CommandRe
         files::create_folder(folder)?;
     }
     for figure in all_figures().filter(|figure| figure.name.starts_with(prefix)) {
-        let mut experiment = (figure.start)(size, arguments.seed);
-        let took = run_with_progress(figure.name, |budget| experiment.advance(budget.min(5_000)));
-        let table = experiment.table();
-        let name = figure.name;
+        let bar = progress_bar(figure.name, ProgressMeter::END);
+        let table = figure.measure(size, arguments.seed, &|position| bar.set_position(position));
+        bar.finish_and_clear();
+        let (name, took) = (figure.name, bar.elapsed().as_secs_f64());
         let notices = vec![say!(language, "{name}: {took:.1} s", "{name}：{took:.1} 秒")];
         if !table.cells_outside_tolerance().is_empty() {
             report.code = VIOLATED;

@@ -103,16 +103,22 @@ pub(super) fn format_fixed_point(parts: u64, places: u32) -> String {
     format!("{}.{:0width$}", parts / one, parts % one, width = places as usize)
 }
 
+/// Shows a progress bar that is labelled `what` and ends at `length`.
+pub(super) fn progress_bar(what: &str, length: u64) -> ProgressBar {
+    let bar = ProgressBar::new(length);
+    if let Ok(style) = ProgressStyle::with_template("{msg} [{wide_bar}] {percent}% {eta}") {
+        bar.set_style(style);
+    }
+    bar.set_message(what.to_owned());
+    bar
+}
+
 /// The number of steps between two updates of the progress bar.
 const STEPS_PER_UPDATE: u64 = 20_000;
 
 /// Calls `advance` until the work is done, showing a progress bar. Returns the elapsed seconds.
 pub(super) fn run_with_progress(what: &str, mut advance: impl FnMut(u64) -> Progress) -> f64 {
-    let bar = ProgressBar::new(0);
-    if let Ok(style) = ProgressStyle::with_template("{msg} [{wide_bar}] {percent}% {eta}") {
-        bar.set_style(style);
-    }
-    bar.set_message(what.to_owned());
+    let bar = progress_bar(what, 0);
     loop {
         let progress = advance(STEPS_PER_UPDATE);
         bar.set_length(progress.total);

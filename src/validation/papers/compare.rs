@@ -1,12 +1,13 @@
 //! Compares the four overlay networks (Pastry, One-Hop, Chord, Kademlia) on the same nodes, keys,
 //! churn and failures. These figures are not from a paper.
 
-use super::series::{Measurement, MeasurementSeries, from_thousandths, measured_cell};
-use super::{ExperimentSize, Heading, PaperFigure, ResultCell, ResultRow, XAxis};
+use super::cells::{from_ratio, from_thousandths, measured_cell};
+use super::{
+    ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultCell, ResultRow, ResultTable, XAxis,
+};
 use bivalent_engine::sim::Time;
+use bivalent_overlay::Work;
 use bivalent_overlay::compare::{ChurnPlan, Comparison, Plan, Summary};
-use bivalent_overlay::measure::ratio;
-use bivalent_overlay::{Progress, Work};
 use bivalent_wire::phrase;
 
 const SOURCE: &str = "Bivalent: no paper has this figure";
@@ -24,7 +25,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "同样的节点、键与故障；路由表处于稳态，不做修复"
         ),
         x_axis: XAxis::Categorical(phrase!("overlay", "覆盖网络"), OVERLAYS),
-        start: |size, seed| MeasurementSeries::start(&MEASURES[..6], without_churn(size, seed)),
+        experiment: without_churn,
     },
     PaperFigure {
         name: "compare-life",
@@ -35,7 +36,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "节点平均在线一小时；各网络只通过消息得知变化并修复；四者均按每消息 20 字节、每个提到的节点 10 字节计"
         ),
         x_axis: XAxis::Categorical(phrase!("overlay", "覆盖网络"), OVERLAYS),
-        start: |size, seed| MeasurementSeries::start(&MEASURES, with_churn(size, seed)),
+        experiment: with_churn,
     },
     PaperFigure {
         name: "compare-churn",
@@ -46,7 +47,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "同上图，会话时长各异；维护开销为每节点每秒字节数"
         ),
         x_axis: XAxis::Logarithmic(phrase!("mean session in minutes", "平均会话时长（分钟）")),
-        start: |size, seed| MeasurementSeries::start(CHURN, by_session_length(size, seed)),
+        experiment: by_session_length,
     },
 ];
 
@@ -84,41 +85,18 @@ const CHURN: &[Heading] = &[
         .with_json_name("Kademlia, upkeep"),
 ];
 
-/// One comparison of the overlay networks, and the function that turns its results into table rows.
-struct ComparisonRun {
-    at: u64,
-    plan: Plan,
-    comparison: Option<Comparison>,
-    rows: fn(u64, &[Summary]) -> Vec<ResultRow>,
-}
-
-impl ComparisonRun {
-    fn run(
-        at: u64,
-        plan: Plan,
-        rows: fn(u64, &[Summary]) -> Vec<ResultRow>,
-    ) -> Box<dyn Measurement> {
-        Box::new(Self { at, plan, comparison: None, rows })
-    }
-}
-
-impl Measurement for ComparisonRun {
-    fn advance(&mut self, budget: u64) -> Progress {
-        self.comparison.get_or_insert_with(|| Comparison::new(self.plan)).advance(budget)
-    }
-
-    fn rows(&self) -> Vec<ResultRow> {
-        let summaries = self.comparison.as_ref().map(Comparison::summaries);
-        summaries.map(|all| (self.rows)(self.at, all)).unwrap_or_default()
-    }
+fn compare(plan: Plan, meter: ProgressMeter) -> Vec<Summary> {
+    let mut comparison = Comparison::new(plan);
+    meter.complete(|budget| comparison.advance(budget));
+    comparison.summaries().to_vec()
 }
 
 fn share(part: u64, one: &Summary) -> ResultCell {
-    measured_cell(ratio(part.into(), one.found.total().into(), 10_000) as i64)
+    measured_cell(from_ratio(part, one.found.total()))
 }
 
-/// Returns one table row per overlay network, with the first `measures` columns.
-fn by_overlay(all: &[Summary], measures: usize) -> Vec<ResultRow> {
+/// Returns a table with one row per overlay network, with the first `measures` columns.
+fn by_overlay(all: &[Summary], measures: usize) -> ResultTable {
     let row = |(at, one): (u64, &Summary)| {
         let found = &one.found;
         let thousandths = |value| measured_cell(from_thousandths(value));
@@ -135,14 +113,14 @@ fn by_overlay(all: &[Summary], measures: usize) -> Vec<ResultRow> {
         cells.truncate(measures);
         ResultRow { at, cells }
     };
-    (0..).zip(all).map(row).collect()
+    ResultTable::new(&MEASURES[..measures], (0..).zip(all).map(row).collect())
 }
 
-fn without_churn(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+fn without_churn(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
     let (nodes, lookups) =
         if size == ExperimentSize::Small { (500, 1_000) } else { (100_000, 50_000) };
     let plan = Plan { nodes, dead: 100, lookups, churn: None, seed };
-    vec![ComparisonRun::run(0, plan, |_, all| by_overlay(all, 6))]
+    by_overlay(&compare(plan, meter), 6)
 }
 
 /// Returns the settings of a comparison under churn, in which nodes stay online for `minutes` on
@@ -155,19 +133,19 @@ fn churn_plan(size: ExperimentSize, minutes: u64, seed: u64) -> Plan {
     Plan { nodes, dead: 0, lookups, churn: Some(churn), seed }
 }
 
-fn with_churn(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
-    vec![ComparisonRun::run(0, churn_plan(size, 60, seed), |_, all| by_overlay(all, 8))]
+fn with_churn(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
+    by_overlay(&compare(churn_plan(size, 60, seed), meter), 8)
 }
 
-fn by_session_length(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+fn by_session_length(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
     let sessions: &[u64] =
         if size == ExperimentSize::Small { &[15, 174] } else { &[15, 30, 60, 174, 720] };
-    let run = |&minutes: &u64| {
-        ComparisonRun::run(minutes, churn_plan(size, minutes, seed), |at, all| {
-            let failed = all.iter().map(|one| share(one.found.failed, one));
-            let upkeep = all.iter().map(|one| measured_cell(from_thousandths(one.upkeep)));
-            vec![ResultRow { at, cells: failed.chain(upkeep).collect() }]
-        })
-    };
-    sessions.iter().map(run).collect()
+    let mut rows = Vec::new();
+    for (&minutes, meter) in meter.split(sessions) {
+        let all = compare(churn_plan(size, minutes, seed), meter);
+        let failed = all.iter().map(|one| share(one.found.failed, one));
+        let upkeep = all.iter().map(|one| measured_cell(from_thousandths(one.upkeep)));
+        rows.push(ResultRow { at: minutes, cells: failed.chain(upkeep).collect() });
+    }
+    ResultTable::new(CHURN, rows)
 }

@@ -1,18 +1,18 @@
 //! Measures Kademlia against the bound in its paper, which has no figure of hop counts, and
 //! compares five routing geometries.
 
-use super::geometries::{Geometry, GeometryNetwork};
-use super::series::{
-    Measurement, MeasurementSeries, compared_cell, from_integer, from_thousandths, measured_cell,
+use super::cells::{
+    compared_cell, compared_integers, from_integer, from_ratio, from_thousandths, measured_cell,
+    published_cell,
 };
-use super::{ExperimentSize, Heading, PaperFigure, ResultCell, ResultRow, XAxis};
+use super::geometries::{Geometry, GeometryNetwork};
+use super::{ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultRow, ResultTable, XAxis};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
-use bivalent_overlay::Progress;
 use bivalent_overlay::dht::Workload;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::kademlia::node::{Command, Config};
 use bivalent_overlay::kademlia::{Counts, Kademlia};
-use bivalent_overlay::measure::{Histogram, ratio};
+use bivalent_overlay::measure::Histogram;
 use bivalent_overlay::population::Population;
 use bivalent_wire::phrase;
 
@@ -30,7 +30,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "k = 20，alpha = 3，桶已填满；论文给出上界 log2 N，未给出测量值"
         ),
         x_axis: XAxis::Logarithmic(phrase!("nodes", "节点")),
-        start: |size, seed| MeasurementSeries::start(DEPTH, depth(size, seed)),
+        experiment: depth,
     },
     PaperFigure {
         name: "kademlia-churn",
@@ -41,7 +41,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "真实消息，k = 20，alpha = 3；论文中没有此图"
         ),
         x_axis: XAxis::Linear(phrase!("mean session in minutes", "平均会话时长（分钟）")),
-        start: |size, seed| MeasurementSeries::start(CHURN, churn(size, seed)),
+        experiment: churn,
     },
     PaperFigure {
         name: "kademlia-values",
@@ -55,7 +55,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "节点平均在线一小时，k = 8；持有者离开时其值随之丢失。按论文，一小时无更新即重新发布；或从不重新发布。最初 8 个持有者仍有一个在线的概率为 1 - (1 - e^-t)^8；新来的节点会接收应由它保存的值，故实际所余更多。8 个在一小时内全部离开的概率为 (1 - 1/e)^8 = 2.5%；取论文的 20 个则为 0.01%"
         ),
         x_axis: XAxis::Linear(phrase!("hours since publication", "发布后的小时数")),
-        start: |size, seed| MeasurementSeries::start(VALUES, values(size, seed)),
+        experiment: values,
     },
     PaperFigure {
         name: "geometries-hops",
@@ -66,7 +66,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "65,536 个节点，各 16 个邻居；此处每个标识符都是节点，16 位中平均有一半不同：8 跳，而笔记为 7.7"
         ),
         x_axis: XAxis::Categorical(phrase!("geometry", "几何结构"), GEOMETRY_NAMES),
-        start: |size, seed| MeasurementSeries::start(HOP_COLUMNS, geometry_hops(size, seed)),
+        experiment: geometry_hops,
     },
     PaperFigure {
         name: "geometries-failures",
@@ -80,7 +80,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "同样的节点，部分失效，没有顺序邻居表。在 30% 处，笔记称树约 90%，异或与混合约 20%，环与超立方体低于 7%。次序可重现，数值不能：失效比例为 q 的超立方体的失败率必为 1 - (1 - q²)(1 - q³)… = 12%，实测亦然"
         ),
         x_axis: XAxis::Linear(phrase!("failed nodes, %", "失效百分比")),
-        start: |size, seed| MeasurementSeries::start(GEOMETRY_NAMES, geometry_failures(size, seed)),
+        experiment: geometry_failures,
     },
 ];
 
@@ -114,106 +114,60 @@ const GEOMETRY_NAMES: &[Heading] = &[
     Heading::new(phrase!("hybrid", "混合")),
 ];
 
-/// Measures lookup depth in a static network.
-struct LookupDepth {
-    bits: u32,
-    lookups: u64,
-    seed: u64,
-    network: Option<(Kademlia, KeyedRng)>,
-    hops: Histogram,
-    queries: Histogram,
-}
-
-impl Measurement for LookupDepth {
-    fn advance(&mut self, budget: u64) -> Progress {
-        let nodes = 1 << self.bits;
-        let (network, rng) = self.network.get_or_insert_with(|| {
-            let population = Population::random(nodes, self.seed);
-            let network = Kademlia::new(population, Config::default(), Workload::NONE, self.seed);
-            (network.converged(), KeyedRng::keyed(self.seed, RngStream::Workload, self.bits, 30))
-        });
-        for _ in 0..budget.min(self.lookups - self.hops.total()) {
-            let route = network.trace(rng.below(nodes), Id::random(rng));
-            self.hops.add(route.path.len() as u64 - 1);
-            self.queries.add(route.requests.into());
-        }
-        Progress { done: self.hops.total(), total: self.lookups }
-    }
-
-    fn rows(&self) -> Vec<ResultRow> {
-        let cells = vec![
-            measured_cell(from_thousandths(self.hops.mean())),
-            measured_cell(from_integer(self.hops.percentile(99))),
-            measured_cell(from_integer(self.bits.into())),
-            measured_cell(from_thousandths(self.queries.mean())),
-        ];
-        vec![ResultRow { at: 1 << self.bits, cells }]
-    }
-}
-
-fn depth(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+/// Measures lookup depth in static networks.
+fn depth(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
     let (bits, lookups): (&[u32], _) = match size {
         ExperimentSize::Small => (&[6, 10], 2_000),
         ExperimentSize::Full => (&[6, 8, 10, 12, 14, 16, 17, 20], 20_000),
     };
-    let run = |&bits: &u32| -> Box<dyn Measurement> {
-        let hops = Histogram::default();
-        let queries = Histogram::default();
-        Box::new(LookupDepth { bits, lookups, seed, network: None, hops, queries })
-    };
-    bits.iter().map(run).collect()
+    let mut rows = Vec::new();
+    for (&bits, meter) in meter.split(bits) {
+        let nodes: u32 = 1 << bits;
+        let population = Population::random(nodes, seed);
+        let mut network = Kademlia::new(population, Config::default(), Workload::NONE, seed);
+        meter.complete(|budget| network.build(budget));
+
+        let mut rng = KeyedRng::keyed(seed, RngStream::Workload, bits, 30);
+        let (mut hops, mut queries) = (Histogram::default(), Histogram::default());
+        for _ in 0..lookups {
+            let route = network.trace(rng.below(nodes), Id::random(&mut rng));
+            hops.add(route.path.len() as u64 - 1);
+            queries.add(route.requests.into());
+        }
+
+        let cells = vec![
+            measured_cell(from_thousandths(hops.mean())),
+            measured_cell(from_integer(hops.percentile(99))),
+            measured_cell(from_integer(bits.into())),
+            measured_cell(from_thousandths(queries.mean())),
+        ];
+        rows.push(ResultRow { at: nodes.into(), cells });
+    }
+    ResultTable::new(DEPTH, rows)
 }
 
 /// Measures lookups under churn.
-struct ChurnRun {
-    minutes: u64,
-    nodes: u32,
-    span: Time,
-    seed: u64,
-    network: Option<Kademlia>,
-}
-
-impl Measurement for ChurnRun {
-    fn advance(&mut self, budget: u64) -> Progress {
-        let dht = self.network.get_or_insert_with(|| {
-            let session = Time::millis(self.minutes * 60_000);
-            let workload = Workload::churn(session).with_lookups(Time::millis(100));
-            Kademlia::half_up(self.nodes, Config::default(), workload, self.seed)
-        });
-        dht.run_until(self.span, budget)
-    }
-
-    fn rows(&self) -> Vec<ResultRow> {
-        let Some(dht) = &self.network else { return Vec::new() };
-        let lookups = &dht.stats().lookups;
-        let cells = vec![
-            measured_cell(ratio(lookups.failed.into(), lookups.total().into(), 10_000) as i64),
-            measured_cell(from_thousandths(lookups.hops.mean())),
-            measured_cell(from_thousandths(lookups.messages.mean())),
-        ];
-        vec![ResultRow { at: self.minutes, cells }]
-    }
-}
-
-fn churn(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+fn churn(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
     let (minutes, nodes, span): (&[u64], _, _) = match size {
         ExperimentSize::Small => (&[30], 200, Time::millis(300_000)),
         ExperimentSize::Full => (&[15, 30, 60, 174], 1_000, Time::millis(3_600_000)),
     };
-    let run = |&minutes: &u64| -> Box<dyn Measurement> {
-        Box::new(ChurnRun { minutes, nodes, span, seed, network: None })
-    };
-    minutes.iter().map(run).collect()
-}
+    let mut rows = Vec::new();
+    for (&minutes, meter) in meter.split(minutes) {
+        let session = Time::millis(minutes * 60_000);
+        let workload = Workload::churn(session).with_lookups(Time::millis(100));
+        let mut dht = Kademlia::half_up(nodes, Config::default(), workload, seed);
+        meter.complete(|budget| dht.run_until(span, budget));
 
-/// Measures how many values, published once, can be found `hours` later.
-struct ValueSurvival {
-    hours: u64,
-    nodes: u32,
-    seed: u64,
-    /// One network with republishing, and one without.
-    systems: Vec<Kademlia>,
-    asked: bool,
+        let lookups = &dht.stats().lookups;
+        let cells = vec![
+            measured_cell(from_ratio(lookups.failed, lookups.total())),
+            measured_cell(from_thousandths(lookups.hops.mean())),
+            measured_cell(from_thousandths(lookups.messages.mean())),
+        ];
+        rows.push(ResultRow { at: minutes, cells });
+    }
+    ResultTable::new(CHURN, rows)
 }
 
 /// The number of values stored in the Kademlia network to measure their availability.
@@ -221,25 +175,23 @@ const VALUES_PUBLISHED: u64 = 200;
 /// The simulated time allowed for publishing all values, or for looking them all up.
 const OPERATION_TIME: Time = Time::millis(30_000);
 
-impl ValueSurvival {
-    fn key(&self, nth: u64) -> Id {
-        Id::random(&mut KeyedRng::keyed(self.seed, RngStream::Choice, 8, nth))
-    }
+/// Returns the share of values, published once, that can be found `hours` later.
+fn value_survival(config: Config, hours: u64, nodes: u32, seed: u64, meter: ProgressMeter) -> i64 {
+    let key = |nth| Id::random(&mut KeyedRng::keyed(seed, RngStream::Choice, 8, nth));
+    let workload = Workload::churn(Time::millis(3_600_000));
+    let mut dht = Kademlia::half_up(nodes, config, workload, seed).converged();
 
-    fn begin(&self, republishes: bool) -> Kademlia {
-        let defaults = Config::default();
-        let republish = if republishes { defaults.republish } else { Time::NEVER };
-        let config = Config { k: 8, republish, ..defaults };
-        let workload = Workload::churn(Time::millis(3_600_000));
-        let mut dht = Kademlia::half_up(self.nodes, config, workload, self.seed).converged();
-        let from = first_live_node(&dht);
-        (0..VALUES_PUBLISHED).for_each(|nth| dht.command(from, Command::Put(self.key(nth))));
-        dht
-    }
+    let from = first_live_node(&dht);
+    (0..VALUES_PUBLISHED).for_each(|nth| dht.command(from, Command::Put(key(nth))));
+    let asked = Time::millis(hours * 3_600_000) + OPERATION_TIME;
+    meter.complete(|budget| dht.run_until(asked, budget));
 
-    fn end(&self) -> Time {
-        Time(self.hours * 3_600_000_000 + 2 * OPERATION_TIME.0)
-    }
+    let from = first_live_node(&dht);
+    (0..VALUES_PUBLISHED).for_each(|nth| dht.command(from, Command::Get(key(nth))));
+    dht.run_until(asked + OPERATION_TIME, u64::MAX);
+
+    let Counts { values_found: found, values_missed: missing, .. } = dht.stats().counts;
+    from_ratio(found, found + missing)
 }
 
 /// Returns the first live node.
@@ -247,146 +199,75 @@ fn first_live_node(dht: &Kademlia) -> u32 {
     dht.members().next(0).unwrap_or(0)
 }
 
-impl Measurement for ValueSurvival {
-    fn advance(&mut self, budget: u64) -> Progress {
-        if self.systems.is_empty() {
-            self.systems = [true, false].map(|again| self.begin(again)).into();
-        }
-        let until = if self.asked { self.end() } else { Time(self.end().0 - OPERATION_TIME.0) };
-        let arrived = self.systems.iter_mut().all(|dht| dht.run_until(until, budget).is_done());
-        if arrived && !self.asked {
-            self.asked = true;
-            let keys: Vec<Id> = (0..VALUES_PUBLISHED).map(|nth| self.key(nth)).collect();
-            for dht in &mut self.systems {
-                let from = first_live_node(dht);
-                keys.iter().for_each(|&key| dht.command(from, Command::Get(key)));
-            }
-            return Progress { done: 1, total: 2 };
-        }
-        let now = self.systems.iter().map(|dht| dht.network.now().0).min().unwrap_or(0);
-        let done = if arrived { until.0 } else { now.min(self.end().0 - 1) };
-        Progress { done, total: self.end().0 }
-    }
-
-    fn rows(&self) -> Vec<ResultRow> {
-        let share = |dht: &Kademlia| {
-            let Counts { values_found: found, values_missed: missing, .. } = dht.stats().counts;
-            measured_cell(ratio(found.into(), (found + missing).into(), 10_000) as i64)
-        };
-        vec![ResultRow { at: self.hours, cells: self.systems.iter().map(share).collect() }]
-    }
-}
-
-fn values(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
+fn values(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
     let (hours, nodes): (&[u64], _) = match size {
         ExperimentSize::Small => (&[4], 60),
         ExperimentSize::Full => (&[0, 1, 2, 3, 4, 6, 8, 12], 300),
     };
-    let run = |&hours: &u64| -> Box<dyn Measurement> {
-        Box::new(ValueSurvival { hours, nodes, seed, systems: Vec::new(), asked: false })
-    };
-    hours.iter().map(run).collect()
-}
-
-/// Measures path lengths in one geometry.
-struct PathLengths {
-    geometry: Geometry,
-    pairs: u64,
-    seed: u64,
-    nodes: Option<GeometryNetwork>,
-    hops: Histogram,
-}
-
-impl Measurement for PathLengths {
-    fn advance(&mut self, budget: u64) -> Progress {
-        let nodes =
-            self.nodes.get_or_insert_with(|| GeometryNetwork::new(self.geometry, 0, self.seed));
-        for _ in 0..budget.min(self.pairs - self.hops.total()) {
-            let nth = self.hops.total();
-            let mut rng = KeyedRng::keyed(self.seed, RngStream::Choice, self.geometry as u32, nth);
-            let (from, to) = nodes.random_live_pair(&mut rng);
-            self.hops.add(nodes.count_hops(from, to).map_or(u64::from(u16::MAX), u64::from));
+    let mut rows = Vec::new();
+    for (&hours, meter) in meter.split(hours) {
+        let mut cells = Vec::new();
+        for (republish, meter) in meter.split([Config::default().republish, Time::NEVER]) {
+            let config = Config { k: 8, republish, ..Config::default() };
+            cells.push(measured_cell(value_survival(config, hours, nodes, seed, meter)));
         }
-        Progress { done: self.hops.total(), total: self.pairs }
+        rows.push(ResultRow { at: hours, cells });
     }
+    ResultTable::new(VALUES, rows)
+}
 
-    fn rows(&self) -> Vec<ResultRow> {
-        let (mean, median) =
-            if self.geometry == Geometry::Ring { (74_000, 7) } else { (77_000, 8) };
+/// Measures path lengths in each geometry.
+fn geometry_hops(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
+    let pairs = if size == ExperimentSize::Small { 5_000 } else { 100_000 };
+    let mut rows = Vec::new();
+    for (geometry, _) in meter.split(Geometry::ALL) {
+        let nodes = GeometryNetwork::new(geometry, 0, seed);
+        let mut hops = Histogram::default();
+        for nth in 0..pairs {
+            let mut rng = KeyedRng::keyed(seed, RngStream::Choice, geometry as u32, nth);
+            let (from, to) = nodes.random_live_pair(&mut rng);
+            hops.add(nodes.count_hops(from, to).map_or(u64::from(u16::MAX), u64::from));
+        }
+
+        let (mean, median) = if geometry == Geometry::Ring { (74_000, 7) } else { (77_000, 8) };
         // On average half of the 16 bits differ, which gives 8 hops when every identifier is a
         // node.
         let tolerance = 4_000;
         let cells = vec![
-            compared_cell(from_thousandths(self.hops.mean()), mean, tolerance),
-            compared_cell(
-                from_integer(self.hops.percentile(50)),
-                from_integer(median),
-                ResultCell::ONE,
-            ),
-            compared_cell(
-                from_integer(self.hops.percentile(90)),
-                from_integer(10),
-                ResultCell::ONE,
-            ),
+            compared_cell(from_thousandths(hops.mean()), mean, tolerance),
+            compared_integers(hops.percentile(50), median, 1),
+            compared_integers(hops.percentile(90), 10, 1),
         ];
-        vec![ResultRow { at: self.geometry as u64, cells }]
+        rows.push(ResultRow { at: geometry as u64, cells });
     }
-}
-
-fn geometry_hops(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
-    let pairs = if size == ExperimentSize::Small { 5_000 } else { 100_000 };
-    let run = |geometry| -> Box<dyn Measurement> {
-        Box::new(PathLengths { geometry, pairs, seed, nodes: None, hops: Histogram::default() })
-    };
-    Geometry::ALL.into_iter().map(run).collect()
+    ResultTable::new(HOP_COLUMNS, rows)
 }
 
 /// Measures failed paths in each geometry when some nodes have failed.
-struct StaticResilience {
-    percent: u16,
-    pairs: u64,
-    seed: u64,
-    failed: Vec<u64>,
-}
-
-impl Measurement for StaticResilience {
-    fn advance(&mut self, _budget: u64) -> Progress {
-        let total = Geometry::ALL.len() as u64;
-        if let Some(&geometry) = Geometry::ALL.get(self.failed.len()) {
-            let nodes = GeometryNetwork::new(geometry, self.percent * 10, self.seed);
-            let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, geometry as u32, 50);
-            let stuck = (0..self.pairs).filter(|_| {
-                let (from, to) = nodes.random_live_pair(&mut rng);
-                nodes.count_hops(from, to).is_none()
-            });
-            self.failed.push(stuck.count() as u64);
-        }
-        Progress { done: self.failed.len() as u64, total }
-    }
-
-    fn rows(&self) -> Vec<ResultRow> {
-        let cell = |(geometry, failed): (Geometry, &u64)| {
-            let share = ratio((*failed).into(), self.pairs.into(), 10_000) as i64;
-            let noted = |paper| ResultCell { paper: Some(paper), ..measured_cell(share) };
-            match (self.percent, geometry) {
-                (30, Geometry::Tree) => compared_cell(share, 9_000, 700),
-                (30, Geometry::Xor | Geometry::Hybrid) => noted(2_000),
-                (30, Geometry::Ring | Geometry::Hypercube) => noted(700),
-                _ => measured_cell(share),
-            }
-        };
-        let cells = Geometry::ALL.into_iter().zip(&self.failed).map(cell).collect();
-        vec![ResultRow { at: self.percent.into(), cells }]
-    }
-}
-
-fn geometry_failures(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
-    let (percents, pairs): (&[u16], _) = match size {
+fn geometry_failures(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
+    let (percents, pairs): (&[u16], u64) = match size {
         ExperimentSize::Small => (&[30], 3_000),
         ExperimentSize::Full => (&[0, 10, 20, 30, 40, 50, 60, 70, 80, 90], 30_000),
     };
-    let run = |&percent: &u16| -> Box<dyn Measurement> {
-        Box::new(StaticResilience { percent, pairs, seed, failed: Vec::new() })
-    };
-    percents.iter().map(run).collect()
+    let mut rows = Vec::new();
+    for (&percent, meter) in meter.split(percents) {
+        let mut cells = Vec::new();
+        for (geometry, _) in meter.split(Geometry::ALL) {
+            let nodes = GeometryNetwork::new(geometry, percent * 10, seed);
+            let mut rng = KeyedRng::keyed(seed, RngStream::Workload, geometry as u32, 50);
+            let stuck = (0..pairs).filter(|_| {
+                let (from, to) = nodes.random_live_pair(&mut rng);
+                nodes.count_hops(from, to).is_none()
+            });
+            let share = from_ratio(stuck.count() as u64, pairs);
+            cells.push(match (percent, geometry) {
+                (30, Geometry::Tree) => compared_cell(share, 9_000, 700),
+                (30, Geometry::Xor | Geometry::Hybrid) => published_cell(share, 2_000, None),
+                (30, Geometry::Ring | Geometry::Hypercube) => published_cell(share, 700, None),
+                _ => measured_cell(share),
+            });
+        }
+        rows.push(ResultRow { at: percent.into(), cells });
+    }
+    ResultTable::new(GEOMETRY_NAMES, rows)
 }

@@ -1,19 +1,21 @@
 //! Reproduces figures from the papers: their published values, the experiments and the tolerances.
 //!
-//! A [`PaperFigure`] is a description plus a function that starts its experiment. The integration tests
+//! A [`PaperFigure`] is a description plus a function that runs its experiment. The integration tests
 //! run small versions and `bivalent figures` runs the full ones. Both use the tolerances defined
 //! here.
 
+mod cells;
 mod chord;
 mod compare;
 mod geometries;
 mod kademlia;
+mod meter;
 mod one_hop;
 mod pastry;
 mod raft;
-mod series;
 
-use bivalent_overlay::Work;
+pub use meter::ProgressMeter;
+
 use bivalent_wire::words::Phrase;
 
 /// The scale at which an experiment is run.
@@ -36,8 +38,14 @@ pub struct PaperFigure {
     pub setup: Phrase,
     /// The independent variable.
     pub x_axis: XAxis,
-    /// Starts the experiment at a given scale and seed.
-    pub start: fn(ExperimentSize, u64) -> Box<dyn Experiment>,
+    experiment: fn(ExperimentSize, u64, ProgressMeter) -> ResultTable,
+}
+
+impl PaperFigure {
+    /// Runs the experiment, and reports positions from 0 to [`ProgressMeter::END`] meanwhile.
+    pub fn measure(&self, size: ExperimentSize, seed: u64, report: &dyn Fn(u64)) -> ResultTable {
+        (self.experiment)(size, seed, ProgressMeter::new(report))
+    }
 }
 
 /// The heading of a column or category.
@@ -87,12 +95,6 @@ impl XAxis {
     }
 }
 
-/// A running experiment that reproduces a figure of a paper.
-pub trait Experiment: Work {
-    /// Returns the results so far.
-    fn table(&self) -> ResultTable;
-}
-
 /// The measured and published values of a figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResultTable {
@@ -117,7 +119,7 @@ pub struct ResultRow {
 /// A measured value and the published one, in ten-thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ResultCell {
-    /// The measured value, or `None` if it is not yet measured.
+    /// The measured value, or `None` if the row has none in this column.
     pub measured: Option<i64>,
     /// The published value, if there is one.
     pub paper: Option<i64>,
@@ -142,6 +144,10 @@ impl ResultCell {
 }
 
 impl ResultTable {
+    fn new(columns: &[Heading], rows: Vec<ResultRow>) -> Self {
+        Self { columns: columns.to_vec(), rows, notes: Vec::new() }
+    }
+
     /// Returns the cells that are outside their tolerance, with their x values and column indexes.
     pub fn cells_outside_tolerance(&self) -> Vec<(u64, usize, ResultCell)> {
         let cells = self.rows.iter().flat_map(|row| {

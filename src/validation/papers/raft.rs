@@ -1,14 +1,15 @@
 //! Reproduces results of the Raft paper: the elections of figure 7, message counts, and the time
 //! without a leader (figure 16).
 
-use super::series::{Measurement, MeasurementSeries, compared_cell, from_integer};
-use super::{ExperimentSize, Heading, PaperFigure, ResultCell, ResultRow, XAxis};
+use super::cells::{compared_integers, from_integer, published_cell};
+use super::{
+    ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultCell, ResultRow, ResultTable, XAxis,
+};
 use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_engine::sim::{
     Engine, EngineSettings, Event, KeyedRng, Network, ObservedEffect, Observer, ProcessId,
     RngStream, Time,
 };
-use bivalent_overlay::Progress;
 use bivalent_protocols::raft::messages::{AppendResult, Message, ServerOutput};
 use bivalent_protocols::{AnyMessage, AnyOutput, AnyProcess, AnyProtocol};
 use bivalent_wire::phrase;
@@ -25,7 +26,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "图中的七份日志；每个服务器各发起一次选举，然后任期 8 的领导者把自己的日志复制给其他服务器。论文只画出日志，这些数字由此得出"
         ),
         x_axis: XAxis::Categorical(phrase!("server", "服务器"), SERVERS),
-        start: |_, _| MeasurementSeries::start(ELECTED, vec![Box::new(Figure7Logs)]),
+        experiment: |_, _, _| figure_7(),
     },
     PaperFigure {
         name: "raft-messages",
@@ -36,10 +37,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "一次选举连同首轮心跳，以及一条命令；按图 2 的规则应为 4(n-1) 和 2(n-1)"
         ),
         x_axis: XAxis::Linear(phrase!("servers", "服务器数")),
-        start: |_, _| {
-            let runs = [3, 5, 7, 9].map(|n| Box::new(MessageCounts(n)) as Box<dyn Measurement>);
-            MeasurementSeries::start(MESSAGES, runs.into())
-        },
+        experiment: |_, _, _| ResultTable::new(MESSAGES, [3, 5, 7, 9].map(message_counts).into()),
     },
     PaperFigure {
         name: "raft-figure-16",
@@ -50,7 +48,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "五个服务器，剩下的四个中有两个日志太短；领导者在两次心跳之间的随机时刻崩溃；1000 次试验；消息需 1.5 到 4.5 毫秒——按这种读法可重现原图"
         ),
         x_axis: XAxis::Categorical(phrase!("timeouts in ms", "超时（毫秒）"), TIMEOUTS),
-        start: |size, seed| MeasurementSeries::start(LEADERLESS, figure_16(size, seed)),
+        experiment: figure_16,
     },
 ];
 
@@ -146,10 +144,6 @@ impl ObservedCluster {
     }
 }
 
-/// Figure 7's logs: measures each server's votes as a candidate, and how often it rejects the
-/// leader's `AppendEntries`.
-struct Figure7Logs;
-
 const FIGURE_7: &str = "1114455666/111445566/1114/11144556666/111445566677/1114444/11122233333";
 const VOTES: [u64; 7] = [5, 4, 2, 6, 7, 3, 1];
 const REFUSALS: [Option<u64>; 7] = [None, Some(1), Some(1), Some(0), Some(0), Some(2), Some(2)];
@@ -157,57 +151,43 @@ const REFUSALS: [Option<u64>; 7] = [None, Some(1), Some(1), Some(0), Some(0), So
 /// An election timeout so long that no server starts an election by itself.
 const LONG_TIMEOUT: (&str, &str) = ("timeout", "60000");
 
-impl Measurement for Figure7Logs {
-    fn advance(&mut self, _: u64) -> Progress {
-        Progress { done: 1, total: 1 }
-    }
-
-    fn rows(&self) -> Vec<ResultRow> {
-        let stand = |p: usize| {
-            let set = [("n", "7"), ("logs", FIGURE_7), LONG_TIMEOUT];
-            let mut cluster = ObservedCluster::begin(&set, Network::default());
-            cluster.intervene(&format!("fire.{p}-1"));
-            cluster.settle();
-            cluster.observations
-        };
-        let refused = stand(0).refused;
-        let row = |p: usize| {
-            let refusals = refused.iter().filter(|q| q.0 as usize == p).count() as u64;
-            let refusals = REFUSALS[p].map_or(ResultCell::default(), |paper| {
-                compared_cell(from_integer(refusals), from_integer(paper), 0)
-            });
-            // A candidate's vote for itself is not a message.
-            let votes = compared_cell(from_integer(1 + stand(p).votes), from_integer(VOTES[p]), 0);
-            ResultRow { at: p as u64, cells: vec![votes, refusals] }
-        };
-        (0..VOTES.len()).map(row).collect()
-    }
+/// Measures each server's votes as a candidate with figure 7's logs, and how often it rejects the
+/// leader's `AppendEntries`.
+fn figure_7() -> ResultTable {
+    let stand = |p: usize| {
+        let set = [("n", "7"), ("logs", FIGURE_7), LONG_TIMEOUT];
+        let mut cluster = ObservedCluster::begin(&set, Network::default());
+        cluster.intervene(&format!("fire.{p}-1"));
+        cluster.settle();
+        cluster.observations
+    };
+    let refused = stand(0).refused;
+    let row = |p: usize| {
+        let refusals = refused.iter().filter(|q| q.0 as usize == p).count() as u64;
+        let refusals = REFUSALS[p]
+            .map_or(ResultCell::default(), |paper| compared_integers(refusals, paper, 0));
+        // A candidate's vote for itself is not a message.
+        let votes = compared_integers(1 + stand(p).votes, VOTES[p], 0);
+        ResultRow { at: p as u64, cells: vec![votes, refusals] }
+    };
+    ResultTable::new(ELECTED, (0..VOTES.len()).map(row).collect())
 }
 
-/// Counts the messages of an election and of a command, for the given number of servers.
-struct MessageCounts(u64);
+/// Counts the messages of an election and of a command, for `n` servers.
+fn message_counts(n: u64) -> ResultRow {
+    let mut cluster =
+        ObservedCluster::begin(&[("n", &n.to_string()), LONG_TIMEOUT], Network::default());
+    cluster.intervene("fire.0-1");
+    cluster.settle();
+    let election = cluster.observations.sent;
+    cluster.intervene("ask.0.command.1");
+    cluster.settle();
+    let command = cluster.observations.sent - election;
 
-impl Measurement for MessageCounts {
-    fn advance(&mut self, _: u64) -> Progress {
-        Progress { done: 1, total: 1 }
-    }
-
-    fn rows(&self) -> Vec<ResultRow> {
-        let mut cluster =
-            ObservedCluster::begin(&[("n", &self.0.to_string()), LONG_TIMEOUT], Network::default());
-        cluster.intervene("fire.0-1");
-        cluster.settle();
-        let election = cluster.observations.sent;
-        cluster.intervene("ask.0.command.1");
-        cluster.settle();
-        let command = cluster.observations.sent - election;
-        let others = self.0 - 1;
-        let cells = vec![
-            compared_cell(from_integer(election), from_integer(4 * others), 0),
-            compared_cell(from_integer(command), from_integer(2 * others), 0),
-        ];
-        vec![ResultRow { at: self.0, cells }]
-    }
+    let others = n - 1;
+    let cells =
+        vec![compared_integers(election, 4 * others, 0), compared_integers(command, 2 * others, 0)];
+    ResultRow { at: n, cells }
 }
 
 const TIMEOUTS: &[Heading] = &[
@@ -236,83 +216,53 @@ const FIGURE_16: [(u32, u32, u64, u64); 9] = [
     (12, 12, 30, 53),
 ];
 
-fn figure_16(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
-    let (rows, trials): (&[usize], _) = match size {
+fn figure_16(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
+    let (points, trials): (&[usize], u64) = match size {
         ExperimentSize::Small => (&[2, 4, 7], 300),
         ExperimentSize::Full => (&[0, 1, 2, 3, 4, 5, 6, 7, 8], 1000),
     };
-    let run = |row: &usize| {
-        Box::new(LeaderDowntime { row: *row, trials, seed, downtimes: Vec::new() })
-            as Box<dyn Measurement>
-    };
-    rows.iter().map(run).collect()
-}
-
-/// Measures the time from a leader's crash to the next leader, over many trials.
-struct LeaderDowntime {
-    /// An index into [`FIGURE_16`].
-    row: usize,
-    trials: usize,
-    seed: u64,
-    /// The downtime of each trial, in microseconds.
-    downtimes: Vec<u64>,
-}
-
-impl LeaderDowntime {
-    fn trial(&self) -> u64 {
-        let (timeout, spread, ..) = FIGURE_16[self.row];
-        let nth = (self.row as u64) << 32 | self.downtimes.len() as u64;
-        let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, 16, nth);
-        let seed = rng.next_u32().to_string();
-        let timeout = timeout.to_string();
-        let spread = spread.to_string();
-        let set = [
-            ("seed", &*seed),
-            ("crashes", "stop"),
-            ("logs", "11/11/11/1/1"),
-            ("timeout", &timeout),
-            ("spread", &spread),
-        ];
-        let network = Network {
-            base: Time(1_500),
-            per_unit: Time(0),
-            jitter: Time(3_000),
-            ..Network::default()
-        };
-        // The run starts when p0's last heartbeat arrives. p0 crashed between sending that one and
-        // the next.
-        let mut cluster = ObservedCluster::begin(&set, network);
-        cluster.intervene("crash.0");
-        while cluster.observations.leader.is_none()
-            && cluster.engine.step(&mut cluster.observations)
-        {}
-        let heartbeat = u64::from(FIGURE_16[self.row].0) * 1000 / 2;
-        let latency = rng.between(1_500, 4_500);
-        let crash = rng.between(0, heartbeat);
-        (cluster.engine.now().0 + latency).saturating_sub(crash)
-    }
-}
-
-impl Measurement for LeaderDowntime {
-    fn advance(&mut self, budget: u64) -> Progress {
-        for _ in 0..budget.div_ceil(100).min((self.trials - self.downtimes.len()) as u64) {
-            self.downtimes.push(self.trial());
-        }
-        Progress { done: self.downtimes.len() as u64, total: self.trials as u64 }
-    }
-
-    fn rows(&self) -> Vec<ResultRow> {
-        let mut downtimes = self.downtimes.clone();
+    let mut rows = Vec::new();
+    for (&row, _) in meter.split(points) {
+        let mut downtimes: Vec<u64> = (0..trials).map(|nth| downtime(row, nth, seed)).collect();
         downtimes.sort_unstable();
         let at = |hundredths: usize| (downtimes[downtimes.len() * hundredths / 100] * 10) as i64;
-        let (_, spread, median, p90) = FIGURE_16[self.row];
+        let (_, spread, median, p90) = FIGURE_16[row];
         // With only 1 ms of randomness the result depends on the latency, which the paper does not
         // state.
         let tolerance = (spread > 1).then_some(from_integer(median) / 4);
         let cells = vec![
-            ResultCell { measured: Some(at(50)), paper: Some(from_integer(median)), tolerance },
-            ResultCell { measured: Some(at(90)), paper: Some(from_integer(p90)), tolerance: None },
+            published_cell(at(50), from_integer(median), tolerance),
+            published_cell(at(90), from_integer(p90), None),
         ];
-        vec![ResultRow { at: self.row as u64, cells }]
+        rows.push(ResultRow { at: row as u64, cells });
     }
+    ResultTable::new(LEADERLESS, rows)
+}
+
+/// Returns the microseconds from a leader's crash to the next leader, in the `nth` trial for a row
+/// of [`FIGURE_16`].
+fn downtime(row: usize, nth: u64, seed: u64) -> u64 {
+    let (timeout, spread, ..) = FIGURE_16[row];
+    let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 16, (row as u64) << 32 | nth);
+    let seed = rng.next_u32().to_string();
+    let timeout = timeout.to_string();
+    let spread = spread.to_string();
+    let set = [
+        ("seed", &*seed),
+        ("crashes", "stop"),
+        ("logs", "11/11/11/1/1"),
+        ("timeout", &timeout),
+        ("spread", &spread),
+    ];
+    let network =
+        Network { base: Time(1_500), per_unit: Time(0), jitter: Time(3_000), ..Network::default() };
+    // The run starts when p0's last heartbeat arrives. p0 crashed between sending that one and
+    // the next.
+    let mut cluster = ObservedCluster::begin(&set, network);
+    cluster.intervene("crash.0");
+    while cluster.observations.leader.is_none() && cluster.engine.step(&mut cluster.observations) {}
+    let heartbeat = u64::from(FIGURE_16[row].0) * 1000 / 2;
+    let latency = rng.between(1_500, 4_500);
+    let crash = rng.between(0, heartbeat);
+    (cluster.engine.now().0 + latency).saturating_sub(crash)
 }

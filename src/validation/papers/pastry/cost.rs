@@ -1,15 +1,14 @@
 //! Measures the state per node as the network grows.
 
-use super::script::{
-    ScriptTask, TaskResult, lookup_results, mean_hops, result_cell, scripted_experiment,
-    start_network_task,
-};
+use super::steps::{build_ideal, look_up, mean_hops};
 use super::{PAPER, default_settings};
+use crate::papers::cells::{from_ratio, measured_cell};
 use crate::papers::{
-    Experiment, ExperimentSize, Heading, PaperFigure, ResultRow, ResultTable, XAxis,
+    ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultRow, ResultTable, XAxis,
 };
+use bivalent_overlay::NO_NODE;
 use bivalent_overlay::measure::ratio;
-use bivalent_overlay::pastry::Keys;
+use bivalent_overlay::pastry::{Keys, Lookups};
 use bivalent_wire::phrase;
 
 pub(super) const FIGURES: &[PaperFigure] = &[PaperFigure {
@@ -22,49 +21,41 @@ pub(super) const FIGURES: &[PaperFigure] = &[PaperFigure {
         "理想路由表，b = 4，|L| = 16，|M| = 32。论文给出 10 万与 100 万节点时路由表约 75 项，即行数乘 15。",
     ),
     x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),
-    start: cost,
+    experiment: cost,
 }];
 
 /// Measures memory, routing table size and hops for each network size, in ten-thousandths.
-fn cost(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
+fn cost(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
     let counts: &[u32] = match size {
         ExperimentSize::Small => &[100, 1_000, 10_000],
         ExperimentSize::Full => &[100, 1_000, 10_000, 100_000, 1_000_000],
     };
-    let settings = default_settings(seed);
-    let tasks = counts.iter().flat_map(|count| {
-        [
-            start_network_task(&settings, *count),
-            ScriptTask::Build,
-            ScriptTask::Lookups(Keys::Nodes, 20_000, 1),
-            ScriptTask::MeasureState,
-        ]
-    });
-    scripted_experiment(tasks.chain([start_network_task(&settings, 0)]).collect(), move |found| {
-        let row = |(nth, count): (usize, &u32)| {
-            let weight = match found.get(nth * 2 + 1) {
-                Some(TaskResult::StateSize { bytes, entries, rows }) => {
-                    Some([*bytes, *entries, *rows])
-                }
-                _ => None,
-            };
-            let each = weight.map(|it| it.map(|all| ratio(all.into(), (*count).into(), 10_000)));
-            let per_bit = each.map(|[bytes, ..]| ratio(bytes.into(), log2(*count).into(), 1_000));
-            let hops = lookup_results(found, nth * 2).map(mean_hops);
-            let measured = [0, 1, 2].map(|kind| each.map(|it| it[kind]));
-            let measured = measured.into_iter().chain([hops, per_bit]);
-            let cells = measured.map(|value| result_cell(value, None, None));
-            ResultRow { at: u64::from(*count), cells: cells.collect() }
-        };
-        ResultTable {
-            columns: COSTS.to_vec(),
-            rows: counts.iter().enumerate().map(row).collect(),
-            notes: vec![phrase!(
-                "Total table size grows as N log N: bytes per node divided by log2 N does not grow.",
-                "全部表的总量按 N log N 增长：每节点字节数除以 log2 N 并不增长。",
-            )],
+    let mut rows = Vec::new();
+    for (&count, meter) in meter.split(counts) {
+        let [building, routing] = meter.parts();
+        let mut pastry = build_ideal(default_settings(seed), count, building);
+        let found = look_up(&mut pastry, Lookups::new(Keys::Nodes, 20_000), routing);
+
+        let (mut entries, mut table_rows) = (0, 0);
+        for node in 0..count {
+            let table = pastry.tables(node).rows();
+            entries += table.iter().filter(|entry| **entry != NO_NODE).count() as u64;
+            table_rows += (table.len() / pastry.tables(node).width()) as u64;
         }
-    })
+        let [bytes, entries, table_rows] =
+            [pastry.bytes(), entries, table_rows].map(|all| from_ratio(all, count));
+        let per_bit = ratio(bytes as u128, log2(count).into(), 1_000) as i64;
+        let measured = [bytes, entries, table_rows, mean_hops(&found), per_bit];
+        rows.push(ResultRow { at: count.into(), cells: measured.map(measured_cell).into() });
+    }
+    ResultTable {
+        columns: COSTS.to_vec(),
+        rows,
+        notes: vec![phrase!(
+            "Total table size grows as N log N: bytes per node divided by log2 N does not grow.",
+            "全部表的总量按 N log N 增长：每节点字节数除以 log2 N 并不增长。",
+        )],
+    }
 }
 
 /// Returns the binary logarithm in thousandths, computed by repeated squaring.

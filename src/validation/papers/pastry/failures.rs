@@ -1,15 +1,15 @@
 //! Figures 9 and 10, and the cost of repair.
 
-use super::script::{
-    ScriptTask, TaskResult, lookup_results, mean_hops, result_cell, routing_table_quality,
-    scripted_experiment, start_network_task,
-};
+use super::steps::{build_by_joins, compare_with_ideal, look_up, mean_hops};
 use super::{CONTACT, PAPER, default_settings};
+use crate::papers::cells::{compared_cell, from_ratio, measured_cell, published_cell};
 use crate::papers::{
-    Experiment, ExperimentSize, Heading, PaperFigure, ResultRow, ResultTable, XAxis,
+    ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultRow, ResultTable, XAxis,
 };
-use bivalent_overlay::measure::ratio;
-use bivalent_overlay::pastry::{Aim, Fallback, Heuristic, Keys, Quality, Repairs, Settings};
+use bivalent_engine::sim::{KeyedRng, RngStream};
+use bivalent_overlay::pastry::{
+    Aim, Fallback, Heuristic, Job, Keys, Lookups, Pastry, Quality, Settings, Upkeep,
+};
 use bivalent_wire::phrase;
 
 pub(super) const FIGURES: &[PaperFigure] = &[
@@ -25,7 +25,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "5,000 个通过加入构成的节点，500 个静默失效，随后全体修复；修复后只统计用到过的表项，并折算为整行。",
         ),
         x_axis: XAxis::Linear(phrase!("row", "行")),
-        start: |size, seed| failures(size, seed, false, figure_9),
+        experiment: figure_9,
     },
     PaperFigure {
         name: "pastry-figure-10",
@@ -39,7 +39,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "随机键，每个键由两个节点查找；到达五个最近节点中的第一个即结束，罕见情形任取一个合格节点。",
         ),
         x_axis: XAxis::Categorical(phrase!("stage", "阶段"), STAGES),
-        start: |size, seed| failures(size, seed, false, figure_10),
+        experiment: figure_10,
     },
     PaperFigure {
         name: "pastry-repair",
@@ -53,18 +53,28 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "图 10 的修复：按几种统计方式计算所发的请求数。",
         ),
         x_axis: XAxis::Categorical(phrase!("what is counted", "统计对象"), COUNTED),
-        start: |size, seed| failures(size, seed, true, repair),
+        experiment: repair,
     },
 ];
 
+/// The measurements before the failures, after them, or after the repair.
+struct Stage {
+    mean_hops: i64,
+    /// The quality of the first three rows of the routing tables.
+    quality: Vec<Quality>,
+}
+
+/// The RNG key for choosing the nodes that fail.
+const FAILURE_KEY: u64 = 0x6661;
+
+/// Returns lookups of random keys, each from two nodes.
+fn paired_lookups(count: u64) -> Lookups {
+    Lookups::new(Keys::Uniform, count).per_key(2)
+}
+
 /// Runs the experiment behind figures 9 and 10 and the repair cost: 500 of 5,000 nodes fail
-/// silently. With `all`, lookups continue until nearly every entry has been used.
-fn failures(
-    size: ExperimentSize,
-    seed: u64,
-    all: bool,
-    table: fn(&[TaskResult]) -> ResultTable,
-) -> Box<dyn Experiment> {
+/// silently. Returns the repaired network, and the three stages.
+fn failures(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> (Pastry, [Stage; 3]) {
     let aim = Aim::Replica { k: 5, heuristic: Heuristic::Plain };
     let without_repair = Settings {
         contact: CONTACT,
@@ -75,28 +85,31 @@ fn failures(
     };
     let with_repair = Settings { repair: true, ..without_repair.clone() };
     let lookups = if size == ExperimentSize::Small { 40_000 } else { 200_000 };
-    let look = |lookups| ScriptTask::Lookups(Keys::Uniform, lookups, 2);
-    let mut tasks = vec![
-        start_network_task(&without_repair, 5_000),
-        ScriptTask::Join,
-        look(lookups),
-        ScriptTask::CompareWithIdeal(3, false),
-        ScriptTask::Kill(FAILED),
-        look(lookups),
-        ScriptTask::CompareWithIdeal(3, false),
-        ScriptTask::Set(Box::new(with_repair)),
-        ScriptTask::TrackUsedEntries,
-        ScriptTask::Upkeep,
-        // Use the paper's number of lookups, because only entries that are used get repaired.
-        look(200_000),
-        ScriptTask::CompareWithIdeal(3, true),
-        ScriptTask::CountRepairs,
-    ];
-    if all {
-        let more = if size == ExperimentSize::Small { 800_000 } else { 1_800_000 };
-        tasks.extend([look(more), ScriptTask::CountRepairs]);
+    let measure = |pastry: &mut Pastry, lookups, only_used, meter| Stage {
+        mean_hops: mean_hops(&look_up(pastry, paired_lookups(lookups), meter)),
+        quality: compare_with_ideal(pastry, 3, only_used),
+    };
+    let [joining, intact, damaged, repairing, mended] = meter.parts();
+
+    let mut pastry = build_by_joins(without_repair, 5_000, joining);
+    let before = measure(&mut pastry, lookups, false, intact);
+
+    let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 0, FAILURE_KEY);
+    for _ in 0..FAILED {
+        if let Some(node) = pastry.members().choose(&mut rng) {
+            pastry.network.crash(node);
+        }
     }
-    scripted_experiment(tasks, table)
+    let after = measure(&mut pastry, lookups, false, damaged);
+
+    pastry.set(with_repair);
+    pastry.track_used_entries();
+    pastry.network.reset_traffic();
+    let mut upkeep = Upkeep::new();
+    repairing.complete(|budget| upkeep.advance(&mut pastry, budget));
+    // Use the paper's number of lookups, because only entries that are used get repaired.
+    let repaired = measure(&mut pastry, 200_000, true, mended);
+    (pastry, [before, after, repaired])
 }
 
 const FAILED: u32 = 500;
@@ -106,27 +119,25 @@ const FAILED: u32 = 500;
 const FIGURE_9: [[i64; 4]; 3] =
     [[1419, 81, 1297, 1327], [1421, 79, 1284, 1396], [1038, 4, 937, 979]];
 
-fn figure_9(results: &[TaskResult]) -> ResultTable {
+fn figure_9(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
+    let (_, stages) = failures(size, seed, meter);
     let row = |row: usize| {
-        let before = routing_table_quality(results, 1).and_then(|all| all.get(row));
-        let after = routing_table_quality(results, 3).and_then(|all| all.get(row));
-        let repaired = routing_table_quality(results, 5).and_then(|all| all.get(row));
-        let each = |count: u64, nodes: u32| ratio(count.into(), nodes.into(), 10_000);
+        let [before, after, repaired] = stages.each_ref().map(|stage| &stage.quality[row]);
         // Scale the counts of used entries up to a full row.
         let scaled = |it: &Quality| {
             let nodes = u128::from(5_000 - FAILED);
             let used = u128::from(it.all() - it.empty).max(1);
             let whole = nodes * 15 - u128::from(it.empty);
-            ratio(u128::from(it.optimal) * whole, used * nodes, 10_000)
+            from_ratio(u128::from(it.optimal) * whole, used * nodes)
         };
         let measured = [
-            before.map(|it| each(it.optimal, 5_000)),
-            before.map(|it| each(it.suboptimal, 5_000)),
-            after.map(|it| each(it.optimal, 5_000 - FAILED)),
-            repaired.map(scaled),
+            from_ratio(before.optimal, 5_000_u32),
+            from_ratio(before.suboptimal, 5_000_u32),
+            from_ratio(after.optimal, 5_000 - FAILED),
+            scaled(repaired),
         ];
         let cells = measured.into_iter().enumerate().map(|(nth, measured)| {
-            result_cell(measured, Some(FIGURE_9[row][nth] * 100), (nth < 3).then_some(3_000))
+            published_cell(measured, FIGURE_9[row][nth] * 100, (nth < 3).then_some(3_000))
         });
         ResultRow { at: row as u64, cells: cells.collect() }
     };
@@ -155,10 +166,11 @@ const STAGES: &[Heading] = &[
     Heading::new(phrase!("with repair", "有修复")),
 ];
 
-fn figure_10(results: &[TaskResult]) -> ResultTable {
-    let row = |(stage, paper): (usize, &i64)| {
-        let measured = lookup_results(results, stage * 2).map(mean_hops);
-        ResultRow { at: stage as u64, cells: vec![result_cell(measured, Some(*paper), Some(500))] }
+fn figure_10(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
+    let (_, stages) = failures(size, seed, meter);
+    let row = |(nth, paper): (usize, &i64)| ResultRow {
+        at: nth as u64,
+        cells: vec![compared_cell(stages[nth].mean_hops, *paper, 500)],
     };
     ResultTable {
         columns: vec![Heading::new(phrase!("average hops", "平均跳数"))],
@@ -187,37 +199,31 @@ const COUNTED: &[Heading] = &[
     Heading::new(phrase!("the same, once all entries were used", "同上，表项全部用过之后")),
 ];
 
-fn repair(results: &[TaskResult]) -> ResultTable {
-    let repairs: Vec<Repairs> = results
-        .iter()
-        .filter_map(|results| match results {
-            TaskResult::Repairs(repairs) => Some(*repairs),
-            _ => None,
-        })
-        .collect();
-    let first = repairs.first();
-    let last = repairs.get(1);
-    let counted = |kind: usize| match kind {
-        0 => first.map(|it| it.leaves),
-        1 => first.map(|it| it.entries),
-        2 => first.map(|it| it.neighbours),
-        3 => first.map(Repairs::all),
-        4 => first.map(|it| it.all() - it.checks),
-        5 => first.map(|it| it.until_answered),
-        _ => last.map(|it| it.until_answered),
-    };
-    let row = |kind: usize| {
-        let each = counted(kind).map(|it| ratio(it.into(), FAILED.into(), 10_000));
-        let paper = (kind > 2).then_some(570_000);
-        let tolerance = (kind == 6).then_some(85_500);
-        ResultRow { at: kind as u64, cells: vec![result_cell(each, paper, tolerance)] }
-    };
+fn repair(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
+    let [repairing, routing] = meter.parts();
+    let (mut pastry, _) = failures(size, seed, repairing);
+    let first = pastry.repairs();
+    // Continue until nearly every entry has been used.
+    let more = if size == ExperimentSize::Small { 800_000 } else { 1_800_000 };
+    look_up(&mut pastry, paired_lookups(more), routing);
+
+    let each = |requests: u64| from_ratio(requests, FAILED);
+    let cells = [
+        measured_cell(each(first.leaves)),
+        measured_cell(each(first.entries)),
+        measured_cell(each(first.neighbours)),
+        published_cell(each(first.all()), 570_000, None),
+        published_cell(each(first.all() - first.checks), 570_000, None),
+        published_cell(each(first.until_answered), 570_000, None),
+        compared_cell(each(pastry.repairs().until_answered), 570_000, 85_500),
+    ];
+    let row = |(at, cell)| ResultRow { at, cells: vec![cell] };
     ResultTable {
         columns: vec![
             Heading::new(phrase!("requests per failed node", "每个失效节点的请求数"))
                 .with_json_name("requests for each failed node"),
         ],
-        rows: (0..COUNTED.len()).map(row).collect(),
+        rows: (0..).zip(cells).map(row).collect(),
         notes: vec![phrase!(
             "The paper reports 57 on average but does not say what it counts. A full repair sends far more requests: a node keeps asking until it finds a replacement or has no node left to ask (often no replacement exists), and probes each candidate. The closest match counts leaf set and entry requests up to the first reply, once all entries have been used: a failed node appears in 16 leaf sets and about 42 routing tables, 58 in total.",
             "论文给出平均 57，但没有说明统计了什么。一次修复的全部请求要多得多：它会一直询问，\

@@ -1,15 +1,12 @@
 //! Figures 7 and 8: the quality of routing tables built by the join protocol.
 
-use super::script::{
-    ScriptTask, lookup_results, result_cell, routing_table_quality, scripted_experiment,
-    start_network_task,
-};
+use super::steps::{build_by_joins, compare_with_ideal, look_up};
 use super::{CONTACT, PAPER, default_settings};
+use crate::papers::cells::{from_ratio, published_cell};
 use crate::papers::{
-    Experiment, ExperimentSize, Heading, PaperFigure, ResultRow, ResultTable, XAxis,
+    ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultRow, ResultTable, XAxis,
 };
-use bivalent_overlay::measure::ratio;
-use bivalent_overlay::pastry::{Aim, Heuristic, JoinMode, Keys, Settings, Uptake};
+use bivalent_overlay::pastry::{Aim, Heuristic, JoinMode, Keys, Lookups, Settings, Uptake};
 use bivalent_wire::phrase;
 
 pub(super) const FIGURES: &[PaperFigure] = &[
@@ -25,7 +22,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "节点依次通过消息加入；新节点的联系人是随机抽取的四个节点中最近的。数字为每行 15 项中的项数。",
         ),
         x_axis: XAxis::Linear(phrase!("row", "行")),
-        start: figure_7,
+        experiment: figure_7,
     },
     PaperFigure {
         name: "pastry-figure-8",
@@ -39,7 +36,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "10,000 个通过加入构成的节点，b = 3，|L| = 8，|M| = 16；按比所遇副本更近的副本数统计的查找比例。",
         ),
         x_axis: XAxis::Linear(phrase!("nearer replicas", "更近的副本数")),
-        start: figure_8,
+        experiment: figure_8,
     },
 ];
 
@@ -67,56 +64,47 @@ const FIGURE_7: [[[i64; 3]; 3]; 4] = [
     [[100, 11, 1388], [101, 11, 1388], [112, 0, 1388]],
 ];
 
-fn figure_7(_: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
-    let tasks = JOINS.into_iter().flat_map(|join| {
-        [
-            start_network_task(&join_settings(join, seed), 5_000),
-            ScriptTask::Join,
-            ScriptTask::CompareWithIdeal(4, false),
-        ]
-    });
-    scripted_experiment(tasks.collect(), |found| {
-        let row = |row: usize| {
-            let cells = (0..3).flat_map(|join| {
-                let quality = routing_table_quality(found, join).and_then(|all| all.get(row));
-                let measured = quality.map(|it| {
-                    let each = |count: u64| ratio(count.into(), 5_000, 10_000);
-                    [each(it.optimal), each(it.suboptimal), each(it.empty)]
-                });
-                (0..3).map(move |kind| {
-                    let tolerance = match (join, kind) {
-                        (_, 2) => Some(1_500),
-                        (2, _) => Some(3_000),
-                        _ => None,
-                    };
-                    let paper = FIGURE_7[row][join][kind] * 100;
-                    result_cell(measured.map(|it| it[kind]), Some(paper), tolerance)
-                })
-            });
-            ResultRow { at: row as u64, cells: cells.collect() }
-        };
-        ResultTable {
-            columns: vec![
-                Heading::new(phrase!("SL optimal", "SL 最优")),
-                Heading::new(phrase!("SL sub-optimal", "SL 次优")),
-                Heading::new(phrase!("SL empty", "SL 空")),
-                Heading::new(phrase!("WT optimal", "WT 最优")),
-                Heading::new(phrase!("WT sub-optimal", "WT 次优")),
-                Heading::new(phrase!("WT empty", "WT 空")),
-                Heading::new(phrase!("WTF optimal", "WTF 最优")),
-                Heading::new(phrase!("WTF sub-optimal", "WTF 次优")),
-                Heading::new(phrase!("WTF empty", "WTF 空")),
-            ],
-            rows: (0..4).map(row).collect(),
-            notes: vec![phrase!(
-                "WTF is reproduced if the nodes that receive a join announcement adopt the new node's whole state, and its contact is the nearest of four. The paper does not say what SL and WT adopt: the new node alone (as here) gives fewer optimal entries than its bars, the whole state more (rows 0 and 1: SL 7.0 and 10.1, WT 9.0 and 11.8). The bars lie in between, in the same order.",
-                "若收到通告的节点采纳新节点的全部状态，且联系人取四个中最近者，则 WTF 可以复现。\
+fn figure_7(_: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
+    let mut rows: Vec<_> = (0..4).map(|at| ResultRow { at, cells: Vec::new() }).collect();
+    for (join, meter) in meter.split(0..JOINS.len()) {
+        let pastry = build_by_joins(join_settings(JOINS[join], seed), 5_000, meter);
+        for (row, it) in compare_with_ideal(&pastry, 4, false).iter().enumerate() {
+            for (kind, count) in [it.optimal, it.suboptimal, it.empty].into_iter().enumerate() {
+                let tolerance = match (join, kind) {
+                    (_, 2) => Some(1_500),
+                    (2, _) => Some(3_000),
+                    _ => None,
+                };
+                let paper = FIGURE_7[row][join][kind] * 100;
+                rows[row].cells.push(published_cell(
+                    from_ratio(count, 5_000_u32),
+                    paper,
+                    tolerance,
+                ));
+            }
+        }
+    }
+    ResultTable {
+        columns: vec![
+            Heading::new(phrase!("SL optimal", "SL 最优")),
+            Heading::new(phrase!("SL sub-optimal", "SL 次优")),
+            Heading::new(phrase!("SL empty", "SL 空")),
+            Heading::new(phrase!("WT optimal", "WT 最优")),
+            Heading::new(phrase!("WT sub-optimal", "WT 次优")),
+            Heading::new(phrase!("WT empty", "WT 空")),
+            Heading::new(phrase!("WTF optimal", "WTF 最优")),
+            Heading::new(phrase!("WTF sub-optimal", "WTF 次优")),
+            Heading::new(phrase!("WTF empty", "WTF 空")),
+        ],
+        rows,
+        notes: vec![phrase!(
+            "WTF is reproduced if the nodes that receive a join announcement adopt the new node's whole state, and its contact is the nearest of four. The paper does not say what SL and WT adopt: the new node alone (as here) gives fewer optimal entries than its bars, the whole state more (rows 0 and 1: SL 7.0 and 10.1, WT 9.0 and 11.8). The bars lie in between, in the same order.",
+            "若收到通告的节点采纳新节点的全部状态，且联系人取四个中最近者，则 WTF 可以复现。\
                  论文没有说明 SL 与 WT 下采纳什么：只采纳新节点本身（此处），最优项少于论文的柱形；\
                  采纳全部状态则多于它（第 0、1 行：SL 为 7.0 与 10.1，WT 为 9.0 与 11.8）。\
                  论文的柱形介于两者之间，次序相同。",
-            )],
-        }
-    })
+        )],
+    }
 }
 
 /// The three heuristics for finding the nearest replica that figure 8 compares.
@@ -130,47 +118,41 @@ const FIGURE_8: [[[i64; 5]; 3]; 3] = [
     [[593, 192, 108, 66, 41], [749, 171, 56, 18, 5], [781, 155, 47, 13, 3]],
 ];
 
-fn figure_8(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
+fn figure_8(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
     let (nodes, lookups) =
         if size == ExperimentSize::Small { (2_000, 10_000) } else { (10_000, 100_000) };
-    let mut tasks = Vec::new();
-    for join in JOINS {
+    let mut rows: Vec<_> = (0..5).map(|at| ResultRow { at, cells: Vec::new() }).collect();
+    for ((join, published), meter) in meter.split(JOINS.into_iter().zip(FIGURE_8)) {
+        let [joining, routing] = meter.parts();
         let settings = Settings { bits: 3, leaves: 8, neighbours: 16, ..join_settings(join, seed) };
-        tasks.extend([start_network_task(&settings, nodes), ScriptTask::Join]);
-        for heuristic in HEURISTICS {
-            let aim = Aim::Replica { k: 5, heuristic };
-            tasks.push(ScriptTask::Set(Box::new(Settings { aim, ..settings.clone() })));
-            tasks.push(ScriptTask::Lookups(Keys::Uniform, lookups, 1));
+        let mut pastry = build_by_joins(settings.clone(), nodes, joining);
+        for ((heuristic, paper), meter) in routing.split(HEURISTICS.into_iter().zip(published)) {
+            pastry.set(Settings { aim: Aim::Replica { k: 5, heuristic }, ..settings.clone() });
+            let found = look_up(&mut pastry, Lookups::new(Keys::Uniform, lookups), meter);
+            for (copies, row) in rows.iter_mut().enumerate() {
+                let share = found.counts.nearer.share(copies, 10_000) as i64;
+                row.cells.push(published_cell(share, paper[copies] * 10, None));
+            }
         }
     }
-    scripted_experiment(tasks, |found| {
-        let row = |copies: usize| {
-            let cell = |nth: usize| {
-                let measured =
-                    lookup_results(found, nth).map(|it| it.counts.nearer.share(copies, 10_000));
-                result_cell(measured, Some(FIGURE_8[nth / 3][nth % 3][copies] * 10), None)
-            };
-            ResultRow { at: copies as u64, cells: (0..9).map(cell).collect() }
-        };
-        ResultTable {
-            columns: vec![
-                Heading::new(phrase!("SL standard", "SL 标准")),
-                Heading::new(phrase!("SL estimation", "SL 估计")),
-                Heading::new(phrase!("SL perfect", "SL 完美")),
-                Heading::new(phrase!("WT standard", "WT 标准")),
-                Heading::new(phrase!("WT estimation", "WT 估计")),
-                Heading::new(phrase!("WT perfect", "WT 完美")),
-                Heading::new(phrase!("WTF standard", "WTF 标准")),
-                Heading::new(phrase!("WTF estimation", "WTF 估计")),
-                Heading::new(phrase!("WTF perfect", "WTF 完美")),
-            ],
-            rows: (0..5).map(row).collect(),
-            notes: vec![phrase!(
-                "Only the ranking is checked: SL, WT, WTF, and standard, estimation, perfect. The paper's text gives 68 % and 87 % for standard routing with WTF, its own figure 59.3 % and 78.4 %. Standard is close to the figure if a node whose leaf set covers the key forwards to the nearest replica in it. SL and WT are close because join announcements are handled as in figure 7; WTF stays below it.",
-                "只检验次序：SL、WT、WTF，以及标准、估计、完美。论文正文称 WTF 标准路由为 68 % 与 87 %，\
+    ResultTable {
+        columns: vec![
+            Heading::new(phrase!("SL standard", "SL 标准")),
+            Heading::new(phrase!("SL estimation", "SL 估计")),
+            Heading::new(phrase!("SL perfect", "SL 完美")),
+            Heading::new(phrase!("WT standard", "WT 标准")),
+            Heading::new(phrase!("WT estimation", "WT 估计")),
+            Heading::new(phrase!("WT perfect", "WT 完美")),
+            Heading::new(phrase!("WTF standard", "WTF 标准")),
+            Heading::new(phrase!("WTF estimation", "WTF 估计")),
+            Heading::new(phrase!("WTF perfect", "WTF 完美")),
+        ],
+        rows,
+        notes: vec![phrase!(
+            "Only the ranking is checked: SL, WT, WTF, and standard, estimation, perfect. The paper's text gives 68 % and 87 % for standard routing with WTF, its own figure 59.3 % and 78.4 %. Standard is close to the figure if a node whose leaf set covers the key forwards to the nearest replica in it. SL and WT are close because join announcements are handled as in figure 7; WTF stays below it.",
+            "只检验次序：SL、WT、WTF，以及标准、估计、完美。论文正文称 WTF 标准路由为 68 % 与 87 %，\
                  而其图中为 59.3 % 与 78.4 %。若叶集覆盖该键的节点把消息发给其中最近的副本，标准路由接近图中数值。\
                  通告的采纳方式同图 7，因此 SL 与 WT 接近图中数值；WTF 略低。",
-            )],
-        }
-    })
+        )],
+    }
 }

@@ -1,14 +1,13 @@
 //! The figures of the Pastry paper.
 //!
-//! Each experiment is a script of tasks that is applied to a sequence of Pastry networks, plus a
-//! function that tabulates the results. The published values are printed in the paper, or were read
-//! off its plots to about a hundredth of the axis unit.
+//! The published values are printed in the paper, or were read off its plots to about a hundredth
+//! of the axis unit.
 
 mod cost;
 mod failures;
 mod joins;
-mod script;
 mod sizes;
+mod steps;
 
 use super::PaperFigure;
 use bivalent_overlay::pastry::{Contact, Settings};

@@ -1,14 +1,12 @@
 //! Figures 4 to 6: hop counts and route distances by network size.
 
-use super::script::{
-    ScriptTask, lookup_results, mean_hops, result_cell, scripted_experiment, start_network_task,
-};
+use super::steps::{build_ideal, look_up, mean_hops};
 use super::{PAPER, default_settings};
+use crate::papers::cells::{compared_cell, from_ratio};
 use crate::papers::{
-    Experiment, ExperimentSize, Heading, PaperFigure, ResultRow, ResultTable, XAxis,
+    ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultRow, ResultTable, XAxis,
 };
-use bivalent_overlay::measure::ratio;
-use bivalent_overlay::pastry::{Keys, Outcome};
+use bivalent_overlay::pastry::{Keys, Lookups, Outcome};
 use bivalent_wire::phrase;
 
 pub(super) const FIGURES: &[PaperFigure] = &[
@@ -21,7 +19,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "理想路由表，b = 4，|L| = 16，|M| = 32；从一个随机节点到另一个。",
         ),
         x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),
-        start: |size, seed| sizes(size, seed, mean_hops, HOPS, 150),
+        experiment: |size, seed, meter| sizes(size, seed, meter, mean_hops, HOPS, 150),
     },
     PaperFigure {
         name: "pastry-figure-5",
@@ -32,7 +30,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "100,000 个节点，其余同图 4：各跳数所占的查找比例。",
         ),
         x_axis: XAxis::Linear(phrase!("hops", "跳数")),
-        start: figure_5,
+        experiment: figure_5,
     },
     PaperFigure {
         name: "pastry-figure-6",
@@ -46,7 +44,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "同图 4：全部路由距离之和除以全部直线距离之和。",
         ),
         x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),
-        start: |size, seed| sizes(size, seed, stretch, STRETCH, 200),
+        experiment: |size, seed, meter| sizes(size, seed, meter, stretch, STRETCH, 200),
     },
 ];
 
@@ -91,8 +89,15 @@ const STRETCH: &[(u32, i64)] = &[
     (100_000, 13_330),
 ];
 
-fn stretch(outcome: &Outcome) -> u64 {
-    ratio(outcome.lookups.travelled.into(), outcome.lookups.direct.into(), 10_000)
+fn stretch(outcome: &Outcome) -> i64 {
+    from_ratio(outcome.lookups.travelled, outcome.lookups.direct)
+}
+
+/// Looks up random nodes in a network with ideal tables.
+fn route_between_nodes(nodes: u32, lookups: u64, seed: u64, meter: ProgressMeter) -> Outcome {
+    let [building, routing] = meter.parts();
+    let mut pastry = build_ideal(default_settings(seed), nodes, building);
+    look_up(&mut pastry, Lookups::new(Keys::Nodes, lookups), routing)
 }
 
 /// Runs the experiment of the Pastry paper's figure 4 or 6, which measures one value per network
@@ -100,61 +105,35 @@ fn stretch(outcome: &Outcome) -> u64 {
 fn sizes(
     size: ExperimentSize,
     seed: u64,
-    value: fn(&Outcome) -> u64,
-    paper: &'static [(u32, i64)],
+    meter: ProgressMeter,
+    value: fn(&Outcome) -> i64,
+    paper: &[(u32, i64)],
     tolerance: i64,
-) -> Box<dyn Experiment> {
+) -> ResultTable {
     let (most, lookups) = match size {
         ExperimentSize::Small => (10_000, 40_000),
         ExperimentSize::Full => (u32::MAX, 200_000),
     };
-    let rows: Vec<(u32, i64)> = paper.iter().filter(|(count, _)| *count <= most).copied().collect();
-    let settings = default_settings(seed);
-    let tasks = rows.iter().flat_map(|(count, _)| {
-        [
-            start_network_task(&settings, *count),
-            ScriptTask::Build,
-            ScriptTask::Lookups(Keys::Nodes, lookups, 1),
-        ]
-    });
-    scripted_experiment(tasks.collect(), move |found| {
-        let row = |(nth, (count, paper)): (usize, &(u32, i64))| {
-            let measured = lookup_results(found, nth).map(value);
-            ResultRow {
-                at: u64::from(*count),
-                cells: vec![result_cell(measured, Some(*paper), Some(tolerance))],
-            }
-        };
-        ResultTable {
-            columns: vec![Heading::new(phrase!("measured", "实测"))],
-            rows: rows.iter().enumerate().map(row).collect(),
-            notes: Vec::new(),
-        }
-    })
+    let points: Vec<_> = paper.iter().filter(|(count, _)| *count <= most).collect();
+    let mut rows = Vec::new();
+    for (&(count, paper), meter) in meter.split(points) {
+        let measured = value(&route_between_nodes(count, lookups, seed, meter));
+        let cell = compared_cell(measured, paper, tolerance);
+        rows.push(ResultRow { at: count.into(), cells: vec![cell] });
+    }
+    ResultTable::new(&[Heading::new(phrase!("measured", "实测"))], rows)
 }
 
 /// The share of lookups with 0 to 6 hops in the Pastry paper's figure 5, in ten-thousandths.
 const SHARES: [i64; 7] = [0, 6, 156, 1643, 6449, 1745, 0];
 
-fn figure_5(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
+fn figure_5(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTable {
     let lookups = if size == ExperimentSize::Small { 50_000 } else { 200_000 };
-    let tasks = vec![
-        start_network_task(&default_settings(seed), 100_000),
-        ScriptTask::Build,
-        ScriptTask::Lookups(Keys::Nodes, lookups, 1),
-    ];
-    scripted_experiment(tasks, |found| {
-        let row = |(hops, paper): (usize, &i64)| {
-            let measured = lookup_results(found, 0).map(|it| it.lookups.hops.share(hops, 10_000));
-            ResultRow {
-                at: hops as u64,
-                cells: vec![result_cell(measured, Some(*paper), Some(50))],
-            }
-        };
-        ResultTable {
-            columns: vec![Heading::new(phrase!("share", "比例"))],
-            rows: SHARES.iter().enumerate().map(row).collect(),
-            notes: Vec::new(),
-        }
-    })
+    let found = route_between_nodes(100_000, lookups, seed, meter);
+    let row = |(hops, paper): (usize, &i64)| {
+        let share = found.lookups.hops.share(hops, 10_000) as i64;
+        ResultRow { at: hops as u64, cells: vec![compared_cell(share, *paper, 50)] }
+    };
+    let rows = SHARES.iter().enumerate().map(row).collect();
+    ResultTable::new(&[Heading::new(phrase!("share", "比例"))], rows)
 }
