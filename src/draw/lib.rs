@@ -28,6 +28,7 @@ pub use ring::*;
 pub use scene::element::{SvgElement, draw_value_badge, hatch_pattern, term_class, value_class};
 pub use scene::geometry::{Point, Rect, Size, extend_line, side_of_line};
 pub use scene::id_spaces::id_space_of;
+pub use scene::key::{KeyEntry, draw_key};
 pub use scene::labels;
 pub use scene::look::{Look, Surface};
 pub use scene::markup::shapes_element;

@@ -84,8 +84,8 @@ impl OpenRun {
         log.legend = (has_numbers && generates_commands).then(|| {
             say!(
                 language,
-                "Commands from {first} up are the clients'; the rest are automatic",
-                "{first} 起的命令来自客户端，其余是自动生成的"
+                "Commands from {first} up are a client's, or test the cluster. The others are background load.",
+                "{first} 起的命令来自客户端，或用于测试集群；其余是自动生成的背景负载。"
             )
         });
         log

@@ -84,7 +84,6 @@ impl Frame {
             look: Look::new(Surface::Card, &[]),
             values: &self.view().values,
             focus: &[],
-            has_key: false,
             language: self.language,
         }
     }

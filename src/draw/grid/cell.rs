@@ -25,23 +25,26 @@ impl GridPainter<'_> {
             cell.about.clone()
         };
         let is_coloured = matches!(cell.form, CellForm::Tentative | CellForm::Final);
-        let colour = match (cell.term, cell.mark) {
-            (None, Some(_)) => mark_class(self.options.values, cell.mark),
-            (term, _) => term_class(term.unwrap_or(0)).to_owned(),
-        };
         let is_focused = cell.step.is_some_and(|step| self.options.focus.contains(&step));
         let ring = |class| rect_element(class, area.grown_by(2.0), corner + 2.0);
         let background =
             rect_element(if is_coloured { "entry-box" } else { "no-entry" }, area, corner);
-        with_role(group_element("log-entry"), "cell", about.trim())
-            .with_class(&colour)
-            .with_class_if(cell.form == CellForm::Final, "committed")
+        self.coloured(with_role(group_element("log-entry"), "cell", about.trim()), cell)
             .with_class_if(cell.is_faint, "faint")
             .with_children([tooltip_element(about), background])
             .with_children(cell.is_conflict.then(|| ring("conflict")))
             .with_children(is_focused.then(|| rect_element("in-focus", area, corner)))
             .with_children(self.content(cell, &text, area))
             .with_children(self.button(cell, area))
+    }
+
+    /// Adds the classes that give a cell its colour.
+    pub(super) fn coloured(&self, element: SvgElement, cell: &GridCell) -> SvgElement {
+        let colour = match (cell.term, cell.mark) {
+            (None, Some(_)) => mark_class(self.options.values, cell.mark),
+            (term, _) => term_class(term.unwrap_or(0)).to_owned(),
+        };
+        element.with_class(&colour).with_class_if(cell.form == CellForm::Final, "committed")
     }
 
     /// Draws the target of a cell's click. It covers the gaps too, because the cells may be narrow.

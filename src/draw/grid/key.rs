@@ -1,14 +1,13 @@
 //! The symbols of a grid, and the key that explains them.
 
-use super::{FONT_SIZE, GridPainter, GridPicture, LINE_HEIGHT};
+use super::{GridPainter, GridPicture, LINE_HEIGHT};
 use crate::scene::element::{
     SvgElement, circle_element, draw_value_badge, group_element, path_element, rect_element,
     text_element,
 };
-use crate::scene::geometry::{Point, Rect};
-use crate::scene::text::text_width;
-use crate::scene::wrap::wrap_text;
-use bivalent_wire::{CellForm, GridSymbol};
+use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::key::{KeyEntry, draw_key};
+use bivalent_wire::{CellForm, GridCell, GridSymbol, LabelTone};
 
 pub(super) const CHECK_PATH: &str = "M-4.5 .5l3 3l6-7";
 
@@ -22,7 +21,7 @@ pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
         GridSymbol::Cell(CellForm::Badge | CellForm::Ringed) => circle_element("key-filled", 5.0),
         GridSymbol::Cell(CellForm::Tentative) => tile("key-open", 6.0),
         GridSymbol::Cell(CellForm::Final) => tile("key-filled", 6.0),
-        GridSymbol::Quorum => group_element("quorum final").with_children([tile("", 4.5)]),
+        GridSymbol::Quorum => group_element("quorum").with_children([tile("", 4.5)]),
         GridSymbol::Link => group_element("grid-link stressed").with_children([
             path_element("link-line", "M-7 0H3"),
             path_element("link-head", "M8 0L1-3V3z"),
@@ -36,42 +35,62 @@ pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
     }
 }
 
-/// Draws the key from `top` downwards. Also returns its lower edge.
-pub(super) fn draw_key(painter: &GridPainter<'_>, top: f64) -> (SvgElement, f64) {
-    let grid = painter.grid;
-    let (mut x, mut y) = (2.0, top + LINE_HEIGHT / 2.0);
-    let mut key = group_element("log-legend").aria_hidden();
-    for (symbol, text) in &grid.key {
-        let mut cells = grid.groups.iter().flat_map(|group| &group.cells);
-        let sample = cells.find(|cell| *symbol == GridSymbol::Cell(cell.form));
-        let drawn = match sample.map(|cell| (cell.form, cell.mark)) {
-            Some((form @ (CellForm::Badge | CellForm::Ringed), Some(value))) => {
-                let is_ringed = form == CellForm::Ringed;
-                draw_value_badge(painter.options.values, value, Point::ZERO, 7.0, is_ringed)
-            }
-            _ => marker(*symbol, 6.0),
+impl GridPainter<'_> {
+    /// Returns the entries of the grid's key for the symbols that it shows.
+    pub(super) fn key(&self) -> Vec<KeyEntry> {
+        let entry = |(symbol, text): &(GridSymbol, String)| {
+            Some((Some(self.sample(*symbol)?), text.clone()))
         };
-        let wide = 20.0 + text_width(text, FONT_SIZE);
-        if x > 2.0 && x + wide > painter.options.width {
-            (x, y) = (2.0, y + LINE_HEIGHT);
-        }
-        let text = text_element("key-text", Point::new(x + 20.0, y + 4.2), text.as_str());
-        key.children.extend([drawn.translated_to(Point::new(x + 7.0, y)), text]);
-        x += wide + 8.0;
+        self.grid.key.iter().filter_map(entry).collect()
     }
-    // Room for a second line is always kept, so that nothing moves when a symbol is added.
-    (key, (y + LINE_HEIGHT / 2.0).max(top + 2.0 * LINE_HEIGHT))
+
+    /// Draws a symbol as it looks in the grid. Returns `None` if it is not there.
+    fn sample(&self, symbol: GridSymbol) -> Option<SvgElement> {
+        let groups = || self.groups.iter().map(|placed| placed.group);
+        let mut cells = groups().flat_map(|group| &group.cells);
+        let is_shown = match symbol {
+            GridSymbol::Cell(form) => {
+                return cells.rfind(|cell| cell.form == form).map(|cell| self.sample_of(cell));
+            }
+            GridSymbol::Quorum => {
+                let quorum = groups().flat_map(|group| &group.quorums).next_back()?;
+                return Some(marker(symbol, 6.0).with_class_if(quorum.outcome.is_some(), "final"));
+            }
+            GridSymbol::Faint => cells.any(|cell| cell.is_faint),
+            GridSymbol::Link => self.grid.links.iter().any(|link| link.tone == LabelTone::Start),
+            _ => true,
+        };
+        is_shown.then(|| marker(symbol, 6.0))
+    }
+
+    fn sample_of(&self, cell: &GridCell) -> SvgElement {
+        match (cell.form, cell.mark) {
+            (CellForm::Badge | CellForm::Ringed, Some(value)) => {
+                let is_ringed = cell.form == CellForm::Ringed;
+                draw_value_badge(self.options.values, value, Point::ZERO, 7.0, is_ringed)
+            }
+            (CellForm::Tentative | CellForm::Final, _) => {
+                let tile = rect_element("entry-box", Rect::from_centre(Point::ZERO, 7.0, 6.0), 3.0);
+                self.coloured(group_element(""), cell).with_children([tile])
+            }
+            (form, _) => marker(GridSymbol::Cell(form), 6.0),
+        }
+    }
 }
 
 impl GridPicture {
-    /// Adds a legend below the grid.
-    pub fn with_legend(mut self, legend: Option<&str>) -> Self {
-        let Some(legend) = legend else { return self };
-        for line in wrap_text(legend, FONT_SIZE, self.size.width - 2.0) {
-            let baseline = Point::new(2.0, self.size.height + LINE_HEIGHT / 2.0 + 4.2);
-            self.element.children.push(text_element("key-text", baseline, line.as_str()));
-            self.size.height += LINE_HEIGHT;
+    /// Draws the key below the grid.
+    pub fn with_key(mut self) -> Self {
+        if self.key.is_empty() {
+            return self;
         }
+
+        let (key, height) = draw_key(std::mem::take(&mut self.key), self.size.width);
+        self.element.children.push(key.translated_to(Point::new(0.0, self.size.height)));
+
+        // Room for a second line is always kept, so that nothing moves when a symbol is added.
+        self.size.height += height.max(2.0 * LINE_HEIGHT);
+        self.table_size = Size::new(self.size.width, self.size.height.max(self.table_size.height));
         self
     }
 }

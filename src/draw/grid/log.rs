@@ -233,14 +233,12 @@ fn key(log: &ReplicatedLogView, is_narrow: bool, language: Language) -> Vec<(Gri
         return Vec::new();
     }
     let open = match log.parts {
-        true => say!(language, "Not known to be committed", "未确认提交"),
-        false => say!(language, "In progress", "进行中"),
+        true => say!(language, "Dashed: not known to be committed", "虚线：未确认提交"),
+        false => say!(language, "Dashed: in progress", "虚线：进行中"),
     };
+    let done = log.stages.last().map_or("", String::as_str);
     let mut key = vec![
-        (
-            GridSymbol::Cell(CellForm::Final),
-            capitalize(log.stages.last().map_or("", String::as_str)),
-        ),
+        (GridSymbol::Cell(CellForm::Final), say!(language, "Solid: {done}", "实色：{done}")),
         (GridSymbol::Cell(CellForm::Tentative), open),
         (GridSymbol::Bar, log.commit_title.clone()),
     ];

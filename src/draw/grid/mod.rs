@@ -17,6 +17,7 @@ use crate::scene::element::{
     tooltip_element,
 };
 use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::key::KeyEntry;
 use crate::scene::labels::value_name;
 use crate::scene::look::Look;
 use crate::scene::path::{arrowhead, line_path};
@@ -57,6 +58,8 @@ pub struct GridPicture {
     pub size: Size,
     /// The size that a card centres: without the unused width, and with room for two remarks.
     pub table_size: Size,
+    /// The symbols that need an explanation.
+    pub key: Vec<KeyEntry>,
 }
 
 /// The circumstances in which a grid is drawn.
@@ -68,8 +71,6 @@ pub struct GridOptions<'a> {
     pub values: &'a [String],
     /// The steps whose cells are highlighted. If no cell has one of them, nothing is dimmed.
     pub focus: &'a [u32],
-    /// True if the symbols are explained below the grid.
-    pub has_key: bool,
     pub language: Language,
 }
 
@@ -246,17 +247,15 @@ impl<'a> GridPainter<'a> {
         let right = self.groups.last().map(|last| last.left + self.span(last).1);
         let (mark, mark_end) =
             self.overwritten_mark(bottom, right.unwrap_or(self.options.width)).unzip();
-        let bottom = mark_end.unwrap_or(bottom);
+        let height = mark_end.unwrap_or(bottom);
 
-        let has_key = self.options.has_key && !self.grid.key.is_empty();
-        let (key, key_end) = has_key.then(|| key::draw_key(self, bottom)).unzip();
-        let height = key_end.unwrap_or(bottom);
-        let used_width = right.filter(|_| !has_key).unwrap_or(self.options.width);
+        let used_width = right.unwrap_or(self.options.width);
         let grid = group_element("log-grid").with_children([table, lines, footer]);
         GridPicture {
-            element: grid.with_children(mark).with_children(key),
+            element: grid.with_children(mark),
             size: Size::new(self.options.width, height),
             table_size: Size::new(used_width, height.max(rows_end + reserved)),
+            key: self.key(),
         }
     }
 

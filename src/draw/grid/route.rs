@@ -29,7 +29,9 @@ pub fn draw_route(run: &RunView, width: f64, language: Language) -> Option<GridP
         let key = space.format.write(lookup.key);
         painter.title(&say!(language, "Key {key}", "键 {key}"));
         let hops = (1..).zip(&space.route).skip(space.route.len().saturating_sub(MAX_HOPS));
-        let rows: Vec<_> = hops.map(|(number, hop)| hop_row(run, number, hop, language)).collect();
+        let headings = [say!(language, "Hop", "跳"), String::new(), say!(language, "Rule", "规则")];
+        let mut rows = vec![Vec::from(headings.map(PeerCell::heading))];
+        rows.extend(hops.map(|(number, hop)| hop_row(run, number, hop, language)));
         painter.rows(&rows);
     }
 

@@ -186,7 +186,8 @@ impl<'a> TablePainter<'a> {
     pub fn finish(self) -> GridPicture {
         let size = Size::new(self.width, self.bottom);
         let element = group_element("node-table").with_attribute("font-size", FONT_SIZE);
-        GridPicture { element: element.with_children(self.parts), size, table_size: size }
+        let element = element.with_children(self.parts);
+        GridPicture { element, size, table_size: size, key: Vec::new() }
     }
 
     fn block(&mut self, rows: &[Vec<PeerCell>], columns: &[Column]) {

@@ -27,7 +27,7 @@ fn final_quorums(view: &RunView) -> impl Iterator<Item = &GridQuorum> {
     groups.flat_map(|group| &group.quorums).filter(|quorum| quorum.outcome.is_some())
 }
 
-fn latest_final_quorum(view: &RunView) -> Option<&GridQuorum> {
+pub(super) fn latest_final_quorum(view: &RunView) -> Option<&GridQuorum> {
     final_quorums(view).max_by_key(|quorum| quorum.step)
 }
 

@@ -109,6 +109,21 @@ impl LossMark {
         }
     }
 
+    /// Returns the meaning of the cross in a key.
+    pub(super) fn meaning(&self, language: Language) -> String {
+        match self.cause {
+            Cause::Crash(_) => {
+                say!(language, "Messages to a crashed process", "发给已崩溃进程的消息")
+            }
+            Cause::Partition(_) => {
+                say!(language, "Messages that a partition stops", "被分区阻断的消息")
+            }
+            Cause::Drop(..) | Cause::Network | Cause::Link(..) => {
+                say!(language, "Messages that did not arrive", "未送达的消息")
+            }
+        }
+    }
+
     fn text(&self, view: &RunView, language: Language) -> String {
         let (title, count, verb) = (&self.loss.title, self.loss.count, self.verb(language));
         if count > 1 {
@@ -279,7 +294,7 @@ impl StageLayout {
         let part = match cause {
             Cause::Partition(side) if groups[side].contains(&loss.from) => border,
             Cause::Partition(_) => 1.0 - border,
-            _ if loss.is_at_receiver => (1.0 - MARK_RADIUS / length).max(0.5),
+            _ if loss.is_at_receiver => self.free_part_near_end(&track),
             _ => last_seen(loss, before).unwrap_or(DEFAULT_PART),
         };
 
@@ -289,6 +304,18 @@ impl StageLayout {
             .mark
             .filter(|value| shows_value && !is_named_after_value(view, &loss.title, *value));
         Some(LossMark { cause, loss: loss.clone(), track, part, value, label: None })
+    }
+
+    /// Returns the fraction of a track that is nearest to its end, and where a cross covers no label.
+    fn free_part_near_end(&self, track: &Track) -> f64 {
+        let length = track.length().max(1.0);
+        let parts =
+            [1.0, 2.0, 3.0, 4.0, 5.0, 6.0].map(|it| (1.0 - it * MARK_RADIUS / length).max(0.5));
+        let is_free = |part: &f64| {
+            let area = Rect::from_centre(track.point_at(*part), MARK_RADIUS, MARK_RADIUS);
+            !self.taken.iter().any(|label| label.intersects(&area))
+        };
+        parts.into_iter().find(is_free).unwrap_or(parts[0])
     }
 
     /// Places a text beside a cross, if there is room that is clear of all `crosses`. It avoids links

@@ -13,6 +13,10 @@ const HALF_HEIGHT: f64 = 8.0;
 /// The distance of the count from the edges of the panel.
 const MARGIN: f64 = 5.0;
 
+/// In a panel of this width, the count keeps the margin of a figure's title.
+const WIDE_PANEL: f64 = 600.0;
+const WIDE_MARGIN: f64 = 24.0;
+
 /// The width of the dot before the count, including the gap after it.
 const INDENT: f64 = 12.0;
 
@@ -38,10 +42,12 @@ impl StageLayout {
             say!(self.language, "{count} message{plural} in flight", "{count} 条消息在传输中");
         let short = say!(self.language, "{count} in flight", "{count} 条在途");
 
+        let side_margin = if self.viewport.width < WIDE_PANEL { MARGIN } else { WIDE_MARGIN };
+
         // The labels of a small panel can take all four corners.
         let place = |(text, parts): (&String, u32)| {
             let half = f64::midpoint(INDENT, text_width(text, FONT_SIZE));
-            let (left, top) = (MARGIN + half, MARGIN + HALF_HEIGHT);
+            let (left, top) = (side_margin + half, MARGIN + HALF_HEIGHT);
             let (width, height) =
                 (self.viewport.width - 2.0 * left, self.viewport.height - 2.0 * top);
 

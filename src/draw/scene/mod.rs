@@ -3,6 +3,7 @@
 pub mod element;
 pub mod geometry;
 pub mod id_spaces;
+pub mod key;
 pub mod labels;
 pub mod look;
 pub mod markup;

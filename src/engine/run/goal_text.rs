@@ -31,6 +31,8 @@ pub struct Answer {
     pub process: ProcessId,
     /// The value that was read.
     pub value: Option<Value>,
+    /// The value that was written, if it is known.
+    pub written: Option<String>,
     /// True if the app has added the request to test the service.
     pub is_test: bool,
 }
@@ -86,6 +88,8 @@ pub trait GoalText: Sync {
     /// Says that one request has got its answer.
     fn answer(&self, answer: &Answer, anyway: &str, language: Language) -> Clause {
         let p = answer.process;
+        let written = answer.written.as_ref().map(|it| say!(language, " of {it}", "（写入 {it}）"));
+        let written = written.unwrap_or_default();
         match (answer.value, answer.is_test) {
             (Some(value), false) => {
                 Clause::about(p, say!(language, "reads {value}", "读到了 {value}"))
@@ -97,13 +101,13 @@ pub trait GoalText: Sync {
             )),
             (None, false) => Clause::new(say!(
                 language,
-                "{p}'s write completes{anyway}",
-                "{p} 的写操作{anyway}完成了"
+                "{p}'s write{written} completes{anyway}",
+                "{p} 的写操作{written}{anyway}完成了"
             )),
             (None, true) => Clause::new(say!(
                 language,
-                "a test write at {p} completes{anyway}",
-                "{p} 的测试写操作{anyway}完成了"
+                "a test write{written} at {p} completes{anyway}",
+                "{p} 的测试写操作{written}{anyway}完成了"
             )),
         }
     }

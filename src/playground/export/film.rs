@@ -4,9 +4,10 @@
 //! stores only what changed, and equal elements are stored once.
 
 use bivalent_draw::{
-    Look, Playhead, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageMotion,
-    StageScene, StageViewport, SvgElement, draw_arrows, draw_bare_message, draw_links,
+    KeyEntry, Look, Playhead, Point, PreviousFrame, Size, StageHighlights, StageLayout,
+    StageMotion, StageScene, StageViewport, SvgElement, draw_arrows, draw_bare_message, draw_links,
     draw_message, draw_process, draw_still_timers, draw_tail, hatch_pattern, is_process_unchanged,
+    network_key,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, RunView};
@@ -118,6 +119,12 @@ impl StageRecorder {
         self.drawn = PreviousFrame { layout: Some(shot.picture.clone()), playhead: end, positions };
         self.before = Some(shot);
         cut
+    }
+
+    /// Returns the key of the latest step. The picture of the workbench has legends of its own.
+    pub fn key(&self) -> Vec<KeyEntry> {
+        let shot = self.before.as_ref().filter(|shot| shot.picture.viewport.is_simple);
+        shot.map(|shot| network_key(&shot.scene(self.language))).unwrap_or_default()
     }
 
     /// Returns all distinct SVG elements recorded, ordered by index.

@@ -140,9 +140,16 @@ pub fn grid(
         (GridSymbol::Cell(CellForm::Check), say!(language, "Promise", "承诺")),
         (
             GridSymbol::Cell(CellForm::Badge),
-            say!(language, "Promise that reports a vote", "报告了投票的承诺"),
+            say!(
+                language,
+                "Promise that reports a vote, and its ballot",
+                "报告了投票及其轮次的承诺"
+            ),
         ),
-        (GridSymbol::Faint, say!(language, "Sent, but not counted", "已发出，但未计入")),
+        (
+            GridSymbol::Faint,
+            say!(language, "Promise sent, but not counted", "已发出但未计入的承诺"),
+        ),
         (
             GridSymbol::Quorum,
             match sizes.are_majorities(all.processes()) {

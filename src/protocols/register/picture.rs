@@ -1,6 +1,5 @@
 //! The value lanes and operation bars of the ABD register in the diagram, and its grid of replicas.
 
-use super::format_tag;
 use super::messages::{Body, Message, Timer, Version};
 use super::process::{AbdProcess, Bug};
 use crate::shared::access::{KEY_COUNT, OptionalKey, Output};
@@ -115,10 +114,11 @@ pub fn grid<'a>(
         versions.entry((held(p, key), key)).or_default();
     }
     let versions = versions.into_iter().map(|((version, key), stored)| {
-        let (tag, writer) = (format_tag(version), version.tag.1);
+        // The subtitle names the writer. Joined to the number, it would read as a decimal.
+        let (tag, writer) = version.tag;
         StoredVersion {
             title: say!(language, "Tag {tag}", "时间戳 {tag}"),
-            subtitle: match version.tag.0 {
+            subtitle: match tag {
                 0 => say!(language, "initial", "初始值"),
                 _ if first.config.bug == Bug::NoWriterId => String::new(),
                 _ => say!(language, "by {writer}", "{writer} 写入"),

@@ -60,9 +60,14 @@ pub fn versions_grid(
         });
     }
     grid.key = vec![
-        (GridSymbol::Cell(CellForm::Final), say!(language, "Held now", "当前持有")),
-        (GridSymbol::Cell(CellForm::Tentative), say!(language, "Held earlier", "曾经持有")),
+        (GridSymbol::Cell(CellForm::Final), say!(language, "Solid: held now", "实色：当前持有")),
+        (
+            GridSymbol::Cell(CellForm::Tentative),
+            say!(language, "Dashed: held earlier", "虚线：曾经持有"),
+        ),
     ];
-    grid.key.extend(quorum.map(|_| (GridSymbol::Quorum, say!(language, "Majority", "多数派"))));
+    grid.key.extend(quorum.map(|_| {
+        (GridSymbol::Quorum, say!(language, "First majority that stored it", "最先存下它的多数派"))
+    }));
     grid
 }

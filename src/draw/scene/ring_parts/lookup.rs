@@ -8,7 +8,7 @@ use crate::scene::element::{
 use crate::scene::geometry::{Point, Rect, Size, vector_length};
 use bivalent_wire::overlays::routing::Transit;
 
-const DIAMOND: &str = "M0-6L6 0L0 6L-6 0z";
+pub const DIAMOND: &str = "M0-6L6 0L0 6L-6 0z";
 /// A label would hide a shorter hop, so it stands beside it.
 const MIN_LABELLED_HOP: f64 = 100.0;
 /// The height of a row of [`RingPainter::ladder`], and the width of its headings.

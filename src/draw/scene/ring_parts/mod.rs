@@ -12,7 +12,7 @@ mod trail;
 pub use labels::{FONT_SIZE, NodeName};
 pub use legend::Symbol;
 pub use lines::Line;
-pub use lookup::Hop;
+pub use lookup::{DIAMOND, Hop};
 pub use regions::Prefixes;
 
 use super::element::{SvgElement, group_element};

@@ -83,19 +83,14 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> Option<()> {
 
 impl GridContent {
     fn draw(&self, width: f64, look: Look, page: &PageContext) -> GridPicture {
-        let options = GridOptions {
-            width,
-            look,
-            values: &page.values,
-            focus: &[],
-            has_key: look.has_details(),
-            language: page.language,
-        };
-        match self {
+        let (values, language) = (&page.values, page.language);
+        let options = GridOptions { width, look, values, focus: &[], language };
+        let picture = match self {
             Self::Own(grid, focus) => draw_grid(grid, GridOptions { focus, ..options }),
             Self::Log(log) => draw_log_grid(log, options),
             Self::Certificates(log, entry) => draw_certificates(log, entry, options),
-        }
+        };
+        if look.has_details() { picture.with_key() } else { picture }
     }
 
     /// Returns the width at which the grid is laid out, before it is scaled into `room`.

@@ -17,7 +17,9 @@ const NETWORK_INSET: u32 = 9;
 /// Returns the width of one of `views` in an article's column. A network and a table share it.
 pub fn wide_width(view: ViewKind, views: FigureViews, run: &RunView) -> u32 {
     let [whole, _] = WIDTHS;
-    if !views.are_side_by_side(run) {
+
+    // In a part of the column, a log would fold the entries that the captions name.
+    if !views.are_side_by_side(run) || views.contains(ViewKind::Log) {
         return whole;
     }
 
@@ -37,15 +39,21 @@ pub fn merge(mut first: Layout, mut second: Layout, width: u32) -> Layout {
         first.translate(inset(&first), (height - first.size.1) / 2);
         second.translate(first.size.0 - inset(&second), (height - second.size.1) / 2);
         first.size = (width, height);
+        first.append(second);
     } else {
-        second.translate(0, first.size.1);
-        first.size.1 += second.size.1;
+        first.stack(second);
     }
-    first.append(second);
     first
 }
 
 impl Layout {
+    /// Adds another picture below this one.
+    pub(super) fn stack(&mut self, mut lower: Self) {
+        lower.translate(0, self.size.1);
+        self.size.1 += lower.size.1;
+        self.append(lower);
+    }
+
     fn translate(&mut self, x: u32, y: u32) {
         for corner in self.targets.iter_mut().flat_map(|(.., corners)| corners) {
             *corner = [corner[0] + i64::from(x), corner[1] + i64::from(y)];

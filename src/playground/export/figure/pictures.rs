@@ -4,7 +4,7 @@ use super::super::film::{StageDelta, StageRecorder};
 use super::{Layout, MAX_STEPS, Target, WIDTHS, pair};
 use crate::{Session, recent_events};
 use bivalent_draw::{
-    ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, GridPicture, Look,
+    ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, KeyEntry, Look,
     PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, Surface, SvgElement, draw_graph,
     draw_grid, draw_history, draw_log_grid, draw_quorums, draw_route, draw_routing_table, draw_run,
     round_to_tenths, shapes_element,
@@ -35,6 +35,8 @@ pub struct Canvas {
     time: Option<TimeDirection>,
     /// The choices for a picture that is drawn anew at each step.
     figure: Figure,
+    /// The key of the latest frame, if that is a grid.
+    grid_key: Vec<KeyEntry>,
 }
 
 /// One picture of a run's figure, at each width.
@@ -181,7 +183,12 @@ pub fn prefer_variables(network: &mut RunView, names: &[String]) {
     }
 }
 
-/// Adds the current step of `session` to each canvas. `process` is where the step occurred.
+/// Returns the distance of a table or a key from the sides of a canvas.
+pub fn margin(width: f64) -> f64 {
+    if width < 500.0 { 14.0 } else { 24.0 }
+}
+
+/// Adds the current step of `session` to each canvas. `process` is highlighted.
 pub fn draw_step(
     picture: &mut Picture,
     session: &mut Session,
@@ -199,30 +206,22 @@ pub fn draw_step(
         match view {
             ViewKind::Diagram | ViewKind::Phases => {}
             ViewKind::Log | ViewKind::Grid | ViewKind::Inspector | ViewKind::Route => {
-                let margin = if size.width < 500.0 { 14.0 } else { 24.0 };
+                let margin = margin(size.width);
                 let width = size.width - 2.0 * margin;
-                // The reader of a still picture cannot point at a symbol to learn its meaning.
-                let options = GridOptions {
-                    width,
-                    look,
-                    values: &run.values,
-                    focus,
-                    has_key: true,
-                    language,
-                };
+                let options = GridOptions { width, look, values: &run.values, focus, language };
+                let log = run.log.as_ref().filter(|_| view == ViewKind::Log);
                 let grid = match view {
-                    ViewKind::Log => run
-                        .log
-                        .as_ref()
-                        .map(|log| draw_log_grid(log, options).with_legend(log.legend.as_deref())),
+                    ViewKind::Log => log.map(|log| draw_log_grid(log, options)),
                     ViewKind::Inspector => draw_routing_table(run, width, language),
                     ViewKind::Route => draw_route(run, width, language),
                     _ => run.grid.as_ref().map(|grid| draw_grid(grid, options)),
                 };
                 let mut picture = group(None).translated_to(Point::new(margin, 4.0));
-                if let Some(GridPicture { element, size, .. }) = grid {
-                    canvas.size.1 = canvas.size.1.max(size.height as u32 + 12);
-                    picture.children.push(element);
+                if let Some(mut grid) = grid {
+                    canvas.grow_to(grid.size.height as u32 + 12);
+                    picture.children.push(grid.element);
+                    grid.key.extend(log.and_then(|log| Some((None, log.legend.clone()?))));
+                    canvas.grid_key = grid.key;
                 }
                 canvas.still(picture);
             }
@@ -254,8 +253,7 @@ pub fn draw_step(
             ViewKind::History => {
                 let options = PictureOptions::new(&canvas.figure, size.width, language);
                 let picture = history.as_ref().map(|history| draw_history(history, &options));
-                canvas.size.1 =
-                    canvas.size.1.max(picture.as_ref().map_or(0, |it| it.size.height as u32));
+                canvas.grow_to(picture.as_ref().map_or(0, |it| it.size.height as u32));
                 canvas.still(group(picture.map(|it| shapes_element(&it.at_step(u32::MAX)))));
             }
             _ => {
@@ -285,6 +283,7 @@ impl Canvas {
             names_height: 0,
             time: None,
             figure: Figure::default(),
+            grid_key: Vec::new(),
         }
     }
 
@@ -292,10 +291,27 @@ impl Canvas {
         Size::new(f64::from(self.size.0), f64::from(self.size.1))
     }
 
+    /// Returns the key of the latest frame.
+    pub fn key(&self) -> Vec<KeyEntry> {
+        [self.recorder.key(), self.grid_key.clone()].concat()
+    }
+
+    pub fn grow_to(&mut self, height: u32) {
+        self.size.1 = self.size.1.max(height);
+    }
+
     /// Adds a frame in which nothing moves.
     pub fn still(&mut self, picture: SvgElement) {
-        let parts = vec![self.part(0, "picture", picture)];
+        self.named_still("picture", picture);
+    }
+
+    pub fn named_still(&mut self, name: &str, picture: SvgElement) {
+        let parts = vec![self.part(0, name, picture)];
         self.deltas.push(StageDelta { parts, moves: Vec::new() });
+    }
+
+    pub fn repeat_frame(&mut self) {
+        self.deltas.push(StageDelta::default());
     }
 
     /// Adds a frame for each step, with the shapes that appear and disappear at it.
@@ -338,10 +354,14 @@ impl Canvas {
 
     pub(super) fn finish(self, view: ViewKind) -> Layout {
         let class = if view == ViewKind::Network { "stage-drawing" } else { "" };
+        Layout { class, views: vec![view.name()], ..self.finish_without_view() }
+    }
+
+    pub(super) fn finish_without_view(self) -> Layout {
         Layout {
             size: self.size,
-            class,
-            views: vec![view.name()],
+            class: "",
+            views: Vec::new(),
             names_height: self.names_height,
             nodes: self.recorder.into_nodes(),
             deltas: self.deltas,

@@ -1,6 +1,7 @@
 //! Replays a link and records the frames of its figure.
 
 use super::super::{ExportError, MAX_NODES, single_line};
+use super::key::Key;
 use super::pictures::{self, Canvas, Picture};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
@@ -291,11 +292,13 @@ impl Replay<'_> {
         let Self { figure, views, first, language } = self;
         let mut moments = Vec::new();
         let captions = figure.captions.clone();
+        let has_captions = !captions.is_empty();
         let is_narrated = |step: &u32| {
             figure.stops.contains(step) || captions.iter().any(|caption| caption.step == *step)
         };
         let narrated = (first..=whole.step).filter(is_narrated);
         let variables = pictures::changed_variables(session, narrated, language);
+        let mut key = Key::new(language);
         session.seek(first);
         for step in first..=whole.step {
             session.step(u32::from(step > first));
@@ -318,14 +321,23 @@ impl Replay<'_> {
                 verdicts: verdicts(&view, figure, language),
                 lines: session.lines_run(event.process),
             });
+
+            // A caption is about more than its last step, so the process of that step does not stand out.
+            let is_stop = step == whole.step || figure.poster == Some(step) || is_narrated(&step);
+            let process = event.process.filter(|_| !is_stop || !has_captions);
             for picture in &mut pictures {
-                pictures::draw_step(picture, session, &view, event.process, language);
+                pictures::draw_step(picture, session, &view, process, language);
             }
+            key.add_frame(&pictures, is_stop || step == first);
         }
+
         let diagram = pictures.iter().find(|picture| !picture.messages.is_empty());
+        let messages = diagram.map(|picture| picture.messages.clone()).unwrap_or_default();
+        let mut layouts = pictures::layouts(pictures);
+        key.append_to(&mut layouts);
         Recording {
             bugs: whole.other_bugs(),
-            messages: diagram.map(|picture| picture.messages.clone()).unwrap_or_default(),
+            messages,
             default_trace_title: whole.trace.is_some().then_some(whole.algorithm),
             captions,
             subject: whole.protocol,
@@ -334,7 +346,7 @@ impl Replay<'_> {
             views,
             first,
             moments,
-            layouts: pictures::layouts(pictures),
+            layouts,
         }
     }
 }

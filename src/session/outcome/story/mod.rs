@@ -30,7 +30,7 @@ use crate::{Link, LoadError, OpenRun, open_at_link_step};
 use actions::ToldAction;
 use bivalent_engine::run::{Goal, Scenario};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::words::{Clause, Language, join_chinese, join_sentences};
+use bivalent_wire::words::{Clause, Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ScriptView, Stop, StopKind, Story, say};
 use chapters::Aftermath;
 use turns::Turns;
@@ -294,13 +294,7 @@ impl<'a> Narrator<'a> {
             return setting.map(|clause| clause.sentence(self.language));
         }
         let disturbances: Vec<_> = self.actions.iter().filter(|told| self.is_move(told)).collect();
-        let mut text = self.sentences(&disturbances);
-        if let Some(overwrite) = &self.turns.overwrite {
-            let loss = overwrite.clause(self.language).sentence(self.language);
-            let excuse = overwrite.excuse(self.language).unwrap_or_default();
-            text = join_sentences(&[&text, &loss, &excuse], self.language);
-        }
-        Some(text).filter(|text| !text.is_empty())
+        Some(self.sentences(&disturbances)).filter(|text| !text.is_empty())
     }
 
     /// Writes a sentence for each of the first actions, and counts the others. A repeated action has

@@ -353,6 +353,10 @@ impl Narrator<'_> {
         let mut groups: Vec<Group<'_>> = Vec::new();
         let disturbances = self.actions_before_result().iter().filter(|told| self.is_move(told));
         for new in disturbances.filter_map(|told| self.group_of(told)) {
+            if self.is_past_join(&new) {
+                continue;
+            }
+
             // A forgery implies that its sender has turned Byzantine.
             if new.verb == Verb::Tamper(Fate::Forged) {
                 groups.retain(|known| known.verb != Verb::Lie || known.processes != new.processes);
@@ -372,6 +376,16 @@ impl Narrator<'_> {
             }
         }
         groups
+    }
+
+    /// True for a join that went well, and that the picture no longer marks after a later move.
+    fn is_past_join(&self, group: &Group<'_>) -> bool {
+        let Some(space) = self.view.overlay.as_ref() else { return false };
+        let is_past =
+            |p: ProcessId| space.nodes[p.0 as usize].is_member && space.newcomer != Some(p.0);
+        let is_well = matches!(self.kind(), None | Some(OutcomeKind::Survived));
+        let is_followed = self.actions.iter().any(|it| !it.is_added && it.step > group.first.step);
+        group.verb == Verb::Join && is_well && is_followed && group.processes.iter().all(is_past)
     }
 
     /// True if the picture or the rule above it shows the value of a parameter.
@@ -407,21 +421,18 @@ impl Narrator<'_> {
         )))
     }
 
-    /// Returns the protocol's word for the leader, if the group's only action hits it alone or
-    /// leaves it in a minority.
-    fn leader_in(&self, group: &Group<'_>) -> Option<String> {
+    /// Returns the leader and the protocol's word for it, if the group's only action hits it alone
+    /// or leaves it in a minority.
+    fn leader_in(&self, group: &Group<'_>) -> Option<(ProcessId, String)> {
         let size = group.processes.len();
         let is_minority = group.verb == Verb::Isolate && 2 * size < self.run.scenario().processes;
         if group.count > 1 || size > 1 && !is_minority {
             return None;
         }
 
-        // After an earlier fault, "the leader" may be another process than at the start.
-        let (p, title) = self.only_leader_before(group.first.step)?;
-        let (first, _) = self.only_leader_before(self.groups().first()?.first.step)?;
-        let is_hit = p == first && group.processes.contains(p);
         // A program may show its leader without a word for the role.
-        (is_hit && !title.is_empty()).then_some(title)
+        let leader = self.only_leader_before(group.first.step);
+        leader.filter(|(p, title)| group.processes.contains(*p) && !title.is_empty())
     }
 
     fn only_leader_before(&self, step: u32) -> Option<(ProcessId, String)> {
@@ -470,8 +481,9 @@ impl Narrator<'_> {
             _ => return self.about_network(group),
         };
         match leader {
-            Some(leader) => {
-                Clause::new(say!(language, "the {leader} {predicate}", "{leader}{predicate}"))
+            // The picture may show a later leader, so the role alone would point at the wrong process.
+            Some((p, leader)) => {
+                Clause::new(say!(language, "{leader} {p} {predicate}", "{leader} {p} {predicate}"))
             }
             None => self.about_processes(group.processes, predicate),
         }

@@ -9,7 +9,7 @@ use bivalent_engine::run::{Answer, Decision, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;
 use bivalent_wire::property::as_noun;
 use bivalent_wire::words::{Clause, agreeing, list, verbatim};
-use bivalent_wire::{OutcomeKind, say};
+use bivalent_wire::{OperationKind, OutcomeKind, say};
 
 impl Wording<'_> {
     /// Says what the run has achieved, and whether it did so despite a fault.
@@ -27,6 +27,7 @@ impl Wording<'_> {
         let answer = trial.answer.map(|answer| Answer {
             process: answer.at.process,
             value: answer.value,
+            written: self.written_value(),
             is_test: self.is_test(),
         });
         match (self.purpose, answer) {
@@ -42,6 +43,17 @@ impl Wording<'_> {
             }
             _ => self.text.answers(trial.served, &anyway, language),
         }
+    }
+
+    /// Returns the value of the write that completes in the step that is described.
+    fn written_value(&self) -> Option<String> {
+        let answer = self.analysis.trial.answer.filter(|it| it.step == self.now.step())?;
+        let mut histories = self.now.state.monitors().iter().map(|monitor| monitor.history());
+        let history = histories.find(|history| !history.is_empty())?;
+
+        let own = history.iter().filter(|it| it.client == answer.at.process.0);
+        let latest = own.filter(|it| it.end.is_some()).max_by_key(|it| it.end)?;
+        (latest.kind == OperationKind::Write).then(|| latest.value.to_string())
     }
 
     fn commit(&self, answer: &Answer, anyway: &str) -> Clause {
