@@ -35,7 +35,10 @@ pub use code::with_code;
 pub use copy_field::{CopyField, use_copy_field};
 pub use dialog::Dialog;
 pub use drawing::{Drawing, format_tenths, render_svg_element};
-pub use entry::{set_field_value, use_field_value};
+pub use entry::{
+    event_value, field_value, name_option, on_form_submit, on_number, on_text, select_option,
+    set_field_value, use_field_value,
+};
 pub use fields::Fields;
 pub use fold::Collapsible;
 pub use home::HomeLink;

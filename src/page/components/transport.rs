@@ -2,14 +2,13 @@
 //! slider.
 
 use super::button::IconButton;
-use super::icons;
+use super::{icons, on_number, select_option};
 use crate::session::SessionHandle;
 use crate::state::PlaybackAction;
 use crate::state::pacing::PLAYBACK_SPEEDS;
 use crate::texts;
 use bivalent_wire::RunView;
 use bivalent_wire::words::{Language, Phrase};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// The play/pause button.
@@ -34,16 +33,9 @@ pub fn play_button(
 /// The speed selector. `speed` is an index into [`PLAYBACK_SPEEDS`].
 pub fn speed_select(session: &SessionHandle, language: Language, speed: usize) -> Html {
     let session = session.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let chosen = event.target_dyn_into::<HtmlSelectElement>();
-        if let Some(speed) = chosen.and_then(|select| select.value().parse().ok()) {
-            session.dispatch(PlaybackAction::Speed(speed));
-        }
-    });
+    let onchange = on_number(move |speed| session.dispatch(PlaybackAction::Speed(speed)));
     let option = |(index, (name, _)): (usize, &(Phrase, f64))| {
-        html! {
-            <option value={index.to_string()} selected={index == speed}>{ name.say(language) }</option>
-        }
+        select_option(index, name.say(language), index == speed)
     };
     html! {
         <label class="speed">
@@ -63,12 +55,7 @@ pub fn timeline_slider_to(
     end: u32,
 ) -> Html {
     let session = session.clone();
-    let oninput = Callback::from(move |event: InputEvent| {
-        let range = event.target_dyn_into::<HtmlInputElement>();
-        if let Some(step) = range.and_then(|range| range.value().parse().ok()) {
-            session.seek(step);
-        }
-    });
+    let oninput = on_number(move |step| session.seek(step));
     html! {
         <input class="scrubber" type="range" min="0" max={end.to_string()} step="1"
             value={view.step.to_string()} {oninput} aria-label={texts::TIMELINE_LABEL.say(language)}

@@ -2,7 +2,7 @@
 //! tasks.
 
 use super::print::{PrintableWorksheet, short_worksheet_url};
-use crate::components::{Collapsible, IconButton, LinkField, icons};
+use crate::components::{Collapsible, IconButton, LinkField, event_value, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::{catalog_notice, use_data};
 use crate::gallery::scenarios::{exercise_button, list_button};
@@ -17,7 +17,6 @@ use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExerciseList, ExerciseTopic, ExerciseView, MAX_TASKS, Question};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
@@ -189,13 +188,11 @@ fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
     let page = &use_page_context();
     let WorksheetEditorProps { composed, all, onchange } = props;
     let language = page.language;
-    let oninput = {
-        let composed = composed.clone();
-        onchange.reform(move |event: InputEvent| {
-            let title = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
-            WorksheetDraft { title: title.unwrap_or_default(), ..composed.clone() }
-        })
-    };
+    let titled = composed.clone();
+    let oninput = onchange.reform(move |event: InputEvent| WorksheetDraft {
+        title: event_value(&event),
+        ..titled.clone()
+    });
     let count = composed.tasks.len();
     let task = |(index, link): (usize, &String)| {
         let up = composed.clone();

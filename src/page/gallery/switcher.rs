@@ -5,7 +5,7 @@ use super::fault_tolerance::FAULT_TABLE_LABEL;
 use super::filter::Query;
 use super::results::SearchResults;
 use super::stars::{ladder_progress, ladder_stars, total};
-use crate::components::icons;
+use crate::components::{icons, on_text};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::ManualPage;
 use crate::platform::browser;
@@ -16,7 +16,7 @@ use bivalent_wire::navigation::catalog::{Algorithm, PAPERS_TITLE};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlInputElement};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 pub const SWITCHER_TITLE: Phrase = phrase!("Algorithms and search", "算法与搜索");
@@ -92,11 +92,7 @@ pub fn Switcher(props: &SwitcherProps) -> Html {
 
 /// A field for a search or a filter.
 pub fn search_field(label: &'static str, query: UseStateSetter<String>) -> Html {
-    let oninput = move |event: InputEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            query.set(field.value());
-        }
-    };
+    let oninput = on_text(move |typed| query.set(typed));
     html! {
         <label class="search-field">
             { icons::search() }

@@ -1,6 +1,6 @@
 //! The forms of the history editor, which add and change operations.
 
-use crate::components::use_field_value;
+use crate::components::{on_text, select_option, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::session::SessionHandle;
 use bivalent_wire::phrase;
@@ -8,7 +8,6 @@ use bivalent_wire::words::Phrase;
 use bivalent_wire::{
     HistoryValue, HistoryView, MAX_OBJECTS, ObjectType, OperationKind, OperationView, object_name,
 };
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const SHARE: Phrase = phrase!("Shared object", "共享对象");
@@ -90,15 +89,11 @@ fn ObjectSelect(props: &ObjectProps) -> Html {
     let now = OBJECTS.iter().find(|(object, ..)| *object == props.object).map_or("", |it| it.1);
     let field = use_field_value(now);
     let session = page.session.clone();
-    let onchange = Callback::from(move |event: Event| {
-        if let Some(choice) = event.target_dyn_into::<HtmlSelectElement>() {
-            session.apply_action_text(format!("share.{}", choice.value()));
-        }
-    });
+    let onchange = on_text(move |object| session.apply_action_text(format!("share.{object}")));
     html! {
         <label>{ &props.label }{ " " }
             <select ref={field} {onchange}>
-                { for OBJECTS.iter().map(|(_, name, title)| html! { <option value={*name}>{ title.say(page.language) }</option> }) }
+                { for OBJECTS.iter().map(|(_, name, title)| select_option(name, title.say(page.language), false)) }
             </select>
         </label>
     }
@@ -183,14 +178,14 @@ pub fn OperationForm(props: &OperationProps) -> Html {
         removed.emit(());
     });
     let op_kind = |(nth, op_kind): (usize, &OperationKind)| {
-        html! { <option value={nth.to_string()}>{ full_label(*op_kind).say(language) }</option> }
+        select_option(nth, full_label(*op_kind).say(language), false)
     };
     // Append operations come only from imported files.
     let is_offered = |(_, op_kind): &(usize, &OperationKind)| {
         **op_kind != OperationKind::Append || operation.kind == OperationKind::Append
     };
     let name = |of: u32| props.objects.get(of as usize).cloned().unwrap_or(object_name(of).into());
-    let object = |of: u32| html! { <option value={of.to_string()}>{ name(of) }</option> };
+    let object = |of: u32| select_option(of, &name(of), false);
     html! {
         <div class="lab-form" role="group" aria-label={operation.description.clone()}>
             { field(CLIENT, client, OperationField::Client) }
@@ -234,11 +229,8 @@ impl OperationField {
     ) -> Callback<Event> {
         let session = session.clone();
         let operation = operation.clone();
-        Callback::from(move |event: Event| {
+        on_text(move |text| {
             let mut now = operation.clone();
-            let field = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
-            let choice = event.target_dyn_into::<HtmlSelectElement>().map(|choice| choice.value());
-            let text = field.or(choice).unwrap_or_default();
             let number = text.trim().parse::<u32>().ok();
             let item = HistoryValue::read(text.trim());
             match self {

@@ -1,12 +1,12 @@
 //! User actions on a whole overlay network: lookups, failures, malicious nodes, repair and
 //! advancing time.
 
+use crate::components::{on_form_submit, on_number};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// A user action on the overlay network with a numeric argument, which is set with a slider.
@@ -120,24 +120,11 @@ fn Slider(props: &SliderProps) -> Html {
     let action = &SLIDER_ACTIONS[props.nth];
     let (low, high, step, usual) = action.range;
     let value = use_state_eq(|| usual);
-    let oninput = {
-        let value = value.setter();
-        Callback::from(move |event: InputEvent| {
-            let field = event.target_dyn_into::<HtmlInputElement>();
-            if let Some(number) = field.and_then(|field| field.value().parse().ok()) {
-                value.set(number);
-            }
-        })
-    };
-    let onsubmit = {
-        let session = page.session.clone();
-        let verb = action.verb;
-        let value = *value;
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            session.apply_action_text(format!("{verb}.{}", value.clamp(low, high)));
-        })
-    };
+    let set_value = value.setter();
+    let oninput = on_number(move |number| set_value.set(number));
+    let (session, act) =
+        (page.session.clone(), format!("{}.{}", action.verb, (*value).clamp(low, high)));
+    let onsubmit = on_form_submit([], move |[]| session.apply_action_text(&act));
     // The slider moves in coarse steps, but a typed number is used exactly.
     let field = |kind: &'static str, step: u32| {
         html! {

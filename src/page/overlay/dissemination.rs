@@ -1,7 +1,7 @@
 //! A time slider that replays how news of a membership change spreads to all nodes of an overlay
 //! network.
 
-use crate::components::{IconButton, icons};
+use crate::components::{IconButton, icons, on_text};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::IdentityRc;
@@ -11,7 +11,6 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use std::cell::Cell;
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const TITLE: Phrase = phrase!("Event dissemination", "一个事件的传播");
@@ -40,10 +39,9 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
     let oninput = {
         let onmoment = props.onmoment.clone();
         let playing = playing.clone();
-        Callback::from(move |event: InputEvent| {
+        on_text(move |moment| {
             playing.set(playing.get() + 1);
-            let field = event.target_dyn_into::<HtmlInputElement>();
-            onmoment.emit(field.and_then(|field| field.value().parse().ok()));
+            onmoment.emit(moment.parse().ok());
         })
     };
     let onclick = {

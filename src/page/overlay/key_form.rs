@@ -1,9 +1,9 @@
 //! A form for looking up a typed key.
 
+use crate::components::on_form_submit;
 use crate::context::use_page_context;
 use crate::state::overlay::OverlayState;
 use bivalent_wire::say;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -21,20 +21,15 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
     let field = use_node_ref();
     let is_invalid = use_state_eq(|| false);
     let Some(from) = props.overlay.source(props.selected) else { return html! {} };
-    let onsubmit = {
-        let (overlay, field, is_invalid) =
-            (props.overlay.clone(), field.clone(), is_invalid.setter());
-        let session = page.session.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let text = field.cast::<HtmlInputElement>().map(|field| field.value());
-            let key = text.and_then(|text| overlay.names().parse_key(&text));
-            is_invalid.set(key.is_none());
-            if let Some(key) = key {
-                session.apply_action_text(format!("route.{from}.{key}"));
-            }
-        })
-    };
+    let (session, overlay) = (page.session.clone(), props.overlay.clone());
+    let set_invalid = is_invalid.setter();
+    let onsubmit = on_form_submit([&field], move |[text]| {
+        let key = overlay.names().parse_key(&text);
+        set_invalid.set(key.is_none());
+        if let Some(key) = key {
+            session.apply_action_text(format!("route.{from}.{key}"));
+        }
+    });
     let names = props.overlay.names();
     let (base, example, from) = (names.base(), names.key("9f2c"), names.name(from));
     html! {

@@ -3,7 +3,7 @@
 use super::chart::{histogram, line_chart};
 use super::status_bar::CANCEL_LABEL;
 use super::units::{format_bytes, format_duration, format_percent, format_thousandths};
-use crate::components::use_field_value;
+use crate::components::{on_form_submit, on_number, select_option, use_field_value};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayComparison;
@@ -14,7 +14,6 @@ use bivalent_wire::overlays::overlay::{
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, group_digits};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const NONE_YET: Phrase =
@@ -207,32 +206,18 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
     let many = use_field_value("2000");
     let length = use_field_value("20");
     let stay = use_state(|| 0_u32);
-    let onstay = {
-        let stay = stay.clone();
-        Callback::from(move |event: Event| {
-            let chosen: Option<HtmlSelectElement> = event.target_dyn_into();
-            stay.set(chosen.and_then(|field| field.value().parse().ok()).unwrap_or(0));
-        })
-    };
-    let onsubmit = {
-        let dead = dead.clone();
-        let many = many.clone();
-        let length = length.clone();
-        let session = page.session.clone();
-        let stay = *stay;
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let number = |field: &NodeRef| {
-                field.cast::<HtmlInputElement>().and_then(|field| field.value().parse::<u32>().ok())
-            };
-            session.send_overlay_command(OverlayCommand::Compare {
-                dead: number(&dead).unwrap_or(0).min(999) as u16,
-                lookups: number(&many).unwrap_or(1000).clamp(1, 1_000_000),
-                session: stay * 60,
-                time: number(&length).unwrap_or(0).clamp(1, 1440) * 60,
-            });
-        })
-    };
+    let set_stay = stay.setter();
+    let onstay = on_number(move |minutes| set_stay.set(minutes));
+    let (session, minutes) = (page.session.clone(), *stay);
+    let onsubmit = on_form_submit([&dead, &many, &length], move |values| {
+        let [dead, many, length] = values.map(|text| text.parse::<u32>().ok());
+        session.send_overlay_command(OverlayCommand::Compare {
+            dead: dead.unwrap_or(0).min(999) as u16,
+            lookups: many.unwrap_or(1000).clamp(1, 1_000_000),
+            session: minutes * 60,
+            time: length.unwrap_or(0).clamp(1, 1440) * 60,
+        });
+    });
     let oncancel = {
         let session = page.session.clone();
         Callback::from(move |_: MouseEvent| session.send_overlay_command(OverlayCommand::Cancel))
@@ -247,11 +232,7 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
                     <input ref={many} type="number" min="1" max="1000000" /></label>
                 <label>{ SESSION.say(language) }{ " " }
                     <select onchange={onstay}>
-                        { for SESSION_MINUTES.iter().map(|&minutes| html! {
-                            <option value={minutes.to_string()} selected={*stay == minutes}>
-                                { session_label(language, minutes) }
-                            </option>
-                        }) }
+                        { for SESSION_MINUTES.map(|minutes| select_option(minutes, &session_label(language, minutes), *stay == minutes)) }
                     </select></label>
                 if *stay > 0 {
                     <label>{ LENGTH.say(language) }{ " " }

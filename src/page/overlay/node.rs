@@ -2,7 +2,7 @@
 //! act on the node.
 
 use crate::components::routing::TableRenderer;
-use crate::components::use_field_value;
+use crate::components::{on_form_submit, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayState;
@@ -11,7 +11,6 @@ use bivalent_wire::overlays::overlay::{EntryView, NodeView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const NONE_YET: Phrase =
@@ -110,16 +109,10 @@ struct KillArcProps {
 fn KillArcForm(props: &KillArcProps) -> Html {
     let page = &use_page_context();
     let field = use_field_value(props.usual.to_string());
-    let onsubmit = {
-        let session = page.session.clone();
-        let node = props.node;
-        let field = field.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let count = field.cast::<HtmlInputElement>().map(|field| field.value());
-            session.apply_action_text(format!("kill.{node}.{}", count.unwrap_or_default()));
-        })
-    };
+    let (session, node) = (page.session.clone(), props.node);
+    let onsubmit = on_form_submit([&field], move |[count]| {
+        session.apply_action_text(format!("kill.{node}.{count}"))
+    });
     html! {
         <form class="ask" {onsubmit}>
             <label>{ ARC.say(page.language) }{ " " }

@@ -1,6 +1,6 @@
 //! The event list. It is virtualized: only rows near the viewport are in the DOM.
 
-use crate::components::{ValueBadge, icons};
+use crate::components::{ValueBadge, icons, on_text, select_option};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::viewport::use_after_layout;
@@ -16,7 +16,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The height of a row in pixels: two lines of text, or more on touch screens.
@@ -425,47 +425,34 @@ fn filters(
     let language = page.language;
     let change = |change: fn(&mut EventFilter, String)| {
         let filter = filter.clone();
-        Callback::from(move |event: Event| {
-            if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                let mut changed = (*filter).clone();
-                change(&mut changed, select.value());
-                filter.set(changed);
-            }
+        on_text(move |value| {
+            let mut changed = (*filter).clone();
+            change(&mut changed, value);
+            filter.set(changed);
         })
     };
-    let oninput = {
-        let filter = filter.clone();
-        Callback::from(move |event: InputEvent| {
-            if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                filter.set(EventFilter { text: field.value(), ..(*filter).clone() });
-            }
-        })
-    };
-    let option = |value: String, word: &str, chosen: bool| {
-        html! { <option {value} selected={chosen}>{ word.to_owned() }</option> }
-    };
+    let searched = filter.clone();
+    let oninput = on_text(move |text| searched.set(EventFilter { text, ..(*searched).clone() }));
     let kind = |(name, title): &(String, String)| {
         let value = format!("kind.{name}");
         let chosen = filter.category == value;
-        option(value, title, chosen)
+        select_option(value, title, chosen)
     };
     let process = |process: &bivalent_wire::ProcessView| {
-        option(process.id.to_string(), &process.name, filter.process == Some(process.id))
+        select_option(process.id, &process.name, filter.process == Some(process.id))
     };
     html! {
         <div class="event-filters">
             <select aria-label={KIND_FILTER.say(language)} onchange={change(|filter, what| filter.category = what)}>
-                { option(String::new(), ALL_EVENTS.say(language), filter.category.is_empty()) }
-                { for KINDS.iter().map(|(name, word)| {
-                    option((*name).to_owned(), word.say(language), filter.category == *name)
-                }) }
+                { select_option("", ALL_EVENTS.say(language), filter.category.is_empty()) }
+                { for KINDS.map(|(name, word)| select_option(name, word.say(language), filter.category == name)) }
                 <optgroup label={texts::MESSAGES_TITLE.say(language)}>
                     { for props.view.kinds.iter().map(kind) }
                 </optgroup>
             </select>
             <select aria-label={PROCESS_FILTER.say(language)}
                 onchange={change(|filter, process| filter.process = process.parse().ok())}>
-                { option(String::new(), ALL_PROCESSES.say(language), filter.process.is_none()) }
+                { select_option("", ALL_PROCESSES.say(language), filter.process.is_none()) }
                 { for props.view.processes.iter().map(process) }
             </select>
             <input class="event-search" type="search" aria-label={SEARCH.say(language)}

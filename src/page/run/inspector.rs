@@ -2,7 +2,7 @@
 
 use super::menu::identifiers::current_node;
 use super::node_tables::{node_select, node_tables};
-use crate::components::{Fields, ValueBadge, icons, use_field_value};
+use crate::components::{Fields, ValueBadge, icons, on_form_submit, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction};
@@ -13,7 +13,6 @@ use bivalent_wire::overlays::identifiers::IdSpaceView;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EventMessage, EventView, MessageView, ProcessView, RunView, TimerView};
 use bivalent_wire::{phrase, say};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const PROCESSES: Phrase = phrase!("Processes", "进程");
@@ -89,7 +88,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             <div class="panel-head">
                 <h2 class={node.map(|_| "hidden")}>{ title }</h2>
                 if let Some((space, p)) = node {
-                    { node_select(page, &props.view, space, p) }
+                    { node_select(&props.view, space, p) }
                 } else if props.selected.is_some() {
                     <button type="button" class="chip" {onclick}>{ ALL.say(page.language) }</button>
                 }
@@ -535,18 +534,13 @@ fn ClockForm(props: &ClockFormProps) -> Html {
     let page = &use_page_context();
     let ahead = use_field_value((props.offset / 1000).to_string());
     let drift = use_field_value(props.drift.to_string());
-    let onsubmit = {
-        let session = page.session.clone();
-        let id = props.id;
-        let ahead = ahead.clone();
-        let drift = drift.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let offset = number(&ahead).saturating_mul(1000);
-            let drift = number(&drift).clamp(i32::MIN.into(), i32::MAX.into()) as i32;
-            session.apply_actions(&[Action::SetClock(ProcessId(id), LocalClock { offset, drift })]);
-        })
-    };
+    let (session, id) = (page.session.clone(), props.id);
+    let onsubmit = on_form_submit([&ahead, &drift], move |values| {
+        let [ahead, drift] = values.map(|text| text.parse::<i64>().unwrap_or(0));
+        let offset = ahead.saturating_mul(1000);
+        let drift = drift.clamp(i32::MIN.into(), i32::MAX.into()) as i32;
+        session.apply_actions(&[Action::SetClock(ProcessId(id), LocalClock { offset, drift })]);
+    });
     let language = page.language;
     html! {
         <details class="clock">
@@ -565,8 +559,4 @@ fn ClockForm(props: &ClockFormProps) -> Html {
             </form>
         </details>
     }
-}
-
-fn number(field: &NodeRef) -> i64 {
-    field.cast::<HtmlInputElement>().and_then(|field| field.value().parse().ok()).unwrap_or(0)
 }

@@ -1,5 +1,6 @@
 //! The message matrix: counts of sent, delivered and lost messages by sender, receiver and kind.
 
+use crate::components::{on_text, select_option};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::throttle::use_throttle;
 use crate::state::{IdentityRc, current_branch_id};
@@ -8,7 +9,6 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Command, MessageComplexityView, MessageMatrix, MessageMatrixCell, RunView};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// The minimum time between two refreshes of the message counts during playback, in milliseconds.
@@ -100,27 +100,18 @@ pub fn MessageMatrixPanel(props: &MessageMatrixPanelProps) -> Html {
             </section>
         };
     };
-    let onchange = {
-        let kind = kind.setter();
-        Callback::from(move |event: Event| {
-            if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                kind.set(select.value().parse().ok());
-            }
-        })
-    };
-    let option = |(place, (_, title)): (usize, &(String, String))| {
-        let place = place as u32;
-        html! {
-            <option value={place.to_string()} selected={*kind == Some(place)}>{ title }</option>
-        }
+    let set_kind = kind.setter();
+    let onchange = on_text(move |value| set_kind.set(value.parse().ok()));
+    let option = |(index, (_, title)): (u32, &(String, String))| {
+        select_option(index, title, *kind == Some(index))
     };
     html! {
         <section class="panel matrix" aria-label={texts::MESSAGES_TITLE.say(language)}>
             <div class="matrix-head">
                 <p class="quiet">{ ABOUT.say(language) }</p>
                 <select aria-label={KIND.say(language)} {onchange}>
-                    <option value="" selected={kind.is_none()}>{ ALL_KINDS.say(language) }</option>
-                    { for matrix.kinds.iter().enumerate().map(option) }
+                    { select_option("", ALL_KINDS.say(language), kind.is_none()) }
+                    { for (0..).zip(&matrix.kinds).map(option) }
                 </select>
             </div>
             { table(page, props, matrix, *kind) }

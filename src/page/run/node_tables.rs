@@ -1,45 +1,38 @@
 //! The routing state of an overlay's node, as the tables of the textbooks.
 
 use crate::components::routing::TableRenderer;
-use crate::components::use_field_value;
+use crate::components::{on_number, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::{describe_lookup, key_name, lookup_class};
 use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerCell, PeerTable, StoredKey};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{RunView, say};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// Renders the name of node `p`, as a list from which another node can be chosen.
-pub fn node_select(page: &PageContext, view: &RunView, space: &IdSpaceView, p: u32) -> Html {
-    let session = page.session.clone();
-    let onchange = move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        if let Some(p) = select.and_then(|select| select.value().parse().ok()) {
-            session.dispatch(SelectionAction::Inspect(Selection::Process(p)));
-        }
-    };
+pub fn node_select(view: &RunView, space: &IdSpaceView, p: u32) -> Html {
     let options: Vec<_> = space.order().into_iter().map(|p| (p, view.name(p))).collect();
-    html! { <NodeSelect value={p} {options} {onchange} /> }
+    html! { <NodeSelect value={p} {options} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct NodeSelectProps {
     value: u32,
     options: Vec<(u32, String)>,
-    onchange: Callback<Event>,
 }
 
 #[component]
 fn NodeSelect(props: &NodeSelectProps) -> Html {
-    let language = use_page_context().language;
+    let PageContext { session, language, .. } = use_page_context();
+    let onchange =
+        on_number(move |p| session.dispatch(SelectionAction::Inspect(Selection::Process(p))));
     let field = use_field_value(props.value.to_string());
     let option = |(p, name): &(u32, String)| {
         html! { <option key={*p} value={p.to_string()} selected={*p == props.value}>{ name }</option> }
     };
     html! {
-        <select ref={field} class="node-select" aria-label={say!(language, "Node", "节点")} onchange={props.onchange.clone()}>
+        <select ref={field} class="node-select" aria-label={say!(language, "Node", "节点")} {onchange}>
             { for props.options.iter().map(option) }
         </select>
     }

@@ -1,13 +1,12 @@
 //! The dialog for the user's notes on steps. Notes are stored in the scenario URL.
 
-use crate::components::use_field_value;
+use crate::components::{on_form_submit, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{RunView, StepNote};
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// The maximum length of a note, in characters.
@@ -32,17 +31,11 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
     let view = &props.view;
     let here = view.notes.iter().find(|note| note.step == view.step);
     let text = use_field_value(here.map_or_else(String::new, |note| note.text.clone()));
-    let onsubmit = {
-        let session = page.session.clone();
-        let text = text.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            if let Some(field) = text.cast::<HtmlTextAreaElement>() {
-                session.set_note(&field.value());
-            }
-            session.dispatch(LayoutAction::Close);
-        })
-    };
+    let session = page.session.clone();
+    let onsubmit = on_form_submit([&text], move |[text]| {
+        session.set_note(&text);
+        session.dispatch(LayoutAction::Close);
+    });
     let session = page.session.clone();
     let onremove = Callback::from(move |_: MouseEvent| {
         session.set_note("");

@@ -1,25 +1,23 @@
 //! The row above a trace's diagram: the choice of a part, the caption, and the way to the editor.
 
-use crate::components::{action_row, session_button};
+use crate::components::{action_row, on_text, select_option, session_button};
 use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::texts;
 use bivalent_wire::view::trace::{PART_PARAMETER, TraceOutline};
 use bivalent_wire::{Command, RunView, say};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 pub fn trace_actions(page: &PageContext, view: &RunView) -> Html {
     let language = page.language;
     let TraceOutline { parts, part, .. } = &view.outline;
     let session = page.session.clone();
-    let onchange = move |event: Event| {
-        let value = event.target_unchecked_into::<HtmlSelectElement>().value();
+    let onchange = on_text(move |value| {
         session.send_request(Command::Set { parameter: PART_PARAMETER.to_owned(), value });
         session.seek(0);
-    };
+    });
     let option = |(nth, title): (u32, &String)| {
-        html! { <option value={nth.to_string()} selected={*part == Some(nth - 1)}>{ format!("{nth}/{} {title}", parts.len()) }</option> }
+        select_option(nth, &format!("{nth}/{} {title}", parts.len()), *part == Some(nth - 1))
     };
     let caption = match view.script.current_stop(view.step) {
         Some(index) => &view.script.stops[index].caption,

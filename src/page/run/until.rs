@@ -1,12 +1,12 @@
 //! The "Run until" dialog, which advances the run until a condition holds.
 
+use crate::components::{name_option, on_form_submit, on_number, select_option};
 use crate::context::use_page_context;
 use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{RunView, StopCondition};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
@@ -58,29 +58,18 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
     let message = use_node_ref();
     let field = use_node_ref();
     let value = use_node_ref();
-    let onsubmit = {
-        let session = page.session.clone();
-        let kind = *kind;
-        let process_id = *process_id;
-        let message = message.clone();
-        let field = field.clone();
-        let value = value.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let until = match kind {
-                ConditionKind::Decision => StopCondition::Decision,
-                ConditionKind::Violation => StopCondition::Violation,
-                ConditionKind::Message => StopCondition::Message { kind: selected_value(&message) },
-                ConditionKind::Field => StopCondition::Field {
-                    process: process_id,
-                    field: selected_value(&field),
-                    value: Some(trimmed_value(&value)).filter(|value| !value.is_empty()),
-                },
-            };
-            session.dispatch(LayoutAction::Close);
-            session.run_until(until);
-        })
-    };
+    let (session, chosen, process) = (page.session.clone(), *kind, *process_id);
+    let onsubmit = on_form_submit([&message, &field, &value], move |[kind, field, value]| {
+        let value = Some(value.trim().to_owned()).filter(|value| !value.is_empty());
+        let until = match chosen {
+            ConditionKind::Decision => StopCondition::Decision,
+            ConditionKind::Violation => StopCondition::Violation,
+            ConditionKind::Message => StopCondition::Message { kind },
+            ConditionKind::Field => StopCondition::Field { process, field, value },
+        };
+        session.dispatch(LayoutAction::Close);
+        session.run_until(until);
+    });
     let choice = |(which, word): &(ConditionKind, Phrase)| {
         let setter = kind.setter();
         let which = *which;
@@ -104,9 +93,7 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
                 <div class="detail">
                     <label for="until-kind">{ WHICH_KIND.say(language) }</label>
                     <select id="until-kind" ref={message}>
-                        { for view.kinds.iter().map(|(name, title)| html! {
-                            <option value={name.clone()}>{ title }</option>
-                        }) }
+                        { for view.kinds.iter().map(|(name, title)| select_option(name, title, false)) }
                     </select>
                 </div>
             }
@@ -115,9 +102,7 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
                 <div class="detail">
                     <label for="until-field">{ FIELD_LABEL.say(language) }</label>
                     <select id="until-field" ref={field}>
-                        { for labels(view, *process_id).into_iter().map(|label| html! {
-                            <option value={label.clone()}>{ label }</option>
-                        }) }
+                        { for labels(view, *process_id).iter().map(|label| select_option(label, label, false)) }
                     </select>
                 </div>
                 <div class="detail">
@@ -136,23 +121,13 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
 
 fn process_select(language: Language, view: &RunView, process_id: &UseStateHandle<u32>) -> Html {
     let setter = process_id.setter();
-    let onchange = Callback::from(move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        if let Some(id) = select.and_then(|select| select.value().parse().ok()) {
-            setter.set(id);
-        }
-    });
-    let option = |process: &bivalent_wire::ProcessView| {
-        html! {
-            <option translate="no" value={process.id.to_string()} selected={process.id == **process_id}>
-                { &process.name }
-            </option>
-        }
-    };
+    let onchange = on_number(move |id| setter.set(id));
+    let options =
+        view.processes.iter().map(|it| name_option(it.id, &it.name, it.id == **process_id));
     html! {
         <div class="detail">
             <label for="until-whose">{ PROCESS_LABEL.say(language) }</label>
-            <select id="until-whose" {onchange}>{ for view.processes.iter().map(option) }</select>
+            <select id="until-whose" {onchange}>{ for options }</select>
         </div>
     }
 }
@@ -169,13 +144,4 @@ fn labels(view: &RunView, process_id: u32) -> Vec<String> {
         }
     }
     labels
-}
-
-fn selected_value(select: &NodeRef) -> String {
-    select.cast::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default()
-}
-
-fn trimmed_value(field: &NodeRef) -> String {
-    let text = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-    text.trim().to_owned()
 }

@@ -1,7 +1,7 @@
 //! The card's track: a slider with lettered stops and the user's actions, between its buttons.
 
 use super::sentence::SKIP;
-use crate::components::{IconButton, format_tenths, icons, speed_select};
+use crate::components::{IconButton, format_tenths, icons, on_number, speed_select};
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use crate::platform::{browser, press};
@@ -14,7 +14,7 @@ use bivalent_draw::spread_marks;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ActionKind, Command, RunView, StepNote, UserAction, run_label, say};
 use std::ops::RangeInclusive;
-use web_sys::{Element, HtmlInputElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The radius of a stop, in pixels like the other sizes.
@@ -245,13 +245,12 @@ pub fn Track(props: &TrackProps) -> Html {
     let marks: Html =
         place_marks(&stops, current, &x, (width, &mut pills)).into_iter().map(mark).collect();
     let thumb = format_tenths(x(*step));
-    let oninput = onseek.filter_reform(|event: InputEvent| {
-        event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()
-    });
+    let seek = onseek.clone();
+    let oninput = on_number(move |step| seek.emit(step));
     html! {
         <div class={classes!("track", is_rewinding.then_some("is-rewinding"))} ref={room} {onpointerdown} {onpointermove}>
             <input type="range" min={first.to_string()} max={last.to_string()} value={step.to_string()}
-                oninput={move |event| { oninput.emit(event); }} aria-label={texts::TIMELINE_LABEL.say(language)}
+                {oninput} aria-label={texts::TIMELINE_LABEL.say(language)}
                 aria-valuetext={texts::format_step_of_total(language, *step, last)} />
             <svg aria-hidden="true">
                 <line x2="100%" />

@@ -1,11 +1,9 @@
 //! The form for the bounds of a search.
 
+use crate::components::{on_form_submit, on_number};
 use crate::context::use_page_context;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{FaultBudget, phrase};
-use std::cell::RefCell;
-use std::rc::Rc;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const SEARCH: Phrase = phrase!("Search", "搜索");
@@ -41,12 +39,8 @@ pub fn FaultLimits(props: &FaultLimitsProps) -> Html {
         let field = *field;
         let chosen = chosen.clone();
         let value = *field(&mut chosen.borrow_mut());
-        let oninput = Callback::from(move |event: InputEvent| {
-            let input = event.target_dyn_into::<HtmlInputElement>();
-            if let Some(value) = input.and_then(|input| input.value().parse::<u8>().ok()) {
-                *field(&mut chosen.borrow_mut()) = value.min(MAX_FAULTS);
-            }
-        });
+        let oninput =
+            on_number(move |value: u8| *field(&mut chosen.borrow_mut()) = value.min(MAX_FAULTS));
         html! {
             <label class="limit">
                 <input type="number" min="0" max={MAX_FAULTS.to_string()} value={value.to_string()} {oninput} />
@@ -54,13 +48,8 @@ pub fn FaultLimits(props: &FaultLimitsProps) -> Html {
             </label>
         }
     };
-    let onsubmit = {
-        let (chosen, onset): (Rc<RefCell<FaultBudget>>, _) = (chosen.clone(), props.onset.clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            onset.emit(*chosen.borrow());
-        })
-    };
+    let (budget, onset) = (chosen.clone(), props.onset.clone());
+    let onsubmit = on_form_submit([], move |[]| onset.emit(*budget.borrow()));
     html! {
         <form {onsubmit}>
             <p>{ AT_MOST.say(language) }</p>

@@ -49,7 +49,7 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, HistoryView, LogUpdate, Response, RunView, ShownClocks};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use yew::UseReducerHandle;
+use yew::{Callback, UseReducerHandle};
 
 /// The window event that tells www/boot.js that the page has shown its first run or other content.
 const SHOWN_EVENT: &str = "bivalent-shown";
@@ -139,6 +139,12 @@ impl SessionHandle {
 
     pub fn dispatch(&self, action: impl Into<PageAction>) {
         self.state.dispatch(action.into());
+    }
+
+    /// Returns an event handler that ignores the event and acts on the session.
+    pub fn callback<E>(&self, act: impl Fn(&Self) + 'static) -> Callback<E> {
+        let session = self.clone();
+        Callback::from(move |_| act(&session))
     }
 
     /// Returns how often the worker was replaced after a failure.

@@ -2,13 +2,13 @@
 
 use super::download::chip;
 use super::figure::Recorded;
+use crate::components::on_text;
 use crate::platform::files;
 use crate::state::tab_title;
 use bivalent_wire::link::figure::{FigureViews, MAX_TITLE_CHARS};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{RunView, phrase, say};
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 const DRAWING: Phrase = phrase!("Drawing the figure", "正在绘制插图");
@@ -65,10 +65,7 @@ pub fn title_field(
 ) -> Html {
     let value = typed.as_ref().unwrap_or(usual).clone();
     let set_typed = typed.setter();
-    let oninput = move |event: InputEvent| {
-        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-        set_typed.set(Some(text.replace('\n', " ").into()));
-    };
+    let oninput = on_text(move |text| set_typed.set(Some(text.replace('\n', " ").into())));
     // The field wraps a long title, which still is one line.
     let onkeydown = |event: KeyboardEvent| {
         if event.key() == "Enter" && !event.is_composing() {

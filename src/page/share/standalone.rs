@@ -3,13 +3,12 @@
 use super::archive::zip;
 use super::download::ExportResult;
 use super::link::is_app_local;
-use crate::components::with_code;
+use crate::components::{on_text, with_code};
 use crate::platform::browser;
 use bivalent_wire::link::figure::FigureFiles;
 use bivalent_wire::link::snippet::{FIGURES, Recording, SCRIPT_FILE, Snippet, standalone_script};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExportedFile, FileContent, phrase};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const NOT_LOADED: Phrase = phrase!(
@@ -35,11 +34,10 @@ pub fn remembered_folder() -> AttrValue {
 /// Renders the field for the address of the unpacked folder.
 pub fn folder_field(typed: &UseStateHandle<AttrValue>, language: Language) -> Html {
     let set_typed = typed.setter();
-    let oninput = move |event: InputEvent| {
-        let address = event.target_unchecked_into::<HtmlInputElement>().value();
+    let oninput = on_text(move |address| {
         browser::save_local(FOLDER_STORAGE_KEY, &address);
         set_typed.set(address.into());
-    };
+    });
     html! {
         <div class="share-folder">
             <label for="share-folder">{ FOLDER.say(language) }</label>

@@ -1,12 +1,12 @@
 //! The form for one's own small overlay: its notation, width, nodes and keys.
 
+use crate::components::{on_text, select_option};
 use crate::context::use_page_context;
 use crate::state::{LayoutAction, PageAction};
 use bivalent_wire::overlays::id_list::{ListEntry, infer_bits, infer_radix, parse_list};
 use bivalent_wire::overlays::identifiers::{IDENTIFIERS, IdFormat, readable_list};
 use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::{Answer, Command, ParameterView, RunView, phrase, say};
-use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The parameters of the form. An overlay has only some of them.
@@ -200,17 +200,13 @@ fn IdentifierForm(props: &IdentifierFormProps) -> Html {
     let row = |(index, field): (usize, &ParameterView)| {
         let (id, help) = (format!("parameter-{}", field.name), format!("help-{}", field.name));
         let edits = edits.clone();
-        let oninput = move |event: InputEvent| {
+        let oninput = on_text(move |typed| {
             let mut all = (*edits).clone();
-            let typed = event.target_dyn_into::<HtmlInputElement>().map(|it| it.value());
-            all[index] = typed
-                .or_else(|| Some(event.target_dyn_into::<HtmlTextAreaElement>()?.value()))
-                .or_else(|| Some(event.target_dyn_into::<HtmlSelectElement>()?.value()));
+            all[index] = Some(typed);
             edits.set(all);
-        };
-        let option = |(value, title): &(String, String)| {
-            html! { <option value={value.clone()} selected={*value == field.value}>{ title }</option> }
-        };
+        });
+        let option =
+            |(value, title): &(String, String)| select_option(value, title, *value == field.value);
         let about = match field.name.as_str() {
             "ids" => Some(ABOUT_NODES.say(language).to_owned()),
             "keys" => Some(ABOUT_KEYS.say(language).to_owned()),

@@ -1,12 +1,13 @@
 //! The dialog that opens a file or a typed text.
 
+use crate::components::{on_form_submit, on_text, set_field_value};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::session::import::{self, TYPED_KEY};
 use crate::state::Dialog;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const OPEN_ABOUT: Phrase = phrase!(
@@ -54,27 +55,16 @@ pub fn OpenFileForm() -> Html {
     };
     let text = use_node_ref();
     use_effect_with(text.clone(), |text| {
-        if let Some(field) = text.cast::<HtmlTextAreaElement>() {
-            field.set_value(&browser::load_session(TYPED_KEY).unwrap_or_default());
+        set_field_value(text, &browser::load_session(TYPED_KEY).unwrap_or_default());
+    });
+    let oninput = on_text(|typed| browser::save_session(TYPED_KEY, &typed));
+    let (session, set_error) = (page.session.clone(), error.setter());
+    let onsubmit = on_form_submit([&text], move |[typed]| {
+        let set_error = set_error.clone();
+        if !import::follow_if_link(&session, &typed) {
+            session.import_run(typed, move |why| set_error.set(Some(why.to_owned().into())));
         }
     });
-    let oninput = |event: InputEvent| {
-        browser::save_session(
-            TYPED_KEY,
-            &event.target_unchecked_into::<HtmlTextAreaElement>().value(),
-        );
-    };
-    let (session, field, set_error) = (page.session.clone(), text.clone(), error.setter());
-    let onsubmit = move |event: SubmitEvent| {
-        event.prevent_default();
-        let set_error = set_error.clone();
-        if let Some(field) = field.cast::<HtmlTextAreaElement>()
-            && !import::follow_if_link(&session, &field.value())
-        {
-            session
-                .import_run(field.value(), move |why| set_error.set(Some(why.to_owned().into())));
-        }
-    };
     html! {
         <section>
             <p class="quiet" id="open-about">{ OPEN_ABOUT.say(language) }</p>

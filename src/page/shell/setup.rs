@@ -1,7 +1,7 @@
 //! The form for a scenario's parameters.
 
 use super::system_size::SystemSize;
-use crate::components::{set_field_value, use_field_value};
+use crate::components::{on_text, select_option, set_field_value, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
 use crate::gallery::scenarios;
@@ -15,7 +15,7 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, percent};
 use bivalent_wire::{CLEAN_RUN, Gallery, ParameterGroup, ParameterView, ProtocolView};
 use std::ops::RangeInclusive;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const ALGORITHM: Phrase = phrase!("algorithm", "算法");
@@ -118,20 +118,15 @@ fn AlgorithmSelect(props: &AlgorithmSelectProps) -> Html {
     let language = page.language;
     let field = use_field_value(props.protocol.clone());
     let session = page.session.clone();
-    let onchange = move |event: Event| {
-        if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-            let name = select.value();
-            // Without `n`, the link would open a large overlay.
-            let size = Vec::from_iter(OVERLAY_NAMES.contains(&&*name).then(|| "n=8".to_owned()));
-            session.navigate_to(&write(LinkEncoding::Readable, &name, &size), false);
-            // Leaving a lesson closes the dialog, so reopen it.
-            session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
-        }
-    };
+    let onchange = on_text(move |name| {
+        // Without `n`, the link would open a large overlay.
+        let size = Vec::from_iter(OVERLAY_NAMES.contains(&&*name).then(|| "n=8".to_owned()));
+        session.navigate_to(&write(LinkEncoding::Readable, &name, &size), false);
+        // Leaving a lesson closes the dialog, so reopen it.
+        session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
+    });
     let chosen = props.gallery.all().find(|one| *one.name == *props.protocol);
-    let option = |protocol: &ProtocolView| {
-        html! { <option value={protocol.name.clone()}>{ &protocol.title }</option> }
-    };
+    let option = |protocol: &ProtocolView| select_option(&protocol.name, &protocol.title, false);
     html! {
         <div class="parameter">
             <label for="algorithm">{ ALGORITHM.say(language) }</label>
@@ -201,16 +196,10 @@ fn ParameterField(props: &ParameterFieldProps) -> Html {
         move |_: FocusEvent| set_field_value(&field, &before)
     };
     if !options.is_empty() {
-        let onchange = move |event: Event| {
-            if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                onset.emit((name.clone(), select.value()));
-            }
-        };
+        let onchange = on_text(move |value| onset.emit((name.clone(), value)));
         return html! {
             <select ref={field} {id} {onchange} {onblur} aria-describedby={help}>
-                { for options.iter().map(|(value, title)| html! {
-                    <option value={value.clone()}>{ title }</option>
-                }) }
+                { for options.iter().map(|(value, title)| select_option(value, title, false)) }
             </select>
         };
     }

@@ -1,13 +1,12 @@
 //! Form fields shared by all kinds of question.
 
-use crate::components::LinkField;
+use crate::components::{LinkField, on_text};
 use crate::course::exercises::{AddToWorksheet, LocalAddressNotice};
 use crate::platform::browser;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MAX_QUESTION_TEXT, Question};
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 pub const OPTIONAL_PLACEHOLDER: Phrase = phrase!("optional", "可以留空");
@@ -22,11 +21,7 @@ pub fn text_field(
     placeholder_text: &str,
     oninput: Callback<String>,
 ) -> Html {
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
-            oninput.emit(field.value());
-        }
-    });
+    let oninput = on_input_value(oninput);
     html! {
         <label class="ask-text">
             { title.to_owned() }
@@ -52,11 +47,7 @@ pub fn update_draft_callback<D: Clone + 'static, T>(
 
 /// Wraps `then` in an input event handler that passes it the value of the `<input>`.
 pub fn on_input_value(then: Callback<String>) -> Callback<InputEvent> {
-    Callback::from(move |event: InputEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            then.emit(field.value());
-        }
-    })
+    on_text(move |text| then.emit(text))
 }
 
 /// A labelled checkbox.

@@ -6,6 +6,7 @@ use super::fields::{
     text_field, update_draft_callback,
 };
 use super::program::{self, ProgramDraft, ProgramForm};
+use crate::components::{event_value, select_option};
 use crate::context::use_page_context;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -16,7 +17,6 @@ use bivalent_wire::{
     TaskSuggestions, without_question,
 };
 use std::collections::BTreeSet;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const TASK_LABEL: Phrase = phrase!("Task", "任务");
@@ -177,17 +177,10 @@ fn run_fields(
         posed.aims.iter().filter(|aim| draft.is_checked(posed, aim)).collect();
     let is_met = chosen.iter().all(|aim| aim.at_start);
     let is_idle = !is_met && chosen.iter().all(|aim| aim.by_itself);
-    let onbegin = {
-        let draft = draft.clone();
-        Callback::from(move |event: Event| {
-            let from =
-                event.target_dyn_into::<HtmlSelectElement>().and_then(|it| it.value().parse().ok());
-            draft.set(TaskDraft { from, ..(*draft).clone() });
-        })
-    };
-    let begin = |(from, words): &(u32, String)| {
-        html! { <option value={from.to_string()} selected={*from == posed.from}>{ words }</option> }
-    };
+    let onbegin = update_draft_callback(draft, |draft, event: Event| {
+        draft.from = event_value(&event).parse().ok()
+    });
+    let begin = |(from, words): &(u32, String)| select_option(from, words, *from == posed.from);
     let missing = if is_met { ALREADY_MET } else { INCOMPLETE };
     let conditions: Vec<&str> = chosen.iter().map(|aim| aim.condition.as_str()).collect();
     let question = match is_met {
@@ -240,17 +233,15 @@ fn goal_fields(
 ) -> Html {
     let aim = |aim: &GoalCandidate| {
         let now: BTreeSet<String> = chosen.iter().map(|aim| aim.condition.clone()).collect();
-        let draft = draft.clone();
         let condition = aim.condition.clone();
         let is_on = now.contains(&condition);
-        let onset = Callback::from(move |is_on: bool| {
-            let mut aims = now.clone();
+        let onset = update_draft_callback(draft, move |draft, is_on: bool| {
+            let aims = draft.goals.insert(now.clone());
             if is_on {
-                aims.insert(condition.clone())
+                aims.insert(condition.clone());
             } else {
-                aims.remove(&condition)
-            };
-            draft.set(TaskDraft { goals: Some(aims), ..(*draft).clone() });
+                aims.remove(&condition);
+            }
         });
         checkbox(&aim.title, is_on, onset)
     };

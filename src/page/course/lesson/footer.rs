@@ -1,6 +1,6 @@
 //! The way from a lesson's section to the others and, after its core, to the next lesson.
 
-use crate::components::{IconButton, icons};
+use crate::components::{IconButton, event_value, icons, select_option};
 use crate::context::PageContext;
 use crate::platform::browser;
 use crate::session::SessionHandle;
@@ -12,7 +12,6 @@ use crate::state::{Dialog, IdentityRc, LayoutAction, OpenLesson};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Lesson, SectionRole, phrase, say};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const BACK: Phrase = phrase!("Back", "上一节");
@@ -52,10 +51,7 @@ pub(super) fn footer(
             browser::focus_when_rendered(".lesson-text h1");
         })
     };
-    let onchange = turn.reform(move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        select.and_then(|select| select.value().parse().ok()).unwrap_or(section)
-    });
+    let onchange = turn.reform(move |event: Event| event_value(&event).parse().unwrap_or(section));
     let has_tick = is_next && !reading.progress.is_shown;
     let is_done = |index: usize| {
         saved.is_done(lesson.sections[index].names()) || (index == section && has_tick)
@@ -155,7 +151,7 @@ fn contents(lesson: &Lesson, open: usize, is_done: &dyn Fn(usize) -> bool) -> Ht
             Some(_) => section.title.clone(),
             None => format!("{number}. {}{tick}", section.title),
         };
-        html! { <option value={index.to_string()} selected={index == open}>{ text }</option> }
+        select_option(index, &text, index == open)
     };
     let all = 0..lesson.sections.len();
     if lesson.chapter_of(0) == all {

@@ -1,7 +1,7 @@
 //! The answer controls of a question. Once it is answered, they show the feedback and the run
 //! continues.
 
-use crate::components::{AnswerChoices as OneOf, correction, icons};
+use crate::components::{AnswerChoices as OneOf, correction, icons, on_form_submit};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::SessionHandle;
@@ -9,7 +9,6 @@ use crate::state::{CourseAction, OpenQuestion};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{AnswerKey, AnswerOption, VerdictStatus};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const ANSWER_FIRST: Phrase = phrase!(
@@ -182,19 +181,12 @@ fn MultipleChoice(props: &AnswerInputProps) -> Html {
 fn TypedAnswer(props: &AnswerInputProps) -> Html {
     let language = use_page_context().language;
     let field = use_node_ref();
-    let onsubmit = {
-        let field = field.clone();
-        let reply = props.reply.clone();
-        let answers = props.answers.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let text =
-                field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            if !text.trim().is_empty() {
-                reply.emit((answers.typed(&text).into_iter().collect(), text.trim().to_owned()));
-            }
-        })
-    };
+    let (reply, answers) = (props.reply.clone(), props.answers.clone());
+    let onsubmit = on_form_submit([&field], move |[text]| {
+        if !text.trim().is_empty() {
+            reply.emit((answers.typed(&text).into_iter().collect(), text.trim().to_owned()));
+        }
+    });
     let is_number = props
         .answers
         .options

@@ -1,7 +1,7 @@
 //! Builds the URL that a student hands in: their name, and the solution of a task or all solutions
 //! of a worksheet. The page itself sends no data anywhere.
 
-use crate::components::CopyField;
+use crate::components::{CopyField, on_text};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::OpenQuestion;
@@ -10,7 +10,6 @@ use crate::state::worksheet::OpenWorksheet;
 use bivalent_wire::link::fragment::seal;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const NAME: Phrase = phrase!("Your name or number", "你的姓名或学号");
@@ -54,15 +53,11 @@ pub fn HandIn(props: &HandInProps) -> Html {
     };
     let Some(link) = link else { return html! {} };
     let needs_name = label.is_some() && name.is_empty();
-    let oninput = {
-        let by = by.setter();
-        Callback::from(move |event: InputEvent| {
-            if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                progress::save_name(&field.value());
-                by.set(field.value());
-            }
-        })
-    };
+    let set_name = by.setter();
+    let oninput = on_text(move |name| {
+        progress::save_name(&name);
+        set_name.set(name);
+    });
     let note = if needs_name { Some(NAME_FIRST) } else { worksheet.as_ref().map(|_| KEEP_LINK) };
     let earlier = asked.submission_url(name).filter(|_| *is_earlier).map(|solution| {
         let text = if asked.asks_for_program() { EARLIER_PROGRAM } else { EARLIER_RUN };

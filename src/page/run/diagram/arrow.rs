@@ -1,6 +1,6 @@
 //! The menu of a message arrow, which drops or forges the message, or moves its delivery without dragging.
 
-use crate::components::{IconButton, icons, use_field_value};
+use crate::components::{IconButton, icons, on_form_submit, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::run::menu::byzantine::render_forgery_section;
@@ -93,17 +93,12 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
             session.reschedule_delivery(message.clone(), step, on_error);
         })
     };
-    let onsubmit = {
-        let wanted = wanted.clone();
-        let arrive = arrive.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let typed = wanted.cast::<HtmlInputElement>().map(|input| input.value());
-            if let Some(step) = typed.and_then(|typed| typed.parse().ok()) {
-                arrive.emit(step);
-            }
-        })
-    };
+    let move_to = arrive.clone();
+    let onsubmit = on_form_submit([&wanted], move |[typed]| {
+        if let Ok(step) = typed.parse() {
+            move_to.emit(step);
+        }
+    });
     let go = |word: Phrase, step: u32| {
         let session = page.session.clone();
         let onclick = Callback::from(move |_: MouseEvent| session.seek(step));

@@ -1,6 +1,7 @@
 //! The forms that the row of actions opens: a request, a process to crash, a partition.
 
 use super::MenuProps;
+use super::forms::process_choice;
 use super::network::{PartitionForm, heal};
 use super::process::{accepted_inputs, inputs};
 use crate::context::{PageContext, use_page_context};
@@ -9,7 +10,6 @@ use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ProcessView, RunView, phrase};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const AT_PROCESS: Phrase = phrase!("At process", "发给进程");
@@ -56,22 +56,11 @@ pub fn RequestForm(props: &RequestFormProps) -> Html {
     let Some(id) = chosen.or_else(|| Some(request_targets(view).next()?.id)) else {
         return html! { <p class="menu-about">{ ALL_DOWN.say(page.language) }</p> };
     };
-    let onchange = move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        chosen.set(select.and_then(|select| select.value().parse().ok()));
-    };
     let menu = MenuProps::for_form(view, id, ActionRejectionReasons::new(), &props.ondone);
-    let option = |process: &ProcessView| {
-        html! { <option translate="no" value={process.id.to_string()} selected={process.id == id}>{ &process.name }</option> }
-    };
+    let targets: Vec<u32> = request_targets(view).map(|process| process.id).collect();
     html! {
         <>
-            <div class="ask">
-                <label>
-                    <span>{ AT_PROCESS.say(page.language) }</span>
-                    <select {onchange}>{ for request_targets(view).map(option) }</select>
-                </label>
-            </div>
+            { process_choice(AT_PROCESS.say(page.language), view, (None, &targets), Some(id), chosen.setter()) }
             { inputs(page, &menu, id, &view.inputs) }
         </>
     }

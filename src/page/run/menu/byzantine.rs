@@ -3,7 +3,9 @@
 
 use super::forms::{ChoiceForm, NumberForm};
 use super::{MenuProps, group};
-use crate::components::{CheckedProcesses, ValueBadge, icons, process_checkbox};
+use crate::components::{
+    CheckedProcesses, ValueBadge, field_value, icons, process_checkbox, select_option,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{ActionRejectionReasons, IdentityRc};
 use bivalent_wire::compact::CompactSort;
@@ -13,7 +15,6 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{ForgeableField, MessageView, ProcessView, ReplayableMessage, RunView};
 use std::collections::{BTreeMap, BTreeSet};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const MAKE_BYZANTINE: Phrase = phrase!("Make it Byzantine", "设为拜占庭节点");
@@ -237,24 +238,18 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
     let view = &menu.view;
     let message = use_node_ref();
     let receiver = use_node_ref();
-    let onclick = {
-        let message = message.clone();
-        let receiver = receiver.clone();
-        let session = page.session.clone();
-        Callback::from(move |_: MouseEvent| {
-            let chosen = |node: &NodeRef| node.cast::<HtmlSelectElement>().map(|it| it.value());
-            let message = chosen(&message).and_then(|id| MessageId::parse(&id));
-            let receiver = chosen(&receiver).and_then(|id| id.parse().ok());
-            if let (Some(message), Some(receiver)) = (message, receiver) {
-                session.apply_actions(&[Action::Replay(message, ProcessId(receiver))]);
-            }
-        })
-    };
+    let (message_field, receiver_field) = (message.clone(), receiver.clone());
+    let onclick = page.session.callback(move |session| {
+        let message = MessageId::parse(&field_value(&message_field));
+        if let (Some(message), Ok(receiver)) = (message, field_value(&receiver_field).parse()) {
+            session.apply_actions(&[Action::Replay(message, ProcessId(receiver))]);
+        }
+    });
     let Some(process) = view.processes.get(id as usize) else { return html! {} };
     let old = |one: &ReplayableMessage| {
         let text =
             format!("{} {} ({} → {})", one.title, one.text, menu.name(one.from), menu.name(one.to));
-        html! { <option value={one.id.clone()}>{ text }</option> }
+        select_option(&one.id, &text, false)
     };
     let others = view.processes.iter().filter(|other| other.id != id);
     html! {
@@ -266,9 +261,7 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
             <label>
                 <span>{ REPLAY_TO.say(language) }</span>
                 <select ref={receiver}>
-                    { for others.map(|other| html! {
-                        <option value={other.id.to_string()}>{ &other.name }</option>
-                    }) }
+                    { for others.map(|other| select_option(other.id, &other.name, false)) }
                 </select>
             </label>
             <button type="button" class="button" {onclick}>{ SEND.say(language) }</button>

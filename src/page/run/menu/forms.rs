@@ -1,7 +1,8 @@
 //! The forms in which a menu asks for the argument of an action.
 
-use crate::components::use_field_value;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use crate::components::{name_option, on_form_submit, on_text, select_option, use_field_value};
+use bivalent_wire::RunView;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -34,15 +35,12 @@ pub fn NumberForm(props: &NumberFormProps) -> Html {
             }
         }
     };
-    let onsubmit = {
-        let first = props.buttons.first().map(|(_, on_submit)| press(on_submit));
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            if let Some(first) = &first {
-                first();
-            }
-        })
-    };
+    let first = props.buttons.first().map(|(_, on_submit)| press(on_submit));
+    let onsubmit = on_form_submit([], move |[]| {
+        if let Some(first) = &first {
+            first();
+        }
+    });
     let button = |(word, on_submit): &(AttrValue, Callback<i64>)| {
         let press = press(on_submit);
         html! {
@@ -79,21 +77,14 @@ pub struct ChoiceFormProps {
 #[component]
 pub fn ChoiceForm(props: &ChoiceFormProps) -> Html {
     let choice = use_node_ref();
-    let onsubmit = {
-        let choice = choice.clone();
-        let on_submit = props.on_submit.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            if let Some(choice) = choice.cast::<HtmlSelectElement>()
-                && let Ok(number) = choice.value().parse()
-            {
-                on_submit.emit(number);
-            }
-        })
-    };
-    let option = |(number, name): &(u32, String)| {
-        html! { <option value={number.to_string()} selected={props.value == *number}>{ name }</option> }
-    };
+    let on_submit = props.on_submit.clone();
+    let onsubmit = on_form_submit([&choice], move |[choice]| {
+        if let Ok(number) = choice.parse() {
+            on_submit.emit(number);
+        }
+    });
+    let option =
+        |(number, name): &(u32, String)| select_option(number, name, props.value == *number);
     html! {
         <form class="ask" {onsubmit}>
             <button class="button">{ &props.word }</button>
@@ -102,5 +93,26 @@ pub fn ChoiceForm(props: &ChoiceFormProps) -> Html {
                 <select ref={choice}>{ for props.options.iter().map(option) }</select>
             </label>
         </form>
+    }
+}
+
+/// Renders a labelled choice of one process. `first` is an option that precedes the processes.
+pub fn process_choice(
+    label: &str,
+    view: &RunView,
+    (first, processes): (Option<Html>, &[u32]),
+    shown: Option<u32>,
+    chosen: UseStateSetter<Option<u32>>,
+) -> Html {
+    let onchange = on_text(move |value| chosen.set(value.parse().ok()));
+    let options = processes.iter().map(|p| name_option(*p, &view.name(*p), Some(*p) == shown));
+
+    html! {
+        <div class="ask">
+            <label>
+                <span>{ label }</span>
+                <select {onchange}>{ for first.into_iter().chain(options) }</select>
+            </label>
+        </div>
     }
 }

@@ -1,6 +1,7 @@
 //! The forms of a small overlay: requests with a key, joins, and the menu of an identifier.
 
-use crate::components::use_field_value;
+use super::forms::process_choice;
+use crate::components::{field_value, select_option, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
@@ -8,7 +9,6 @@ use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::overlays::identifiers::{ADD_NODE, IdFormat, IdSpaceView, PeerView, StoredKey};
 use bivalent_wire::words::capitalize;
 use bivalent_wire::{Answer, Command, InputView, Move, RunView, say};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// The name of the request that makes a node join.
@@ -74,7 +74,7 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
         let (field, onkey, set_invalid) = (field.clone(), onkey.clone(), is_invalid.setter());
         let keys = props.keys.clone();
         Callback::from(move |()| {
-            let text = field.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default();
+            let text = field_value(&field);
             let typed = text.trim().replace(' ', "_");
             let named = keys.iter().find(|key| {
                 key.name.iter().flat_map(|names| names.split(", ")).any(|name| name == typed)
@@ -141,24 +141,12 @@ pub fn LookupForm(props: &LookupFormProps) -> Html {
     let Some(origin) = origin.or(members.first().copied()) else {
         return html! { <p class="menu-about">{ say!(language, "No member is running.", "没有正在运行的成员。") }</p> };
     };
-    let onchange = move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        chosen.set(select.and_then(|select| select.value().parse().ok()));
-    };
-    let option = |p: &u32| {
-        html! { <option value={p.to_string()} selected={*p == origin} translate="no">{ view.name(*p) }</option> }
-    };
     let inputs = view.inputs.iter().filter(|input| input.is_key);
     let buttons: Vec<_> =
         inputs.map(|input| key_request(page, space.format, origin, input, &props.ondone)).collect();
     html! {
         <>
-            <div class="ask">
-                <label>
-                    <span>{ say!(language, "From node", "发起节点") }</span>
-                    <select {onchange}>{ for members.iter().map(option) }</select>
-                </label>
-            </div>
+            { process_choice(&say!(language, "From node", "发起节点"), view, (None, &members), Some(origin), chosen.setter()) }
             <KeyForm label={say!(language, "Key", "键")} format={space.format} keys={space.keys.clone()} value={props.sought} {buttons} />
         </>
     }
@@ -215,17 +203,13 @@ pub fn JoinForm(JoinFormProps { view, ondone }: &JoinFormProps) -> Html {
     let chosen = use_state_eq(|| None::<u32>);
     let Some(space) = &view.overlay else { return Html::default() };
     let contact = *chosen;
-    let onchange = move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        chosen.set(select.and_then(|select| select.value().parse().ok()));
-    };
-    let option = |p: &u32| {
-        html! { <option value={p.to_string()} selected={Some(*p) == contact} translate="no">{ view.name(*p) }</option> }
-    };
     let usual = match space.digit_bits {
         Some(_) => say!(language, "across the ring", "环对面的节点"),
         None => say!(language, "nearest", "最近的节点"),
     };
+    let usual = select_option("", &usual, contact.is_none());
+    let members = running_nodes(view, space, true);
+
     let onjoin = on_join(page, view, space, contact, ondone);
     let waiting = running_nodes(view, space, false);
     let button = |p: &u32| {
@@ -235,15 +219,7 @@ pub fn JoinForm(JoinFormProps { view, ondone }: &JoinFormProps) -> Html {
     let buttons = vec![(say!(language, "Join", "加入"), onjoin.clone())];
     html! {
         <>
-            <div class="ask">
-                <label>
-                    <span>{ say!(language, "Through node", "引导节点") }</span>
-                    <select {onchange}>
-                        <option value="" selected={contact.is_none()}>{ usual }</option>
-                        { for running_nodes(view, space, true).iter().map(option) }
-                    </select>
-                </label>
-            </div>
+            { process_choice(&say!(language, "Through node", "引导节点"), view, (Some(usual), &members), contact, chosen.setter()) }
             if !waiting.is_empty() {
                 <div class="chips">
                     <span>{ say!(language, "Waiting to join", "等待加入") }</span>

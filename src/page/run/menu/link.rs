@@ -1,7 +1,7 @@
 //! The context menu of the network link between two processes, for both directions.
 
 use super::{MenuProps, close_menu};
-use crate::components::use_field_value;
+use crate::components::{on_form_submit, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::Selection;
 use bivalent_draw::describe_link_quality;
@@ -124,21 +124,15 @@ pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
         use_field_value(percent(reorder)),
         use_field_value(slow.to_string()),
     ];
-    let onsubmit = {
-        let session = page.session.clone();
-        let thing = props.thing.clone();
-        let fields = fields.clone();
-        let link = props.link;
-        let before = props.quality;
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let acts = quality_interventions(link, before, read(&fields));
-            if !acts.is_empty() {
-                session.apply_actions(&acts);
-            }
-            close_menu(&session, &thing);
-        })
-    };
+    let (session, thing, typed) = (page.session.clone(), props.thing.clone(), fields.clone());
+    let LinkQualityFormProps { link, quality, .. } = *props;
+    let onsubmit = on_form_submit([], move |[]| {
+        let acts = quality_interventions(link, quality, read(&typed));
+        if !acts.is_empty() {
+            session.apply_actions(&acts);
+        }
+        close_menu(&session, &thing);
+    });
     let [loss, duplicate, reorder, slow] = fields;
     let language = page.language;
     let chance = |field: NodeRef, word: Phrase| {

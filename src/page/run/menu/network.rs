@@ -2,7 +2,9 @@
 //! processes.
 
 use super::link::LinkQualityForm;
-use crate::components::{CheckedProcesses, process_checkbox, use_field_value};
+use crate::components::{
+    CheckedProcesses, on_form_submit, on_text, process_checkbox, select_option, use_field_value,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::focus;
 use crate::run::shortcuts::partition_action;
@@ -13,7 +15,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Command, ParameterView, RunView};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const PARTITION: Phrase =
@@ -193,37 +195,24 @@ fn ScheduleForm(props: &ChoiceProps) -> Html {
         move |now| kind.set(now.clone())
     });
     let moment = use_field_value(props.now.strip_prefix("gst.").unwrap_or("300").to_owned());
-    let onchange = {
-        let kind = kind.setter();
-        Callback::from(move |event: Event| {
-            if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                kind.set(select.value());
+    let set_kind = kind.setter();
+    let onchange = on_text(move |value| set_kind.set(value));
+    let (doing, field, chosen) = (props.doing.clone(), moment.clone(), (*kind).clone());
+    let onsubmit = on_form_submit([], move |[]| {
+        let moment = field.cast::<HtmlInputElement>().map(|field| field.value_as_number());
+        doing.emit(Action::SetSchedule(match (chosen.as_str(), moment) {
+            ("gst", Some(moment)) => {
+                Timing::PartiallySynchronous { gst: Time::millis(moment as u64) }
             }
-        })
-    };
-    let onsubmit = {
-        let doing = props.doing.clone();
-        let moment = moment.clone();
-        let kind = (*kind).clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let moment = moment.cast::<HtmlInputElement>().map(|field| field.value_as_number());
-            doing.emit(Action::SetSchedule(match (kind.as_str(), moment) {
-                ("gst", Some(moment)) => {
-                    Timing::PartiallySynchronous { gst: Time::millis(moment as u64) }
-                }
-                ("async", _) => Timing::Asynchronous,
-                _ => Timing::Timed,
-            }));
-        })
-    };
+            ("async", _) => Timing::Asynchronous,
+            _ => Timing::Timed,
+        }));
+    });
     let options = [("timed", TIMED), ("async", ASYNCHRONOUS), ("gst", PARTIAL)];
     html! {
         <form class="quality" {onsubmit}>
             <select class="wide" {onchange} aria-label={SCHEDULE.say(language)}>
-                { for options.map(|(value, word)| html! {
-                    <option {value} selected={value == *kind}>{ word.say(language) }</option>
-                }) }
+                { for options.map(|(value, word)| select_option(value, word.say(language), value == *kind)) }
             </select>
             if *kind == "gst" {
                 <label><span>{ UNTIL_MS.say(language) }</span>
@@ -248,19 +237,12 @@ fn CrashModelForm(props: &ChoiceProps) -> Html {
         use_field_value(part(2)),
         use_field_value(part(3)),
     ];
-    let onsubmit = {
-        let doing = props.doing.clone();
-        let fields = fields.clone();
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let value =
-                |field: &NodeRef| field.cast::<HtmlSelectElement>().map(|field| field.value());
-            let values: Vec<String> = fields.iter().filter_map(value).collect();
-            if let Some(semantics) = parse_crash_semantics(&values.join(".")) {
-                doing.emit(Action::SetCrashSemantics(semantics));
-            }
-        })
-    };
+    let doing = props.doing.clone();
+    let onsubmit = on_form_submit(fields.each_ref(), move |values| {
+        if let Some(semantics) = parse_crash_semantics(&values.join(".")) {
+            doing.emit(Action::SetCrashSemantics(semantics));
+        }
+    });
     let recoveries = vec![("stop", STOP), ("stable", STABLE), ("amnesia", AMNESIA)];
     let fates = vec![("lost", LOST), ("kept", KEPT)];
     let rows = [
@@ -274,9 +256,7 @@ fn CrashModelForm(props: &ChoiceProps) -> Html {
         html! {
             <label><span>{ word.say(language) }</span>
                 <select ref={fields[nth].clone()}>
-                    { for options.iter().map(|&(value, word)| html! {
-                        <option {value}>{ word.say(language) }</option>
-                    }) }
+                    { for options.iter().map(|&(value, word)| select_option(value, word.say(language), false)) }
                 </select>
             </label>
         }

@@ -3,6 +3,7 @@
 use super::forms::{ChoiceForm, NumberForm};
 use super::identifiers::{JOIN, KeyForm, key_request};
 use super::{MORE, MenuItem, MenuProps, byzantine, close_menu, group, menu_button};
+use crate::components::{field_value, select_option};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
@@ -13,7 +14,6 @@ use bivalent_wire::{
     FailureModel, InputView, ProcessStatus, ProcessView, ReplicatedLogView, RunView, TimerView,
 };
 use bivalent_wire::{phrase, say};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const CRASH: Phrase = phrase!("Crash", "崩溃");
@@ -344,30 +344,20 @@ struct LinkSelectProps {
 fn LinkSelect(props: &LinkSelectProps) -> Html {
     let page = use_page_context();
     let other = use_node_ref();
-    let onclick = {
-        let session = page.session.clone();
-        let other = other.clone();
-        let id = props.id;
-        Callback::from(move |_: MouseEvent| {
-            let other =
-                other.cast::<HtmlSelectElement>().and_then(|other| other.value().parse().ok());
-            match other {
-                Some(other) => {
-                    session.dispatch(SelectionAction::Switch(Selection::from_link_ends(id, other)))
-                }
-                None => close_menu(&session, &Selection::Process(id)),
-            }
-        })
-    };
+    let (id, field) = (props.id, other.clone());
+    let onclick = page.session.callback(move |session| match field_value(&field).parse() {
+        Ok(other) => {
+            session.dispatch(SelectionAction::Switch(Selection::from_link_ends(id, other)))
+        }
+        Err(_) => close_menu(session, &Selection::Process(id)),
+    });
     let language = page.language;
     html! {
         <div class="ask">
             <label>
                 <span>{ LINK_TO.say(language) }</span>
                 <select ref={other}>
-                    { for props.others.iter().map(|other| html! {
-                        <option value={other.to_string()}>{ props.menu.name(*other) }</option>
-                    }) }
+                    { for props.others.iter().map(|other| select_option(other, &props.menu.name(*other), false)) }
                 </select>
             </label>
             <button type="button" class="button" {onclick}>{ OPEN.say(language) }</button>
