@@ -27,11 +27,10 @@ pub fn bug_buttons(page: &PageContext, state: &PageState, bugs: &[InjectedBug]) 
         return Html::default();
     }
     let bug = |bug: &InjectedBug| {
-        let session = page.session.clone();
-        let (parameter, value) = (bug.parameter.clone(), bug.restored.clone());
-        let onclick = Callback::from(move |()| {
-            let (parameter, value) = (parameter.clone(), value.clone());
-            session.execute_command(Command::Set { parameter, value });
+        let restore =
+            Command::Set { parameter: bug.parameter.clone(), value: bug.restored.clone() };
+        let onclick = page.session.callback(move |session| {
+            session.execute_command(restore.clone());
             focus::pass_to(".actions > :last-child");
         });
         html! {

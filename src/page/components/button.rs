@@ -1,5 +1,11 @@
-//! A button with an icon.
+//! The common kinds of button.
 
+use super::{icons, on_set};
+use crate::context::PageContext;
+use crate::session::SessionHandle;
+use crate::texts;
+use bivalent_wire::Command;
+use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -35,4 +41,74 @@ pub fn IconButton(props: &IconButtonProps) -> Html {
             if props.worded { <span class="tool-word">{ &props.label }</span> }
         </button>
     }
+}
+
+/// Renders a button with an icon that sends `command` to the engine.
+pub fn command_button(
+    page: &PageContext,
+    icon: Html,
+    label: Phrase,
+    command: Command,
+    disabled: bool,
+) -> Html {
+    let onclick = page.session.on_command(command);
+    html! { <IconButton {icon} label={label.say(page.language)} {disabled} {onclick} /> }
+}
+
+/// Renders a button with an icon that moves to a neighbouring item, if there is one. It is never
+/// `disabled`, so that it keeps the focus at the end of a list.
+pub fn step_tool(icon: Html, label: &'static str, onclick: Option<Callback<MouseEvent>>) -> Html {
+    html! {
+        <button type="button" class="tool" aria-label={label} title={label}
+            aria-disabled={onclick.is_none().to_string()} {onclick}>{ icon }</button>
+    }
+}
+
+/// Renders the head of a dialog or a menu: its title, and a button that closes it.
+pub fn sheet_head(title: Html, language: Language, onclick: Callback<()>) -> Html {
+    html! {
+        <header class="sheet-head">
+            { title }
+            <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)} key_hint="Esc" {onclick} />
+        </header>
+    }
+}
+
+/// Renders a button that acts on the session.
+pub fn session_button(
+    session: &SessionHandle,
+    class: &'static str,
+    content: Html,
+    act: impl Fn(&SessionHandle) + 'static,
+) -> Html {
+    button(class, content, session.callback(act))
+}
+
+/// Renders a button whose only content is its label.
+pub fn text_button(class: &'static str, label: &str, onclick: Callback<MouseEvent>) -> Html {
+    button(class, label.into(), onclick)
+}
+
+/// Keeps the markup out of the generic function, which is compiled once per caller.
+fn button(class: &'static str, content: Html, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" {class} {onclick}>{ content }</button> }
+}
+
+/// Renders a chip that is on or off. `title` is its tooltip.
+pub fn toggle_chip(
+    label: &str,
+    title: Option<&'static str>,
+    is_on: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! { <button type="button" class="chip" aria-pressed={is_on.to_string()} {title} {onclick}>{ label }</button> }
+}
+
+/// Renders a chip that sets `state` to `value`, and is on while it has that value.
+pub fn choice_chip<T: PartialEq + Copy + 'static>(
+    label: &str,
+    state: &UseStateHandle<T>,
+    value: T,
+) -> Html {
+    toggle_chip(label, None, **state == value, on_set(state, value))
 }

@@ -1,9 +1,7 @@
 //! A modal dialog.
 
-use super::button::IconButton;
-use super::icons;
+use super::sheet_head;
 use crate::context::use_page_context;
-use crate::texts;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -58,11 +56,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
         <dialog ref={node} class={classes!("sheet", props.class.clone())} aria-label={props.title.clone()}
             onclose={props.onclose.reform(|_| ())} {onmousedown} {onclick}>
             <div class="sheet-body">
-                <header class="sheet-head">
-                    <h2>{ &props.title }</h2>
-                    <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(page.language)}
-                        key_hint="Esc" onclick={props.onclose.clone()} />
-                </header>
+                { sheet_head(html! { <h2>{ &props.title }</h2> }, page.language, props.onclose.clone()) }
                 { props.children.clone() }
             </div>
         </dialog>

@@ -2,6 +2,7 @@
 
 use crate::context::use_page_context;
 use crate::platform::browser;
+use crate::platform::press::intercept_click;
 use yew::prelude::*;
 
 /// The product name, as a link to the home page.
@@ -10,8 +11,7 @@ pub fn HomeLink() -> Html {
     let session = use_page_context().session;
     let onclick = Callback::from(move |event: MouseEvent| {
         // With a modifier key, let the browser open the link in a new tab or window.
-        if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
-            event.prevent_default();
+        if intercept_click(&event) {
             session.go_home();
         }
     });

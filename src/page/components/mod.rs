@@ -12,6 +12,7 @@ mod entry;
 mod fields;
 pub mod fitted;
 mod fold;
+mod handlers;
 mod home;
 pub mod icons;
 mod link_field;
@@ -30,7 +31,10 @@ mod ticks;
 mod transport;
 
 pub use action_row::{ACTIONS, action_button, action_row, bug_buttons};
-pub use button::IconButton;
+pub use button::{
+    IconButton, choice_chip, command_button, session_button, sheet_head, step_tool, text_button,
+    toggle_chip,
+};
 pub use code::with_code;
 pub use copy_field::{CopyField, use_copy_field};
 pub use dialog::Dialog;
@@ -41,11 +45,12 @@ pub use entry::{
 };
 pub use fields::Fields;
 pub use fold::Collapsible;
+pub use handlers::{on_escape, on_set, state_setter};
 pub use home::HomeLink;
 pub use link_field::{LinkField, system_share_button};
 pub use mark::ValueBadge;
 pub use more_views::MoreViews;
-pub use moves::{labelled, named_buttons, outcome_button, outcome_sentence, session_button};
+pub use moves::{labelled, named_buttons, outcome_button, outcome_sentence};
 pub use panes::{PaneView, Panes};
 pub use popover::Popover;
 pub use quiz::{

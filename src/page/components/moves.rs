@@ -1,7 +1,7 @@
 //! The buttons of named actions, and the outcome with its remedy.
 
-use super::icons;
 use super::sentence::{SentenceProps, Tone};
+use super::{icons, session_button};
 use crate::session::SessionHandle;
 use crate::state::outcome::{has_button, has_survived};
 use crate::texts;
@@ -11,22 +11,6 @@ use bivalent_wire::{Command, VerdictStatus};
 use yew::prelude::*;
 
 const REPLAY: Phrase = phrase!("Replay", "重放");
-
-/// Renders a button that acts on the session.
-pub fn session_button(
-    session: &SessionHandle,
-    class: &'static str,
-    content: Html,
-    act: impl Fn(&SessionHandle) + 'static,
-) -> Html {
-    let session = session.clone();
-    button(class, content, Callback::from(move |_| act(&session)))
-}
-
-/// Keeps the markup out of the generic function, which is compiled once per caller.
-fn button(class: &'static str, content: Html, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" {class} {onclick}>{ content }</button> }
-}
 
 /// Renders an icon beside a label.
 pub fn labelled(icon: Html, label: &str) -> Html {

@@ -1,5 +1,6 @@
 //! A button that opens a small form or menu beside it.
 
+use super::on_escape;
 use crate::platform::browser;
 use wasm_bindgen::JsCast;
 use web_sys::Node;
@@ -52,13 +53,7 @@ pub fn Popover(props: &PopoverProps) -> Html {
         }
     });
     let is_open = props.is_open;
-    let ontoggle = props.ontoggle.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        if is_open && event.key() == "Escape" {
-            event.prevent_default();
-            ontoggle.emit(false);
-        }
-    };
+    let onkeydown = on_escape(is_open, props.ontoggle.reform(|()| false));
     let onfocusout = {
         let (root, ontoggle) = (root.clone(), props.ontoggle.clone());
         move |event: FocusEvent| {

@@ -42,8 +42,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
         })
     };
     let tab = |(index, word): (usize, &AttrValue)| {
-        let onopen = props.onopen.clone();
-        let onclick = Callback::from(move |_: MouseEvent| onopen.emit(index));
+        let onclick = props.onopen.reform(move |_| index);
         let open = index == props.open;
         html! {
             <button type="button" role="tab" class="tab" aria-selected={open.to_string()}

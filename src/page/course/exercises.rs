@@ -2,7 +2,7 @@
 //! tasks.
 
 use super::print::{PrintableWorksheet, short_worksheet_url};
-use crate::components::{Collapsible, IconButton, LinkField, event_value, icons};
+use crate::components::{Collapsible, IconButton, LinkField, event_value, icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::{catalog_notice, use_data};
 use crate::gallery::scenarios::{exercise_button, list_button};
@@ -138,13 +138,8 @@ pub fn ExerciseIndex() -> Html {
 fn scroll_to_draft_button(language: Language, count: usize) -> Html {
     let onclick =
         Callback::from(|_: MouseEvent| browser::scroll_to_selector(".your-sheet", ".sheet"));
-    html! {
-        <p class="to-sheet">
-            <button type="button" class="button primary" {onclick}>
-                { say!(language, "Your sheet: {count}", "你的练习卷：{count} 题") }
-            </button>
-        </p>
-    }
+    let label = say!(language, "Your sheet: {count}", "你的练习卷：{count} 题");
+    html! { <p class="to-sheet">{ text_button("button primary", &label, onclick) }</p> }
 }
 
 /// An exercise's row: a checkbox that adds it to the worksheet and a button that opens it.
@@ -198,14 +193,13 @@ fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
         let up = composed.clone();
         let gone = composed.clone();
         let removed = link.clone();
-        let onup = onchange.reform(move |()| up.clone().move_task_up(index));
+        let onup = onchange.reform(move |_| up.clone().move_task_up(index));
         let onremove = onchange.reform(move |()| gone.clone().toggle_task(&removed));
         html! {
             <li key={link.clone()}>
                 <span>{ question_text(link) }</span>
                 if index > 0 {
-                    <button type="button" class="tool" aria-label={MOVE_UP.say(language)}
-                        onclick={onup.reform(|_: MouseEvent| ())}>{ "↑" }</button>
+                    <button type="button" class="tool" aria-label={MOVE_UP.say(language)} onclick={onup}>{ "↑" }</button>
                 }
                 <IconButton icon={icons::close()} label={REMOVE.say(language)} onclick={onremove} />
             </li>

@@ -25,7 +25,7 @@ use self::status::status_line;
 use self::text::TextPane;
 use self::title_row::TitleRow;
 use self::toolbar::Toolbar;
-use crate::components::Tabs;
+use crate::components::{Tabs, state_setter};
 use crate::context::use_page_context;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_is_narrow_layout;
@@ -81,7 +81,6 @@ pub fn EditorScreen(props: &EditorScreenProps) -> Html {
         set_shows_figure.set(is_shown);
         set_shows_reference.set(is_shown);
     };
-    let set_position = position.setter();
 
     // The author of a figure for a link or a diagram needs no Python.
     let [fixes, block_lines] = &reference::SECTIONS;
@@ -109,7 +108,7 @@ pub fn EditorScreen(props: &EditorScreenProps) -> Html {
                 <TextPane editor={editor.clone()} check={check.clone()} position={*position} />
                 { status_line(page, editor, &check, &checker) }
                 <FigurePane check={check.clone()} fix={editor.fix.clone()} theme={*theme}
-                    onmove={move |to| set_position.set(to)} />
+                    onmove={state_setter(&position)} />
                 <div class="editor-reference">
                     if *shows_reference { { reference(language, before, after) } }
                 </div>

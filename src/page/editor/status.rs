@@ -3,12 +3,12 @@
 use super::check::{Check, Checker, Phase};
 use super::figure::search_longer;
 use super::insertions;
-use crate::components::{icons, with_code};
+use crate::components::{icons, text_button, with_code};
 use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::state::{Edit, EditorAction, EditorState, Storage};
 use bivalent_wire::link::fragment::FragmentError;
-use bivalent_wire::words::{Language, LocalizedError, Phrase, capitalize};
+use bivalent_wire::words::{Language, Phrase, capitalize};
 use bivalent_wire::worker::check::{CheckResult, TextCheck};
 use bivalent_wire::{VerdictStatus, phrase, say};
 use std::rc::Rc;
@@ -61,9 +61,7 @@ pub fn status_line(
     };
     let is_unedited = editor.storage == Storage::None && editor.damaged.is_none();
     let has_hint = is_unedited && button.is_none() && class == "violated";
-    let button = button.map(|(label, onclick)| {
-        html! { <button type="button" class="button" {onclick}>{ label.say(language) }</button> }
-    });
+    let button = button.map(|(label, onclick)| text_button("button", label.say(language), onclick));
     let progress = (check.phase == Phase::Searching).then(|| {
         html! { <progress aria-label={SEARCHING.say(language)} max="100" value={check.percent.to_string()} /> }
     });
@@ -151,7 +149,8 @@ fn of_answer(session: &SessionHandle, answer: &TextCheck, language: Language) ->
             Some((GO_TO_LINE, Callback::from(go)))
         }
         (CheckResult::NotProved, _, Some(start)) if !answer.is_exhausted => {
-            Some(search_button(session, start.clone()))
+            let start = start.clone();
+            Some((SEARCH_LONGER, session.callback(move |session| search_longer(session, &start))))
         }
         (CheckResult::NoProperty, ..)
             if answer.converted.is_none() && has_listed_program(session) =>
@@ -171,9 +170,4 @@ fn of_answer(session: &SessionHandle, answer: &TextCheck, language: Language) ->
 /// True unless the program is packed in a link.
 fn has_listed_program(session: &SessionHandle) -> bool {
     insertions::has_program(&session.state().editor.text)
-}
-
-fn search_button(session: &SessionHandle, start: String) -> (Phrase, Callback<MouseEvent>) {
-    let session = session.clone();
-    (SEARCH_LONGER, Callback::from(move |_| search_longer(&session, &start)))
 }

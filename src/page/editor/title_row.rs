@@ -3,7 +3,7 @@
 use super::check::Check;
 use super::drafts::{DraftMenu, title};
 use super::figure::Position;
-use crate::components::{Popover, icons};
+use crate::components::{Popover, icons, state_setter};
 use crate::context::{PageContext, use_page_context};
 use crate::shell::header::use_tab_title;
 use crate::state::{EditorState, Storage};
@@ -34,8 +34,7 @@ pub fn TitleRow(TitleRowProps { editor, check, position }: &TitleRowProps) -> Ht
     use_tab_title(Some(format!("{title} · Bivalent")));
 
     let is_open = use_state_eq(|| false);
-    let set_open = is_open.setter();
-    let ontoggle = Callback::from(move |opens| set_open.set(opens));
+    let ontoggle = state_setter(&is_open);
     html! {
         <div class="editor-title">
             <h1 class="hidden" tabindex="-1">{ &title }</h1>

@@ -4,7 +4,7 @@ use super::check::Check;
 use super::figure::Position;
 use super::insertions::{self, Inserted};
 use super::{directives, recording, text};
-use crate::components::{Popover, icons};
+use crate::components::{Popover, icons, state_setter};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::{ManualPage, manual_links};
 use crate::session::SessionHandle;
@@ -49,8 +49,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let open = use_state_eq(|| None::<Menu>);
-    let set_open = open.setter();
-    let show = Callback::from(move |menu| set_open.set(menu));
+    let show = state_setter(&open);
     let close = show.reform(|()| None);
     let popover = |menu: Menu, label: Phrase, content: Html| {
         html! {

@@ -11,7 +11,7 @@ mod title;
 
 use self::title::{title, use_authors_story};
 use crate::components::sentence::Sentence;
-use crate::components::{icons, session_button};
+use crate::components::{icons, text_button};
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
 use crate::figure::faults::fault_lines;
@@ -364,12 +364,10 @@ fn overlay_parts(
     let replay = bug.map(|bug| {
         let restore =
             Command::Set { parameter: bug.parameter.clone(), value: bug.restored.clone() };
-        let replay = move |session: &SessionHandle| session.execute_command(restore.clone());
-        session_button(
-            embed.session,
+        text_button(
             "button primary",
-            REPLAY_WITH_RULE.say(language).into(),
-            replay,
+            REPLAY_WITH_RULE.say(language),
+            embed.session.on_command(restore),
         )
     });
     EmbedParts {

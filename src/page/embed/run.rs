@@ -183,8 +183,7 @@ fn controls(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> 
     let is_full = embed.options.controls == EmbedControls::Full;
     let can_act = !embed.options.readonly;
     let button = |icon: Html, label: Phrase, command: Command, disabled: bool| {
-        let session = session.clone();
-        let onclick = Callback::from(move |()| session.execute_command(command.clone()));
+        let onclick = session.on_command(command);
         html! { <IconButton {icon} label={label.say(language)} {disabled} {onclick} /> }
     };
     html! {

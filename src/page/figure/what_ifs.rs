@@ -43,11 +43,10 @@ pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Option<Htm
             </button>
         }
     };
-    let closing = session.clone();
-    let close = move |_| {
+    let close = session.callback(|session| {
         focus::pass_to(".what-if[aria-pressed=true]");
-        closing.close_what_if();
-    };
+        session.close_what_if();
+    });
     Some(html! {
         <div class="what-ifs">
             { for questions.into_iter().enumerate().map(button) }

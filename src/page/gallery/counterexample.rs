@@ -2,6 +2,7 @@
 //! that opens it.
 
 use super::scenarios;
+use crate::components::text_button;
 use crate::context::PageContext;
 use bivalent_wire::property::{RETRIEVABLE, TERMINATION, VALIDITY, is_named};
 use bivalent_wire::say;
@@ -148,13 +149,7 @@ pub fn bug_scenario_hint(page: &PageContext, scenario: &ScenarioView) -> Html {
 }
 
 fn open_button(page: &PageContext, scenario: &ScenarioView) -> Html {
-    let session = page.session.clone();
-    let link = scenario.link.clone();
-    let onclick = Callback::from(move |_: MouseEvent| scenarios::open_scenario(&session, &link));
     let title = &scenario.title;
-    html! {
-        <button type="button" class="button" {onclick}>
-            { say!(page.language, "Open “{title}”", "打开“{title}”") }
-        </button>
-    }
+    let label = say!(page.language, "Open “{title}”", "打开“{title}”");
+    text_button("button", &label, scenarios::on_open_scenario(page, &scenario.link))
 }

@@ -1,7 +1,7 @@
 //! The table of which protocol tolerates which failure model. Each cell links to a run.
 
 use super::data::use_data;
-use super::scenarios::open_scenario;
+use super::scenarios::on_open_scenario;
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
@@ -123,9 +123,7 @@ fn side_by_side(
         let cell = &row.cells[column];
         let thumbnail = thumbnails.get(index * row.cells.len() + column);
         let verdict = cell.fate?;
-        let session = page.session.clone();
-        let link = cell.link.clone();
-        let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
+        let onclick = on_open_scenario(page, &cell.link);
         Some(html! {
             <li key={cell.link.clone()}>
                 <button type="button" class="scenario" {onclick}>
@@ -166,9 +164,7 @@ fn verdict_button(page: &PageContext, cell: &FailureCell) -> Html {
     let Some(verdict) = cell.fate else {
         return html! { <span class="quiet" title={cell.description.clone()}>{ "–" }</span> };
     };
-    let session = page.session.clone();
-    let link = cell.link.clone();
-    let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
+    let onclick = on_open_scenario(page, &cell.link);
     let label = format!("{}: {}", cell.protocol, cell.description);
     html! {
         <button type="button" class="tool" aria-label={label} title={cell.description.clone()} {onclick}>

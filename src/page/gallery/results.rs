@@ -4,6 +4,7 @@ use super::data::use_data;
 use super::filter::{Found, Query};
 use super::scenarios::{list_button, open_scenario};
 use super::switcher::open_dialog;
+use crate::components::{on_set, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson;
@@ -68,20 +69,16 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
         let entries = found.iter().filter(|entry| entry.kind == kind);
         let count = entries.clone().count();
         let shown = if *expanded == Some(kind) { count } else { FIRST_RESULTS };
-        let expanded = expanded.setter();
-        let onclick = move |_: MouseEvent| expanded.set((count > shown).then_some(kind));
+        let onclick = on_set(&expanded, (count > shown).then_some(kind));
+        let label = match count > shown {
+            true => say!(language, "Show all {count}", "显示全部 {count} 个"),
+            false => say!(language, "Show fewer", "收起"),
+        };
         html! {
             <section>
                 <h3>{ heading(kind).say(language) }</h3>
                 <ul class="plain">{ for entries.take(shown).map(|entry| result(page, entry)) }</ul>
-                if count > FIRST_RESULTS {
-                    <button type="button" class="text-link" {onclick}>
-                        { match count > shown {
-                            true => say!(language, "Show all {count}", "显示全部 {count} 个"),
-                            false => say!(language, "Show fewer", "收起"),
-                        } }
-                    </button>
-                }
+                if count > FIRST_RESULTS { { text_button("text-link", &label, onclick) } }
             </section>
         }
     };

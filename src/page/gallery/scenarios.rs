@@ -5,7 +5,7 @@ use super::bugs::{injected_bugs, toggle_button};
 use super::data::catalog_notice;
 use super::filter::Query;
 use super::switcher::search_field;
-use crate::components::{Popover, icons};
+use crate::components::{Popover, icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::SessionHandle;
@@ -170,8 +170,7 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
 fn entry(page: &PageContext, props: &ScenarioListProps, row: &Row<'_>) -> Html {
     let title = match row.scenario {
         Some(scenario) => {
-            let (session, link) = (page.session.clone(), scenario.link.clone());
-            let onclick = Callback::from(move |_| open_scenario(&session, &link));
+            let onclick = on_open_scenario(page, &scenario.link);
             let verdicts =
                 html! { <span class="scenario-expect">{ expectations(page, scenario) }</span> };
             list_button(
@@ -207,12 +206,14 @@ pub fn list_button(
 
 /// A button that opens the protocol's programming exercise, if it has one.
 pub fn exercise_button(page: &PageContext, protocol: &ProtocolView) -> Html {
-    let Some(link) = protocol.exercise.clone() else { return html! {} };
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
-    html! {
-        <p><button type="button" class="button" {onclick}>{ WRITE.say(page.language) }</button></p>
-    }
+    let Some(link) = &protocol.exercise else { return html! {} };
+    html! { <p>{ text_button("button", WRITE.say(page.language), on_open_scenario(page, link)) }</p> }
+}
+
+/// Returns a click handler that opens a scenario.
+pub(super) fn on_open_scenario(page: &PageContext, link: &str) -> Callback<MouseEvent> {
+    let link = link.to_owned();
+    page.session.callback(move |session| open_scenario(session, &link))
 }
 
 /// Closes the open dialog and plays a scenario.

@@ -9,6 +9,7 @@ use crate::components::{icons, on_text};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::ManualPage;
 use crate::platform::browser;
+use crate::platform::press::intercept_click;
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction};
 use crate::texts;
@@ -112,15 +113,6 @@ pub fn dialog_link(page: &PageContext, label: Phrase, dialog: Dialog) -> Html {
 pub(super) fn open_dialog(session: &SessionHandle, dialog: Dialog) {
     session.dispatch(LayoutAction::OpenDialog(dialog));
     browser::next_frame(|_| browser::focus("dialog[open] button"));
-}
-
-/// Returns true, and cancels the navigation, unless a click asks for a new tab or window.
-pub fn intercept_click(event: &MouseEvent) -> bool {
-    let is_plain = !(event.ctrl_key() || event.meta_key() || event.shift_key());
-    if is_plain {
-        event.prevent_default();
-    }
-    is_plain
 }
 
 fn algorithm_link(page: &PageContext, algorithm: &Algorithm, current: &str) -> Html {

@@ -125,9 +125,7 @@ impl BarContext<'_> {
         if order.len() == proposed.len() {
             order.push(place.to_string());
         }
-        let session = self.page.session.clone();
-        let act = format!("order.{}", order.join("-"));
-        Callback::from(move |_| session.apply_action_text(act.clone()))
+        self.page.session.on_action_text(format!("order.{}", order.join("-")))
     }
 
     fn ondown(&self, index: usize, operation: &OperationView) -> Callback<PointerEvent> {

@@ -172,11 +172,8 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     };
     let session = page.session.clone();
     let place = props.place;
-    let removed = props.onremove.clone();
-    let onremove = Callback::from(move |_: MouseEvent| {
-        session.apply_action_text(format!("remove.{place}"));
-        removed.emit(());
-    });
+    let onremove =
+        props.onremove.reform(move |_| session.apply_action_text(format!("remove.{place}")));
     let op_kind = |(nth, op_kind): (usize, &OperationKind)| {
         select_option(nth, full_label(*op_kind).say(language), false)
     };

@@ -11,7 +11,7 @@ use self::bars::{AxisEnd, BarContext, BarDrag};
 use self::form::{OperationForm, add_operation_button, object_select};
 use self::moves::{Held, MoveBar, Slide, hinted_operation};
 use crate::components::fitted::min_zoom;
-use crate::components::{Drawing, IconButton, icons};
+use crate::components::{Drawing, command_button, icons, on_set, state_setter};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::press::use_escape;
@@ -135,14 +135,12 @@ impl Editor {
 
     /// Returns the click handler that asks for the explanation of a verdict.
     pub fn explain(&self, verdict: &ConsistencyVerdictView) -> Callback<MouseEvent> {
-        let (asked, name) = (self.asked.setter(), verdict.name.clone());
-        Callback::from(move |_| asked.set(Some(name.clone())))
+        on_set(&self.asked, Some(verdict.name.clone()))
     }
 
     /// Renders the diagram. With `is_fitted`, it is scaled to fill its box.
     pub fn board(&self, is_fitted: bool) -> Html {
-        let set_chosen = self.chosen.setter();
-        let choose = Callback::from(move |place| set_chosen.set(place));
+        let choose = state_setter(&self.chosen);
         html! {
             <Board view={self.view.clone()} check={self.explained().cloned()} is_picking={self.is_picking()}
                 chosen={*self.chosen} {choose} {is_fitted} />
@@ -153,10 +151,8 @@ impl Editor {
     pub fn form(&self) -> Option<Html> {
         let place = self.chosen.filter(|_| !self.is_picking())?;
         let operation = self.view.operations.get(place)?.clone();
-        let chosen = self.chosen.setter();
-        Some(
-            html! { <OperationForm {place} {operation} objects={self.view.objects.clone()} onremove={move |()| chosen.set(None)} /> },
-        )
+        let (objects, onremove) = (self.view.objects.clone(), on_set(&self.chosen, None));
+        Some(html! { <OperationForm {place} {operation} {objects} {onremove} /> })
     }
 
     /// Renders the buttons that add an operation and propose an order.
@@ -208,8 +204,8 @@ pub fn HistoryEditor(HistoryEditorProps { view, waits }: &HistoryEditorProps) ->
                     { object_select(page, view) }
                     { editor.buttons(page, "button") }
                     <span class="lab-undo">
-                        { tool(page, icons::undo(), texts::UNDO_LABEL, Command::Undo, view.can_undo) }
-                        { tool(page, icons::redo(), texts::REDO_LABEL, Command::Redo, view.can_redo) }
+                        { command_button(page, icons::undo(), texts::UNDO_LABEL, Command::Undo, !view.can_undo) }
+                        { command_button(page, icons::redo(), texts::REDO_LABEL, Command::Redo, !view.can_redo) }
                     </span>
                 </div>
                 if let Some(form) = editor.form() {
@@ -487,10 +483,4 @@ fn verdict(editor: &Editor, property: &ConsistencyVerdictView, language: Languag
             </p>
         </li>
     }
-}
-
-fn tool(page: &PageContext, icon: Html, word: Phrase, command: Command, is_possible: bool) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |()| session.execute_command(command.clone()));
-    html! { <IconButton {icon} label={word.say(page.language)} disabled={!is_possible} {onclick} /> }
 }

@@ -1,7 +1,7 @@
 //! User actions on a whole overlay network: lookups, failures, malicious nodes, repair and
 //! advancing time.
 
-use crate::components::{on_form_submit, on_number};
+use crate::components::{on_form_submit, on_number, text_button};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_wire::overlays::overlay::OverlayView;
@@ -86,10 +86,8 @@ pub fn ActionsPanel(props: &ActionsPanelProps) -> Html {
     let view = &props.view;
     let supports = |verb: &str| view.verbs.iter().any(|known| known == verb);
     let all_back = view.live < view.nodes && supports("revive");
-    let plain = |word: Phrase, act: &'static str| {
-        let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.apply_action_text(act));
-        html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
+    let plain = |word: Phrase, act: &str| {
+        text_button("chip", word.say(language), page.session.on_action_text(act.to_owned()))
     };
     let busy = view.work.is_some();
     html! {

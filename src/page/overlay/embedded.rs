@@ -7,7 +7,7 @@ use super::picture::{OverlayPicture, PictureInput};
 use super::scene::PictureKind;
 use super::status_bar::{describe_live_nodes, progress_bar};
 use super::{LOADING, hex, id_prefix};
-use crate::components::icons;
+use crate::components::{icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
@@ -102,9 +102,7 @@ fn toggle(overlay: &OverlayState, node: u32) -> String {
 fn node_buttons(page: &PageContext, overlay: &OverlayState, selected: Option<u32>) -> Html {
     let language = page.language;
     let button = |label: String, action: String| {
-        let session = page.session.clone();
-        let onclick =
-            Callback::from(move |_: MouseEvent| session.apply_action_text(action.clone()));
+        let onclick = page.session.on_action_text(action);
         html! {
             <button type="button" class="chip" disabled={overlay.view.work.is_some()} {onclick}>{ label }</button>
         }
@@ -162,7 +160,5 @@ pub fn render_embed_controls(page: &PageContext, overlay: &OverlayState, readonl
             session.apply_action_text(format!("route.{from}.{}", hex(key)));
         }
     });
-    html! {
-        <button type="button" class="chip" {onclick}>{ ANOTHER.say(page.language) }</button>
-    }
+    text_button("chip", ANOTHER.say(page.language), onclick)
 }

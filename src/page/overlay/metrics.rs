@@ -3,7 +3,7 @@
 use super::chart::{histogram, line_chart};
 use super::status_bar::CANCEL_LABEL;
 use super::units::{format_bytes, format_duration, format_percent, format_thousandths};
-use crate::components::{on_form_submit, on_number, select_option, use_field_value};
+use crate::components::{on_form_submit, on_number, select_option, text_button, use_field_value};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayComparison;
@@ -218,10 +218,8 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
             time: length.unwrap_or(0).clamp(1, 1440) * 60,
         });
     });
-    let oncancel = {
-        let session = page.session.clone();
-        Callback::from(move |_: MouseEvent| session.send_overlay_command(OverlayCommand::Cancel))
-    };
+    let oncancel =
+        page.session.callback(|session| session.send_overlay_command(OverlayCommand::Cancel));
     html! {
         <section class="compare-overlays">
             <p class="quiet">{ COMPARE_ABOUT.say(language) }</p>
@@ -312,9 +310,7 @@ fn side_by_side(
                 <div class="compare-work">
                     <progress max={work.total.max(1).to_string()} value={work.done.to_string()}
                         aria-label={work.what.clone()} />
-                    <button type="button" class="chip" onclick={oncancel}>
-                        { CANCEL_LABEL.say(language) }
-                    </button>
+                    { text_button("chip", CANCEL_LABEL.say(language), oncancel) }
                 </div>
             }
             <p class="quiet" role="status">{ sample_size_text(language, compared) }</p>

@@ -37,7 +37,7 @@ use self::route::RoutePanel;
 use self::scene::PictureKind;
 use self::status_bar::{describe_live_nodes, status_bar};
 use self::tabs::{COMPARE_TAB, MEASUREMENTS_TAB, NODE_TAB, ROUTE_TAB, TAB_TITLES};
-use crate::components::{PaneView, Panes, action_button, action_row, icons};
+use crate::components::{PaneView, Panes, action_button, action_row, icons, state_setter};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
@@ -130,7 +130,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
         pane: Pane::First,
         titles: titles(if shows_both { &[BOTH] } else { &[RING, PLANE] }, page.language),
         open: usize::from(!shows_both && *kind == PictureKind::Plane),
-        onopen: set(&kind).reform(move |index: usize| kinds[index]),
+        onopen: state_setter(&kind).reform(move |index: usize| kinds[index]),
         more: None,
         can_split,
         can_present: false,
@@ -147,7 +147,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
                     <p class="warning overlay-warning" role="alert">{ warning }</p>
                 }) }
                 if !view.wave.is_empty() && view.work.is_none() {
-                    <DisseminationSlider view={view.clone()} moment={*moment} onmoment={set(&moment)} />
+                    <DisseminationSlider view={view.clone()} moment={*moment} onmoment={state_setter(&moment)} />
                 }
             </div>
         },
@@ -157,7 +157,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
         pane: Pane::Second,
         titles: titles(&TAB_TITLES, page.language),
         open: **tab,
-        onopen: set(tab),
+        onopen: state_setter(tab),
         more: None,
         can_split: false,
         can_present: false,
@@ -193,7 +193,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     let (first, second) = match narrow && props.is_on_card {
         true => {
             let shows_second = shows_panel.unwrap_or(view.hand.is_some());
-            (first.merge(second, shows_second, set(&shows_panel).reform(Some)), None)
+            (first.merge(second, shows_second, state_setter(&shows_panel).reform(Some)), None)
         }
         false => (first, Some(second)),
     };
@@ -202,7 +202,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
             { action_row(language, html! { <>{ actions(page, overlay, &selection) }{ props.bugs.clone() }</> }) }
             <Panes class="overlay-places" first={first.render(page, layout)} second={second.map(|pane| pane.render(page, layout))}
                 {status} usual={if shows_both { 66 } else { 57 }} alone={layout.maximized} />
-            { status_bar(session, language, view) }
+            { status_bar(page, view) }
         </>
     }
 }
@@ -241,10 +241,7 @@ fn active_panel(
         Callback::from(move |node| selection.select(node))
     };
     // Selecting a hop's node keeps the route tab open.
-    let look_at = {
-        let selected = selected.setter();
-        Callback::from(move |node| selected.set(Some(node)))
-    };
+    let look_at = state_setter(selected).reform(Some);
     let onpass = {
         let session = session.clone();
         Callback::from(move |node: u32| session.apply_action_text(format!("pass.{node}")))
@@ -265,7 +262,7 @@ fn active_panel(
         (ROUTE_TAB, ..) => html! {
             <>
                 <KeyForm overlay={overlay.clone()} selected={**selected} />
-                <RoutePanel overlay={overlay.clone()} hops={**hops} onhops={set(hops)}
+                <RoutePanel overlay={overlay.clone()} hops={**hops} onhops={state_setter(hops)}
                     onnode={look_at} />
             </>
         },
@@ -296,8 +293,7 @@ fn actions(page: &PageContext, overlay: &OverlayState, selection: &OverlaySelect
         })
     };
     let act = |icon: Html, label: String, act: String| {
-        let session = page.session.clone();
-        action_button(icon, label, Callback::from(move |_| session.apply_action_text(act.clone())))
+        action_button(icon, label, page.session.on_action_text(act))
     };
     let repair = if view.name == "chord" { STABILIZE } else { MAINTAIN };
     let crash = node.filter(|_| supports("kill")).map(|node| {
@@ -392,11 +388,6 @@ fn lesson_node(props: &OverlayPageProps) -> Option<u32> {
 /// Formats an identifier's top 32 bits in hexadecimal, as commands to the engine expect.
 fn hex(top: u32) -> String {
     format!("{top:08x}")
-}
-
-fn set<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
-    let state = state.setter();
-    Callback::from(move |value| state.set(value))
 }
 
 /// Returns the result of the displayed lookup, or a hint on what to do next.

@@ -2,7 +2,7 @@
 //! act on the node.
 
 use crate::components::routing::TableRenderer;
-use crate::components::{on_form_submit, use_field_value};
+use crate::components::{on_form_submit, text_button, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayState;
@@ -67,17 +67,12 @@ fn action_buttons(page: &PageContext, props: &NodeProps, node: &NodeView) -> Htm
     let knows = |verb: &str| view.verbs.iter().any(|known| known == verb);
     let number = node.node;
     let action_button = |word: Phrase, act: String| {
-        let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.apply_action_text(act.clone()));
-        html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
+        text_button("chip", word.say(language), page.session.on_action_text(act))
     };
     let drops = view.droppers.binary_search(&number).is_ok();
     // The proposed arc leaves at least half of the live nodes.
     let usual = view.breaking.unwrap_or(8).min(view.live / 2).max(1);
-    let random = {
-        let onrandom = props.onrandom.clone();
-        Callback::from(move |_: MouseEvent| onrandom.emit(number))
-    };
+    let random = props.onrandom.reform(move |_| number);
     html! {
         <div class="node-buttons">
             if node.up {

@@ -42,8 +42,7 @@ pub fn RoutePanel(props: &RouteProps) -> Html {
     };
     let shown = props.hops.min(route.hops.len());
     let button = |word: Phrase, to: usize, possible: bool| {
-        let onhops = props.onhops.clone();
-        let onclick = Callback::from(move |_: MouseEvent| onhops.emit(to));
+        let onclick = props.onhops.reform(move |_| to);
         html! {
             <button type="button" class="chip" disabled={!possible} {onclick}>{ word.say(language) }</button>
         }

@@ -2,7 +2,8 @@
 //! a computation.
 
 use super::units::format_thousandths;
-use crate::components::{IconButton, icons};
+use crate::components::{command_button, icons};
+use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::texts;
 use bivalent_wire::Command;
@@ -13,16 +14,12 @@ use yew::prelude::*;
 
 pub const CANCEL_LABEL: Phrase = phrase!("Stop", "停止");
 
-pub fn status_bar(session: &SessionHandle, language: Language, view: &OverlayView) -> Html {
-    let tool = |icon: Html, word: Phrase, possible: bool, command: Command| {
-        let session = session.clone();
-        let onclick = Callback::from(move |()| session.execute_command(command.clone()));
-        html! { <IconButton {icon} label={word.say(language)} disabled={!possible} {onclick} /> }
-    };
+pub fn status_bar(page: &PageContext, view: &OverlayView) -> Html {
+    let (session, language) = (&page.session, page.language);
     html! {
         <footer class="timeline overlay-bar">
-            { tool(icons::undo(), texts::UNDO_LABEL, view.can_undo, Command::Undo) }
-            { tool(icons::redo(), texts::REDO_LABEL, view.can_redo, Command::Redo) }
+            { command_button(page, icons::undo(), texts::UNDO_LABEL, Command::Undo, !view.can_undo) }
+            { command_button(page, icons::redo(), texts::REDO_LABEL, Command::Redo, !view.can_redo) }
             if let Some(work) = &view.work {
                 { progress_bar(session, language, work) }
             } else {

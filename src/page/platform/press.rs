@@ -219,3 +219,13 @@ pub fn use_window_event<E: FromWasmAbi + 'static>(name: &'static str, listener: 
         })
     });
 }
+
+/// Keeps the browser from following a clicked link and returns true, unless a modifier key asks
+/// for a new tab or window.
+pub fn intercept_click(event: &MouseEvent) -> bool {
+    let is_plain = !(event.ctrl_key() || event.meta_key() || event.shift_key());
+    if is_plain {
+        event.prevent_default();
+    }
+    is_plain
+}

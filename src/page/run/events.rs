@@ -301,7 +301,7 @@ pub fn EventList(props: &EventListProps) -> Html {
                 aria-label={texts::EVENTS_TITLE.say(page.language)} aria-activedescendant={described}
                 onkeydown={scene.keys(roving, reveal)}
                 onclick={on_row_click(&page.session)} onpointerover={on_row_hover(&page.session)}
-                onpointerleave={on_pointer_leave(&page.session)} onfocusout={on_focus_out(&page.session)}>
+                onpointerleave={page.session.callback(end_hover)} onfocusout={page.session.callback(end_hover)}>
                 <div ref={space} class="event-space" role="presentation">
                     <div ref={rows_node} class="event-rows" role="presentation">
                         { for (first..=last).filter_map(|row| scene.row(row)) }
@@ -486,14 +486,9 @@ fn on_row_hover(session: &SessionHandle) -> Callback<PointerEvent> {
     })
 }
 
-fn on_pointer_leave(session: &SessionHandle) -> Callback<PointerEvent> {
-    let session = session.clone();
-    Callback::from(move |_| session.dispatch(SelectionAction::HoverStep(None)))
-}
-
-fn on_focus_out(session: &SessionHandle) -> Callback<FocusEvent> {
-    let session = session.clone();
-    Callback::from(move |_| session.dispatch(SelectionAction::HoverStep(None)))
+/// Stops pointing at an event.
+fn end_hover(session: &SessionHandle) {
+    session.dispatch(SelectionAction::HoverStep(None));
 }
 
 #[cfg(test)]

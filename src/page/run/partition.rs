@@ -1,7 +1,7 @@
 //! The simple screen's button that partitions the network, and then heals it.
 
 use super::menu::action_forms::partition_form;
-use crate::components::{Popover, icons};
+use crate::components::{Popover, icons, on_set};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_wire::intervention::Action;
@@ -38,7 +38,7 @@ pub fn PartitionButton(PartitionButtonProps { view }: &PartitionButtonProps) -> 
         }
         set_open.set(opens);
     });
-    let ondone = Callback::from(move |()| open.set(false));
+    let ondone = on_set(&open, false);
 
     let (icon, label) = match heals {
         true => (icons::action(ActionKind::Repair), HEAL),

@@ -1,6 +1,6 @@
 //! The list of properties with their verdicts and explanations.
 
-use crate::components::{IconButton, VerdictStrip, icons};
+use crate::components::{IconButton, VerdictStrip, icons, on_escape, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{BreakingRun, breaking_run_offer};
 use crate::glossary;
@@ -62,13 +62,7 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
         Some(explanation(page, &property, highlight, offer))
     });
     let row = |it: &PropertyStatus| entry(page, list, &qualified(it), None, Html::default());
-    let (session, is_open) = (page.session.clone(), reason.is_some());
-    let onkeydown = move |event: KeyboardEvent| {
-        if is_open && event.key() == "Escape" {
-            event.prevent_default();
-            close_explanation(&session);
-        }
-    };
+    let onkeydown = on_escape(reason.is_some(), page.session.callback(close_explanation));
     html! {
         <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(page.language)} {onkeydown}>
             <ul class="plain">{ for shown.iter().map(row) }</ul>
@@ -127,14 +121,11 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
         })
     };
     let covers = *is_open || expanded.is_some();
-    let close = set_open.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        if covers && event.key() == "Escape" {
-            event.prevent_default();
-            browser::focus(".verdict-counts");
-            close.emit(false);
-        }
-    };
+    let close = set_open.reform(|()| {
+        browser::focus(".verdict-counts");
+        false
+    });
+    let onkeydown = on_escape(covers, close);
     let opens = !*is_open;
     let title = texts::PROPERTIES_TITLE.say(page.language);
     html! {
@@ -226,8 +217,7 @@ fn explanation(
     highlight: &PropertyHighlight,
     offer: Option<Html>,
 ) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |()| close_explanation(&session));
+    let onclick = page.session.callback(close_explanation);
     html! {
         <div class="explanation" key={property.name.clone()}>
             <IconButton class="explanation-close" icon={icons::close()}
@@ -244,13 +234,9 @@ fn explanation(
 
 /// Buttons that seek to the steps that prove a verdict.
 fn evidence(page: &PageContext, highlight: &PropertyHighlight) -> Html {
-    let jump = |step: &u32| {
-        let session = page.session.clone();
-        let step = *step;
-        let onclick = Callback::from(move |_: MouseEvent| session.go_to_event(step));
-        html! {
-            <button type="button" class="chip" {onclick}>{ texts::format_step_number(page.language, step) }</button>
-        }
+    let jump = |&step: &u32| {
+        let onclick = page.session.callback(move |session| session.go_to_event(step));
+        text_button("chip", &texts::format_step_number(page.language, step), onclick)
     };
     if highlight.witness.is_empty() {
         return Html::default();

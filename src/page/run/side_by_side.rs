@@ -1,7 +1,7 @@
 //! Compares the same scenario under two protocols, showing their logs side by side, scene by scene.
 
 use super::replicated_log::{Grid, GridContent};
-use crate::components::Tabs;
+use crate::components::{Tabs, state_setter};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::LayoutAction;
@@ -38,10 +38,7 @@ pub fn ProtocolComparison() -> Html {
     let count = variants.first().map_or(0, |variant| variant.scenes.len());
     let word = |nth| AttrValue::from(say!(language, "Scene {nth}", "场景 {nth}"));
     let words: Vec<AttrValue> = (1..=count).map(word).collect();
-    let onopen = {
-        let open = open.setter();
-        Callback::from(move |nth: usize| open.set(nth))
-    };
+    let onopen = state_setter(&open);
     let sides = variants.iter().filter_map(|it| Some(side(page, &it.title, it.scenes.get(*open)?)));
     html! {
         <>

@@ -2,7 +2,7 @@
 
 use super::branches::branch_count_label;
 use super::track::{Track, last_step};
-use crate::components::{IconButton, icons, play_button, speed_select};
+use crate::components::{IconButton, icons, on_set, play_button, speed_select};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
@@ -37,8 +37,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let end = if shows_script { last_step(view).max(view.script.length) } else { view.steps };
     // A phone shows the less common controls on request.
     let is_open = use_state(|| false);
-    let toggle = is_open.clone();
-    let toggle = Callback::from(move |_: MouseEvent| toggle.set(!*toggle));
+    let toggle = on_set(&is_open, !*is_open);
     html! {
         <footer class={classes!("timeline", "of-run", is_open.then_some("open"))} aria-label={texts::TIMELINE_LABEL.say(language)} role="group">
             <div class="transport">
@@ -78,8 +77,7 @@ fn command(
     command: Command,
     disabled: bool,
 ) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |()| session.execute_command(command.clone()));
+    let onclick = page.session.on_command(command);
     html! { <IconButton {class} {icon} label={word.say(page.language)} key_hint={key} {disabled} {onclick} /> }
 }
 

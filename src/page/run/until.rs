@@ -1,6 +1,6 @@
 //! The "Run until" dialog, which advances the run until a condition holds.
 
-use crate::components::{name_option, on_form_submit, on_number, select_option};
+use crate::components::{name_option, on_form_submit, on_number, on_set, select_option};
 use crate::context::use_page_context;
 use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
@@ -70,10 +70,8 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
         session.dispatch(LayoutAction::Close);
         session.run_until(until);
     });
-    let choice = |(which, word): &(ConditionKind, Phrase)| {
-        let setter = kind.setter();
-        let which = *which;
-        let onchange = Callback::from(move |_: Event| setter.set(which));
+    let choice = |&(which, word): &(ConditionKind, Phrase)| {
+        let onchange = on_set(&kind, which);
         html! {
             <label class="choice">
                 <input type="radio" name="until" checked={*kind == which} {onchange}

@@ -5,7 +5,7 @@ use super::challenge::ChallengeBar;
 use super::heading;
 use super::title_tools::TitleTools;
 use crate::components::sentence::Sentence;
-use crate::components::{ACTIONS, IconButton, icons, labelled};
+use crate::components::{ACTIONS, IconButton, icons, labelled, on_set};
 use crate::context::use_page_context;
 use crate::figure::verdict_chip;
 use crate::history::{
@@ -79,8 +79,7 @@ pub fn HistoryCard(HistoryCardProps { state, view }: &HistoryCardProps) -> Html 
     let waits = state.course.has_unanswered_question() || state.course.awaits_prediction();
     let editor = &use_editor(view.clone(), waits);
 
-    let chosen = editor.chosen.setter();
-    let close = html! { <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={move |()| chosen.set(None)} /> };
+    let close = html! { <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={on_set(&editor.chosen, None)} /> };
     let verdicts = view.properties.iter().map(|verdict| verdict_button(state, editor, verdict));
     let card = Card {
         // A history cannot be changed before its question is answered.
@@ -98,7 +97,6 @@ pub fn HistoryCard(HistoryCardProps { state, view }: &HistoryCardProps) -> Html 
         ..Card::default()
     };
 
-    let session = page.session.clone();
     html! {
         <div class="history-card">
             { card.render() }
@@ -106,7 +104,7 @@ pub fn HistoryCard(HistoryCardProps { state, view }: &HistoryCardProps) -> Html 
                 <div class="screen-actions" role="group" aria-label={ACTIONS.say(language)}>
                     { editor.buttons(page, "button move") }
                     <button type="button" class="button history-undo" disabled={!view.can_undo}
-                        onclick={move |_| session.execute_command(Command::Undo)}>
+                        onclick={page.session.on_command(Command::Undo)}>
                         { labelled(icons::undo(), texts::UNDO_LABEL.say(language)) }
                     </button>
                 </div>

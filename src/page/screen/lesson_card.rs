@@ -187,13 +187,13 @@ fn track(page: &PageContext, state: &PageState, view: &RunView) -> Html {
     let stops = state.course.stops(view.target);
     let end = stops.iter().copied().fold(view.steps, u32::max);
     let can_step = state.course.open_lesson.as_ref().is_none_or(OpenLesson::is_readers_turn);
-    let [seeking, stepping] = [(); 2].map(|()| page.session.clone());
+    let seeking = page.session.clone();
     html! {
         <>
             { play_button(&page.session, language) }
             if can_step {
                 <IconButton icon={icons::step_forward()} label={texts::STEP_FORWARD_LABEL.say(language)} key_hint="→"
-                    disabled={view.quiescent} onclick={move |()| stepping.execute_command(Command::Step { steps: 1 })} />
+                    disabled={view.quiescent} onclick={page.session.on_command(Command::Step { steps: 1 })} />
             }
             <Track steps={0..=end} step={view.step} stops={Mark::lettered(lettered(view, &stops).iter().copied())} onseek={move |step| seeking.seek(step)} />
             // The texts refer to steps by number.

@@ -305,16 +305,12 @@ pub fn play_button(session: &SessionHandle, language: Language) -> Html {
 
 /// Renders the buttons that pause the run, and take it one step back or forward.
 pub fn step_buttons(session: &SessionHandle, view: &RunView, language: Language) -> Html {
-    let on_click = |command: Command| {
-        let session = session.clone();
-        move |()| session.execute_command(command.clone())
-    };
     html! {
         <>
             <IconButton class="card-step" icon={icons::step_back()} label={texts::STEP_BACK_LABEL.say(language)}
-                disabled={view.step == 0} onclick={on_click(Command::Back { steps: 1 })} />
+                disabled={view.step == 0} onclick={session.on_command(Command::Back { steps: 1 })} />
             <IconButton class="card-step" icon={icons::step_forward()} label={texts::STEP_FORWARD_LABEL.say(language)}
-                disabled={view.quiescent} onclick={on_click(Command::Step { steps: 1 })} />
+                disabled={view.quiescent} onclick={session.on_command(Command::Step { steps: 1 })} />
         </>
     }
 }
@@ -343,11 +339,10 @@ pub fn speed_button(session: &SessionHandle, speed: usize, language: Language) -
 }
 
 pub fn undo_button(session: &SessionHandle, view: &RunView, language: Language) -> Html {
-    let session = session.clone();
     let can_undo = view.can_undo || session.state().has_chosen_lies();
     html! {
         <IconButton icon={icons::undo()} label={texts::UNDO_LABEL.say(language)} worded=true
-            disabled={!can_undo} onclick={move |()| session.execute_command(Command::Undo)} />
+            disabled={!can_undo} onclick={session.on_command(Command::Undo)} />
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::limits::FaultLimits;
 use super::play::button;
-use crate::components::with_code;
+use crate::components::{on_set, text_button, with_code};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::session::SessionHandle;
@@ -38,7 +38,6 @@ pub fn Details(DetailsProps { search, children }: &DetailsProps) -> Html {
     let onset = move |limits| {
         search_with(&session, SearchOptions { goal, step: Some(step), limits: Some(limits) })
     };
-    let toggle = is_changing.clone();
     let content = match (&search.status, &search.series) {
         (SearchStatus::Shown { finding, .. }, _) => {
             html! { <p>{ glossary::text(page, &finding.full_description(language)) }</p> }
@@ -51,7 +50,7 @@ pub fn Details(DetailsProps { search, children }: &DetailsProps) -> Html {
             { content }
             <p class="search-links">
                 if search.request.task.is_none() {
-                    <button type="button" class="text-link" aria-expanded={is_changing.to_string()} onclick={move |_| toggle.set(!*toggle)}>
+                    <button type="button" class="text-link" aria-expanded={is_changing.to_string()} onclick={on_set(&is_changing, !*is_changing)}>
                         { CHANGE.say(language) }
                     </button>
                 }
@@ -123,13 +122,8 @@ fn search_button(
     label: Phrase,
     options: SearchOptions,
 ) -> Html {
-    button(
-        page,
-        class,
-        Html::default(),
-        label,
-        Box::new(move |session| search_with(session, options)),
-    )
+    let onclick = page.session.callback(move |session| search_with(session, options));
+    text_button(class, label.say(page.language), onclick)
 }
 
 /// Renders the links to searches from other steps, and the one that closes this search.
@@ -147,7 +141,7 @@ pub fn other_searches(page: &PageContext, state: &PageState, search: &SearchStat
                 if ![0, step].contains(&here) { { from(FROM_HERE, here) } }
             }
             if state.is_simple() { { nontermination_button(page, "text-link", search) } }
-            { button(page, "text-link", Html::default(), CLOSE, Box::new(close)) }
+            { text_button("text-link", CLOSE.say(page.language), page.session.callback(close)) }
         </>
     }
 }

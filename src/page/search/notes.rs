@@ -1,13 +1,12 @@
 //! The notes below a counterexample: its loop, its assumptions, and the declarations that would rule
 //! it out.
 
-use super::play::{button, replay_buttons};
+use super::play::{replay_button, replay_buttons};
 use super::search_after;
-use crate::components::icons;
+use crate::components::text_button;
 use crate::context::PageContext;
 use crate::glossary;
 use crate::session::SessionHandle;
-use crate::state::LayoutAction;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, Counterexample, FindingKind, SuggestedAssumption, phrase, say};
 use yew::prelude::*;
@@ -49,7 +48,7 @@ fn offer(page: &PageContext, suggestion: &SuggestedAssumption) -> Html {
         <div class="suggested-assumption">
             <p>{ &suggestion.description }</p>
             <code translate="no">{ &suggestion.line }</code>
-            { button(page, "button", Html::default(), ADD_LINE, Box::new(add)) }
+            { text_button("button", ADD_LINE.say(page.language), page.session.callback(add)) }
         </div>
     }
 }
@@ -58,11 +57,6 @@ fn offer(page: &PageContext, suggestion: &SuggestedAssumption) -> Html {
 pub fn liveness_replays(page: &PageContext, finding: &Counterexample) -> Html {
     let end = finding.last_step;
     let (start, entry) = (end - finding.steps, end - finding.loop_steps);
-    let play_loop = move |session: &SessionHandle| {
-        // On a phone, the side panel covers the picture.
-        session.dispatch(LayoutAction::Close);
-        session.replay(entry, end);
-    };
     let first = entry + 1;
     let parts = say!(
         page.language,
@@ -74,7 +68,7 @@ pub fn liveness_replays(page: &PageContext, finding: &Counterexample) -> Html {
             if entry < end { <p class="loop">{ parts }</p> }
             if finding.kind == FindingKind::ReplayedLoop { <p class="quiet small">{ AFTER_LOOP.say(page.language) }</p> }
             <div class="replays">
-                if entry < end { { button(page, "button", icons::play(), PLAY_LOOP, Box::new(play_loop)) } }
+                if entry < end { { replay_button(page, PLAY_LOOP, entry, end) } }
                 if start < end { { replay_buttons(page, end, Some(finding)) } }
             </div>
             if !finding.background.is_empty() { <p class="background">{ glossary::text(page, &finding.background) }</p> }

@@ -4,7 +4,7 @@ use super::details::nontermination_button;
 use super::notes::{assumption_notes, liveness_replays};
 use super::result::SearchResult;
 use crate::components::data_flow::quoted_lines;
-use crate::components::{icons, outcome_button, stop_class};
+use crate::components::{icons, outcome_button, session_button, stop_class, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::viewport::use_is_narrow_layout;
@@ -94,19 +94,6 @@ pub fn RunSummary(RunSummaryProps { state, view }: &RunSummaryProps) -> Html {
     }
 }
 
-/// A button that acts on the session.
-pub(super) fn button(
-    page: &PageContext,
-    class: &'static str,
-    icon: Html,
-    label: Phrase,
-    act: Box<dyn Fn(&SessionHandle)>,
-) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| act(&session));
-    html! { <button type="button" {class} {onclick}>{ icon }{ label.say(page.language) }</button> }
-}
-
 /// Says that the failure model rules the injected bug out, and offers to change the model.
 fn restart_offer(page: &PageContext, crashes: &str) -> Html {
     let command = Command::Set { parameter: "crashes".to_owned(), value: crashes.to_owned() };
@@ -117,7 +104,7 @@ fn restart_offer(page: &PageContext, crashes: &str) -> Html {
     html! {
         <div class="ruled-out" role="status">
             <p>{ NEEDS_RESTART.say(page.language) }</p>
-            { button(page, "button primary", Html::default(), ALLOW_RESTARTS, Box::new(allow)) }
+            { text_button("button primary", ALLOW_RESTARTS.say(page.language), page.session.callback(allow)) }
         </div>
     }
 }
@@ -166,17 +153,23 @@ pub(super) fn replay_buttons(
 ) -> Html {
     let (start, end) = found.map_or((0, step), |it| (it.last_step - it.steps, it.last_step));
     let label = if found.is_some() { REPLAY } else { FROM_START };
-    let replay = move |session: &SessionHandle| {
-        session.dispatch(LayoutAction::Close);
-        session.replay(start, end);
-    };
     let lacks_rule = !page.session.state().restoring_settings().is_empty();
     html! {
         <>
-            { button(page, "button", icons::play(), label, Box::new(replay)) }
+            { replay_button(page, label, start, end) }
             if lacks_rule && found.is_none() {
-                { button(page, "button", Html::default(), REPLAY_WITH_RULE, Box::new(SessionHandle::replay_with_rule)) }
+                { text_button("button", REPLAY_WITH_RULE.say(page.language), page.session.callback(SessionHandle::replay_with_rule)) }
             }
         </>
     }
+}
+
+/// Renders a button that replays the steps from `start` to `end`.
+pub(super) fn replay_button(page: &PageContext, label: Phrase, start: u32, end: u32) -> Html {
+    let content = html! { <>{ icons::play() }{ label.say(page.language) }</> };
+    session_button(&page.session, "button", content, move |session| {
+        // On a phone, the side panel covers the picture.
+        session.dispatch(LayoutAction::Close);
+        session.replay(start, end);
+    })
 }

@@ -2,8 +2,8 @@
 
 use super::details::{Details, other_searches};
 use super::play::button;
-use crate::components::icons;
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
+use crate::components::{icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::rules::{REPLAY_WITH_RULE, show_me_button};
 use crate::session::SessionHandle;
@@ -196,8 +196,8 @@ fn describe_progress(search: &SearchState, language: Language) -> SentenceProps 
 
 /// Renders the next thing to do, if there is one.
 fn main_button(page: &PageContext, state: &PageState, search: &SearchState) -> Html {
-    let plain = |label, act: fn(&SessionHandle)| {
-        button(page, "button", Html::default(), label, Box::new(act))
+    let plain = |label: Phrase, act: fn(&SessionHandle)| {
+        text_button("button", label.say(page.language), page.session.callback(act))
     };
     match (&search.status, search.series.as_deref()) {
         (SearchStatus::Running { .. }, _) => plain(STOP, stop_search),
@@ -205,8 +205,8 @@ fn main_button(page: &PageContext, state: &PageState, search: &SearchState) -> H
         (SearchStatus::Refused(_), _) => Html::default(),
         (SearchStatus::Shown { .. }, _) if state.restoring_settings().is_empty() => Html::default(),
         (SearchStatus::Shown { .. }, _) => {
-            let replay = Box::new(SessionHandle::replay_with_rule);
-            button(page, "button primary", Html::default(), REPLAY_WITH_RULE, replay)
+            let replay = page.session.callback(SessionHandle::replay_with_rule);
+            text_button("button primary", REPLAY_WITH_RULE.say(page.language), replay)
         }
         (_, Some(series)) if series.best_finding().is_some() => plain(SHOW, resume_search),
         (_, Some(series)) if series.reported().1.stuck_trace().is_some() => {

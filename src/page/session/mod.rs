@@ -147,6 +147,16 @@ impl SessionHandle {
         Callback::from(move |_| act(&session))
     }
 
+    /// Returns an event handler that executes `command`.
+    pub fn on_command<E>(&self, command: Command) -> Callback<E> {
+        self.callback(move |session| session.execute_command(command.clone()))
+    }
+
+    /// Returns an event handler that applies an action, which is written as in a link.
+    pub fn on_action_text<E>(&self, act: String) -> Callback<E> {
+        self.callback(move |session| session.apply_action_text(&act))
+    }
+
     /// Returns how often the worker was replaced after a failure.
     pub fn worker_restart_count(&self) -> u32 {
         self.restarts.get()

@@ -1,9 +1,10 @@
 //! The tab *Data* of an open run, overlay network or history: its exports and its digest.
 
 use super::content::ShareTarget;
-use super::download::{ExportResult, FilePanel, chip, kind_chips, theme_chips};
+use super::download::{ExportResult, FilePanel, kind_chips, theme_chips};
 use super::renderer::renderer_notice;
 use super::still::{Still, use_still};
+use crate::components::choice_chip;
 use crate::context::use_page_context;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
@@ -195,7 +196,7 @@ fn extent_chips(
     let part = say!(language, "Only to step {current}", "只到第 {current} 步");
     Some(html! {
         <div class="chips" role="group" aria-label={say!(language, "Steps to include", "包含的步骤")}>
-            { chip(&whole, is_whole, true) }{ chip(&part, is_whole, false) }
+            { choice_chip(&whole, is_whole, true) }{ choice_chip(&part, is_whole, false) }
         </div>
     })
 }

@@ -1,6 +1,7 @@
 //! The layout of a tab that downloads a file: its preview, its options and its button.
 
 use super::archive;
+use crate::components::choice_chip;
 use crate::context::use_page_context;
 use crate::platform::files;
 use bivalent_wire::words::{Language, Phrase};
@@ -70,20 +71,6 @@ pub fn download_button(file: Option<ExportedFile>, language: Language) -> Html {
     html! { <button type="button" class="button primary" {disabled} {onclick}>{ DOWNLOAD.say(language) }</button> }
 }
 
-/// Renders a toggle button that sets `state` to `value`.
-pub fn chip<T: PartialEq + Copy + 'static>(
-    label: &str,
-    state: &UseStateHandle<T>,
-    value: T,
-) -> Html {
-    let (is_on, setter) = (**state == value, state.setter());
-    html! {
-        <button type="button" class="chip" aria-pressed={is_on.to_string()} onclick={move |_| setter.set(value)}>
-            { label }
-        </button>
-    }
-}
-
 /// Renders the choice of a kind of file. `chosen` is an index into `titles`.
 pub fn kind_chips(
     titles: impl Iterator<Item = Phrase>,
@@ -92,7 +79,7 @@ pub fn kind_chips(
 ) -> Html {
     html! {
         <div class="chips" role="group" aria-label={KIND.say(language)}>
-            { for titles.enumerate().map(|(index, title)| chip(title.say(language), chosen, index)) }
+            { for titles.enumerate().map(|(index, title)| choice_chip(title.say(language), chosen, index)) }
         </div>
     }
 }
@@ -100,8 +87,8 @@ pub fn kind_chips(
 pub fn theme_chips(shade: &UseStateHandle<ColourTheme>, language: Language) -> Html {
     html! {
         <div class="chips" role="group" aria-label={COLOURS.say(language)}>
-            { chip(LIGHT.say(language), shade, ColourTheme::Light) }
-            { chip(DARK.say(language), shade, ColourTheme::Dark) }
+            { choice_chip(LIGHT.say(language), shade, ColourTheme::Light) }
+            { choice_chip(DARK.say(language), shade, ColourTheme::Dark) }
         </div>
     }
 }

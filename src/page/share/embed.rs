@@ -1,13 +1,13 @@
 //! The tab *Embed*: an iframe, a block of Markdown, or files that need no host.
 
-use super::download::{chip, download_button};
+use super::download::download_button;
 use super::figure::SharedFigure;
 use super::link::{OfferedLink, is_app_local, local_notice};
 use super::page_frame::page_iframe;
 use super::standalone::{
     folder_field, lends_engine, remembered_folder, standalone_code, use_standalone_archive,
 };
-use crate::components::{use_copy_field, with_code};
+use crate::components::{choice_chip, use_copy_field, with_code};
 use crate::context::use_page_context;
 use crate::manual::ManualPage;
 use crate::platform::browser;
@@ -196,7 +196,7 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
             { poster.clone() }
             <div class="share-panel">
                 <div class="chips" role="group" aria-label={WHERE.say(language)}>
-                    { for places.map(|it| chip(it.title().say(language), &chosen, it)) }
+                    { for places.map(|it| choice_chip(it.title().say(language), &chosen, it)) }
                 </div>
                 if let Some(task) = task.filter(|_| is_files) { <p class="warning">{ task.warning().say(language) }</p> }
                 <p class="share-terms"><b>{ ability.say(language) }</b>{ language.gap() }{ with_code(hosting.say(language)) }</p>

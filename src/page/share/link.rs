@@ -1,6 +1,6 @@
 //! The tab *Link*.
 
-use crate::components::{system_share_button, use_copy_field};
+use crate::components::{on_set, system_share_button, use_copy_field};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::texts;
@@ -46,10 +46,10 @@ pub fn local_notice(language: Language) -> Html {
 
 /// Renders the checkbox that chooses another link.
 pub fn link_choice(label: &str, is_checked: &UseStateHandle<bool>) -> Html {
-    let (checked, setter) = (**is_checked, is_checked.setter());
+    let checked = **is_checked;
     html! {
         <label class="tick">
-            <input type="checkbox" {checked} onchange={move |_| setter.set(!checked)} />{ label }
+            <input type="checkbox" {checked} onchange={on_set(is_checked, !checked)} />{ label }
         </label>
     }
 }

@@ -32,7 +32,7 @@ use self::embed::{EmbedTab, Task};
 use self::link::LinkTab;
 use self::picture::PictureTab;
 use self::poster::poster;
-use crate::components::{Tabs, icons};
+use crate::components::{Tabs, icons, state_setter, text_button};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use bivalent_wire::link::fragment::LinkFragment;
@@ -119,9 +119,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
     }
     let more = html! {
         if annotation.is_some() {
-            <button type="button" class="text-link share-annotate" onclick={switch.reform(|_| true)}>
-                { ANNOTATE.say(language) }
-            </button>
+            { text_button("text-link share-annotate", ANNOTATE.say(language), switch.reform(|_| true)) }
         }
     };
 
@@ -153,10 +151,9 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
     let warning = |text: &String| html! { <p class="share-notice">{ text.replace('`', "") }</p> };
 
     let words: Vec<AttrValue> = TABS.iter().map(|(_, name)| name.say(language).into()).collect();
-    let set_open = open.setter();
     html! {
         <div class="share">
-            <Tabs label={WAYS.say(language)} {words} open={*open} onopen={move |index| set_open.set(index)} />
+            <Tabs label={WAYS.say(language)} {words} open={*open} onopen={state_setter(&open)} />
             <>{ content }</>
             if TABS[*open].0 != Tab::Data {
                 <div class="share-pictures">

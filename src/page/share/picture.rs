@@ -3,9 +3,10 @@
 use super::animation::{AnimationFormat, use_animation};
 use super::download::{FilePanel, kind_chips, theme_chips};
 use super::figure::SharedFigure;
+use super::link::link_choice;
 use super::renderer::renderer_notice;
 use super::still::{Still, use_still};
-use crate::components::use_copy_field;
+use crate::components::{text_button, use_copy_field};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use bivalent_wire::words::Phrase;
@@ -134,23 +135,16 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
         if has_markdown {
             { copy.button("button") }
         } else if is_animating || is_cancelled || has_failed {
-            <button type="button" class="button" onclick={toggle}>
-                { if is_animating { CANCEL } else { RETRY }.say(language) }
-            </button>
+            { text_button("button", if is_animating { CANCEL } else { RETRY }.say(language), Callback::from(toggle)) }
         }
     };
 
-    let (checked, set_narrow) = (*is_narrow, is_narrow.setter());
     html! {
         <FilePanel {result} {percent} {actions}>
             { kind_chips(kinds.iter().map(|kind| kind.1), &chosen, language) }
             <p>{ about.say(language) }</p>
             { theme_chips(&shade, language) }
-            if kind == GIF {
-                <label class="tick">
-                    <input type="checkbox" {checked} onchange={move |_| set_narrow.set(!checked)} />{ NARROW.say(language) }
-                </label>
-            }
+            if kind == GIF { { link_choice(NARROW.say(language), &is_narrow) } }
             if kind == GIF && is_animating { { renderer_notice(language) } }
             if has_markdown { { copy.field }{ copy.status } }
         </FilePanel>

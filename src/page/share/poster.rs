@@ -1,8 +1,7 @@
 //! The picture that the reader gets, and the title below it.
 
-use super::download::chip;
 use super::figure::Recorded;
-use crate::components::on_text;
+use crate::components::{choice_chip, on_text};
 use crate::platform::files;
 use crate::state::tab_title;
 use bivalent_wire::link::figure::{FigureViews, MAX_TITLE_CHARS};
@@ -46,13 +45,13 @@ pub fn picture_choice(
 
     let second = on_screen.second.filter(|second| *second != ViewKind::Diagram).map(|second| {
         let title = tab_title(second, run, language);
-        chip(&say!(language, "{title} only", "仅{title}"), only, Some(second))
+        choice_chip(&say!(language, "{title} only", "仅{title}"), only, Some(second))
     });
     html! {
         <div class="chips" role="group" aria-label={PICTURES.say(language)}>
-            { chip(AS_ON_SCREEN.say(language), only, None) }
+            { choice_chip(AS_ON_SCREEN.say(language), only, None) }
             { second }
-            { chip(DIAGRAM.say(language), only, Some(ViewKind::Diagram)) }
+            { choice_chip(DIAGRAM.say(language), only, Some(ViewKind::Diagram)) }
         </div>
     }
 }

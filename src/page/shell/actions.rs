@@ -1,6 +1,6 @@
 //! The row of actions of a run: request, Byzantine behaviour, crash, partition, bugs, and the search.
 
-use crate::components::{Popover, action_button, action_row, icons, session_button};
+use crate::components::{Popover, action_button, action_row, icons, on_set, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::run::menu::action_forms::{RequestForm, crash_form, next_command, partition_form};
 use crate::run::menu::byzantine::MakeByzantine;
@@ -58,10 +58,7 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
     let language = page.language;
     let view = &props.view;
     let open = use_state_eq(|| None::<Form>);
-    let ondone = {
-        let open = open.setter();
-        Callback::from(move |()| open.set(None))
-    };
+    let ondone = on_set(&open, None);
     let button = |form: Form, icon: Html, label: String, direct: Option<Action>| {
         let session = page.session.clone();
         let is_open = *open == Some(form);

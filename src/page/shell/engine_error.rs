@@ -1,9 +1,10 @@
 //! The alert shown when the engine's worker has terminated or is unresponsive, with recovery
 //! options.
 
-use crate::components::LinkField;
+use crate::components::{LinkField, text_button};
 use crate::context::use_page_context;
 use crate::platform::browser;
+use crate::session::SessionHandle;
 use crate::state::EngineFailure;
 use crate::texts;
 use bivalent_wire::phrase;
@@ -45,7 +46,6 @@ pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
     });
     let address = browser::page_url() + &props.link;
     let language = page.language;
-    let (session, other) = (page.session.clone(), page.session.clone());
     let (title, about, last_message) = match &props.failure {
         EngineFailure::Stopped(words) => (FAILED.say(language), ABOUT, Some(words)),
         EngineFailure::Unresponsive => (UNRESPONSIVE.say(language), ABOUT_UNRESPONSIVE, None),
@@ -55,15 +55,11 @@ pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
             <h2>{ title }</h2>
             <p>{ about.say(language) }</p>
             <p class="failure-ways">
-                <button ref={first} type="button" class="button" onclick={move |_: MouseEvent| session.restart_and_resume()}>
+                <button ref={first} type="button" class="button" onclick={page.session.callback(SessionHandle::restart_and_resume)}>
                     { RESUME.say(language) }
                 </button>
-                <button type="button" class="button" onclick={move |_: MouseEvent| other.restart_from_beginning()}>
-                    { RESTART.say(language) }
-                </button>
-                <button type="button" class="button" onclick={|_: MouseEvent| browser::reload()}>
-                    { texts::RELOAD_PAGE_LABEL.say(language) }
-                </button>
+                { text_button("button", RESTART.say(language), page.session.callback(SessionHandle::restart_from_beginning)) }
+                { text_button("button", texts::RELOAD_PAGE_LABEL.say(language), Callback::from(|_| browser::reload())) }
             </p>
             <LinkField {title} {address} />
             if let Some(words) = last_message {

@@ -1,7 +1,9 @@
 //! The form for a scenario's parameters.
 
 use super::system_size::SystemSize;
-use crate::components::{on_text, select_option, set_field_value, use_field_value};
+use crate::components::{
+    on_text, select_option, set_field_value, state_setter, text_button, use_field_value,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
 use crate::gallery::scenarios;
@@ -147,8 +149,7 @@ fn row(
 ) -> Html {
     let help = format!("help-{}", parameter.name);
     let why = input_error.as_ref().filter(|(name, _)| *name == parameter.name).map(|(_, why)| why);
-    let setter = input_error.setter();
-    let onrefuse = move |why| setter.set(why);
+    let onrefuse = state_setter(input_error);
     let unit = if parameter.per_mille { " (%)" } else { "" };
     html! {
         <div class="parameter" key={parameter.name.clone()}>
@@ -323,9 +324,7 @@ fn new_seed(
             onset.emit((SEED.to_owned(), seed.to_string()));
         }
     });
-    html! {
-        <button type="button" class="chip" {onclick}>{ texts::NEW_SEED_LABEL.say(page.language) }</button>
-    }
+    text_button("chip", texts::NEW_SEED_LABEL.say(page.language), onclick)
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! Tells the user of `bivalent.html` that the browser gives it no storage.
 
+use super::update::banner;
+use crate::components::on_set;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::texts;
@@ -18,15 +20,6 @@ const UNSAVED: Phrase = phrase!(
 pub fn StorageBanner() -> Html {
     let language = use_page_context().language;
     let is_shown = use_state_eq(|| browser::is_single_file() && !browser::can_save_local());
-    let set_shown = is_shown.setter();
-    html! {
-        if *is_shown {
-            <div class="update" role="status">
-                <p>{ UNSAVED.say(language) }</p>
-                <button type="button" class="button" onclick={move |_| set_shown.set(false)}>
-                    { texts::CLOSE_LABEL.say(language) }
-                </button>
-            </div>
-        }
-    }
+    let close = on_set(&is_shown, false);
+    html! { if *is_shown { { banner(UNSAVED.say(language), texts::CLOSE_LABEL.say(language), close) } } }
 }

@@ -1,10 +1,10 @@
 //! Notifies the user that a new version of the page is ready.
 
+use crate::components::text_button;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
 const READY: Phrase = phrase!(
@@ -24,31 +24,22 @@ pub fn UpdateBanner() -> Html {
     let set_waiting = waits.setter();
     let waits_now = waits.setter();
     use_effect_with((), move |()| {
-        let on_update = Closure::<dyn Fn()>::new(move || set_waiting.set(true));
-        let window = browser::window();
-        let listener = on_update.as_ref().unchecked_ref();
-        if let Some(window) = &window {
-            // Adding a function as a listener cannot fail.
-            let _ = window.add_event_listener_with_callback(EVENT, listener);
-        }
+        let remove = browser::add_removable_listener(EVENT, move |_| set_waiting.set(true));
         // The event may have fired before the listener was added.
         waits_now.set(browser::is_update_waiting());
-        move || {
-            if let Some(window) = window {
-                let _ = window
-                    .remove_event_listener_with_callback(EVENT, on_update.as_ref().unchecked_ref());
-            }
-        }
+        remove
     });
     if !*waits {
         return html! {};
     }
-    html! {
-        <div class="update" role="status">
-            <p>{ READY.say(page.language) }</p>
-            <button type="button" class="button" onclick={|_: MouseEvent| browser::apply_update()}>
-                { RELOAD.say(page.language) }
-            </button>
-        </div>
-    }
+    banner(
+        READY.say(page.language),
+        RELOAD.say(page.language),
+        Callback::from(|_| browser::apply_update()),
+    )
+}
+
+/// Renders a notice at the top of the page, with one button.
+pub(super) fn banner(text: &str, label: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <div class="update" role="status"><p>{ text }</p>{ text_button("button", label, onclick) }</div> }
 }

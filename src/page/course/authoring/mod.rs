@@ -8,6 +8,7 @@ mod task;
 
 use self::answers::{AnswersForm, QuestionDraft};
 use self::task::{TaskDraft, TaskForm};
+use crate::components::choice_chip;
 use crate::context::{PageContext, use_page_context};
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -37,21 +38,12 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
     });
     let is_task = use_state_eq(|| task.original.is_some());
 
-    let kind = |word: Phrase, value: bool| {
-        let is_task = is_task.clone();
-        let is_on = *is_task == value;
-        let onclick = Callback::from(move |_: MouseEvent| is_task.set(value));
-        html! {
-            <button type="button" class="chip" aria-pressed={is_on.to_string()} {onclick}>
-                { word.say(language) }
-            </button>
-        }
-    };
     let given = props.given.clone();
     html! {
         <section class="ask-form">
             <div class="chips" role="group" aria-label={KIND.say(language)}>
-                { kind(PREDICT, false) }{ kind(REACH, true) }
+                { choice_chip(PREDICT.say(language), &is_task, false) }
+                { choice_chip(REACH.say(language), &is_task, true) }
             </div>
             if *is_task { <TaskForm {given} draft={task} /> } else { <AnswersForm {given} draft={question} /> }
         </section>

@@ -12,8 +12,9 @@ pub use task::SectionTask;
 use self::footer::footer;
 use crate::components::{AnswerChoices, correction};
 use crate::context::{PageContext, use_page_context};
-use crate::gallery::switcher::{ALL_LESSONS, dialog_link, intercept_click};
+use crate::gallery::switcher::{ALL_LESSONS, dialog_link};
 use crate::platform::browser;
+use crate::platform::press::intercept_click;
 use crate::session::course::course_lessons;
 use crate::session::lesson::{self, LessonProgress};
 use crate::state::{

@@ -158,9 +158,8 @@ fn MultipleChoice(props: &AnswerInputProps) -> Html {
             </label>
         }
     };
-    let reply = props.reply.clone();
     let chosen = (*ticked).clone();
-    let onclick = Callback::from(move |_: MouseEvent| reply.emit((chosen.clone(), String::new())));
+    let onclick = props.reply.reform(move |_| (chosen.clone(), String::new()));
     html! {
         <>
             { for props.answers.options.iter().enumerate().map(option) }

@@ -1,6 +1,7 @@
 //! Recognises a built-in exercise, to show its title and its words in the page's language, and to
 //! offer the next one.
 
+use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson::{fetch_exercise_list, open_exercise};
@@ -98,8 +99,8 @@ impl BuiltInExercise {
 
     /// Renders the notice that the student's draft was written for a superseded edition.
     pub fn revision_notice(&self, page: &PageContext) -> Option<Html> {
-        let (session, link) = (page.session.clone(), self.begun_edition.clone()?);
-        let onclick = move |_: MouseEvent| session.navigate_to(&link, false);
+        let link = self.begun_edition.clone()?;
+        let onclick = page.session.callback(move |session| session.navigate_to(&link, false));
         let language = page.language;
         Some(html! {
             <p class="quiet">
@@ -110,12 +111,10 @@ impl BuiltInExercise {
     }
 
     pub fn next_button(&self, page: &PageContext) -> Option<Html> {
-        let (session, next) = (page.session.clone(), self.next.clone()?);
+        let next = self.next.clone()?;
         let title = &next.title;
         let label = say!(page.language, "Next exercise: {title}", "下一个练习：{title}");
-        let onclick = move |_: MouseEvent| open_exercise(&session, &next);
-        Some(
-            html! { <button type="button" class="button primary next-exercise" {onclick}>{ label }</button> },
-        )
+        let onclick = page.session.callback(move |session| open_exercise(session, &next));
+        Some(text_button("button primary next-exercise", &label, onclick))
     }
 }

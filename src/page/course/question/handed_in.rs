@@ -59,10 +59,8 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
         };
     }
 
-    let onreplace = {
-        let (session, work) = (page.session, work.clone());
-        move |_: MouseEvent| restore(&session, &work)
-    };
+    let restored = work.clone();
+    let onreplace = page.session.callback(move |session| restore(session, &restored));
     let set_replaced = replaced.setter();
     let oncancel = move |_: MouseEvent| {
         set_replaced.set(Vec::new());

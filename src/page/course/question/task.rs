@@ -1,6 +1,6 @@
 //! Shows a task's goals and rules with their status, until it is solved.
 
-use crate::components::{icons, render_success_status};
+use crate::components::{icons, on_set, render_success_status};
 use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
 use crate::state::{CourseAction, OpenQuestion};
@@ -44,10 +44,8 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let subject = link.as_ref().filter(|_| is_program).and_then(code).or(link.clone());
     let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.opened, subject);
     let has_hint = use_state_eq(|| false);
-    let session = page.session.clone();
-    let shown = has_hint.clone();
-    let onundo = Callback::from(move |_: MouseEvent| session.execute_command(Command::Undo));
-    let onhint = Callback::from(move |_: MouseEvent| shown.set(true));
+    let onundo = page.session.on_command(Command::Undo);
+    let onhint = on_set(&has_hint, true);
     html! {
         <>
             if *is_solved {

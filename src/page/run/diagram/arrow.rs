@@ -1,6 +1,6 @@
 //! The menu of a message arrow, which drops or forges the message, or moves its delivery without dragging.
 
-use crate::components::{IconButton, icons, on_form_submit, use_field_value};
+use crate::components::{IconButton, icons, on_form_submit, sheet_head, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::run::menu::byzantine::render_forgery_section;
@@ -108,22 +108,12 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
         let onclick = arrive.reform(move |()| to);
         html! { <IconButton {icon} label={word.say(language)} {onclick} /> }
     };
-    let drop = {
-        let (session, close, delivery) =
-            (page.session.clone(), props.onclose.clone(), props.delivery.clone());
-        move |_: MouseEvent| {
-            act_in_flight(&session, &delivery, Action::Drop);
-            close.emit(());
-        }
-    };
+    let (session, delivery) = (page.session.clone(), props.delivery.clone());
+    let drop = props.onclose.reform(move |_| act_in_flight(&session, &delivery, Action::Drop));
     html! {
         <div ref={props.node.clone()} class="arrow-menu" role="dialog" tabindex="-1"
             aria-label={menu_title(page, props)} onkeydown={on_menu_key(&props.onclose)}>
-            <header class="sheet-head">
-                <h3>{ menu_title(page, props) }</h3>
-                <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)} key_hint="Esc"
-                    onclick={props.onclose.clone()} />
-            </header>
+            { sheet_head(html! { <h3>{ menu_title(page, props) }</h3> }, language, props.onclose.clone()) }
             <button type="button" class="button primary" onclick={drop}>
                 { icons::close() }<span>{ texts::DROP_MESSAGE_LABEL.say(language) }</span>
             </button>

@@ -1,6 +1,7 @@
 //! The caption below the diagram, which describes the causal relations of the hovered event.
 
 use crate::components::fitted::shows_details;
+use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::IdentityRc;
@@ -72,9 +73,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         return html! {
             <div class="diagram-caption">
                 <p id="diagram-caption" aria-live="polite">{ description }</p>
-                if let Some((word, onclick)) = props.bend.clone() {
-                    <button type="button" class="chip" {onclick}>{ word.say(language) }</button>
-                }
+                { props.bend.clone().map(|(word, onclick)| text_button("chip", word.say(language), onclick)) }
             </div>
         };
     }
@@ -104,8 +103,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
     let arrives = props.events.get(&cone.step).is_some_and(|event| event.received.is_some());
     let action = |word: Phrase, action: &Callback<u32>| {
         let step = cone.step;
-        let onclick = action.reform(move |_: MouseEvent| step);
-        html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
+        text_button("chip", word.say(language), action.reform(move |_| step))
     };
     html! {
         <div class={if shows_details(&state) { "diagram-caption" } else { "hidden" }}>

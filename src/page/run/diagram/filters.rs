@@ -1,6 +1,6 @@
 //! The choice of the processes and the kinds of message that the diagram shows.
 
-use crate::components::Popover;
+use crate::components::{Popover, state_setter, toggle_chip};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_draw::id_space_of;
@@ -66,18 +66,16 @@ pub struct ViewMenuProps {
 pub fn ViewMenu(ViewMenuProps { view, figure, time, tools, onchange }: &ViewMenuProps) -> Html {
     let language = use_page_context().language;
     let is_open = use_state_eq(|| false);
-    let open = is_open.setter();
     let label = match figure.hidden.len() {
         0 => say!(language, "View", "视图"),
         count => say!(language, "View: {count} hidden", "视图：已隐藏 {count} 项"),
     };
     let direction = |own: TimeDirection, title: String| {
         let next = Figure { time: Some(own), ..figure.clone() };
-        let onclick = onchange.reform(move |_| next.clone());
-        html! { <button type="button" class="chip" aria-pressed={(own == *time).to_string()} {onclick}>{ title }</button> }
+        toggle_chip(&title, None, own == *time, onchange.reform(move |_| next.clone()))
     };
     html! {
-        <Popover icon={Html::default()} {label} class="chip view-menu" is_open={*is_open} ontoggle={move |it| open.set(it)}>
+        <Popover icon={Html::default()} {label} class="chip view-menu" is_open={*is_open} ontoggle={state_setter(&is_open)}>
             <div class="diagram-filters">
                 <fieldset>
                     <legend>{ say!(language, "Time", "时间方向") }</legend>

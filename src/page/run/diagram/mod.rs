@@ -16,7 +16,7 @@ use self::filters::{Filters, ViewMenu};
 use self::scene::{DiagramCanvas, DiagramData};
 use self::zoom::Arrangement;
 use crate::components::fitted::{max_zoom, shows_details, slide_zoom};
-use crate::components::{IconButton, icons};
+use crate::components::{IconButton, icons, on_set, state_setter, step_tool, toggle_chip};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::press::use_escape;
 use crate::platform::theme::Theme;
@@ -258,14 +258,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let figures = props.has_phases.then(|| instance_picker(language, &index.plan, &instance));
     let is_straight = use_state_eq(|| false);
     let scene = use_memo((), |()| {
-        let choose = chosen.setter();
         let bend = cut.setter();
         let straighten = is_straight.setter();
         let bend = Callback::from(move |cut| {
             straighten.set(false);
             bend.set(Some(cut));
         });
-        let choose = Callback::from(move |message| choose.set(message));
+        let choose = state_setter(&chosen);
         DiagramCanvas::new(page.session.clone(), canvas.clone(), menu.clone(), choose, bend)
     });
     let scene = (*scene).clone();
@@ -459,13 +458,7 @@ fn instance_picker(
 ) -> Html {
     let button = |index: Option<usize>, icon: Html, label: Phrase| {
         let name = index.and_then(|index| plan.instances.get(index)).cloned();
-        let is_disabled = name.is_none();
-        let chosen = chosen.setter();
-        let onclick = move |_| name.iter().for_each(|name| chosen.set(Some(name.clone())));
-        html! {
-            <button type="button" class="tool" aria-label={label.say(language)} title={label.say(language)}
-                aria-disabled={is_disabled.to_string()} {onclick}>{ icon }</button>
-        }
+        step_tool(icon, label.say(language), name.map(|name| on_set(chosen, Some(name))))
     };
     html! {
         <div class="zooms instances">
@@ -479,17 +472,14 @@ fn instance_picker(
 /// Renders *Show all* and, while all steps are shown, the choice of their axis.
 fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>, shown: DiagramAxis) -> Html {
     let is_forced = shown != **axis;
-    let (set, other) =
-        (axis.setter(), if shown.shows_all() { DiagramAxis::Causal } else { DiagramAxis::Order });
+    let other = if shown.shows_all() { DiagramAxis::Causal } else { DiagramAxis::Order };
     let choice = |(value, word, about): (DiagramAxis, Phrase, Phrase)| {
-        let set = axis.setter();
-        let onclick = Callback::from(move |_: MouseEvent| set.set(value));
-        html! {
-            <button type="button" class="chip" aria-pressed={(shown == value).to_string()}
-                title={about.say(language)} {onclick}>
-                { word.say(language) }
-            </button>
-        }
+        toggle_chip(
+            word.say(language),
+            Some(about.say(language)),
+            shown == value,
+            on_set(axis, value),
+        )
     };
     let all = [
         (DiagramAxis::Order, texts::AXIS_BY_STEP_LABEL, ABOUT_ORDER),
@@ -499,10 +489,7 @@ fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>, shown: DiagramAx
     html! {
         <div class="axes" role="group" aria-label={texts::DIAGRAM_AXIS_LABEL.say(language)}>
             if !is_forced {
-                <button type="button" class="chip" aria-pressed={shown.shows_all().to_string()}
-                    title={ABOUT_SHOW_ALL.say(language)} onclick={move |_| set.set(other)}>
-                    { SHOW_ALL.say(language) }
-                </button>
+                { toggle_chip(SHOW_ALL.say(language), Some(ABOUT_SHOW_ALL.say(language)), shown.shows_all(), on_set(axis, other)) }
             }
             { for all.into_iter().filter(|_| shown.shows_all()).map(choice) }
         </div>
@@ -519,12 +506,7 @@ fn clock_toggles(
 ) -> Html {
     let language = page.language;
     let chip = |is_on: bool, word: Phrase, about: Phrase, onclick: Callback<MouseEvent>| {
-        html! {
-            <button type="button" class="chip" aria-pressed={is_on.to_string()}
-                title={about.say(language)} {onclick}>
-                { word.say(language) }
-            </button>
-        }
+        toggle_chip(word.say(language), Some(about.say(language)), is_on, onclick)
     };
     let now = **clocks;
     let (hide, about_hide) = if now.hidden { (SHOW, ABOUT_SHOW) } else { (HIDE, ABOUT_HIDE) };
@@ -536,10 +518,7 @@ fn clock_toggles(
             session.show_clocks(next);
         })
     };
-    let sever = {
-        let (cut, next) = (cut.setter(), cut.is_none().then_some(behind));
-        Callback::from(move |_: MouseEvent| cut.set(next.clone()))
-    };
+    let sever = on_set(cut, cut.is_none().then_some(behind));
     html! {
         <div class="axes" role="group" aria-label={STAMPS.say(language)}>
             { chip(now.lamport, LAMPORT_CLOCK, ABOUT_LAMPORT_CLOCK, set(ShownClocks { lamport: !now.lamport, ..now })) }

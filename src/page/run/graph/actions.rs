@@ -40,8 +40,8 @@ pub fn game_buttons(page: &PageContext, state: &PageState, bugs: Html) -> Html {
         session.pause();
         session.dispatch(GameAction::PlayProof(!plays));
     };
-    let (session, start) = (page.session.clone(), game.graph.as_ref().map_or(0, |it| it.start));
-    let restart = Callback::from(move |_| {
+    let start = game.graph.as_ref().map_or(0, |it| it.start);
+    let restart = page.session.callback(move |session| {
         session.dispatch(GameAction::PlayProof(false));
         session.seek(start);
     });

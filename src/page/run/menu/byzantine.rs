@@ -4,7 +4,7 @@
 use super::forms::{ChoiceForm, NumberForm};
 use super::{MenuProps, group};
 use crate::components::{
-    CheckedProcesses, ValueBadge, field_value, icons, process_checkbox, select_option,
+    CheckedProcesses, ValueBadge, choice_chip, field_value, icons, process_checkbox, select_option,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::state::{ActionRejectionReasons, IdentityRc};
@@ -104,13 +104,10 @@ pub fn MakeByzantine(MakeByzantineProps { view, refusals, ondone }: &MakeByzanti
         }
     });
     let chip = |process: &ProcessView| {
-        let (id, name, choose) = (process.id, &process.name, chosen.setter());
+        let (id, name) = (process.id, &process.name);
         let role = view.actions.leader.as_ref().filter(|_| leader == Some(id));
         let label = role.map(|role| say!(language, "{name}, {role}", "{name}（{role}）"));
-        html! {
-            <button type="button" class="chip" aria-pressed={(id == *chosen).to_string()}
-                onclick={move |_| choose.set(id)}>{ label.as_ref().unwrap_or(name) }</button>
-        }
+        choice_chip(label.as_ref().unwrap_or(name), &chosen, id)
     };
     let menu = MenuProps::for_form(view, *chosen, refusals.clone(), ondone);
     let count = view.processes.iter().filter(|process| is_replica(view, process.id)).count();
@@ -147,9 +144,7 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
     let rank = |name: &str| view.actions.behaviours.iter().position(|(known, _)| known == name);
     let behaviour = |(name, title): &(String, String)| {
         let is_now = now.as_ref().is_some_and(|(now, _)| now == name);
-        let onclick = menu
-            .on_apply(page, vec![byzantine_intervention(&all, name)])
-            .reform(|_: MouseEvent| ());
+        let onclick = menu.on_apply(page, vec![byzantine_intervention(&all, name)]);
         let about = rank(name).map(|rank| &view.actions.behaviours[rank].1);
         let about_id = about.map(|_| format!("about-{name}"));
         html! {

@@ -1,6 +1,8 @@
 //! The forms in which a menu asks for the argument of an action.
 
-use crate::components::{name_option, on_form_submit, on_text, select_option, use_field_value};
+use crate::components::{
+    name_option, on_form_submit, on_text, select_option, text_button, use_field_value,
+};
 use bivalent_wire::RunView;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -43,9 +45,7 @@ pub fn NumberForm(props: &NumberFormProps) -> Html {
     });
     let button = |(word, on_submit): &(AttrValue, Callback<i64>)| {
         let press = press(on_submit);
-        html! {
-            <button type="button" class="button" onclick={move |_: MouseEvent| press()}>{ word }</button>
-        }
+        text_button("button", word, Callback::from(move |_| press()))
     };
     html! {
         <form class="ask" {onsubmit}>

@@ -1,6 +1,6 @@
 //! The context menu of the network link between two processes, for both directions.
 
-use super::{MenuProps, close_menu};
+use super::{MenuProps, close_menu, refusable_button};
 use crate::components::{on_form_submit, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::Selection;
@@ -42,8 +42,10 @@ pub fn render_link_menu(page: &PageContext, props: &MenuProps, a: u32, b: u32) -
         // The engine's refusals arrive later than a quick click.
         let changes = |link: &(u32, u32)| props.view.cuts.contains(link) == was_cut;
         let acts = [(a, b), (b, a)].into_iter().filter(changes).map(act);
-        let possible = acts.filter(|act| props.refusal(act).is_none()).collect();
-        button(page, props, word, possible, props.refusal(&act((a, b))))
+        let possible: Vec<_> = acts.filter(|act| props.refusal(act).is_none()).collect();
+        let onclick = (!possible.is_empty()).then(|| props.on_apply(page, possible));
+        let reason = props.refusal(&act((a, b))).unwrap_or_default();
+        refusable_button(word.say(page.language), onclick, reason)
     };
     html! {
         <>
@@ -51,30 +53,6 @@ pub fn render_link_menu(page: &PageContext, props: &MenuProps, a: u32, b: u32) -
             { one_way(page, props, a, b) }
             { one_way(page, props, b, a) }
         </>
-    }
-}
-
-/// A button that applies the actions `acts`. If there are none, it is disabled and shows `reason`.
-fn button(
-    page: &PageContext,
-    props: &MenuProps,
-    word: Phrase,
-    acts: Vec<Action>,
-    reason: Option<&str>,
-) -> Html {
-    let possible = !acts.is_empty();
-    let on_apply = props.on_apply(page, acts);
-    let onclick = Callback::from(move |_: MouseEvent| {
-        if possible {
-            on_apply.emit(());
-        }
-    });
-    html! {
-        <button type="button" class={classes!("button", (!possible).then_some("button-unavailable"))}
-            aria-disabled={(!possible).then_some("true")} {onclick}>
-            <span>{ word.say(page.language) }</span>
-            if !possible { <span class="reason">{ reason.unwrap_or_default().to_owned() }</span> }
-        </button>
     }
 }
 
@@ -91,7 +69,7 @@ fn one_way(page: &PageContext, props: &MenuProps, from: u32, to: u32) -> Html {
     html! {
         <details class="group">
             <summary>{ title }{ " " }<span class="quiet">{ state }</span></summary>
-            <div class="buttons">{ button(page, props, word, vec![act], None) }</div>
+            <div class="buttons">{ refusable_button(word.say(language), Some(props.on_apply(page, vec![act])), "") }</div>
             <LinkQualityForm {quality} link={Some((from, to))} thing={props.thing.clone()} />
         </details>
     }

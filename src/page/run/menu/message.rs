@@ -101,7 +101,7 @@ fn drop_other_copies(page: &PageContext, props: &MenuProps, message: &MessageVie
         return html! { <key="others"></> };
     }
 
-    let onclick = props.on_apply(page, drops).reform(|_: MouseEvent| ());
+    let onclick = props.on_apply(page, drops);
     html! {
         <button key="others" type="button" class="button" {onclick}>
             <span>{ DROP_OTHERS.say(page.language) }</span>

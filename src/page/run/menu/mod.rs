@@ -14,12 +14,11 @@ mod process;
 
 use self::network::NetworkForm;
 use super::shortcuts::actions_for_shortcut;
-use crate::components::{IconButton, icons};
+use crate::components::{icons, sheet_head};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::{browser, focus, keys};
 use crate::session::SessionHandle;
 use crate::state::{ActionRejectionReasons, IdentityRc, Selection, SelectionAction};
-use crate::texts;
 use bivalent_draw::{Point, Size, id_space_of};
 use bivalent_wire::RunView;
 use bivalent_wire::intervention::Action;
@@ -87,9 +86,9 @@ impl MenuProps {
     }
 
     /// Returns a callback that applies the actions to the run and closes the menu.
-    fn on_apply(&self, page: &PageContext, acts: Vec<Action>) -> Callback<()> {
+    fn on_apply<E: 'static>(&self, page: &PageContext, acts: Vec<Action>) -> Callback<E> {
         let session = page.session.clone();
-        self.on_done(page).reform(move |()| session.apply_actions(&acts))
+        self.on_done(page).reform(move |_| session.apply_actions(&acts))
     }
 
     /// Returns a callback that builds an action from an entered number, applies it and closes the
@@ -191,11 +190,7 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
         if props.view.message(id).is_some_and(|message| message.parts.is_empty()));
     html! {
         <div ref={node} class={classes!("menu", is_compact.then_some("compact"))} role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>
-            <header class="sheet-head">
-                <h2>{ title }</h2>
-                <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(page.language)} key_hint="Esc"
-                    onclick={close} />
-            </header>
+            { sheet_head(html! { <h2>{ title }</h2> }, page.language, close) }
             { items }
         </div>
     }
@@ -323,13 +318,8 @@ fn menu_button(page: &PageContext, props: &MenuProps, item: &MenuItem) -> Html {
 
     let word = item.label.say(page.language);
     let refusal = props.refusal(&item.intervention);
-    let on_apply = props.on_apply(page, vec![item.intervention.clone()]);
     let possible = refusal.is_none();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        if possible {
-            on_apply.emit(());
-        }
-    });
+    let onclick = possible.then(|| props.on_apply(page, vec![item.intervention.clone()]));
     let icon = match item.intervention {
         Action::Drop(_) if possible => Some(icons::close()),
         Action::Crash(_) if possible => Some(icons::crash()),
@@ -363,5 +353,17 @@ fn group(title: String, content: Html) -> Html {
             <summary>{ title }</summary>
             { content }
         </details>
+    }
+}
+
+/// Renders the button of an action. Without `onclick` it is unavailable, and shows `reason`.
+fn refusable_button(label: &str, onclick: Option<Callback<MouseEvent>>, reason: &str) -> Html {
+    let is_refused = onclick.is_none();
+    html! {
+        <button type="button" class={classes!("button", is_refused.then_some("button-unavailable"))}
+            aria-disabled={is_refused.then_some("true")} {onclick}>
+            <span>{ label }</span>
+            if is_refused { <span class="reason">{ reason }</span> }
+        </button>
     }
 }

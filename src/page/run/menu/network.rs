@@ -2,6 +2,7 @@
 //! processes.
 
 use super::link::LinkQualityForm;
+use super::refusable_button;
 use crate::components::{
     CheckedProcesses, on_form_submit, on_text, process_checkbox, select_option, use_field_value,
 };
@@ -120,24 +121,10 @@ pub fn NetworkForm(props: &NetworkFormProps) -> Html {
 }
 
 pub(super) fn heal(page: &PageContext, view: &RunView, doing: &Callback<Action>) -> Html {
-    let nothing = view.cuts.is_empty();
-    let doing = doing.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        if !nothing {
-            doing.emit(Action::HealAll);
-        }
-    });
-    html! {
-        <div class="buttons">
-            <button type="button" class={classes!("button", nothing.then_some("button-unavailable"))}
-                aria-disabled={nothing.then_some("true")} {onclick}>
-                <span>{ HEAL_ALL.say(page.language) }</span>
-                if nothing {
-                    <span class="reason">{ NOTHING_CUT.say(page.language) }</span>
-                }
-            </button>
-        </div>
-    }
+    let onclick = (!view.cuts.is_empty()).then(|| doing.reform(|_| Action::HealAll));
+    let button =
+        refusable_button(HEAL_ALL.say(page.language), onclick, NOTHING_CUT.say(page.language));
+    html! { <div class="buttons">{ button }</div> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -154,13 +141,8 @@ pub(super) fn PartitionForm(props: &PartitionProps) -> Html {
     let processes = &props.view.processes;
     let all = processes.len();
     let whole = picked.is_empty() || picked.len() == all;
-    let onclick = {
-        let doing = props.doing.clone();
-        let picked = picked.clone();
-        Callback::from(move |_: MouseEvent| {
-            doing.emit(partition_action(&picked.iter().copied().collect::<Vec<u32>>()));
-        })
-    };
+    let group: Vec<u32> = picked.iter().copied().collect();
+    let onclick = props.doing.reform(move |_| partition_action(&group));
     html! {
         <>
             <div class="ticks">
@@ -283,11 +265,7 @@ fn processes(page: &PageContext, props: &NetworkFormProps) -> Html {
                 .execute_command(Command::Set { parameter: "n".to_owned(), value: to.to_string() });
             focus::pass_to(&Selection::Network.focus_selector());
         });
-        html! {
-            <button type="button" class="chip" disabled={!possible} {onclick}>
-                { word.say(page.language) }
-            </button>
-        }
+        html! { <button type="button" class="chip" disabled={!possible} {onclick}>{ word.say(page.language) }</button> }
     };
     html! {
         <div class="count-of">

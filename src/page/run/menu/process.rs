@@ -3,7 +3,7 @@
 use super::forms::{ChoiceForm, NumberForm};
 use super::identifiers::{JOIN, KeyForm, key_request};
 use super::{MORE, MenuItem, MenuProps, byzantine, close_menu, group, menu_button};
-use crate::components::{field_value, select_option};
+use crate::components::{field_value, select_option, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
@@ -143,10 +143,8 @@ fn choices(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html
         return html! {};
     }
     let choice = |(option, words): (u32, &String)| {
-        let on_apply = props.on_apply(page, vec![Action::Choose(ProcessId(process.id), option)]);
-        html! {
-            <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>{ words }</button>
-        }
+        let onclick = props.on_apply(page, vec![Action::Choose(ProcessId(process.id), option)]);
+        text_button("button", words, onclick)
     };
     html! { <div class="buttons">{ for (0..).zip(&process.choices).map(choice) }</div> }
 }
@@ -181,14 +179,8 @@ pub(super) fn inputs(page: &PageContext, props: &MenuProps, id: u32, inputs: &[I
 fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputView) -> Html {
     let name = input.name.clone();
     let Some(number) = &input.number else {
-        let on_apply = props.on_apply(page, vec![Action::Input(ProcessId(id), name)]);
-        return html! {
-            <div class="ask">
-                <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>
-                    { &input.title }
-                </button>
-            </div>
-        };
+        let onclick = props.on_apply(page, vec![Action::Input(ProcessId(id), name)]);
+        return html! { <div class="ask">{ text_button("button", &input.title, onclick) }</div> };
     };
     if let Some(space) = id_space_of(&props.view).filter(|_| input.is_key) {
         let button = key_request(page, space.format, id, input, &props.on_done(page));
@@ -197,12 +189,7 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
     if input.is_process {
         let to = |other: &ProcessView| {
             let request = Action::Input(ProcessId(id), format!("{name}.{}", other.id));
-            let on_apply = props.on_apply(page, vec![request]);
-            html! {
-                <button type="button" class="chip" onclick={on_apply.reform(|_: MouseEvent| ())}>
-                    { props.name(other.id) }
-                </button>
-            }
+            text_button("chip", &props.name(other.id), props.on_apply(page, vec![request]))
         };
         let others = props.view.processes.iter().filter(|other| other.id != id).take(MAX_BUTTONS);
         return html! {
@@ -247,9 +234,9 @@ fn crash_during(page: &PageContext, props: &MenuProps, process: &ProcessView) ->
 fn timer_buttons(page: &PageContext, props: &MenuProps, timers: &[TimerView]) -> Html {
     let button = |timer: &TimerView| {
         let Some(id) = TimerId::parse(&timer.id) else { return html! {} };
-        let (on_apply, title) = (props.on_apply(page, vec![Action::Fire(id)]), &timer.title);
+        let (onclick, title) = (props.on_apply(page, vec![Action::Fire(id)]), &timer.title);
         html! {
-            <button type="button" class="button" onclick={on_apply.reform(|_: MouseEvent| ())}>
+            <button type="button" class="button" {onclick}>
                 <span>{ say!(page.language, "Fire “{title}”", "触发“{title}”") }</span>
                 <span class="quiet">{ texts::format_virtual_time(page.language, timer.due) }</span>
             </button>
@@ -296,15 +283,11 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
         .map(|(label, action)| menu_button(page, props, &MenuItem::new(label, action, "")));
     let one_by_one = if others.len() <= MAX_BUTTONS {
         let button = |other: &u32| {
-            let session = page.session.clone();
             let thing = Selection::from_link_ends(id, *other);
-            let onclick =
-                move |_: MouseEvent| session.dispatch(SelectionAction::Switch(thing.clone()));
-            html! {
-                <button type="button" class="chip" {onclick}>
-                    { format!("{} — {}", props.name(id), props.name(*other)) }
-                </button>
-            }
+            let switch = page
+                .session
+                .callback(move |it| it.dispatch(SelectionAction::Switch(thing.clone())));
+            text_button("chip", &format!("{} — {}", props.name(id), props.name(*other)), switch)
         };
         html! { <div class="chips">{ for others.iter().map(button) }</div> }
     } else {
@@ -319,10 +302,10 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
 fn failures(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let act = |model: FailureModel| Action::SetFailures(ProcessId(process.id), model);
     let model = |model: FailureModel| {
-        let on_apply = props.on_apply(page, vec![act(model)]);
+        let onclick = props.on_apply(page, vec![act(model)]);
         let is_now = (model == process.fails).to_string();
         html! {
-            <button type="button" class="button" aria-pressed={is_now} onclick={on_apply.reform(|_: MouseEvent| ())}>
+            <button type="button" class="button" aria-pressed={is_now} {onclick}>
                 { model.title().say(page.language) }
             </button>
         }

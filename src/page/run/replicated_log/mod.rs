@@ -9,7 +9,7 @@ pub use self::grid::{Grid, GridContent};
 
 use self::account::{LogPanelProps, render_activity_summary};
 use crate::components::fitted::shows_details;
-use crate::components::icons;
+use crate::components::{icons, on_set, step_tool, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
 use bivalent_wire::phrase;
@@ -38,10 +38,6 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
     let is_there = |index: &u32| log.rows.iter().any(|row| row.index == *index);
     let index = chosen.filter(is_there).or(log.focus).filter(is_there);
     let row = index.and_then(|index| log.rows.iter().find(|row| row.index == index));
-    let choose = {
-        let chosen = chosen.setter();
-        Callback::from(move |index| chosen.set(index))
-    };
     let state = page.session.state();
     let has_details = !state.is_simple();
     let has_room = !is_narrow && !state.layout.is_presenting();
@@ -52,7 +48,7 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
         <section class="panel ledger" tabindex="0" aria-label={log.title.clone()}>
             <Grid content={GridContent::Log(log.clone())} look={props.look} has_menus=true />
             if let Some(row) = row {
-                { head(page, log, row, chosen.is_some(), &choose) }
+                { head(page, log, row, &chosen) }
                 <Grid content={GridContent::Certificates(log.clone(), row.clone())} look={props.look} has_menus=true />
                 if has_details {
                     { for log.holders.iter().zip(&row.cells).filter_map(|(replica, cell)| note(page, props, replica, cell)) }
@@ -89,28 +85,17 @@ fn head(
     page: &PageContext,
     log: &ReplicatedLogView,
     row: &LogRowView,
-    is_chosen: bool,
-    choose: &Callback<Option<u32>>,
+    chosen: &UseStateHandle<Option<u32>>,
 ) -> Html {
     let language = page.language;
     let to = |index: Option<u32>, icon: Html, label: Phrase| {
-        let choose = choose.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            if index.is_some() {
-                choose.emit(index);
-            }
-        });
-        html! {
-            <button type="button" class="tool" aria-label={label.say(language)}
-                title={label.say(language)} aria-disabled={index.is_none().to_string()} {onclick}>{ icon }</button>
-        }
+        step_tool(icon, label.say(language), index.map(|_| on_set(chosen, index)))
     };
     let indices = || log.rows.iter().map(|row| row.index);
     let before = indices().filter(|index| *index < row.index).max();
     let after = indices().filter(|index| *index > row.index).min();
     let known = |cell: &&LogEntryView| cell.what.is_some();
     let what = row.cells.iter().filter(known).max_by_key(|cell| cell.stage);
-    let follow = choose.reform(|_: MouseEvent| None);
     html! {
         <div class="ledger-head">
             { to(before, icons::step_back(), BEFORE) }
@@ -121,9 +106,7 @@ fn head(
                 }
             </h3>
             { to(after, icons::step_forward(), AFTER) }
-            if is_chosen {
-                <button type="button" class="chip" onclick={follow}>{ FOLLOW.say(language) }</button>
-            }
+            if chosen.is_some() { { text_button("chip", FOLLOW.say(language), on_set(chosen, None)) } }
         </div>
     }
 }

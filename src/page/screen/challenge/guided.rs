@@ -72,10 +72,9 @@ fn buttons(
     let is_won = state.has_won_challenge();
     let is_lost = state.reached_verdict().is_some() && !is_won;
 
-    let undoing = session.clone();
     let undo = html! {
         <button type="button" class={if is_lost { PRIMARY } else { SECONDARY }} disabled={!view.can_undo}
-            onclick={move |_| undoing.execute_command(Command::Undo)}>
+            onclick={session.on_command(Command::Undo)}>
             { texts::UNDO_LABEL.say(language) }
         </button>
     };
