@@ -20,7 +20,7 @@ use crate::shell::storage::StorageBanner;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
 use crate::state::{Dialog, LayoutAction, LayoutState, PageState, Screen};
-use wasm_bindgen::{JsCast, closure::Closure};
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 /// The window event that tells www/boot.js that something other than the home page is open.
@@ -105,11 +105,10 @@ pub fn App() -> Html {
     if !state.has_open_document() && state.toast.is_none() && state.failure.is_none() {
         return Html::from_html_unchecked(browser::placeholder_html().trim().to_owned().into());
     }
-    let session = page.session.clone();
     let is_simple = state.is_simple();
     let content = if is_simple { screen::content(&state) } else { document(&page, &state) };
     let recording = state.figure.recording.as_ref().map(|it| recording_bar(&page, it));
-    let light = move |_: MouseEvent| session.dispatch(LayoutAction::Blackout(false));
+    let light = page.session.on_dispatch(LayoutAction::Blackout(false));
     html! {
         <ContextProvider<PageContext> context={page}>
             if !state.layout.is_presenting() { <Header ..HeaderProps::of(&state) /> }

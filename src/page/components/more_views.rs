@@ -23,12 +23,11 @@ pub fn MoreViews(MoreViewsProps { view, kinds }: &MoreViewsProps) -> Html {
     let is_open = *menu;
     let ontoggle = Callback::from(move |opens| menu.set(opens));
     let item = |&kind: &ViewKind| {
-        let session = page.session.clone();
         let ontoggle = ontoggle.clone();
-        let onclick = move |_: MouseEvent| {
+        let onclick = page.session.callback(move |session| {
             ontoggle.emit(false);
             session.dispatch(LayoutAction::ShowPanel(kind));
-        };
+        });
         html! { <button type="button" class="tool worded" {onclick}>{ tab_title(kind, view, page.language) }</button> }
     };
     let items: Html = kinds.iter().map(item).collect();

@@ -24,8 +24,7 @@ fn move_button(
     content: Html,
     (action, is_fault): (Move, bool),
 ) -> Html {
-    let session = session.clone();
-    let onclick = move |_| session.perform(action.clone());
+    let onclick = session.callback(move |session| session.perform(action.clone()));
     html! {
         <button type="button" {class} data-move="" data-once={is_fault.then_some("")} {onclick}>{ content }</button>
     }

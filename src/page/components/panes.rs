@@ -56,9 +56,8 @@ impl PaneView {
         let words: Vec<AttrValue> = self.titles.iter().map(|it| it.clone().into()).collect();
         let title = words.get(self.open).cloned().unwrap_or_default();
         let label = if self.pane == Pane::First { MAIN_VIEWS } else { OTHER_VIEWS };
-        let session = page.session.clone();
         let is_split = layout.is_side_by_side;
-        let onsplit = move |_: MouseEvent| session.dispatch(LayoutAction::SideBySide(!is_split));
+        let onsplit = page.session.on_dispatch(LayoutAction::SideBySide(!is_split));
         let maximize = self.maximize_button(page, layout, &title);
         html! {
             <div class={classes!("place", format!("place-{}", self.pane.name()))}>
@@ -87,10 +86,9 @@ impl PaneView {
             }
             _ => (icons::maximize(), texts::maximize_button_label(language, title), None),
         };
-        let session = page.session.clone();
         let (pane, can_present) = (self.pane, self.can_present);
-        let onclick = Callback::from(move |()| match is_alone || can_present {
-            true => set_presentation_mode(&session, !is_alone),
+        let onclick = page.session.callback(move |session| match is_alone || can_present {
+            true => set_presentation_mode(session, !is_alone),
             false => session.dispatch(LayoutAction::Maximize(Some(pane))),
         });
         html! {

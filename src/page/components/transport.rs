@@ -18,8 +18,7 @@ pub fn play_button(
     view: &RunView,
     playing: bool,
 ) -> Html {
-    let session = session.clone();
-    let onclick = Callback::from(move |()| session.toggle_playback());
+    let onclick = session.callback(|session| session.toggle_playback());
     let (icon, word) = match playing {
         true => (icons::pause(), texts::PAUSE_LABEL),
         false => (icons::play(), texts::PLAY_LABEL),

@@ -1,5 +1,6 @@
 //! The printable version of a worksheet: each task with its diagram, its answers and a QR code.
 
+use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::{browser, files};
 use bivalent_wire::phrase;
@@ -70,7 +71,7 @@ pub fn PrintableWorksheet(props: &PrintableWorksheetProps) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button primary" onclick={onprint}>{ PRINT.say(language) }</button>
+            { text_button("button primary", PRINT.say(language), onprint) }
             <article class="paper">
                 <header>
                     <h2>{ title }</h2>

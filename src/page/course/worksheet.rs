@@ -1,5 +1,6 @@
 //! The navigation of a worksheet: its tasks, and which of them are solved.
 
+use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
 use crate::state::CourseAction;
 use crate::state::worksheet::OpenWorksheet;
@@ -60,13 +61,12 @@ pub fn render_next_button(page: &PageContext, working: &OpenWorksheet) -> Html {
     let is_done = working.solutions.contains_key(&working.task_index);
     let Some(next) = working.next_unsolved_task().filter(|_| is_done) else { return html! {} };
     let onclick = go_to_task(page, working, next);
-    html! { <button type="button" class="button primary" {onclick}>{ NEXT.say(page.language) }</button> }
+    text_button("button primary", NEXT.say(page.language), onclick)
 }
 
 fn go_to_task(page: &PageContext, working: &OpenWorksheet, index: usize) -> Callback<MouseEvent> {
-    let session = page.session.clone();
     let working = working.clone();
-    Callback::from(move |_| {
+    page.session.callback(move |session| {
         let mut working = working.clone();
         working.go_to_task(index);
         session.dispatch(CourseAction::SetWorksheet(Some(working.clone())));

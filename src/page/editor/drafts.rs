@@ -1,5 +1,6 @@
 //! The menu of the title: the user's drafts, and files.
 
+use crate::components::text_button;
 use crate::context::use_page_context;
 use crate::platform::files::download_file;
 use crate::session::{SessionHandle, import};
@@ -63,7 +64,7 @@ pub fn DraftMenu(DraftMenuProps { editor, onclose }: &DraftMenuProps) -> Html {
         onclose.reform(move |_: MouseEvent| act(&session))
     };
     let row = |label: Phrase, act: fn(&SessionHandle)| {
-        html! { <button type="button" class="row" onclick={action(Box::new(act))}>{ label.say(language) }</button> }
+        text_button("row", label.say(language), action(Box::new(act)))
     };
 
     let all = Draft::all();
@@ -85,10 +86,8 @@ pub fn DraftMenu(DraftMenuProps { editor, onclose }: &DraftMenuProps) -> Html {
 
     let session = page.session.clone();
     let open_file = onclose.reform(move |event: Event| {
-        import::import_or_report(
-            &session,
-            event.target_unchecked_into::<HtmlInputElement>().files(),
-        );
+        let field: HtmlInputElement = event.target_unchecked_into();
+        import::import_or_report(&session, field.files());
     });
     html! {
         <div class="screen-menu editor-menu">

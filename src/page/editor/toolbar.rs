@@ -94,8 +94,7 @@ fn inserting(
     session: &SessionHandle,
     insert: impl Fn() -> Inserted + 'static,
 ) -> Callback<MouseEvent> {
-    let session = session.clone();
-    Callback::from(move |_| {
+    session.callback(move |session| {
         let (text, selection) = insert();
         session.edit_text(text, Edit::Inserted(selection));
     })

@@ -291,13 +291,12 @@ impl EmbedParts {
             && options.controls != EmbedControls::None
             && (embed.is_authors || question.is_some());
         let back = first.filter(|_| question.is_none()).map(|version| {
-            let session = embed.session.clone();
-            let onclick = Callback::from(move |_: MouseEvent| {
+            let onclick = embed.session.callback(move |session| {
                 session.dispatch(PageAction::ResetSelection);
                 session.execute_command(version.restore());
                 start.inspect(|step| session.seek(*step));
             });
-            html! { <button type="button" class="chip embed-back" {onclick}>{ BACK_TO_AUTHOR.say(language) }</button> }
+            text_button("chip embed-back", BACK_TO_AUTHOR.say(language), onclick)
         });
         let to_fixes = options.attacked.map(|_| {
             html! { <button type="button" class="chip embed-back" onclick={|_| script::emit_back()}>{ BACK_TO_FIXES.say(language) }</button> }

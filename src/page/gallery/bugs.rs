@@ -38,12 +38,11 @@ pub fn toggle_button(page: &PageContext, bug: &Bug, injected: &[[String; 3]]) ->
         None => (add, &bug.value),
     };
 
-    let session = page.session.clone();
     let setting = Command::Set { parameter: bug.parameter.clone(), value: value.clone() };
-    let onclick = move |_| {
+    let onclick = page.session.callback(move |session| {
         session.return_to_picture();
         session.execute_command(setting.clone());
-    };
+    });
 
     let (label, title) = (label.say(page.language), &bug.title);
     let name = say!(page.language, "{label}: {title}", "{label}：{title}");

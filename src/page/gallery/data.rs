@@ -1,5 +1,6 @@
 //! Static data for components, and the notice that is shown until it has loaded.
 
+use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
 use crate::session::catalog::{CATALOG_UNAVAILABLE, fetch_data};
 use crate::state::IdentityRc;
@@ -57,7 +58,7 @@ fn failure(language: Language, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <p class="list-note" role="alert">
             { CATALOG_UNAVAILABLE.say(language) }{ " " }
-            <button type="button" class="text-link" {onclick}>{ RETRY.say(language) }</button>
+            { text_button("text-link", RETRY.say(language), onclick) }
         </p>
     }
 }

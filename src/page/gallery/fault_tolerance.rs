@@ -68,10 +68,7 @@ pub fn FailureTable(props: &FailureTableProps) -> Html {
 
 /// Renders a button that opens the table of which protocol tolerates which fault.
 pub fn open_table_button(page: &PageContext) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
-    });
+    let onclick = page.session.on_dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
     html! {
         <button type="button" class="scenario to-failures" {onclick}>
             <span class="scenario-title">{ FAULT_TABLE_TITLE.say(page.language) }</span>

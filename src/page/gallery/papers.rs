@@ -30,14 +30,13 @@ pub fn PaperList() -> Html {
 
 fn entry(page: &PageContext, stop: &MilestoneView) -> Html {
     let MilestoneView { year, idea, paper, play } = stop.clone();
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| match &play {
+    let onclick = page.session.callback(move |session| match &play {
         MilestoneTarget::Lesson(name) => {
             let (id, part) = name.split_once('#').unwrap_or((name, ""));
             browser::close_open_dialog();
-            lesson::open_lesson(&session, LessonAddress::new(id, part));
+            lesson::open_lesson(session, LessonAddress::new(id, part));
         }
-        MilestoneTarget::Link(link) => open_scenario(&session, link),
+        MilestoneTarget::Link(link) => open_scenario(session, link),
     });
     let paper = html! { <span class="scenario-expect" lang="en">{ paper }</span> };
     html! { <li>{ list_button(&year.to_string(), &idea, paper, false, onclick) }</li> }

@@ -5,7 +5,7 @@ use super::fault_tolerance::FAULT_TABLE_LABEL;
 use super::filter::Query;
 use super::results::SearchResults;
 use super::stars::{ladder_progress, ladder_stars, total};
-use crate::components::{icons, on_text};
+use crate::components::{icons, on_text, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::ManualPage;
 use crate::platform::browser;
@@ -104,9 +104,8 @@ pub fn search_field(label: &'static str, query: UseStateSetter<String>) -> Html 
 
 /// A button that opens a dialog and looks like a link.
 pub fn dialog_link(page: &PageContext, label: Phrase, dialog: Dialog) -> Html {
-    let session = page.session.clone();
-    let onclick = move |_: MouseEvent| open_dialog(&session, dialog);
-    html! { <button type="button" class="text-link" {onclick}>{ label.say(page.language) }</button> }
+    let onclick = page.session.callback(move |session| open_dialog(session, dialog));
+    text_button("text-link", label.say(page.language), onclick)
 }
 
 /// Opens a dialog, and moves the focus there, because the clicked button may be in another dialog.

@@ -181,8 +181,7 @@ impl BarContext<'_> {
     fn onup(&self) -> Callback<PointerEvent> {
         let drag = self.drag.clone();
         let keep = self.axis_end.freeze.clone();
-        let session = self.page.session.clone();
-        Callback::from(move |_| {
+        self.page.session.callback(move |session| {
             keep.set(None);
             let Some(drag) = drag.take().filter(|_| press::is_dragged()) else { return };
 

@@ -1,6 +1,6 @@
 //! The forms of the history editor, which add and change operations.
 
-use crate::components::{on_text, select_option, use_field_value};
+use crate::components::{on_text, select_option, text_button, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::session::SessionHandle;
 use bivalent_wire::phrase;
@@ -120,10 +120,9 @@ pub fn add_operation_button(
     let end = Some(start + 8);
     let operation =
         OperationView { client, start, end, kind: op_kind, value, ..OperationView::default() };
-    let session = page.session.clone();
     let choose = choose.clone();
     let place = view.operations.len();
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let onclick = page.session.callback(move |session| {
         session.apply_action_text(format!("add.{}", operation.text()));
         choose.set(Some(place));
     });
@@ -200,7 +199,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
             </label>
             { field(FROM, start, OperationField::Start) }
             { field(TO, end, OperationField::End) }
-            <button type="button" class="button" onclick={onremove}>{ REMOVE.say(language) }</button>
+            { text_button("button", REMOVE.say(language), onremove) }
         </div>
     }
 }

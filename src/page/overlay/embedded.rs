@@ -153,9 +153,8 @@ pub fn render_embed_controls(page: &PageContext, overlay: &OverlayState, readonl
     if readonly {
         return html! {};
     }
-    let session = page.session.clone();
     let overlay = overlay.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let onclick = page.session.callback(move |session| {
         if let (Some(from), Some(key)) = (overlay.source(None), browser::random_seed()) {
             session.apply_action_text(format!("route.{from}.{}", hex(key)));
         }

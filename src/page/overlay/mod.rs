@@ -37,7 +37,9 @@ use self::route::RoutePanel;
 use self::scene::PictureKind;
 use self::status_bar::{describe_live_nodes, status_bar};
 use self::tabs::{COMPARE_TAB, MEASUREMENTS_TAB, NODE_TAB, ROUTE_TAB, TAB_TITLES};
-use crate::components::{PaneView, Panes, action_button, action_row, icons, state_setter};
+use crate::components::{
+    PaneView, Panes, action_button, action_row, icons, state_setter, text_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
@@ -440,15 +442,14 @@ fn witness_button(
     tab: &UseStateHandle<usize>,
 ) -> Option<Html> {
     property.witness.clone().map(|act| {
-        let session = page.session.clone();
         let tab = tab.setter();
-        let onclick = Callback::from(move |_: MouseEvent| {
+        let onclick = page.session.callback(move |session| {
             // Open the route tab even if the example lookup is already the latest one, because the
             // node tab would hide it.
             tab.set(ROUTE_TAB);
             session.apply_action_text(act.clone());
         });
-        html! { <button type="button" class="chip" {onclick}>{ SHOW.say(page.language) }</button> }
+        text_button("chip", SHOW.say(page.language), onclick)
     })
 }
 

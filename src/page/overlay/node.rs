@@ -76,7 +76,7 @@ fn action_buttons(page: &PageContext, props: &NodeProps, node: &NodeView) -> Htm
     html! {
         <div class="node-buttons">
             if node.up {
-                <button type="button" class="chip" onclick={random}>{ RANDOM.say(language) }</button>
+                { text_button("chip", RANDOM.say(language), random) }
                 if knows("kill") { { action_button(KILL, format!("kill.{number}")) } }
             } else if knows("revive") {
                 { action_button(REVIVE, format!("revive.{number}")) }

@@ -2,7 +2,7 @@
 //! a computation.
 
 use super::units::format_thousandths;
-use crate::components::{command_button, icons};
+use crate::components::{command_button, icons, text_button};
 use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::texts;
@@ -32,9 +32,7 @@ pub fn status_bar(page: &PageContext, view: &OverlayView) -> Html {
 /// A progress bar, with a cancel button if the computation can be cancelled.
 pub fn progress_bar(session: &SessionHandle, language: Language, work: &JobProgressView) -> Html {
     let part = work.done * 100 / work.total.max(1);
-    let session = session.clone();
-    let onclick =
-        Callback::from(move |_: MouseEvent| session.send_overlay_command(OverlayCommand::Cancel));
+    let onclick = session.callback(|session| session.send_overlay_command(OverlayCommand::Cancel));
     html! {
         <>
             <label class="overlay-work">
@@ -42,7 +40,7 @@ pub fn progress_bar(session: &SessionHandle, language: Language, work: &JobProgr
                 <progress max={work.total.max(1).to_string()} value={work.done.to_string()} />
             </label>
             if work.can_cancel {
-                <button type="button" class="chip" {onclick}>{ CANCEL_LABEL.say(language) }</button>
+                { text_button("chip", CANCEL_LABEL.say(language), onclick) }
             }
         </>
     }

@@ -70,7 +70,6 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
     };
 
     let items = Items { page, rules, off, marked, remark, has_controls };
-    let session = page.session.clone();
     html! {
         <section class={classes!("rules", blamed.is_some().then_some("has-failed"))} aria-label={RULES.say(language)}>
             <div class="rules-head">
@@ -82,7 +81,7 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
                 }
                 if *is_closable {
                     <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)}
-                        onclick={move |()| session.show_rules(false)} />
+                        onclick={page.session.callback(|session| session.show_rules(false))} />
                 }
             </div>
             { items.render() }

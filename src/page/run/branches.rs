@@ -35,11 +35,11 @@ pub fn Branches(BranchesProps { view }: &BranchesProps) -> Html {
     let language = page.language;
     let rows = sort_in_tree_order(&view.branches);
     let row = |branch: &&BranchView| {
-        let (session, id) = (page.session.clone(), branch.id);
-        let onclick = move |_: MouseEvent| {
+        let id = branch.id;
+        let onclick = page.session.callback(move |session| {
             session.execute_command(Command::Branch { branch: id });
             session.dispatch(LayoutAction::Close);
-        };
+        });
         html! {
             <li class="branch" key={id}>
                 <button type="button" class="row" {onclick} aria-current={branch.current.then_some("true")}>

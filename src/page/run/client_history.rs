@@ -47,9 +47,8 @@ pub fn ClientHistory(props: &ClientHistoryProps) -> Html {
             Some(end) => format!("{start}–{end}"),
             None => say!(language, "{start}, pending", "{start}，未完成"),
         };
-        let session = page.session.clone();
         let onclick =
-            Callback::from(move |_: MouseEvent| session.go_to_event(end.unwrap_or(start)));
+            page.session.callback(move |session| session.go_to_event(end.unwrap_or(start)));
         html! {
             <tr class={classes!(conflicts.then_some("conflict"), end.is_none().then_some("open"))}>
                 <th scope="row" translate="no">{ view.name(operation.client) }</th>

@@ -289,6 +289,7 @@ pub fn EventList(props: &EventListProps) -> Html {
     *roving.borrow_mut() = active.unwrap_or(0);
     let in_document = active.filter(|row| (first..=last).contains(row) && *row < count);
     let described = in_document.and_then(|row| rows.step(row)).map(|step| format!("event-{step}"));
+    let end_hover = SelectionAction::HoverStep(None);
     let found = if filter.is_empty() { None } else { Some(count) };
     html! {
         <section class="panel events" aria-label={texts::EVENTS_TITLE.say(page.language)}>
@@ -301,7 +302,7 @@ pub fn EventList(props: &EventListProps) -> Html {
                 aria-label={texts::EVENTS_TITLE.say(page.language)} aria-activedescendant={described}
                 onkeydown={scene.keys(roving, reveal)}
                 onclick={on_row_click(&page.session)} onpointerover={on_row_hover(&page.session)}
-                onpointerleave={page.session.callback(end_hover)} onfocusout={page.session.callback(end_hover)}>
+                onpointerleave={page.session.on_dispatch(end_hover.clone())} onfocusout={page.session.on_dispatch(end_hover)}>
                 <div ref={space} class="event-space" role="presentation">
                     <div ref={rows_node} class="event-rows" role="presentation">
                         { for (first..=last).filter_map(|row| scene.row(row)) }
@@ -484,11 +485,6 @@ fn on_row_hover(session: &SessionHandle) -> Callback<PointerEvent> {
             session.dispatch(SelectionAction::HoverStep(step_of_event_target(&event)));
         }
     })
-}
-
-/// Stops pointing at an event.
-fn end_hover(session: &SessionHandle) {
-    session.dispatch(SelectionAction::HoverStep(None));
 }
 
 #[cfg(test)]

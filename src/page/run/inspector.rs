@@ -2,7 +2,7 @@
 
 use super::menu::identifiers::current_node;
 use super::node_tables::{node_select, node_tables};
-use crate::components::{Fields, ValueBadge, icons, on_form_submit, use_field_value};
+use crate::components::{Fields, ValueBadge, icons, on_form_submit, text_button, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction};
@@ -81,8 +81,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
             steps.iter().map(|step| (*step, *step)).collect(),
         );
     });
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.dispatch(SelectionAction::Deselect));
+    let onclick = page.session.on_dispatch(SelectionAction::Deselect);
     html! {
         <section class={classes!("panel", "inspector", node.map(|_| "of-node"))} aria-label={texts::INSPECTOR_TITLE.say(page.language)}>
             <div class="panel-head">
@@ -90,7 +89,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 if let Some((space, p)) = node {
                     { node_select(&props.view, space, p) }
                 } else if props.selected.is_some() {
-                    <button type="button" class="chip" {onclick}>{ ALL.say(page.language) }</button>
+                    { text_button("chip", ALL.say(page.language), onclick) }
                 }
             </div>
             { body }
@@ -187,8 +186,7 @@ impl InspectorSections<'_> {
     }
 
     fn on_select(&self, thing: Selection) -> Callback<MouseEvent> {
-        let session = self.page.session.clone();
-        Callback::from(move |_| session.dispatch(SelectionAction::Inspect(thing.clone())))
+        self.page.session.on_dispatch(SelectionAction::Inspect(thing))
     }
 
     /// Lists in-flight messages as buttons, which are easier to click than the moving messages in
@@ -227,8 +225,7 @@ impl InspectorSections<'_> {
 
     /// A button that seeks to a step. It shows the event's text once that is fetched.
     fn step_row(&self, step: u32) -> Html {
-        let session = self.page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.go_to_event(step));
+        let onclick = self.page.session.callback(move |session| session.go_to_event(step));
         let text = self.log.get(&step).map(|event| event.text.clone());
         html! {
             <li key={step}>
@@ -321,9 +318,9 @@ impl InspectorSections<'_> {
     }
 
     fn timer(&self, timer: &TimerView) -> Html {
-        let session = self.page.session.clone();
         let act = TimerId::parse(&timer.id).map(Action::Fire);
-        let onclick = Callback::from(move |_: MouseEvent| session.apply_actions(act.as_slice()));
+        let onclick =
+            self.page.session.callback(move |session| session.apply_actions(act.as_slice()));
         html! {
             <li class="timer" key={timer.id.clone()}>
                 <span>{ &timer.title }</span>

@@ -1,6 +1,6 @@
 //! The dialog for the user's notes on steps. Notes are stored in the scenario URL.
 
-use crate::components::{on_form_submit, use_field_value};
+use crate::components::{on_form_submit, text_button, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
@@ -36,8 +36,7 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
         session.set_note(&text);
         session.dispatch(LayoutAction::Close);
     });
-    let session = page.session.clone();
-    let onremove = Callback::from(move |_: MouseEvent| {
+    let onremove = page.session.callback(move |session| {
         session.set_note("");
         session.dispatch(LayoutAction::Close);
     });
@@ -50,7 +49,7 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
             <div class="buttons">
                 <button class="button primary">{ SAVE.say(language) }</button>
                 if here.is_some() {
-                    <button type="button" class="button" onclick={onremove}>{ REMOVE.say(language) }</button>
+                    { text_button("button", REMOVE.say(language), onremove) }
                 }
             </div>
             if !view.notes.is_empty() {
@@ -62,9 +61,8 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
 }
 
 fn row(page: &PageContext, note: &StepNote) -> Html {
-    let session = page.session.clone();
     let step = note.step;
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let onclick = page.session.callback(move |session| {
         session.dispatch(LayoutAction::Close);
         session.seek(step);
     });

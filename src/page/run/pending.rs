@@ -1,7 +1,7 @@
 //! Lists the pending events, which are in-flight messages and timers. The user can make any of them
 //! happen next.
 
-use crate::components::ValueBadge;
+use crate::components::{ValueBadge, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{IdentityRc, Selection, SelectionAction};
 use crate::texts;
@@ -166,11 +166,8 @@ fn route_label(props: &PendingEventListProps, message: &MessageView) -> String {
 }
 
 fn message_row(page: &PageContext, message: &MessageView) -> Html {
-    let session = page.session.clone();
     let thing = Selection::Message(message.id.clone());
-    let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(SelectionAction::Inspect(thing.clone()))
-    });
+    let onclick = page.session.on_dispatch(SelectionAction::Inspect(thing));
     html! {
         <button type="button" class="text-link" {onclick}>
             if let Some(value) = message.mark { <ValueBadge {value} /> }
@@ -235,12 +232,11 @@ fn event_buttons(
 }
 
 fn intervention_button(page: &PageContext, word: Phrase, act: Action) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let onclick = page.session.callback(move |session| {
         session.pause();
         session.edit_run(act.to_string());
     });
-    html! { <button type="button" class="chip" {onclick}>{ word.say(page.language) }</button> }
+    text_button("chip", word.say(page.language), onclick)
 }
 
 #[cfg(test)]

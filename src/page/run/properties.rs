@@ -177,11 +177,8 @@ fn entry(
     details: Html,
 ) -> Html {
     let highlight = props.highlight.as_ref().filter(|lit| lit.property == property.name);
-    let session = page.session.clone();
     let lit = PropertyHighlight::new(property, true);
-    let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(SelectionAction::ToggleHighlight(lit.clone()));
-    });
+    let onclick = page.session.on_dispatch(SelectionAction::ToggleHighlight(lit));
     // The icon for "holds" suffices, and that for "pending" where all properties share a row.
     let needs_label = match property.verdict {
         VerdictStatus::Holds => false,

@@ -49,10 +49,9 @@ pub fn ProtocolComparison() -> Html {
 }
 
 fn side(page: &PageContext, title: &str, SceneView { about, link, log }: &SceneView) -> Html {
-    let session = page.session.clone();
     let link = link.clone();
     let language = page.language;
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let onclick = page.session.callback(move |session| {
         browser::close_open_dialog();
         session.dispatch(LayoutAction::Close);
         session.navigate_to(&link, false);

@@ -2,7 +2,7 @@
 
 use super::branches::branch_count_label;
 use super::track::{Track, last_step};
-use crate::components::{IconButton, icons, on_set, play_button, speed_select};
+use crate::components::{IconButton, icons, on_set, play_button, speed_select, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
@@ -90,8 +90,7 @@ fn dialog_button(
     key: &'static str,
     dialog: Dialog,
 ) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |()| {
+    let onclick = page.session.callback(move |session| {
         session.pause();
         session.dispatch(LayoutAction::OpenDialog(dialog));
     });
@@ -100,14 +99,13 @@ fn dialog_button(
 
 /// The progress of "Run until", with a button that cancels it.
 fn progress(page: &PageContext, props: &TimelineProps, from: u32) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.cancel_run_until());
+    let onclick = page.session.callback(|session| session.cancel_run_until());
     let taken = props.view.step.saturating_sub(from);
     let label = say!(page.language, "{taken} steps taken", "已走 {taken} 步");
     html! {
         <p class="where searching" role="status">
             { label }
-            <button type="button" class="chip" {onclick}>{ STOP.say(page.language) }</button>
+            { text_button("chip", STOP.say(page.language), onclick) }
         </p>
     }
 }

@@ -86,8 +86,7 @@ pub fn Track(TrackProps { view, end, shows_script }: &TrackProps) -> Html {
         false => (&[][..], &[][..]),
     };
     let mark = |step: u32, class: Classes, shape: Html, text: String, left: Option<f64>, y| {
-        let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.seek(step));
+        let onclick = page.session.callback(move |session| session.seek(step));
         let class = classes!(class, (step == view.step).then_some("here"));
         let (text, size) = label(&text);
         let shown = left.unwrap_or((x(step) - size / 2.0).min(width - size).max(0.0));

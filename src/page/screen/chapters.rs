@@ -35,8 +35,7 @@ pub(super) fn chapter_row(session: &SessionHandle, view: &RunView, captions: &[S
     };
 
     let button = |step: u32, letter: Option<char>, title: &str| {
-        let session = session.clone();
-        let onclick = move |_| session.seek(step);
+        let onclick = session.callback(move |session| session.seek(step));
         html! {
             <button type="button" {onclick} aria-current={(step == view.step).then_some("step")}>
                 if let Some(letter) = letter { <b aria-hidden="true">{ letter }</b> }

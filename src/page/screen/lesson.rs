@@ -128,8 +128,7 @@ fn gestures(state: &PageState) -> Html {
 fn task_buttons(page: &PageContext, state: &PageState) -> Html {
     let restrictions = state.course.open_question.as_ref().and_then(OpenQuestion::restrictions);
     let has_settings = restrictions.is_none_or(|it| it.setup);
-    let session = page.session.clone();
-    let open = Callback::from(move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Setup)));
+    let open = page.session.on_dispatch(LayoutAction::OpenDialog(Dialog::Setup));
     let label = texts::SETTINGS_LABEL.say(page.language).to_owned();
     let settings = html! { if has_settings { { action_button(icons::setup(), label, open) } } };
 

@@ -146,8 +146,7 @@ fn clock_switch(page: &PageContext, view: &RunView) -> Option<Html> {
     // The Lamport timestamps stay beside the vectors, because the sentences quote them.
     let is_on = view.clocks.vector;
     let toggled = ShownClocks { lamport: !is_on, vector: !is_on, ..view.clocks };
-    let session = page.session.clone();
-    let onclick = move |_| session.show_clocks(toggled);
+    let onclick = page.session.callback(move |session| session.show_clocks(toggled));
     Some(html! {
         <>
             <button type="button" class="button clock-switch" aria-pressed={is_on.to_string()} {onclick}>

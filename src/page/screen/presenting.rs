@@ -50,14 +50,13 @@ pub fn Presentation(LayoutProps { state }: &LayoutProps) -> Html {
     };
     let is_turn = reading.is_none_or(OpenLesson::is_readers_turn);
     let has_lesson_card = reading.is_some_and(|reading| !reading.has_challenge());
-    let session = page.session.clone();
     html! {
         <main class={classes!("screen", "lecture", has_lesson_card.then_some("lesson-screen"), is_turn.then_some("hands-on"))}>
             <div class="lecture-head">
                 { slide.title }
                 <p>{ slide.place }</p>
                 <IconButton icon={icons::restore()} label={STOP.say(page.language)} key_hint="Esc"
-                    onclick={move |()| set_presentation_mode(&session, false)} />
+                    onclick={page.session.callback(|session| set_presentation_mode(session, false))} />
             </div>
             <>{ slide.premise }</>
             <div class="lecture-body">{ slide.body }</div>

@@ -28,13 +28,12 @@ pub fn TitleTools(LayoutProps { state }: &LayoutProps) -> Html {
     let is_free = state.open_challenge().is_none();
     // An address may ask for the list during a challenge.
     let has_scenarios = is_free || state.layout.lists_scenarios();
-    let session = page.session.clone();
     html! {
         <div class="title-tools">
             if !is_free { { steps(page, state, is_narrow) } }
             if is_free && !is_narrow {
                 <IconButton icon={icons::maximize()} label={texts::PRESENT_LABEL.say(page.language)} key_hint="F" worded=true
-                    onclick={move |()| set_presentation_mode(&session, true)} />
+                    onclick={page.session.callback(|session| set_presentation_mode(session, true))} />
             }
             if has_scenarios { { scenarios_button(page, state) } }
             if state.card_has_rules() { { rules_button(page, state, is_narrow) } }

@@ -319,11 +319,10 @@ pub fn step_buttons(session: &SessionHandle, view: &RunView, language: Language)
 pub fn skip_button(session: &SessionHandle, state: &PageState) -> Html {
     let end = state.demonstration().filter(|it| it.is_aftermath()).and_then(|it| it.end);
     let is_ahead = end > state.run_view().map(|view| view.step);
-    let session = session.clone();
     html! {
         if is_ahead && state.playback.is_passing() {
             <IconButton class="card-skip" icon={icons::skip_to_end()} label={SKIP.say(state.language)}
-                onclick={move |()| session.skip_to_outcome()} />
+                onclick={session.callback(|session| session.skip_to_outcome())} />
         }
     }
 }

@@ -152,6 +152,11 @@ impl SessionHandle {
         self.callback(move |session| session.execute_command(command.clone()))
     }
 
+    /// Returns an event handler that dispatches `action`.
+    pub fn on_dispatch<E>(&self, action: impl Into<PageAction> + Clone + 'static) -> Callback<E> {
+        self.callback(move |session| session.dispatch(action.clone()))
+    }
+
     /// Returns an event handler that applies an action, which is written as in a link.
     pub fn on_action_text<E>(&self, act: String) -> Callback<E> {
         self.callback(move |session| session.apply_action_text(&act))

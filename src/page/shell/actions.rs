@@ -98,7 +98,6 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
         }
         None => (CRASH.say(language).to_owned(), None),
     };
-    let session = page.session.clone();
     let requests = html! {
         if let Some(space) = space {
             if view.inputs.iter().any(|input| input.is_key) {
@@ -137,7 +136,7 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
             { props.bugs.clone() }
             if rules.search {
                 <button type="button" class="button action primary" disabled={!props.can_search}
-                    title={(!props.can_search).then(|| NO_SEARCH.say(language))} onclick={move |_| find_counterexample(&session)}>
+                    title={(!props.can_search).then(|| NO_SEARCH.say(language))} onclick={page.session.callback(find_counterexample)}>
                     { icons::explore() }<span>{ texts::FIND_COUNTEREXAMPLE_LABEL.say(language) }</span>
                 </button>
             }
@@ -167,8 +166,7 @@ fn maintenance_button(page: &PageContext, view: &RunView, space: &IdSpaceView) -
     };
     let request = |p| Action::Input(ProcessId(p), UPKEEP.to_owned());
     let round: Vec<Action> = running_nodes(view, space, true).into_iter().map(request).collect();
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_| {
+    let onclick = page.session.callback(move |session| {
         if !round.is_empty() {
             session.apply_actions(&round);
         }

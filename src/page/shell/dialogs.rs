@@ -51,8 +51,7 @@ pub fn ActiveDialog(props: &LayoutProps) -> Html {
     let Some((title, content)) = title_and_content(dialog, session, state) else {
         return render_error_toast(state);
     };
-    let closing = session.clone();
-    let onclose = Callback::from(move |()| close_dialog(&closing));
+    let onclose = session.callback(close_dialog);
     let wide = matches!(
         dialog,
         Dialog::Branches

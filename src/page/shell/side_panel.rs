@@ -42,10 +42,11 @@ pub fn SidePanel(props: &LayoutProps) -> Html {
 
     let has_question = state.course.open_question.is_some();
     let is_expanded = is_narrow && state.layout.is_side_expanded;
-    let session = page.session.clone();
-    let toggle = move |()| {
-        session.dispatch(if is_expanded { LayoutAction::Close } else { LayoutAction::ExpandSide });
-    };
+    let toggle = page.session.on_dispatch(if is_expanded {
+        LayoutAction::Close
+    } else {
+        LayoutAction::ExpandSide
+    });
     let label = if is_expanded { COLLAPSE } else { EXPAND }.say(language);
     let body = if has_question { question(state) } else { summary(page, state) };
     html! {
@@ -79,8 +80,7 @@ fn opener(page: &PageContext, state: &PageState) -> Html {
 
 fn settings_button(page: &PageContext, state: &PageState) -> Option<Html> {
     let has_settings = matches!(state.document, Some(Document::Run(_) | Document::Overlay(_)));
-    let session = page.session.clone();
-    let onclick = move |()| session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
+    let onclick = page.session.on_dispatch(LayoutAction::OpenDialog(Dialog::Setup));
     let label = texts::SETTINGS_LABEL.say(page.language);
     has_settings
         .then(|| html! { <IconButton icon={icons::setup()} {label} worded=true {onclick} /> })

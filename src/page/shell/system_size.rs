@@ -92,9 +92,9 @@ pub fn size_control(session: &SessionHandle, view: &RunView, language: Language)
         ),
     };
     let button = |icon: Html, label: String, change: i64| {
-        let session = session.clone();
         // A quick second click must count from the result of the first.
-        let onclick = move |()| session.when_answered(move |session| resize(session, change));
+        let onclick = session
+            .callback(move |session| session.when_answered(move |session| resize(session, change)));
         html! { <IconButton {icon} {label} disabled={size.fields_on_card(change).is_none()} {onclick} /> }
     };
     Some(html! {

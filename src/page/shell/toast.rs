@@ -26,9 +26,9 @@ fn Toast(props: &ToastProps) -> Html {
     use_effect_with((page.session.clone(), props.number), |(session, number)| {
         session.dismiss_toast_later(*number);
     });
-    let session = page.session.clone();
     let number = props.number;
-    let onclick = Callback::from(move |()| session.dispatch(PageAction::DismissToast(number)));
+    let onclick =
+        page.session.callback(move |session| session.dispatch(PageAction::DismissToast(number)));
     html! {
         <div class="toast" role="alert">
             <div>

@@ -14,6 +14,7 @@ pub struct GameState {
     pub is_proof_playing: bool,
 }
 
+#[derive(Clone)]
 pub enum GameAction {
     Show(GraphView),
     HideValencies(bool),

@@ -93,6 +93,7 @@ pub struct LayoutState {
 }
 
 /// A change of the [`LayoutState`].
+#[derive(Clone)]
 pub enum LayoutAction {
     OpenDialog(Dialog),
     /// Opens *Share*, for which the run may have left this step.

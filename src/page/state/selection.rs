@@ -52,6 +52,7 @@ pub struct SelectionState {
 }
 
 /// A change of the [`SelectionState`].
+#[derive(Clone)]
 pub enum SelectionAction {
     /// Selects an item and opens its menu in the network view.
     Select(Selection),

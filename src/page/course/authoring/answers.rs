@@ -5,6 +5,7 @@ use super::fields::{
     OPTIONAL_PLACEHOLDER, checkbox, on_input_value, render_question_url, signature_option,
     text_field, update_draft_callback as change,
 };
+use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -145,7 +146,7 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
                 <legend>{ TITLE.say(language) }</legend>
                 { for (0..draft.options.len()).map(|index| row(page, draft, index)) }
                 if draft.options.len() < OPTION_COUNT_RANGE.1 {
-                    <button type="button" class="text-link" onclick={onmore}>{ MORE.say(language) }</button>
+                    { text_button("text-link", MORE.say(language), onmore) }
                 }
             </fieldset>
             { checkbox(TYPED.say(language), draft.is_typed, ontyped) }

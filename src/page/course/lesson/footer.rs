@@ -63,8 +63,7 @@ pub(super) fn footer(
     let deeper = in_course.is_some().then(|| turn.reform(move |_: MouseEvent| section + 1));
     let (label, onward) = in_course.unwrap_or_else(|| way_on(page, lesson, reading, &turn));
 
-    let session = page.session.clone();
-    let present = move |()| set_presentation_mode(&session, true);
+    let present = page.session.callback(|session| set_presentation_mode(session, true));
     html! {
         <div class="lesson-turn">
             <button type="button" class="button lesson-back" data-once="" disabled={section == 0} onclick={turn.reform(move |_: MouseEvent| section.saturating_sub(1))}>
@@ -121,8 +120,7 @@ fn way_on(
 }
 
 fn list_of_lessons(session: SessionHandle) -> WayOn {
-    let open = move |_| session.dispatch(LayoutAction::OpenDialog(Dialog::Lessons));
-    (texts::LESSONS_LABEL, Callback::from(open))
+    (texts::LESSONS_LABEL, session.on_dispatch(LayoutAction::OpenDialog(Dialog::Lessons)))
 }
 
 /// Returns the way on from the core of a lesson, if the lesson belongs to the course.

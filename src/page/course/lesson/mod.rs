@@ -10,7 +10,7 @@ pub use footer::section_count;
 pub use task::SectionTask;
 
 use self::footer::footer;
-use crate::components::{AnswerChoices, correction};
+use crate::components::{AnswerChoices, correction, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::switcher::{ALL_LESSONS, dialog_link};
 use crate::platform::browser;
@@ -132,8 +132,7 @@ fn SectionText(props: &SectionProps) -> Html {
             session.go_to_named_challenge(&challenge);
         }
     };
-    let session = page.session.clone();
-    let restart = move |_: MouseEvent| lesson::restart_section(&session);
+    let restart = page.session.callback(lesson::restart_section);
     let chosen = section.prediction.as_ref().and_then(|asked| asked.options.get(answer?));
     let is_turn = reading.is_readers_turn();
     let is_next = is_completed && !reading.is_playing_out() && !props.has_replay;
@@ -169,7 +168,7 @@ fn SectionText(props: &SectionProps) -> Html {
                 <div>{ props.tools.clone() }</div>
                 if explains && can_restart {
                     <p class="ways-out">
-                        <button type="button" class="text-link" onclick={restart}>{ AGAIN.say(language) }</button>
+                        { text_button("text-link", AGAIN.say(language), restart) }
                         if reading.section + 1 == lesson.sections.len() { { dialog_link(page, ALL_LESSONS, Dialog::Lessons) } }
                     </p>
                 }
@@ -293,11 +292,10 @@ fn feedback(option: &AnswerOption, options: &[AnswerOption], language: Language)
 
 /// Renders the button that starts the section's run or, once it has started, skips to its end.
 fn run_button(page: &PageContext, section: &LessonSection, has_started: bool) -> Html {
-    let session = page.session.clone();
     let section = section.clone();
     let (label, onclick) = match (has_started, section.until) {
         (false, _) => {
-            (RUN, Callback::from(move |_: MouseEvent| lesson::play_section(&session, &section)))
+            (RUN, page.session.callback(move |session| lesson::play_section(session, &section)))
         }
         (true, Some(until)) => (TO_END, Callback::from(move |_| session.seek(until))),
         (true, None) => return Html::default(),

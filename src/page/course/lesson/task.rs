@@ -1,7 +1,9 @@
 //! The hands-on task of a lesson's section.
 
 use super::{markup, prose};
-use crate::components::{done_label, render_goal, render_success_status, use_condition_results};
+use crate::components::{
+    done_label, render_goal, render_success_status, text_button, use_condition_results,
+};
 use crate::context::use_page_context;
 use crate::state::CourseAction;
 use crate::state::reading::SectionProgress;
@@ -39,10 +41,9 @@ pub fn SectionTask(SectionTaskProps { task, progress, link }: &SectionTaskProps)
     let result = |index: usize| results.get(index).copied().unwrap_or_default();
     let goal = |index: usize| render_goal(language, markup(&task.goals[index].text), result(index));
     let unmet = (0..task.goals.len()).find(|index| !progress.is_solved && !result(*index).met);
-    let session = page.session.clone();
-    let hint = move |_: MouseEvent| {
+    let hint = page.session.callback(move |session| {
         session.dispatch(CourseAction::Progress(|progress| progress.shows_hint = true))
-    };
+    });
     let solution = task.solution.clone();
     let solve = move |_: MouseEvent| {
         page.session.dispatch(CourseAction::Progress(|progress| progress.is_shown = true));
@@ -59,7 +60,7 @@ pub fn SectionTask(SectionTaskProps { task, progress, link }: &SectionTaskProps)
                     <p class="quiet">{ markup(&task.hint) }</p>
                     <button type="button" class="text-link" onclick={solve}>{ SHOW.say(language) }</button>
                 } else if !progress.is_solved {
-                    <button type="button" class="text-link" onclick={hint}>{ HINT.say(language) }</button>
+                    { text_button("text-link", HINT.say(language), hint) }
                 }
             </section>
             // On a small screen, the first unmet goal stays in view.

@@ -1,7 +1,7 @@
 //! The answer controls of a question. Once it is answered, they show the feedback and the run
 //! continues.
 
-use crate::components::{AnswerChoices as OneOf, correction, icons, on_form_submit};
+use crate::components::{AnswerChoices as OneOf, correction, icons, on_form_submit, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::SessionHandle;
@@ -55,16 +55,15 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
             html! { <OneOf answers={options.collect::<Vec<_>>()} {chosen} {onchoose} /> }
         }
     };
-    let session = page.session.clone();
     let watched = answers.clone();
-    let onplay = Callback::from(move |_: MouseEvent| continue_after_answer(&session, &watched));
+    let onplay = page.session.callback(move |session| continue_after_answer(session, &watched));
     html! {
         <>
             <div class="question-answers">{ choices }</div>
             if let Some(chosen) = &asked.answer {
                 { feedback(page, answers, chosen, &asked.typed) }
                 if page.session.state().run_view().is_some() {
-                    <button type="button" class="button" onclick={onplay}>{ WATCH.say(language) }</button>
+                    { text_button("button", WATCH.say(language), onplay) }
                 }
             } else {
                 <p class="quiet">{ ANSWER_FIRST.say(language) }</p>

@@ -105,7 +105,7 @@ impl BuiltInExercise {
         Some(html! {
             <p class="quiet">
                 { REVISED.say(language) }{ language.gap() }
-                <button type="button" class="text-link" {onclick}>{ OPEN_EARLIER.say(language) }</button>
+                { text_button("text-link", OPEN_EARLIER.say(language), onclick) }
             </p>
         })
     }

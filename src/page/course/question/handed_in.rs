@@ -1,5 +1,6 @@
 //! The button that makes the work in a handed-in link the visitor's own.
 
+use crate::components::text_button;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::session::SessionHandle;
@@ -77,7 +78,7 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
             if has_program { <p class="quiet">{ KEEPS_PROGRAMS.say(language) }</p> }
             <div class="link-row">
                 <button type="button" class="button keep-work" onclick={oncancel}>{ CANCEL.say(language) }</button>
-                <button type="button" class="button primary" onclick={onreplace}>{ REPLACE.say(language) }</button>
+                { text_button("button primary", REPLACE.say(language), onreplace) }
             </div>
         </div>
     }

@@ -13,7 +13,7 @@ use self::hand_in::HandIn;
 use self::handed_in::RestoreWork;
 use self::task::{HandedInResult, TaskSection};
 use super::worksheet::{WorksheetNav, render_next_button};
-use crate::components::{IconButton, icons};
+use crate::components::{IconButton, icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::browser;
@@ -121,11 +121,9 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
         }
     });
 
-    let session = page.session.clone();
     let start = asked.link.clone();
-    let onagain = Callback::from(move |_: MouseEvent| session.open_single_scenario(&start, false));
-    let session = page.session.clone();
-    let onclose = Callback::from(move |()| session.close_question());
+    let onagain = page.session.callback(move |session| session.open_single_scenario(&start, false));
+    let onclose = page.session.callback(|session| session.close_question());
     let is_started = !asked.is_unanswered();
     // The editor keeps its text, and has its own button for the original program.
     let again = if asked.asks_for_program() { RESTART_RUN } else { texts::START_OVER_LABEL };
@@ -151,7 +149,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
             <div>{ hand_in }</div>
             if is_started && is_own {
                 <p class="ways-out">
-                    <button type="button" class="text-link" onclick={onagain}>{ again.say(language) }</button>
+                    { text_button("text-link", again.say(language), onagain) }
                 </p>
             }
         </section>

@@ -1,6 +1,6 @@
 //! Shows a task's goals and rules with their status, until it is solved.
 
-use crate::components::{icons, on_set, render_success_status};
+use crate::components::{icons, on_set, render_success_status, text_button};
 use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
 use crate::state::{CourseAction, OpenQuestion};
@@ -56,7 +56,7 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
                 if let Some(refused) = refused {
                     <p class="warning" role="status">
                         { refused }{ " " }
-                        <button type="button" class="text-link" onclick={onundo}>{ UNDO.say(language) }</button>
+                        { text_button("text-link", UNDO.say(language), onundo) }
                     </p>
                 }
                 <p class="quiet">
@@ -65,7 +65,7 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
                         if *has_hint {
                             { hint }
                         } else {
-                            <button type="button" class="text-link" onclick={onhint}>{ HINT.say(language) }</button>
+                            { text_button("text-link", HINT.say(language), onhint) }
                         }
                     }
                 </p>

@@ -1,6 +1,8 @@
 //! The menu of a message arrow, which drops or forges the message, or moves its delivery without dragging.
 
-use crate::components::{IconButton, icons, on_form_submit, sheet_head, use_field_value};
+use crate::components::{
+    IconButton, icons, on_form_submit, sheet_head, text_button, use_field_value,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::run::menu::byzantine::render_forgery_section;
@@ -100,9 +102,8 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
         }
     });
     let go = |word: Phrase, step: u32| {
-        let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.seek(step));
-        html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
+        let onclick = page.session.callback(move |session| session.seek(step));
+        text_button("chip", word.say(language), onclick)
     };
     let step = |word: Phrase, icon: Html, to: u32| {
         let onclick = arrive.reform(move |()| to);

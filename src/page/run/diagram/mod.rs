@@ -511,9 +511,8 @@ fn clock_toggles(
     let now = **clocks;
     let (hide, about_hide) = if now.hidden { (SHOW, ABOUT_SHOW) } else { (HIDE, ABOUT_HIDE) };
     let set = |next: ShownClocks| {
-        let session = page.session.clone();
         let clocks = clocks.setter();
-        Callback::from(move |_: MouseEvent| {
+        page.session.callback(move |session| {
             clocks.set(next);
             session.show_clocks(next);
         })

@@ -31,15 +31,12 @@ pub fn game_buttons(page: &PageContext, state: &PageState, bugs: Html) -> Html {
     let valency = game.graph.as_ref().map(|graph| graph.valency());
     let is_open = matches!(valency, Some(Valency::Bivalent | Valency::Unknown));
     let can_help = is_open && !state.course.has_unanswered_question();
-    let session = page.session.clone();
-    let hint = move |_| session.dispatch(GameAction::Hint);
-    let session = page.session.clone();
-    let hide = Callback::from(move |_| session.dispatch(GameAction::HideValencies(!hides)));
-    let session = page.session.clone();
-    let play = move |_| {
+    let hint = page.session.on_dispatch(GameAction::Hint);
+    let hide = page.session.on_dispatch(GameAction::HideValencies(!hides));
+    let play = page.session.callback(move |session| {
         session.pause();
         session.dispatch(GameAction::PlayProof(!plays));
-    };
+    });
     let start = game.graph.as_ref().map_or(0, |it| it.start);
     let restart = page.session.callback(move |session| {
         session.dispatch(GameAction::PlayProof(false));

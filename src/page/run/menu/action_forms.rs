@@ -4,6 +4,7 @@ use super::MenuProps;
 use super::forms::process_choice;
 use super::network::{PartitionForm, heal};
 use super::process::{accepted_inputs, inputs};
+use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
 use crate::state::{ActionRejectionReasons, IdentityRc, LayoutAction};
 use bivalent_wire::intervention::{Action, ProcessId};
@@ -108,7 +109,7 @@ pub fn partition_form(
             <p class="menu-about">{ WHICH_SIDE.say(page.language) }</p>
             <PartitionForm view={view.clone()} doing={doing.clone()} />
             <div class="buttons rest">
-                <button type="button" class="button" onclick={ondraw}>{ DRAW.say(page.language) }</button>
+                { text_button("button", DRAW.say(page.language), ondraw) }
             </div>
             { heal(page, view, &doing) }
         </>

@@ -5,6 +5,7 @@ use super::forms::{ChoiceForm, NumberForm};
 use super::{MenuProps, group};
 use crate::components::{
     CheckedProcesses, ValueBadge, choice_chip, field_value, icons, process_checkbox, select_option,
+    text_button,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::state::{ActionRejectionReasons, IdentityRc};
@@ -259,7 +260,7 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
                     { for others.map(|other| select_option(other.id, &other.name, false)) }
                 </select>
             </label>
-            <button type="button" class="button" {onclick}>{ SEND.say(language) }</button>
+            { text_button("button", SEND.say(language), onclick) }
         </div>
     }
 }

@@ -120,9 +120,8 @@ fn same_link_messages(page: &PageContext, props: &MenuProps, message: &MessageVi
         return html! {};
     }
     let choose = |other: &MessageView| {
-        let session = page.session.clone();
         let thing = Selection::Message(other.id.clone());
-        let onclick = move |_: MouseEvent| session.dispatch(SelectionAction::Switch(thing.clone()));
+        let onclick = page.session.on_dispatch(SelectionAction::Switch(thing));
         html! {
             <button key={other.id.clone()} type="button" class="row" {onclick}>
                 if let Some(value) = other.mark { <ValueBadge {value} /> }

@@ -78,11 +78,10 @@ impl MenuProps {
 
     /// Returns a callback that closes the menu.
     fn on_done(&self, page: &PageContext) -> Callback<()> {
-        let session = page.session.clone();
         let thing = self.thing.clone();
         self.ondone
             .clone()
-            .unwrap_or_else(|| Callback::from(move |()| close_menu(&session, &thing)))
+            .unwrap_or_else(|| page.session.callback(move |session| close_menu(session, &thing)))
     }
 
     /// Returns a callback that applies the actions to the run and closes the menu.

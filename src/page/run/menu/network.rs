@@ -259,8 +259,7 @@ fn processes(page: &PageContext, props: &NetworkFormProps) -> Html {
     let now = props.view.processes.len() as u64;
     let button = |word: Phrase, to: u64| {
         let possible = (number.low..=number.high).contains(&to);
-        let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
+        let onclick = page.session.callback(move |session| {
             session
                 .execute_command(Command::Set { parameter: "n".to_owned(), value: to.to_string() });
             focus::pass_to(&Selection::Network.focus_selector());

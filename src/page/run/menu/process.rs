@@ -284,9 +284,7 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let one_by_one = if others.len() <= MAX_BUTTONS {
         let button = |other: &u32| {
             let thing = Selection::from_link_ends(id, *other);
-            let switch = page
-                .session
-                .callback(move |it| it.dispatch(SelectionAction::Switch(thing.clone())));
+            let switch = page.session.on_dispatch(SelectionAction::Switch(thing));
             text_button("chip", &format!("{} — {}", props.name(id), props.name(*other)), switch)
         };
         html! { <div class="chips">{ for others.iter().map(button) }</div> }
@@ -343,7 +341,7 @@ fn LinkSelect(props: &LinkSelectProps) -> Html {
                     { for props.others.iter().map(|other| select_option(other, &props.menu.name(*other), false)) }
                 </select>
             </label>
-            <button type="button" class="button" {onclick}>{ OPEN.say(language) }</button>
+            { text_button("button", OPEN.say(language), onclick) }
         </div>
     }
 }

@@ -10,7 +10,7 @@ use self::editor::{DraftStore, EditState, ProgramEditor};
 pub use self::listing::ProgramListing;
 pub use self::reference::{ReferenceSection, reference};
 use crate::components::data_flow::LineNotes;
-use crate::components::{session_button, with_code};
+use crate::components::{session_button, text_button, with_code};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::{ManualPage, manual_links};
 use crate::platform::browser;
@@ -195,7 +195,7 @@ fn tools(
                 { OPEN.say(language) }
                 <input type="file" class="hidden" accept=".py,.txt,text/x-python,text/plain" onchange={open} />
             </label>
-            <button type="button" class="chip" onclick={save}>{ SAVE.say(language) }</button>
+            { text_button("chip", SAVE.say(language), save) }
             { reference_button(page) }
         </div>
     }
@@ -226,7 +226,7 @@ fn reset_button(
         editor.replace_text(replaced.as_deref().unwrap_or(&original));
         replaced.set(replaced.is_none().then_some(current));
     });
-    html! { <button type="button" class="text-link" {onclick}>{ label.say(language) }</button> }
+    text_button("text-link", label.say(language), onclick)
 }
 
 fn diagnostic_list(errors: &[DiagnosticView], is_typed: bool, language: Language) -> Html {

@@ -287,10 +287,8 @@ fn tracks(picture: &StageLayout) -> SvgElement {
 
 /// The buttons for the network menu and for an overlay's identifiers.
 fn tools(page: &PageContext, props: &NetworkViewProps) -> Html {
-    let session = page.session.clone();
-    let open = Callback::from(move |_: MouseEvent| session.select_and_pause(Selection::Network));
-    let session = page.session.clone();
-    let enter = move |_: MouseEvent| session.dispatch(LayoutAction::OpenDialog(Dialog::Network));
+    let open = page.session.callback(|session| session.select_and_pause(Selection::Network));
+    let enter = page.session.on_dispatch(LayoutAction::OpenDialog(Dialog::Network));
     let summary = summarize_network_settings(&props.view, page.language);
     html! {
         <div class="stage-tools">

@@ -76,10 +76,9 @@ fn step_button(page: &PageContext, state: &PageState, ladder: &Ladder, index: us
         Some(say!(language, "Challenge {number}: {title}", "挑战 {number}：{title}"))
     };
 
-    let session = page.session.clone();
     html! {
         <button type="button" aria-label={label} title={title.clone()} aria-current={is_current.then_some("step")}
-            onclick={move |_| session.go_to_challenge(index)}>
+            onclick={page.session.callback(move |session| session.go_to_challenge(index))}>
             { step_mark(ladder, index, &state.challenge) }
             if !step.failure_model.is_empty() {
                 <span>{ &step.failure_model }</span>

@@ -19,9 +19,8 @@ pub fn language_button(page: &PageContext) -> Html {
         Language::English => Language::Chinese,
         Language::Chinese => Language::English,
     };
-    let session = page.session.clone();
     html! {
-        <button type="button" class="top-tool" lang={texts::language_tag(other)} onclick={move |_| session.set_language(other)}>
+        <button type="button" class="top-tool" lang={texts::language_tag(other)} onclick={page.session.callback(move |session| session.set_language(other))}>
             { texts::SWITCH_LANGUAGE_LABEL.say(page.language) }
         </button>
     }
