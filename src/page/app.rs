@@ -20,7 +20,7 @@ use crate::shell::storage::StorageBanner;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
 use crate::state::{Dialog, LayoutAction, LayoutState, PageState, Screen};
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
 /// The window event that tells www/boot.js that something other than the home page is open.

@@ -8,7 +8,7 @@ use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::state::{Edit, EditorAction, EditorState, Storage};
 use bivalent_wire::link::fragment::FragmentError;
-use bivalent_wire::words::{Language, Phrase, capitalize};
+use bivalent_wire::words::{Language, LocalizedError, Phrase, capitalize};
 use bivalent_wire::worker::check::{CheckResult, TextCheck};
 use bivalent_wire::{VerdictStatus, phrase, say};
 use std::rc::Rc;

@@ -1,7 +1,6 @@
 //! The details of a search's result: its bounds, its properties, and other searches to try.
 
 use super::limits::FaultLimits;
-use super::play::button;
 use crate::components::{on_set, text_button, with_code};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;

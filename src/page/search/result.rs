@@ -1,7 +1,6 @@
 //! The progress or the result of a search, in two lines.
 
 use super::details::{Details, other_searches};
-use super::play::button;
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::components::{icons, text_button};
 use crate::context::{PageContext, use_page_context};

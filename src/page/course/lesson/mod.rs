@@ -297,7 +297,7 @@ fn run_button(page: &PageContext, section: &LessonSection, has_started: bool) ->
         (false, _) => {
             (RUN, page.session.callback(move |session| lesson::play_section(session, &section)))
         }
-        (true, Some(until)) => (TO_END, Callback::from(move |_| session.seek(until))),
+        (true, Some(until)) => (TO_END, page.session.callback(move |session| session.seek(until))),
         (true, None) => return Html::default(),
     };
     let class = classes!("button", "go", (!has_started).then_some("primary"));
