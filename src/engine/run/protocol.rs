@@ -4,7 +4,7 @@ use super::built_in::BuiltInScenario;
 use super::guarantee::Guarantee;
 use super::identifiers::IdSpace;
 use super::parameter::{Parameter, ProtocolSettings, SettingError};
-use super::scenario::Scenario;
+use super::scenario::{MAX_PROCESSES, Scenario};
 use super::standing::Standing;
 use crate::check::Monitor;
 use crate::sim::{CanvasPosition, LocalClock, Process, ProcessId};
@@ -202,6 +202,21 @@ pub struct InputSpec {
 }
 
 impl InputSpec {
+    /// Creates a request without an argument.
+    pub const fn new(name: &'static str, title: Phrase) -> Self {
+        Self { name, title, number: None, high: 0, is_process: false }
+    }
+
+    /// Adds an argument from 0 to `high`.
+    pub const fn with_number(self, label: Phrase, high: u32) -> Self {
+        Self { number: Some(label), high, ..self }
+    }
+
+    /// Adds an argument that names another process.
+    pub const fn with_process(self, label: Phrase) -> Self {
+        Self { is_process: true, ..self.with_number(label, MAX_PROCESSES - 1) }
+    }
+
     /// Parses `verb` or `verb.number`, using the first entry with that verb.
     ///
     /// # Errors

@@ -165,20 +165,9 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         Paterson, Impossibility of Distributed Consensus with One Faulty Process, JACM 32(2), 1985",
     parameters: &[RULE, PICK, PROPOSERS, VALUES],
     inputs: &[
-        InputSpec {
-            name: "propose",
-            title: phrase!("propose a value", "提议一个值"),
-            number: Some(phrase!("value", "值")),
-            high: 999,
-            is_process: false,
-        },
-        InputSpec {
-            name: "repeat",
-            title: phrase!("resend its messages", "重发消息"),
-            number: None,
-            high: 0,
-            is_process: false,
-        },
+        InputSpec::new("propose", phrase!("propose a value", "提议一个值"))
+            .with_number(phrase!("value", "值"), 999),
+        InputSpec::new("repeat", phrase!("resend its messages", "重发消息")),
     ],
     kinds: &[
         ("value", phrase!("value", "提议")),

@@ -110,13 +110,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     paper: "Chandra, Toueg, Unreliable Failure Detectors for Reliable \
         Distributed Systems, JACM 43(2), 1996",
     parameters: &[VALUES, BUG, SUSPICION_TIMEOUT],
-    inputs: &[InputSpec {
-        name: "suspect",
-        title: phrase!("suspect", "怀疑"),
-        number: Some(phrase!("process", "进程")),
-        high: run::MAX_PROCESSES - 1,
-        is_process: true,
-    }],
+    inputs: &[InputSpec::new("suspect", phrase!("suspect", "怀疑"))
+        .with_process(phrase!("process", "进程"))],
     kinds: &[
         ("estimate", phrase!("estimate", "估计值")),
         ("proposal", phrase!("proposal", "提议")),

@@ -90,11 +90,11 @@ pub const ROUTING: Parameter = Parameter::new_choice(
     &option_names(ROUTING_STYLES),
 );
 
-pub const STABILIZE: InputSpec = peers::request("stabilize", phrase!("stabilize", "运行稳定化"));
+pub const STABILIZE: InputSpec = InputSpec::new("stabilize", phrase!("stabilize", "运行稳定化"));
 pub const FIX_FINGERS: InputSpec =
-    peers::request("fix-fingers", phrase!("fix fingers", "修正指针表"));
+    InputSpec::new("fix-fingers", phrase!("fix fingers", "修正指针表"));
 pub const COPY_LIST: InputSpec =
-    peers::request("copy-list", phrase!("copy the successor list", "复制后继列表"));
+    InputSpec::new("copy-list", phrase!("copy the successor list", "复制后继列表"));
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "chord",

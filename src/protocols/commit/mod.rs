@@ -108,10 +108,6 @@ const AGAINST: Parameter = Parameter::new_process_count(
 )
 .in_group(ParameterGroup::Basics);
 
-const fn input_form(name: &'static str, title: Phrase) -> InputSpec {
-    InputSpec { name, title, number: None, high: 0, is_process: false }
-}
-
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "commit",
     title: phrase!("Two-phase commit", "两阶段提交"),
@@ -123,8 +119,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 7",
     parameters: &[AGAINST, BUG],
     inputs: &[
-        input_form("abort", phrase!("abort manually", "人工中止")),
-        input_form("commit", phrase!("commit manually", "人工提交")),
+        InputSpec::new("abort", phrase!("abort manually", "人工中止")),
+        InputSpec::new("commit", phrase!("commit manually", "人工提交")),
     ],
     kinds: &[
         ("prepare", phrase!("prepare", "准备")),

@@ -28,7 +28,6 @@ mod text;
 use crate::peers::{
     self, ACK, ATTEMPTS, Argument, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol,
     PRESENTATION, PUT, PeerProcess, ROUND, TIMEOUT, UPKEEP, World, crash_stop, key_ref, name,
-    request,
 };
 use crate::shared::labels;
 use bivalent_engine::check::Monitor;
@@ -95,8 +94,8 @@ const PING: InputSpec = InputSpec {
     number: Some(phrase!("receiver", "接收者")),
     ..JOIN_VIA
 };
-const REFRESH: InputSpec = request("refresh", phrase!("refresh the buckets", "刷新 k 桶"));
-const REPUBLISH: InputSpec = request("republish", phrase!("republish values", "重新发布值"));
+const REFRESH: InputSpec = InputSpec::new("refresh", phrase!("refresh the buckets", "刷新 k 桶"));
+const REPUBLISH: InputSpec = InputSpec::new("republish", phrase!("republish values", "重新发布值"));
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "kademlia",

@@ -98,20 +98,10 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         Correcting Codes, 1950",
     parameters: &[PROTECTION, BUG, REPORT_INTERVAL],
     inputs: &[
-        InputSpec {
-            name: "flip",
-            title: phrase!("flip a bit", "翻转一位"),
-            number: Some(phrase!("bit", "第几位")),
-            high: MAX_BITS - 1,
-            is_process: false,
-        },
-        InputSpec {
-            name: "deposit",
-            title: phrase!("deposit", "存款"),
-            number: Some(phrase!("amount", "金额")),
-            high: 255,
-            is_process: false,
-        },
+        InputSpec::new("flip", phrase!("flip a bit", "翻转一位"))
+            .with_number(phrase!("bit", "第几位"), MAX_BITS - 1),
+        InputSpec::new("deposit", phrase!("deposit", "存款"))
+            .with_number(phrase!("amount", "金额"), 255),
     ],
     kinds: &[("balance", phrase!("balance", "余额"))],
     is_store: false,

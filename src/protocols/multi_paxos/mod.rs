@@ -59,13 +59,7 @@ pub struct MultiPaxos;
 /// The inputs of a server, followed by those of its client, if there are clients.
 const INPUTS: [InputSpec; 4] = [
     service::SUBMIT_COMMAND_INPUT,
-    InputSpec {
-        name: "lead",
-        title: phrase!("start phase 1", "发起第一阶段"),
-        number: None,
-        high: 0,
-        is_process: false,
-    },
+    InputSpec::new("lead", phrase!("start phase 1", "发起第一阶段")),
     access::INPUTS[0],
     access::INPUTS[1],
 ];

@@ -155,13 +155,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
     parameters: &[TURNS, BUG, OMIT_ACKS, Parameter::OPERATION_PAUSE, HOLD_TIME, GIVE_UP_AFTER],
-    inputs: &[InputSpec {
-        name: "request",
-        title: phrase!("request the resource", "请求资源"),
-        number: None,
-        high: 0,
-        is_process: false,
-    }],
+    inputs: &[InputSpec::new("request", phrase!("request the resource", "请求资源"))],
     kinds: &[
         ("request", phrase!("request", "请求")),
         ("ack", phrase!("ack", "确认")),

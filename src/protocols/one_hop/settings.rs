@@ -45,7 +45,7 @@ pub const UNITS: Parameter = Parameter::new_number(
 .in_group(ParameterGroup::Basics);
 
 pub const KEEP_ALIVE: InputSpec =
-    peers::request("keep-alive", phrase!("send keep-alives", "发送保活消息"));
+    InputSpec::new("keep-alive", phrase!("send keep-alives", "发送保活消息"));
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "one-hop",

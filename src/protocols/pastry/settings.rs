@@ -94,9 +94,9 @@ pub const M: Parameter = Parameter::new_number(
 );
 
 pub const KEEP_ALIVE: InputSpec =
-    peers::request("keep-alive", phrase!("send keep-alives", "发送保活消息"));
+    InputSpec::new("keep-alive", phrase!("send keep-alives", "发送保活消息"));
 pub const REFRESH: InputSpec =
-    peers::request("refresh", phrase!("look for nearer entries", "寻找更近的表项"));
+    InputSpec::new("refresh", phrase!("look for nearer entries", "寻找更近的表项"));
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "pastry",

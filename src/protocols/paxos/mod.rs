@@ -118,20 +118,9 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         BACKOFF,
     ],
     inputs: &[
-        InputSpec {
-            name: "propose",
-            title: phrase!("propose a value", "提议一个值"),
-            number: Some(phrase!("value", "值")),
-            high: 999,
-            is_process: false,
-        },
-        InputSpec {
-            name: "ballot",
-            title: phrase!("start a ballot", "发起新的一轮"),
-            number: None,
-            high: 0,
-            is_process: false,
-        },
+        InputSpec::new("propose", phrase!("propose a value", "提议一个值"))
+            .with_number(phrase!("value", "值"), 999),
+        InputSpec::new("ballot", phrase!("start a ballot", "发起新的一轮")),
     ],
     kinds: &[
         ("prepare", phrase!("prepare", "准备")),

@@ -80,22 +80,17 @@ pub const ACK: (&str, Phrase) = ("ack", phrase!("ack", "确认"));
 pub const LOOKUP: InputSpec = InputSpec::with_key("lookup", phrase!("look up a key", "查找键"));
 pub const PUT: InputSpec = InputSpec::with_key("put", phrase!("put a value", "存入值"));
 pub const GET: InputSpec = InputSpec::with_key("get", phrase!("get a value", "读取值"));
-pub const JOIN: InputSpec = request("join", phrase!("join", "加入"));
+pub const JOIN: InputSpec = InputSpec::new("join", phrase!("join", "加入"));
 pub const JOIN_VIA: InputSpec = InputSpec {
     number: Some(phrase!("contact", "引导节点")),
     high: 63,
     is_process: true,
-    ..request("join-via", phrase!("join through a given node", "通过指定节点加入"))
+    ..InputSpec::new("join-via", phrase!("join through a given node", "通过指定节点加入"))
 };
-pub const LEAVE: InputSpec = request("leave", phrase!("leave", "离开"));
+pub const LEAVE: InputSpec = InputSpec::new("leave", phrase!("leave", "离开"));
 /// Runs every periodic task once.
 pub const ROUND: InputSpec =
-    request("upkeep", phrase!("run a round of maintenance", "运行一轮维护"));
-
-/// Creates a request without an argument.
-pub const fn request(name: &'static str, title: Phrase) -> InputSpec {
-    InputSpec { name, title, number: None, high: 0, is_process: false }
-}
+    InputSpec::new("upkeep", phrase!("run a round of maintenance", "运行一轮维护"));
 
 /// Returns the system model with permanent crashes, in which only requests to crashed or unreachable
 /// nodes time out.

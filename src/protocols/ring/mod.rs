@@ -101,13 +101,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     paper: "Chang, Roberts, An Improved Algorithm for Decentralized Extrema-Finding in Circular \
         Configurations of Processes, CACM 22(5), 1979",
     parameters: &[NUMBERS, INITIATORS, BUG],
-    inputs: &[InputSpec {
-        name: "begin",
-        title: phrase!("start an election", "发起选举"),
-        number: None,
-        high: 0,
-        is_process: false,
-    }],
+    inputs: &[InputSpec::new("begin", phrase!("start an election", "发起选举"))],
     kinds: &[("number", phrase!("ID", "编号")), ("elected", phrase!("elected", "当选"))],
     is_store: false,
     presentation: Presentation::DEFAULT,

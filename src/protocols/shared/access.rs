@@ -4,7 +4,7 @@
 use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, StoreKey, Value};
 use bivalent_engine::run::{InputError, InputSpec, Parameter, ProtocolSettings, StateEntry};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Language;
 use bivalent_wire::{phrase, say};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -52,18 +52,14 @@ pub enum Input {
     Write(OptionalKey),
 }
 
-const fn input_form(name: &'static str, title: Phrase) -> InputSpec {
-    InputSpec { name, title, number: None, high: 0, is_process: false }
-}
-
 /// The inputs for a single register (the first two), then those for a key-value store.
 pub const INPUTS: [InputSpec; 6] = [
-    input_form("read", phrase!("read", "读取")),
-    input_form("write", phrase!("write a new value", "写入一个新值")),
-    input_form("read-a", phrase!("read a", "读取 a")),
-    input_form("read-b", phrase!("read b", "读取 b")),
-    input_form("write-a", phrase!("write a new value to a", "向 a 写入新值")),
-    input_form("write-b", phrase!("write a new value to b", "向 b 写入新值")),
+    InputSpec::new("read", phrase!("read", "读取")),
+    InputSpec::new("write", phrase!("write a new value", "写入一个新值")),
+    InputSpec::new("read-a", phrase!("read a", "读取 a")),
+    InputSpec::new("read-b", phrase!("read b", "读取 b")),
+    InputSpec::new("write-a", phrase!("write a new value to a", "向 a 写入新值")),
+    InputSpec::new("write-b", phrase!("write a new value to b", "向 b 写入新值")),
 ];
 
 /// Parses a read or write request, such as `write-a`, from a scenario URL.

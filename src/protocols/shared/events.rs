@@ -1,6 +1,6 @@
 //! The inputs of the protocols that only order events: an internal event and a send.
 
-use bivalent_engine::run::{InputError, InputSpec, MAX_PROCESSES};
+use bivalent_engine::run::{InputError, InputSpec};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
 
@@ -14,20 +14,9 @@ pub enum Input {
 }
 
 pub const INPUTS: [InputSpec; 2] = [
-    InputSpec {
-        name: "event",
-        title: phrase!("internal event", "内部事件"),
-        number: None,
-        high: 0,
-        is_process: false,
-    },
-    InputSpec {
-        name: "send",
-        title: phrase!("send a message", "发送消息"),
-        number: Some(phrase!("to process", "接收进程")),
-        high: MAX_PROCESSES - 1,
-        is_process: true,
-    },
+    InputSpec::new("event", phrase!("internal event", "内部事件")),
+    InputSpec::new("send", phrase!("send a message", "发送消息"))
+        .with_process(phrase!("to process", "接收进程")),
 ];
 
 /// Parses one of [`INPUTS`].

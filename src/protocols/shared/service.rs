@@ -246,13 +246,9 @@ pub trait ClientHost: Process {
 }
 
 /// The input that submits a command directly to the leader, for runs without clients.
-pub const SUBMIT_COMMAND_INPUT: InputSpec = InputSpec {
-    name: "command",
-    title: phrase!("submit a command", "发送一条命令"),
-    number: Some(phrase!("command", "命令")),
-    high: 999,
-    is_process: false,
-};
+pub const SUBMIT_COMMAND_INPUT: InputSpec =
+    InputSpec::new("command", phrase!("submit a command", "发送一条命令"))
+        .with_number(phrase!("command", "命令"), 999);
 
 pub fn describe_command(p: ProcessId, value: Value, language: Language) -> String {
     say!(language, "{p} receives command {value}", "{p} 收到命令 {value}")

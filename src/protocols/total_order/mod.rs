@@ -109,20 +109,12 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     inputs: &[
         INPUTS[0],
         INPUTS[1],
-        InputSpec {
-            name: "called",
-            title: phrase!("write after a phone call", "接到电话后写入"),
-            number: None,
-            high: 0,
-            is_process: false,
-        },
-        InputSpec {
-            name: "told",
-            title: phrase!("write after a call that gives a timestamp", "电话里得知时间戳后写入"),
-            number: Some(phrase!("timestamp", "时间戳")),
-            high: u32::MAX,
-            is_process: false,
-        },
+        InputSpec::new("called", phrase!("write after a phone call", "接到电话后写入")),
+        InputSpec::new(
+            "told",
+            phrase!("write after a call that gives a timestamp", "电话里得知时间戳后写入"),
+        )
+        .with_number(phrase!("timestamp", "时间戳"), u32::MAX),
     ],
     kinds: &[("command", phrase!("command", "命令")), ("ack", phrase!("ack", "确认"))],
     is_store: true,
