@@ -1,6 +1,5 @@
 //! Built-in scenarios: as a content file describes them, and ready to run.
 
-use super::protocol::Protocol;
 use super::scenario::Scenario;
 use crate::check::VerdictStatus;
 use bivalent_wire::presentation::ViewKind;
@@ -109,12 +108,5 @@ impl BuiltInScenario {
             captions: spec.captions,
             what_ifs: spec.what_ifs,
         }
-    }
-
-    /// Builds the scenarios of `protocol`.
-    pub fn all(protocol: &impl Protocol, specs: &[ScenarioSpec]) -> Vec<Self> {
-        let scenario_of =
-            |run: &RunSpec| protocol.scripted_scenario(run.settings, run.interventions, run.until);
-        specs.iter().map(|spec| Self::new(spec, &scenario_of)).collect()
     }
 }

@@ -1,6 +1,6 @@
 //! The `Protocol` trait, which every protocol implements, and its metadata.
 
-use super::built_in::BuiltInScenario;
+use super::built_in::{BuiltInScenario, RunSpec, ScenarioSpec};
 use super::guarantee::Guarantee;
 use super::identifiers::IdSpace;
 use super::parameter::{Parameter, ProtocolSettings, SettingError};
@@ -56,6 +56,9 @@ pub struct Milestone {
 /// line, and list it in the registry.
 pub trait Protocol: Clone + Send + Sync + 'static {
     type Process: Process;
+
+    /// The entries of the protocol's `scenarios.toml`.
+    const SCENARIOS: &'static [ScenarioSpec] = &[];
 
     fn info(&self) -> &ProtocolInfo;
 
@@ -151,7 +154,11 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     }
 
     /// Returns the protocol's built-in scenarios, with and without deliberate bugs.
-    fn scenarios(&self) -> Vec<BuiltInScenario>;
+    fn scenarios(&self) -> Vec<BuiltInScenario> {
+        let scenario_of =
+            |run: &RunSpec| self.scripted_scenario(run.settings, run.interventions, run.until);
+        Self::SCENARIOS.iter().map(|spec| BuiltInScenario::new(spec, &scenario_of)).collect()
+    }
 
     /// Returns the protocol's scenario with default settings.
     fn default_scenario(&self) -> Scenario {

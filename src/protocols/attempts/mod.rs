@@ -55,12 +55,12 @@ mod tests;
 use crate::shared::consensus_text::consensus_output_text;
 use crate::shared::picture::picture_hooks;
 use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
-use crate::shared::reasons;
+use crate::shared::{content, reasons};
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Explanation, Goal, Guarantee, InputError, InputSpec,
-    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
-    Scenario, StateEntry, Step, Trigger, option_names,
+    self, EnumOption, Explanation, Goal, Guarantee, InputError, InputSpec, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
+    ScenarioSpec, StateEntry, Step, Trigger, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
@@ -183,6 +183,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for Attempts {
     type Process = NaiveProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::attempts::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -219,10 +221,6 @@ impl Protocol for Attempts {
             ("propose", value) => Input::Propose(Value(value)),
             _ => Input::Resend,
         })
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::attempts::SCENARIOS)
     }
 }
 

@@ -33,15 +33,15 @@ mod termination;
 mod tests;
 
 use crate::shared::consensus_text::consensus_output_text;
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
 use crate::shared::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::shared::reasons;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{Consensus, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Voice,
-    option_names,
+    self, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry,
+    Voice, option_names,
 };
 use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId};
@@ -132,6 +132,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for BenOr {
     type Process = BenOrProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::ben_or::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -151,10 +153,6 @@ impl Protocol for BenOr {
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<BenOrProcess>>> {
         consensus_monitors()
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::ben_or::SCENARIOS)
     }
 }
 

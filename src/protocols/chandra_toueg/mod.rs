@@ -33,16 +33,16 @@ mod termination;
 mod tests;
 
 use crate::shared::consensus_text::consensus_output_text;
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
 use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::shared::reasons;
 use crate::shared::roles;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{Consensus, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone,
-    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
-    Scenario, StateEntry, option_names,
+    self, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec,
+    StateEntry, option_names,
 };
 use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId};
@@ -136,6 +136,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for ChandraToueg {
     type Process = ChandraTouegProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::chandra_toueg::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -164,10 +166,6 @@ impl Protocol for ChandraToueg {
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
         let (_, p) = InputSpec::parse(ABOUT.inputs, text)?;
         Ok(Input::Suspect(ProcessId(p)))
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::chandra_toueg::SCENARIOS)
     }
 }
 

@@ -35,11 +35,11 @@ mod termination;
 mod tests;
 
 use crate::shared::picture::picture_hooks;
-use crate::shared::roles;
+use crate::shared::{content, roles};
 use bivalent_engine::check::{Monitor, Termination, Value};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
+    self, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, ScenarioSpec, StateEntry,
     Survivor, Voice, option_names,
 };
 use bivalent_engine::run::{Cause, Explanation, Moment, Step, Trace};
@@ -148,6 +148,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for TwoPhaseCommit {
     type Process = CommitProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::commit::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -196,10 +198,6 @@ impl Protocol for TwoPhaseCommit {
     fn parse_input(&self, text: &str) -> Result<OperatorDecision, InputError> {
         let (verb, _) = InputSpec::parse(ABOUT.inputs, text)?;
         Ok(OperatorDecision(if verb == "commit" { Outcome::Commit } else { Outcome::Abort }))
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::commit::SCENARIOS)
     }
 }
 

@@ -28,19 +28,19 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
 use crate::shared::proposals::{
     self, ALTERNATING_PROPOSALS, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal,
 };
 use crate::shared::reasons;
 use crate::shared::roles;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, Monitor, Value, consensus_monitors,
 };
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+    self, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry,
     option_names,
 };
 use bivalent_engine::run::{Epoch, Standing};
@@ -139,6 +139,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for Dls {
     type Process = DlsProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::dls::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -167,10 +169,6 @@ impl Protocol for Dls {
         let deadline: Box<dyn Monitor<DlsProcess>> =
             Box::new(DeadlineMonitor::new(settings.has_bug()));
         consensus_monitors().into_iter().chain([deadline]).collect()
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::dls::SCENARIOS)
     }
 }
 

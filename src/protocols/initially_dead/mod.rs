@@ -24,14 +24,14 @@ mod termination;
 mod tests;
 
 use crate::shared::consensus_text::consensus_output_text;
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
 use crate::shared::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::shared::reasons;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
+    self, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry,
     option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -100,6 +100,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for InitiallyDead {
     type Process = InitiallyDeadProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::initially_dead::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -115,10 +117,6 @@ impl Protocol for InitiallyDead {
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<InitiallyDeadProcess>>> {
         consensus_monitors()
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::initially_dead::SCENARIOS)
     }
 }
 

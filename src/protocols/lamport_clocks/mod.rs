@@ -36,11 +36,12 @@ mod settings;
 mod tests;
 mod text;
 
+use crate::shared::content;
 use crate::shared::events::{self, INPUTS, Input};
 use bivalent_engine::check::{ClockCondition, LogicalClock, Monitor};
 use bivalent_engine::run::{
-    BuiltInScenario, Guarantee, InputError, Milestone, Protocol, ProtocolInfo, ProtocolSettings,
-    Scenario,
+    Guarantee, InputError, Milestone, Protocol, ProtocolInfo, ProtocolSettings, Scenario,
+    ScenarioSpec,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
@@ -79,6 +80,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for LamportClocks {
     type Process = LamportProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::lamport_clocks::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -107,9 +110,5 @@ impl Protocol for LamportClocks {
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
         events::parse_input(text)
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::lamport_clocks::SCENARIOS)
     }
 }

@@ -26,12 +26,13 @@ pub mod process;
 mod tests;
 pub mod word;
 
+use crate::shared::content;
 use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
-    Voice, option_names,
+    EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, ScenarioSpec, StateEntry, Voice,
+    option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
@@ -120,6 +121,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for BitFlips {
     type Process = BalanceReplica;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::memory::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -165,10 +168,6 @@ impl Protocol for BitFlips {
             ("deposit", amount) => Input::Deposit(amount as u8),
             (_, bit) => Input::Flip(bit),
         })
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::memory::SCENARIOS)
     }
 }
 

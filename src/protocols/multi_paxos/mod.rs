@@ -35,15 +35,15 @@ mod settings;
 mod tests;
 mod text;
 
-use crate::shared::access;
 use crate::shared::broadcast::{TotalOrder, broadcast_monitors};
+use crate::shared::{access, content};
 use crate::shared::{roles, service};
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
-use bivalent_engine::run::{
-    BuiltInScenario, Guarantee, InputError, InputSpec, Milestone, Parameter, Protocol,
-    ProtocolInfo, ProtocolSettings, Scenario,
-};
 use bivalent_engine::run::{Epoch, Standing};
+use bivalent_engine::run::{
+    Guarantee, InputError, InputSpec, Milestone, Parameter, Protocol, ProtocolInfo,
+    ProtocolSettings, Scenario, ScenarioSpec,
+};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -115,6 +115,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for MultiPaxos {
     type Process = Server;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::multi_paxos::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -173,9 +175,5 @@ impl Protocol for MultiPaxos {
             "lead" => Input::Lead,
             _ => Input::Client(access::parse_input(&access::INPUTS, text)?),
         })
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::multi_paxos::SCENARIOS)
     }
 }

@@ -38,17 +38,16 @@ mod rules;
 mod tests;
 
 use crate::shared::access::Workload;
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{
     Liveness, Monitor, always_eventually_monitor, always_monitor, invariant_monitor,
     mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Explanation, Goal, GoalText, Guarantee, InputError, InputSpec,
-    MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
-    ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Step, option_names,
-    quorum_progress,
+    EnumOption, Explanation, Goal, GoalText, Guarantee, InputError, InputSpec, MessageComplexity,
+    MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
+    ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry, Step, option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time};
 use bivalent_wire::ParameterGroup;
@@ -171,6 +170,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for MutualExclusion {
     type Process = MutexProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::mutual_exclusion::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -234,10 +235,6 @@ impl Protocol for MutualExclusion {
 
     fn parse_input(&self, text: &str) -> Result<RequestInput, InputError> {
         InputSpec::parse(ABOUT.inputs, text).map(|_| RequestInput)
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::mutual_exclusion::SCENARIOS)
     }
 }
 

@@ -72,10 +72,11 @@ mod text;
 mod values;
 
 use crate::shared::chosen::one_value_chosen;
+use crate::shared::content;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    BuiltInScenario, Epoch, Guarantee, InputError, InputSpec, Milestone, Protocol, ProtocolInfo,
-    ProtocolSettings, Role, Scenario, Standing, Survivor,
+    Epoch, Guarantee, InputError, InputSpec, Milestone, Protocol, ProtocolInfo, ProtocolSettings,
+    Role, Scenario, ScenarioSpec, Standing, Survivor,
 };
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -165,6 +166,8 @@ const ONLY_ACCEPTING: Role = Role::new(
 impl Protocol for Paxos {
     type Process = PaxosProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::paxos::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -239,9 +242,5 @@ impl Protocol for Paxos {
             ("propose", value) => Input::Propose(Value(value)),
             _ => Input::StartBallot,
         })
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::paxos::SCENARIOS)
     }
 }

@@ -126,13 +126,13 @@ mod totality;
 pub mod view_change;
 mod views;
 
-use crate::shared::roles;
+use crate::shared::{content, roles};
 use bivalent_engine::check::{KeyValueOperation, Monitor, StoreKey, consistency_monitors};
-use bivalent_engine::run::{
-    BuiltInScenario, Guarantee, InputError, InputSpec, Milestone, Protocol, ProtocolInfo,
-    ProtocolSettings, Scenario,
-};
 use bivalent_engine::run::{Epoch, Role, Standing};
+use bivalent_engine::run::{
+    Guarantee, InputError, InputSpec, Milestone, Protocol, ProtocolInfo, ProtocolSettings,
+    Scenario, ScenarioSpec,
+};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::RoleKind;
 use bivalent_wire::phrase;
@@ -218,6 +218,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 
 impl Protocol for Pbft {
     type Process = PbftProcess;
+
+    const SCENARIOS: &'static [ScenarioSpec] = content::pbft::SCENARIOS;
 
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
@@ -310,9 +312,5 @@ impl Protocol for Pbft {
             "add" => KeyValueOperation::Add(key, value),
             _ => KeyValueOperation::Get(key),
         }))
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::pbft::SCENARIOS)
     }
 }

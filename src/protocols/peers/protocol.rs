@@ -2,11 +2,11 @@
 
 use super::{Argument, Input, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, PeerProcess, ROUND, Setup};
 use bivalent_engine::check::Monitor;
-use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
-    BuiltInScenario, IdSpace, InputError, InputSpec, Protocol, ProtocolInfo, ProtocolSettings,
-    Scenario, SettingError,
+    IdSpace, InputError, InputSpec, Protocol, ProtocolInfo, ProtocolSettings, Scenario,
+    SettingError,
 };
+use bivalent_engine::run::{ScenarioSpec, Standing};
 use bivalent_engine::sim::ProcessId;
 use std::marker::PhantomData;
 
@@ -26,6 +26,8 @@ impl<P: Overlay> OverlayProtocol<P> {
 
 impl<P: Overlay> Protocol for OverlayProtocol<P> {
     type Process = PeerProcess<P>;
+
+    const SCENARIOS: &'static [ScenarioSpec] = P::SCENARIOS;
 
     fn info(&self) -> &ProtocolInfo {
         P::ABOUT
@@ -84,10 +86,6 @@ impl<P: Overlay> Protocol for OverlayProtocol<P> {
         let tasks = P::TASKS.iter().map(|(task, spec)| (*spec, Input::Task(*task)));
         let found = common.into_iter().chain(tasks).find(|(spec, _)| spec.name == verb);
         Ok(found.map_or(Input::Command(verb, Argument::Number(number)), |(_, input)| input))
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, P::SCENARIOS)
     }
 
     fn default_scenario(&self) -> Scenario {

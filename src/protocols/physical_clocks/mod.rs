@@ -24,11 +24,11 @@ mod properties;
 #[cfg(test)]
 mod tests;
 
-use crate::shared::labels;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, invariant_monitor};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Guarantee, Parameter, ProcessSummary, Protocol, ProtocolInfo,
-    ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
+    EnumOption, Guarantee, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
+    ProtocolText, Scenario, ScenarioSpec, StateEntry, option_names,
 };
 use bivalent_engine::sim::{LocalClock, ProcessId, Time};
 use bivalent_wire::ParameterGroup;
@@ -118,6 +118,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for PhysicalClocks {
     type Process = Node;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::physical_clocks::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -154,10 +156,6 @@ impl Protocol for PhysicalClocks {
             Box::new(BoundedSkew::new(settings.has_bug())),
             invariant_monitor::<_, MonotonicClocks>(),
         ]
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::physical_clocks::SCENARIOS)
     }
 }
 

@@ -29,14 +29,14 @@ mod termination;
 mod tests;
 
 use crate::shared::access::{self, INPUTS, Input, Output, Workload, colour_value};
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
 use crate::shared::reasons;
 use crate::shared::roles;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Guarantee, InputError, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
+    EnumOption, Guarantee, InputError, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, ScenarioSpec, StateEntry, option_names,
 };
 use bivalent_engine::run::{Goal, GoalText, Purpose, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -119,6 +119,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for PrimaryBackup {
     type Process = PrimaryBackupProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::primary_backup::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -146,10 +148,6 @@ impl Protocol for PrimaryBackup {
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
         access::parse_input(ABOUT.inputs, text)
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::primary_backup::SCENARIOS)
     }
 }
 

@@ -66,16 +66,16 @@ mod snapshots;
 mod tests;
 mod text;
 
-use crate::shared::access;
 use crate::shared::broadcast::{TotalOrder, broadcast_monitors};
 use crate::shared::roles;
 use crate::shared::service;
+use crate::shared::{access, content};
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
-use bivalent_engine::run::{
-    BuiltInScenario, Guarantee, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter,
-    Protocol, ProtocolInfo, ProtocolSettings, Scenario,
-};
 use bivalent_engine::run::{Epoch, LogEnd, Role, Standing};
+use bivalent_engine::run::{
+    Guarantee, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter, Protocol, ProtocolInfo,
+    ProtocolSettings, Scenario, ScenarioSpec,
+};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::RoleKind;
 use bivalent_wire::phrase;
@@ -170,6 +170,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 
 impl Protocol for Raft {
     type Process = Server;
+
+    const SCENARIOS: &'static [ScenarioSpec] = content::raft::SCENARIOS;
 
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
@@ -267,9 +269,5 @@ impl Protocol for Raft {
             "replace" => Input::Replace(server),
             _ => Input::Client(access::parse_input(&access::INPUTS, text)?),
         })
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::raft::SCENARIOS)
     }
 }

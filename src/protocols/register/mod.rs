@@ -43,14 +43,14 @@ mod termination;
 mod tests;
 
 use crate::shared::access::{self, INPUTS, Input, OptionalKey, Output, Workload, colour_value};
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
 use crate::shared::reasons;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone,
-    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
-    Scenario, StateEntry, option_names,
+    self, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec,
+    StateEntry, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::ParameterGroup;
@@ -153,6 +153,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for Register {
     type Process = AbdProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::register::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -182,10 +184,6 @@ impl Protocol for Register {
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
         access::parse_input(ABOUT.inputs, text)
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::register::SCENARIOS)
     }
 }
 

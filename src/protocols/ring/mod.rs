@@ -24,16 +24,16 @@ pub mod process;
 #[cfg(test)]
 mod tests;
 
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
 use crate::shared::roles;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{
     Liveness, Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec, Milestone,
-    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
-    Scenario, StateEntry, option_names,
+    EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
+    ScenarioSpec, StateEntry, option_names,
 };
 use bivalent_engine::run::{Role, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -119,6 +119,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for Ring {
     type Process = RingProcess;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::ring::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -179,10 +181,6 @@ impl Protocol for Ring {
 
     fn parse_input(&self, text: &str) -> Result<StartElection, InputError> {
         InputSpec::parse(ABOUT.inputs, text).map(|_| StartElection)
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::ring::SCENARIOS)
     }
 }
 

@@ -28,14 +28,13 @@ mod properties;
 mod tests;
 
 use crate::shared::access::{self, INPUTS, Workload, colour_value};
-use crate::shared::labels;
 use crate::shared::picture::picture_hooks;
+use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec,
-    MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
-    ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Voice, option_names,
-    quorum_progress,
+    EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec, MessageComplexity, MessageCount,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
+    Scenario, ScenarioSpec, StateEntry, Voice, option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -130,6 +129,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 impl Protocol for TotalOrder {
     type Process = Replica;
 
+    const SCENARIOS: &'static [ScenarioSpec] = content::total_order::SCENARIOS;
+
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
     }
@@ -175,10 +176,6 @@ impl Protocol for TotalOrder {
             }
         };
         Ok(ClientInput { operation: access::parse_input(&INPUTS, "write")?, call })
-    }
-
-    fn scenarios(&self) -> Vec<BuiltInScenario> {
-        BuiltInScenario::all(self, crate::shared::content::total_order::SCENARIOS)
     }
 }
 
