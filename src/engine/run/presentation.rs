@@ -131,6 +131,14 @@ pub enum Voice {
     Object,
 }
 
+// The types of a protocol's processes.
+type MessageOf<P> = <<P as Protocol>::Process as Process>::Message;
+type OutputOf<P> = <<P as Protocol>::Process as Process>::Output;
+type TimerOf<P> = <<P as Protocol>::Process as Process>::Timer;
+type InputOf<P> = <<P as Protocol>::Process as Process>::Input;
+type ReasonOf<P> = <<P as Protocol>::Process as Process>::Reason;
+type StableOf<P> = <<P as Protocol>::Process as Process>::Stable;
+
 /// The display texts for a protocol's processes, messages, timers, inputs, outputs and reasons.
 ///
 /// # Pictures
@@ -159,39 +167,26 @@ pub trait ProtocolText: Protocol {
     fn process_summary(
         &self,
         process: &Self::Process,
-        stable: &<Self::Process as Process>::Stable,
+        stable: &StableOf<Self>,
         n: u32,
         language: Language,
     ) -> ProcessSummary;
 
     /// The kind of a message, as an index in the protocol's list.
-    fn kind_of(&self, message: &<Self::Process as Process>::Message) -> usize;
+    fn kind_of(&self, message: &MessageOf<Self>) -> usize;
 
     /// Describes a message's content in a few words.
-    fn describe_message(
-        &self,
-        message: &<Self::Process as Process>::Message,
-        language: Language,
-    ) -> String;
+    fn describe_message(&self, message: &MessageOf<Self>, language: Language) -> String;
 
     /// Describes the purpose of a timer.
-    fn timer_title(&self, timer: <Self::Process as Process>::Timer) -> Phrase;
+    fn timer_title(&self, timer: TimerOf<Self>) -> Phrase;
 
-    /// Describes an output as a verb phrase whose subject is `p`, or returns `None` if it is not
-    /// worth showing.
-    fn describe_output(
-        &self,
-        p: ProcessId,
-        output: &<Self::Process as Process>::Output,
-        language: Language,
-    ) -> Option<String>;
+    /// Describes an output as a verb phrase whose subject is its process, or returns `None` if it
+    /// is not worth showing.
+    fn describe_output(&self, output: &OutputOf<Self>, language: Language) -> Option<String>;
 
     /// Describes why an event was ignored or a request rejected.
-    fn describe_reason(
-        &self,
-        reason: &<Self::Process as Process>::Reason,
-        language: Language,
-    ) -> String;
+    fn describe_reason(&self, reason: &ReasonOf<Self>, language: Language) -> String;
 
     // Further words
 
@@ -207,31 +202,22 @@ pub trait ProtocolText: Protocol {
     }
 
     /// Returns the kind of a message: (name in code, display name).
-    fn kind(&self, message: &<Self::Process as Process>::Message) -> (&'static str, Phrase) {
+    fn kind(&self, message: &MessageOf<Self>) -> (&'static str, Phrase) {
         self.info().kinds[self.kind_of(message)]
     }
 
     /// Like `timer_title`, for titles that depend on the process that has set the timer.
-    fn timer_title_at(
-        &self,
-        _: &Self::Process,
-        timer: <Self::Process as Process>::Timer,
-    ) -> Phrase {
+    fn timer_title_at(&self, _: &Self::Process, timer: TimerOf<Self>) -> Phrase {
         self.timer_title(timer)
     }
 
     /// Describes a request to `p`.
-    fn describe_input(
-        &self,
-        _: ProcessId,
-        _: &<Self::Process as Process>::Input,
-        _: Language,
-    ) -> String {
+    fn describe_input(&self, _: ProcessId, _: &InputOf<Self>, _: Language) -> String {
         String::new()
     }
 
     /// Returns the voice of [`Self::describe_input`].
-    fn input_voice(&self, _: &<Self::Process as Process>::Input) -> Voice {
+    fn input_voice(&self, _: &InputOf<Self>) -> Voice {
         Voice::Passive
     }
 
@@ -262,7 +248,7 @@ pub trait ProtocolText: Protocol {
     }
 
     /// Returns the kind of request that a message answers, if it is the reply to a call.
-    fn answered_request(&self, _message: &<Self::Process as Process>::Message) -> Option<Phrase> {
+    fn answered_request(&self, _message: &MessageOf<Self>) -> Option<Phrase> {
         None
     }
 
@@ -286,25 +272,22 @@ pub trait ProtocolText: Protocol {
     // What messages and outputs mean
 
     /// The proposed value that a message carries.
-    fn proposed_value(&self, _message: &<Self::Process as Process>::Message) -> Option<Value> {
+    fn proposed_value(&self, _message: &MessageOf<Self>) -> Option<Value> {
         None
     }
 
     /// Returns the values that an output reports, as (decided, proposed).
-    fn values(
-        &self,
-        _output: &<Self::Process as Process>::Output,
-    ) -> (Option<Value>, Option<Value>) {
+    fn values(&self, _output: &OutputOf<Self>) -> (Option<Value>, Option<Value>) {
         (None, None)
     }
 
     /// Returns the value that an output makes final: a decision, or the response of a store.
-    fn final_value(&self, output: &<Self::Process as Process>::Output) -> Option<Value> {
+    fn final_value(&self, output: &OutputOf<Self>) -> Option<Value> {
         self.values(output).0
     }
 
     /// The logical timestamp in an output, if the protocol has logical clocks.
-    fn timestamp(&self, _output: &<Self::Process as Process>::Output) -> Option<u64> {
+    fn timestamp(&self, _output: &OutputOf<Self>) -> Option<u64> {
         None
     }
 
@@ -315,24 +298,24 @@ pub trait ProtocolText: Protocol {
 
     /// True if an output begins a request whose messages are counted and compared with
     /// `message_complexity`.
-    fn starts_request(&self, _output: &<Self::Process as Process>::Output) -> bool {
+    fn starts_request(&self, _output: &OutputOf<Self>) -> bool {
         false
     }
 
     /// True if an output marks a step that earlier versions of this implementation took
     /// differently, so that old scenario URLs may replay differently.
-    fn marks_correction(&self, _output: &<Self::Process as Process>::Output) -> bool {
+    fn marks_correction(&self, _output: &OutputOf<Self>) -> bool {
         false
     }
 
     /// True if the receiver of this message accepts it, unless it reports that it ignores or
     /// rejects it.
-    fn is_accepted_by_default(&self, _message: &<Self::Process as Process>::Message) -> bool {
+    fn is_accepted_by_default(&self, _message: &MessageOf<Self>) -> bool {
         false
     }
 
     /// True if a process gives up its ballot for this reason, because it has no value to propose.
-    fn is_lack_of_value(&self, _reason: &<Self::Process as Process>::Reason) -> bool {
+    fn is_lack_of_value(&self, _reason: &ReasonOf<Self>) -> bool {
         false
     }
 
@@ -345,11 +328,7 @@ pub trait ProtocolText: Protocol {
 
     /// Returns the label of a message in the network drawing. By default, a message is routine if
     /// its arrow in the diagram is minor.
-    fn message_label(
-        &self,
-        message: &<Self::Process as Process>::Message,
-        language: Language,
-    ) -> MessageLabel {
+    fn message_label(&self, message: &MessageOf<Self>, language: Language) -> MessageLabel {
         MessageLabel {
             is_routine: self.arrow_label(message, language).is_minor,
             ..MessageLabel::default()
@@ -390,11 +369,7 @@ pub trait ProtocolText: Protocol {
     }
 
     /// Returns the way in which the diagram treats a message. By default, its arrow names its kind.
-    fn arrow_label(
-        &self,
-        message: &<Self::Process as Process>::Message,
-        language: Language,
-    ) -> ArrowLabel {
+    fn arrow_label(&self, message: &MessageOf<Self>, language: Language) -> ArrowLabel {
         ArrowLabel::new(self.kind(message).1.say(language))
     }
 
@@ -410,7 +385,7 @@ pub trait ProtocolText: Protocol {
 
     /// True if the network view draws a timer from its start, because its race with those of other
     /// processes is part of the algorithm.
-    fn is_timer_prominent(&self, _: <Self::Process as Process>::Timer) -> bool {
+    fn is_timer_prominent(&self, _: TimerOf<Self>) -> bool {
         false
     }
 
@@ -559,25 +534,17 @@ pub trait ProtocolText: Protocol {
 
     /// Returns the field and the value that make the other version of a Byzantine process's message.
     /// A click on the message chooses that version.
-    fn lie(
-        &self,
-        _sender: &Self::Process,
-        _: &<Self::Process as Process>::Message,
-    ) -> Option<(&'static str, u32)> {
+    fn lie(&self, _sender: &Self::Process, _: &MessageOf<Self>) -> Option<(&'static str, u32)> {
         None
     }
 
     /// Returns the word that tells the versions of a message apart, together with its value.
-    fn claim(&self, _: &<Self::Process as Process>::Message, _: Language) -> Option<String> {
+    fn claim(&self, _: &MessageOf<Self>, _: Language) -> Option<String> {
         None
     }
 
     /// Returns what a challenge with lies says of a process, given its outputs so far.
-    fn sketch(
-        &self,
-        _: &Self::Process,
-        _outputs: &[&<Self::Process as Process>::Output],
-    ) -> Option<Sketch> {
+    fn sketch(&self, _: &Self::Process, _outputs: &[&OutputOf<Self>]) -> Option<Sketch> {
         None
     }
 
@@ -628,7 +595,7 @@ pub trait ProtocolText: Protocol {
     }
 
     /// Returns the new node if this message is a hop of a join that is routed like a lookup.
-    fn joiner(&self, _message: &<Self::Process as Process>::Message) -> Option<ProcessId> {
+    fn joiner(&self, _message: &MessageOf<Self>) -> Option<ProcessId> {
         None
     }
 
@@ -654,17 +621,17 @@ pub trait ProtocolText: Protocol {
     }
 
     /// Returns the key if this message is a hop of a lookup: a request, and not a reply.
-    fn lookup_key(&self, _message: &<Self::Process as Process>::Message) -> Option<KeyRef> {
+    fn lookup_key(&self, _message: &MessageOf<Self>) -> Option<KeyRef> {
         None
     }
 
     /// Returns the node that started the lookup of such a hop. `None` stands for the hop's sender.
-    fn lookup_origin(&self, _message: &<Self::Process as Process>::Message) -> Option<ProcessId> {
+    fn lookup_origin(&self, _message: &MessageOf<Self>) -> Option<ProcessId> {
         None
     }
 
     /// Returns what an output means for an overlay's membership or lookups.
-    fn overlay_event(&self, _output: &<Self::Process as Process>::Output) -> Option<OverlayEvent> {
+    fn overlay_event(&self, _output: &OutputOf<Self>) -> Option<OverlayEvent> {
         None
     }
 

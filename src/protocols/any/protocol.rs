@@ -297,8 +297,8 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_choice(p, option, language),)* }
             }
 
-            fn describe_output(&self, p: ProcessId, output: &AnyOutput, language: Language) -> Option<String> {
-                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).describe_output(p, it, language),)* }
+            fn describe_output(&self, output: &AnyOutput, language: Language) -> Option<String> {
+                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).describe_output(it, language),)* }
             }
 
             fn values(&self, output: &AnyOutput) -> (Option<Value>, Option<Value>) {

@@ -366,12 +366,7 @@ impl ProtocolText for TwoPhaseCommit {
         }
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &CommitOutput,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, notice: &CommitOutput, language: Language) -> Option<String> {
         Some(match notice {
             CommitOutput::VotedYes => say!(language, "votes yes", "投赞成票"),
             CommitOutput::UnilateralAbort(AbortCause::VotedNo) => {

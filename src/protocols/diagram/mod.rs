@@ -204,7 +204,7 @@ impl ProtocolText for Diagram {
         }
     }
 
-    fn describe_output(&self, _: ProcessId, (): &(), _: Language) -> Option<String> {
+    fn describe_output(&self, (): &(), _: Language) -> Option<String> {
         None
     }
 

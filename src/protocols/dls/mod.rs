@@ -275,12 +275,7 @@ impl ProtocolText for Dls {
         phrase!("end of the round", "本轮结束")
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ConsensusEvent,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, notice: &ConsensusEvent, language: Language) -> Option<String> {
         Some(match notice {
             ConsensusEvent::Voted { ballot: Ballot { round, .. }, value } => {
                 say!(language, "locks {value} in phase {round}", "在第 {round} 阶段锁定 {value}")

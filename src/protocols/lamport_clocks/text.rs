@@ -105,12 +105,7 @@ impl ProtocolText for LamportClocks {
         }
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        stamped: &TimestampedEvent,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, stamped: &TimestampedEvent, language: Language) -> Option<String> {
         let clock = stamped.0.clock;
         Some(match stamped.0.event {
             ClockEventKind::Internal => {

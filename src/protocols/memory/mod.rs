@@ -246,7 +246,7 @@ impl ProtocolText for BitFlips {
         }
     }
 
-    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+    fn describe_output(&self, output: &Output, language: Language) -> Option<String> {
         match output.0 {
             BalanceEvent::Repaired => {
                 Some(say!(language, "corrects a flipped bit", "纠正了一个翻转的位"))

@@ -362,12 +362,7 @@ impl ProtocolText for MultiPaxos {
         }
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ServerOutput,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, notice: &ServerOutput, language: Language) -> Option<String> {
         notice.describe(language)
     }
 

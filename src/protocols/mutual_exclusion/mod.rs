@@ -325,12 +325,7 @@ impl ProtocolText for MutualExclusion {
         say!(language, "{p} is asked to request the resource", "要求 {p} 请求资源")
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &MutexOutput,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, notice: &MutexOutput, language: Language) -> Option<String> {
         Some(match notice {
             MutexOutput::Requests(stamp) => {
                 say!(

@@ -187,12 +187,7 @@ impl ProtocolText for Paxos {
         }
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        event: &ConsensusEvent,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, event: &ConsensusEvent, language: Language) -> Option<String> {
         let (ConsensusEvent::Proposed(value)
         | ConsensusEvent::Voted { value, .. }
         | ConsensusEvent::Decided { value, .. }) = *event;

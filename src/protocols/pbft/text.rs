@@ -473,7 +473,7 @@ impl ProtocolText for Pbft {
         say!(language, "{p} is asked to request {operation}", "要求 {p} 执行 {operation}")
     }
 
-    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+    fn describe_output(&self, output: &Output, language: Language) -> Option<String> {
         Some(match output {
             Output::Event(event) => return describe_event(event, language),
             Output::Prepared(_, _, digest) => {

@@ -51,7 +51,7 @@ impl<P: Overlay> OverlayProtocol<P> {
 
         for output in &step.outputs {
             if matches!(output, Output::Timeout(_) | Output::Retry(_) | Output::Joined) {
-                return Some(format!("{p} {}", self.describe_output(p, output, language)?));
+                return Some(format!("{p} {}", self.describe_output(output, language)?));
             }
         }
         let mut sent = steps::sent(step).into_iter();
@@ -235,12 +235,7 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         say!(language, "{p} is asked to {action}", "让 {p} {action}")
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        output: &Output<P::Output>,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, output: &Output<P::Output>, language: Language) -> Option<String> {
         Some(match output {
             Output::Joined => say!(language, "has joined", "已加入"),
             Output::JoinFailed => {

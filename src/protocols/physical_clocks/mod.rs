@@ -215,12 +215,7 @@ impl ProtocolText for PhysicalClocks {
         match *ask {}
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        set: &ClockAdjusted,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, set: &ClockAdjusted, language: Language) -> Option<String> {
         let by = Time(set.0.unsigned_abs());
         Some(match set.0 >= 0 {
             true => say!(language, "sets its clock forward by {by} ms", "把时钟向前拨 {by} 毫秒"),

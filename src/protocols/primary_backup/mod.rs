@@ -230,7 +230,7 @@ impl ProtocolText for PrimaryBackup {
         access::describe_input(p, *input, language)
     }
 
-    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+    fn describe_output(&self, output: &Output, language: Language) -> Option<String> {
         Some(output.describe(language))
     }
 

@@ -541,7 +541,7 @@ impl ProtocolText for Python {
         say!(language, "{p} is asked to {what}", "要求 {p} 执行“{what}”")
     }
 
-    fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
+    fn describe_output(&self, output: &Output, language: Language) -> Option<String> {
         Some(match output {
             Output::Notice(notice) => notice.describe(language),
             Output::Stamped(stamp) => {

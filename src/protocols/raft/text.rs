@@ -480,12 +480,7 @@ impl ProtocolText for Raft {
         }
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ServerOutput,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, notice: &ServerOutput, language: Language) -> Option<String> {
         notice.describe(language)
     }
 

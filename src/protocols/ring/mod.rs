@@ -233,12 +233,7 @@ impl ProtocolText for Ring {
         say!(language, "{p} is asked to start an election", "要求 {p} 发起选举")
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &RingOutput,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, notice: &RingOutput, language: Language) -> Option<String> {
         Some(match notice {
             RingOutput::Elected(_) => return None,
             RingOutput::Follows(leader) => {

@@ -5,7 +5,6 @@ macro_rules! consensus_output_text {
     () => {
         fn describe_output(
             &self,
-            _: ProcessId,
             event: &bivalent_engine::check::ConsensusEvent,
             language: Language,
         ) -> Option<String> {

@@ -256,12 +256,7 @@ impl ProtocolText for TotalOrder {
         }
     }
 
-    fn describe_output(
-        &self,
-        _: ProcessId,
-        notice: &ReplicaOutput,
-        language: Language,
-    ) -> Option<String> {
+    fn describe_output(&self, notice: &ReplicaOutput, language: Language) -> Option<String> {
         Some(match notice {
             ReplicaOutput::Client(output) => output.describe(language),
             ReplicaOutput::Issued { stamp, .. } => {

@@ -239,7 +239,7 @@ fn effects(
                 view.proposed = proposed.map(|v| v.0).or(view.proposed);
                 view.clock = protocol.timestamp(output).or(view.clock);
                 if explanation.actions.is_empty() {
-                    let words = protocol.describe_output(*p, output, language);
+                    let words = protocol.describe_output(output, language);
                     clauses.extend(words.map(|words| about(*p, words)));
                 }
             }
