@@ -412,12 +412,8 @@ pub trait ProtocolText: Protocol {
     // Rules and chapters
 
     /// Returns the keys of the rules in the protocol's `rules.toml` that a step uses, beginning with
-    /// the rule of its trigger. A key may repeat. `all` is the state after the step.
-    fn rules(
-        &self,
-        _: &Step<'_, Self::Process>,
-        _all: &dyn GlobalState<Self::Process>,
-    ) -> Vec<&'static str> {
+    /// the rule of its trigger. A key may repeat. `after` is the process after the step.
+    fn rules(&self, _: &Step<'_, Self::Process>, _after: &Self::Process) -> Vec<&'static str> {
         Vec::new()
     }
 

@@ -191,8 +191,8 @@ macro_rules! define_any_protocol {
                 }
             }
 
-            fn rules(&self, step: &Step<'_, AnyProcess>, all: &dyn GlobalState<AnyProcess>) -> Vec<&'static str> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).rules(&downcast_step(step), &TypedState(all)),)* }
+            fn rules(&self, step: &Step<'_, AnyProcess>, after: &AnyProcess) -> Vec<&'static str> {
+                match after { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).rules(&downcast_step(step), &it.process),)* }
             }
 
             fn rules_note(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<String> {

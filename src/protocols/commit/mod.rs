@@ -281,11 +281,7 @@ impl ProtocolText for TwoPhaseCommit {
 
     picture_hooks!(labels, arrow_label, grid);
 
-    fn rules(
-        &self,
-        step: &Step<'_, CommitProcess>,
-        _: &dyn GlobalState<CommitProcess>,
-    ) -> Vec<&'static str> {
+    fn rules(&self, step: &Step<'_, CommitProcess>, _: &CommitProcess) -> Vec<&'static str> {
         rules::of_step(step)
     }
 

@@ -48,11 +48,7 @@ impl ProtocolText for LamportClocks {
         ArrowLabel::timestamp(message.timestamp)
     }
 
-    fn rules(
-        &self,
-        step: &Step<'_, LamportProcess>,
-        _: &dyn GlobalState<LamportProcess>,
-    ) -> Vec<&'static str> {
+    fn rules(&self, step: &Step<'_, LamportProcess>, _: &LamportProcess) -> Vec<&'static str> {
         rules::of_step(step)
     }
 

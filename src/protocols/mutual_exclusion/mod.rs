@@ -277,11 +277,7 @@ impl ProtocolText for MutualExclusion {
 
     picture_hooks!(labels, message_label, arrow_label, grid);
 
-    fn rules(
-        &self,
-        step: &Step<'_, MutexProcess>,
-        _: &dyn GlobalState<MutexProcess>,
-    ) -> Vec<&'static str> {
+    fn rules(&self, step: &Step<'_, MutexProcess>, _: &MutexProcess) -> Vec<&'static str> {
         rules::of_step(step)
     }
 

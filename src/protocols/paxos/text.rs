@@ -86,11 +86,7 @@ impl ProtocolText for Paxos {
         Some(picture::grid(&steps(), all, language))
     }
 
-    fn rules(
-        &self,
-        step: &Step<'_, PaxosProcess>,
-        _: &dyn GlobalState<PaxosProcess>,
-    ) -> Vec<&'static str> {
+    fn rules(&self, step: &Step<'_, PaxosProcess>, _: &PaxosProcess) -> Vec<&'static str> {
         rules::of_step(step)
     }
 

@@ -331,12 +331,8 @@ impl ProtocolText for Pbft {
         lies::sketch(process, outputs)
     }
 
-    fn rules(
-        &self,
-        step: &Step<'_, PbftProcess>,
-        all: &dyn GlobalState<PbftProcess>,
-    ) -> Vec<&'static str> {
-        rules::of_step(step, all.state_of(step.process).process)
+    fn rules(&self, step: &Step<'_, PbftProcess>, after: &PbftProcess) -> Vec<&'static str> {
+        rules::of_step(step, after)
     }
 
     fn rules_note(&self, all: &dyn GlobalState<PbftProcess>, language: Language) -> Option<String> {

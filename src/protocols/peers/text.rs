@@ -102,12 +102,8 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         }
     }
 
-    fn rules(
-        &self,
-        step: &Step<'_, PeerProcess<P>>,
-        all: &dyn GlobalState<PeerProcess<P>>,
-    ) -> Vec<&'static str> {
-        P::rules(step, all.state_of(step.process).process)
+    fn rules(&self, step: &Step<'_, PeerProcess<P>>, after: &PeerProcess<P>) -> Vec<&'static str> {
+        P::rules(step, after)
     }
 
     fn labels(&self, step: &Step<'_, PeerProcess<P>>, language: Language) -> Vec<EventLabel> {

@@ -309,8 +309,8 @@ impl ProtocolText for Raft {
 
     picture_hooks!(labels, arrow_label);
 
-    fn rules(&self, step: &Step<'_, Server>, all: &dyn GlobalState<Server>) -> Vec<&'static str> {
-        rules::of_step(step, all.state_of(step.process).process)
+    fn rules(&self, step: &Step<'_, Server>, after: &Server) -> Vec<&'static str> {
+        rules::of_step(step, after)
     }
 
     fn explains_steps(&self) -> bool {

@@ -64,7 +64,7 @@ pub(crate) fn rules_at_current_step(machine: &TimeMachine<AnyProtocol>) -> Vec<&
             continue;
         }
 
-        for key in machine.protocol().rules(&step, all) {
+        for key in machine.protocol().rules(&step, all.state_of(step.process).process) {
             if !keys.contains(&key) {
                 keys.push(key);
             }
