@@ -41,10 +41,10 @@ use any::{
 };
 use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
-    BuiltInScenario, InputError, InputSpec, MessageComplexity, ProcessSummary, Protocol,
+    BuiltInScenario, InputError, InputSpec, LazyTrace, MessageComplexity, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
 };
-use bivalent_engine::run::{Cause, IdSpace, KeyRef, Step, Trace};
+use bivalent_engine::run::{Cause, IdSpace, KeyRef, Step};
 use bivalent_engine::sim::{
     Context, Effect, Effects, ForgeError, GlobalState, LocalClock, MessageField, Process,
     ProcessId, ProcessSet,

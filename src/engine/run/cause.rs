@@ -34,6 +34,9 @@ pub struct Trace<'a, P: Process> {
     pub steps: Vec<Step<'a, P>>,
 }
 
+/// Collects a [`Trace`] when called, so that protocols that look for no cause do not pay for one.
+pub type LazyTrace<'a, P> = &'a dyn Fn() -> Trace<'a, P>;
+
 /// The steps at which processes restart.
 #[derive(Default)]
 pub struct Restarts(pub Vec<(u32, ProcessId)>);

@@ -35,7 +35,7 @@ pub use bivalent_wire::intervention::{
     verb_for_letter,
 };
 pub use built_in::{BuiltInScenario, Caption, RunSpec, ScenarioSpec, WhatIfSpec};
-pub use cause::{Cause, KeyStep, Restarts, Trace, Transfer};
+pub use cause::{Cause, KeyStep, LazyTrace, Restarts, Trace, Transfer};
 pub use changes::{changed_title, describe_changed_parameters, title_with_changes};
 pub use explanation::Explanation;
 pub use fault_injection::random_faults;

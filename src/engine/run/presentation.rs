@@ -1,7 +1,7 @@
 //! The presentation of a protocol: summaries of its processes, and texts for its messages and
 //! events.
 
-use super::cause::{Cause, Trace};
+use super::cause::{Cause, LazyTrace};
 use super::explanation::Explanation;
 use super::goal::Goal;
 use super::identifiers::{IdSpace, KeyRef, OverlayEvent};
@@ -518,11 +518,7 @@ pub trait ProtocolText: Protocol {
     }
 
     /// Looks for the cause of a violation. `trace` collects the run up to it.
-    fn find_cause<'a>(
-        &self,
-        _trace: impl FnOnce() -> Trace<'a, Self::Process>,
-        _: Language,
-    ) -> Option<Cause> {
+    fn find_cause(&self, _trace: LazyTrace<'_, Self::Process>, _: Language) -> Option<Cause> {
         None
     }
 

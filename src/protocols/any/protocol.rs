@@ -461,8 +461,8 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_votes(&TypedState(all), locked, language),)* }
             }
 
-            fn find_cause<'a>(&self, trace: impl FnOnce() -> Trace<'a, AnyProcess>, language: Language) -> Option<Cause> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).find_cause(|| downcast_trace(trace()), language),)* }
+            fn find_cause(&self, trace: LazyTrace<'_, AnyProcess>, language: Language) -> Option<Cause> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).find_cause(&|| downcast_trace(trace()), language),)* }
             }
 
             fn bugs_that_need_restarts(&self) -> &'static [&'static str] {

@@ -8,8 +8,8 @@ use super::{Cx, causes, choice, explanation, properties, rules, text, view};
 use crate::peers::{self, ACK, Overlay, PERIOD, PeerProcess, World};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    Cause, IdSpace, InputSpec, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
-    ScenarioSpec, SettingError, Step, Trace, Upkeep,
+    Cause, IdSpace, InputSpec, LazyTrace, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
+    ScenarioSpec, SettingError, Step, Upkeep,
 };
 use bivalent_engine::sim::{SystemModel, Time};
 use bivalent_overlay::Node;
@@ -161,10 +161,7 @@ impl Overlay for ChordNode {
         message.lookup().filter(|lookup| lookup.purpose == Purpose::User).map(|lookup| lookup.key)
     }
 
-    fn find_cause<'a>(
-        trace: impl FnOnce() -> Trace<'a, PeerProcess<Self>>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(trace: LazyTrace<'_, PeerProcess<Self>>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 }

@@ -38,11 +38,11 @@ use crate::shared::picture::picture_hooks;
 use crate::shared::{content, roles};
 use bivalent_engine::check::{Monitor, Termination, Value};
 use bivalent_engine::run::{
-    self, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, ScenarioSpec, StateEntry,
-    Survivor, Voice, option_names,
+    self, EnumOption, Guarantee, InputError, InputSpec, LazyTrace, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, ScenarioSpec,
+    StateEntry, Survivor, Voice, option_names,
 };
-use bivalent_engine::run::{Cause, Explanation, Moment, Step, Trace};
+use bivalent_engine::run::{Cause, Explanation, Moment, Step};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
@@ -460,11 +460,7 @@ impl ProtocolText for TwoPhaseCommit {
         }
     }
 
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> Trace<'a, Self::Process>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, CommitProcess>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 

@@ -6,7 +6,8 @@ use super::{LamportClocks, causes, explanation, rules};
 use crate::shared::events::Input;
 use bivalent_engine::check::{ClockEventKind, LogicalClock};
 use bivalent_engine::run::{
-    Cause, Explanation, ProcessSummary, Protocol, ProtocolText, StateEntry, Step, Trace, Trigger,
+    Cause, Explanation, LazyTrace, ProcessSummary, Protocol, ProtocolText, StateEntry, Step,
+    Trigger,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase};
@@ -14,9 +15,9 @@ use bivalent_wire::{ArrowLabel, EventLabel, LabelTone};
 use bivalent_wire::{phrase, say};
 
 impl ProtocolText for LamportClocks {
-    fn find_cause<'a>(
+    fn find_cause(
         &self,
-        trace: impl FnOnce() -> Trace<'a, Self::Process>,
+        trace: LazyTrace<'_, LamportProcess>,
         language: Language,
     ) -> Option<Cause> {
         causes::find(&trace(), language)

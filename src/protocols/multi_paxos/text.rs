@@ -13,11 +13,11 @@ use crate::shared::logs::{self, LogCell};
 use crate::shared::picture::picture_hooks;
 use crate::shared::service;
 use bivalent_engine::check::Value;
+use bivalent_engine::run::Cause;
 use bivalent_engine::run::{
-    self, Goal, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry,
-    Voice,
+    self, Goal, LazyTrace, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario,
+    StateEntry, Voice,
 };
-use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list, or_dash};
 use bivalent_wire::{MessageLabel, ReplicatedLogView, SummaryLineView, SummaryView};
@@ -448,11 +448,7 @@ impl ProtocolText for MultiPaxos {
         }
     }
 
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> Trace<'a, Self::Process>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, Server>, language: Language) -> Option<Cause> {
         super::causes::find(&trace(), language)
     }
 

@@ -45,9 +45,10 @@ use bivalent_engine::check::{
     mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    EnumOption, Explanation, Goal, GoalText, Guarantee, InputError, InputSpec, MessageComplexity,
-    MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
-    ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry, Step, option_names, quorum_progress,
+    Cause, EnumOption, Explanation, Goal, GoalText, Guarantee, InputError, InputSpec, LazyTrace,
+    MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry, Step,
+    option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time};
 use bivalent_wire::ParameterGroup;
@@ -239,11 +240,7 @@ impl Protocol for MutualExclusion {
 }
 
 impl ProtocolText for MutualExclusion {
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
-        language: Language,
-    ) -> Option<bivalent_engine::run::Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, MutexProcess>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 

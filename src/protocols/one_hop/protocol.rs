@@ -5,8 +5,8 @@ use super::{Cx, causes, choice, explanation, properties, rules, spread, text, vi
 use crate::peers::{self, ACK, EntryName, Overlay, PERIOD, PeerProcess, Setup, World, to_id};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    Cause, IdSpace, InputSpec, News, ProcessSummary, ProtocolInfo, ProtocolSettings, Role,
-    ScenarioSpec, Step, Trace, Upkeep,
+    Cause, IdSpace, InputSpec, LazyTrace, News, ProcessSummary, ProtocolInfo, ProtocolSettings,
+    Role, ScenarioSpec, Step, Upkeep,
 };
 use bivalent_engine::sim::{Digest, ProcessId, SystemModel, Time};
 use bivalent_overlay::Node;
@@ -60,10 +60,7 @@ impl Overlay for OneHopNode {
         peers::changed_set(before, self, cx, entry, language)
     }
 
-    fn find_cause<'a>(
-        trace: impl FnOnce() -> Trace<'a, PeerProcess<Self>>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(trace: LazyTrace<'_, PeerProcess<Self>>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 

@@ -7,8 +7,8 @@ use super::{causes, choice, explanation, join, properties, rules, text, view};
 use crate::peers::{self, EntryName, Overlay, PERIOD, PeerProcess, TIMEOUT, World};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    Cause, IdSpace, InputSpec, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
-    ScenarioSpec, SettingError, Step, Trace, Upkeep,
+    Cause, IdSpace, InputSpec, LazyTrace, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
+    ScenarioSpec, SettingError, Step, Upkeep,
 };
 use bivalent_engine::sim::{CrashModel, ProcessId, SystemModel, Time, TimerRole};
 use bivalent_overlay::Node;
@@ -101,10 +101,7 @@ impl Overlay for PastryNode {
         cx.distance(contact).into()
     }
 
-    fn find_cause<'a>(
-        trace: impl FnOnce() -> Trace<'a, PeerProcess<Self>>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(trace: LazyTrace<'_, PeerProcess<Self>>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 

@@ -9,8 +9,8 @@ use super::{
 };
 use bivalent_engine::check::{Consensus, ConsensusEvent, Value};
 use bivalent_engine::run::{
-    Cause, Explanation, Goal, GoalText, Moment, ProcessSummary, ProtocolText, Purpose, Scenario,
-    StateEntry, Step, Trace,
+    Cause, Explanation, Goal, GoalText, LazyTrace, Moment, ProcessSummary, ProtocolText, Purpose,
+    Scenario, StateEntry, Step,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, Language, Phrase};
@@ -269,11 +269,7 @@ impl ProtocolText for Paxos {
         }
     }
 
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> Trace<'a, Self::Process>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, PaxosProcess>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 

@@ -18,8 +18,10 @@ use super::rules;
 use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
 use bivalent_engine::check::{KEY_COUNT, Value};
-use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
-use bivalent_engine::run::{Cause, Explanation, Moment, Trace};
+use bivalent_engine::run::{
+    self, LazyTrace, MessageComplexity, ProcessSummary, ProtocolText, StateEntry,
+};
+use bivalent_engine::run::{Cause, Explanation, Moment};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
@@ -675,11 +677,7 @@ impl ProtocolText for Pbft {
         super::causes::explain_stall(all, language)
     }
 
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> Trace<'a, Self::Process>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, PbftProcess>, language: Language) -> Option<Cause> {
         super::causes::find(&trace(), language)
     }
 }

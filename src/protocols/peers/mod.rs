@@ -54,11 +54,11 @@ pub use storage::{KINDS as STORAGE_KINDS, retrievable};
 pub use world::{World, reachable};
 
 use bivalent_engine::check::Monitor;
-use bivalent_engine::run::Role;
 use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, KeyRef, LookupResult, NODE_COUNTS, News, ProcessSummary,
-    ProtocolInfo, ProtocolSettings, Scenario, ScenarioSpec, SettingError, Step, Trace, Upkeep,
+    ProtocolInfo, ProtocolSettings, Scenario, ScenarioSpec, SettingError, Step, Upkeep,
 };
+use bivalent_engine::run::{LazyTrace, Role};
 use bivalent_engine::sim::{
     CrashModel, Digest, ProcessId, SearchRequest, SystemModel, TimerRole, Timing,
 };
@@ -476,10 +476,7 @@ pub trait Overlay: Peer {
     }
 
     /// Looks for the cause of a violation. `trace` collects the run up to it.
-    fn find_cause<'a>(
-        _trace: impl FnOnce() -> Trace<'a, PeerProcess<Self>>,
-        _: Language,
-    ) -> Option<Cause> {
+    fn find_cause(_trace: LazyTrace<'_, PeerProcess<Self>>, _: Language) -> Option<Cause> {
         None
     }
 }

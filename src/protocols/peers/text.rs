@@ -5,8 +5,9 @@ use super::{
     ROUND, Reason, Timer, World, key_list, key_ref, name, steps, storage, to_id,
 };
 use bivalent_engine::run::{
-    Cause, Explanation, Goal, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary,
-    ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Step, Trace, Trigger, Voice,
+    Cause, Explanation, Goal, IdSpace, KeyRef, LazyTrace, LookupResult, OverlayEvent,
+    ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Step, Trigger,
+    Voice,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_overlay::peer::LookupTrace;
@@ -404,9 +405,9 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         P::warnings(settings, language)
     }
 
-    fn find_cause<'a>(
+    fn find_cause(
         &self,
-        trace: impl FnOnce() -> Trace<'a, PeerProcess<P>>,
+        trace: LazyTrace<'_, PeerProcess<P>>,
         language: Language,
     ) -> Option<Cause> {
         P::find_cause(trace, language)

@@ -27,8 +27,8 @@ mod tests;
 use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, invariant_monitor};
 use bivalent_engine::run::{
-    EnumOption, Guarantee, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
-    ProtocolText, Scenario, ScenarioSpec, StateEntry, option_names,
+    Cause, EnumOption, Guarantee, LazyTrace, Parameter, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolSettings, ProtocolText, Scenario, ScenarioSpec, StateEntry, option_names,
 };
 use bivalent_engine::sim::{LocalClock, ProcessId, Time};
 use bivalent_wire::ParameterGroup;
@@ -166,11 +166,7 @@ fn signed(by: i64) -> String {
 }
 
 impl ProtocolText for PhysicalClocks {
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
-        language: Language,
-    ) -> Option<bivalent_engine::run::Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, Node>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 

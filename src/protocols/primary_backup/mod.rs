@@ -35,8 +35,9 @@ use crate::shared::roles;
 use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    EnumOption, Guarantee, InputError, Milestone, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, ScenarioSpec, StateEntry, option_names,
+    Cause, EnumOption, Guarantee, InputError, LazyTrace, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, ScenarioSpec, StateEntry,
+    option_names,
 };
 use bivalent_engine::run::{Goal, GoalText, Purpose, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -160,11 +161,11 @@ fn store_entries(state: &VersionedStore) -> Vec<StateEntry> {
 }
 
 impl ProtocolText for PrimaryBackup {
-    fn find_cause<'a>(
+    fn find_cause(
         &self,
-        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
+        trace: LazyTrace<'_, PrimaryBackupProcess>,
         language: Language,
-    ) -> Option<bivalent_engine::run::Cause> {
+    ) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 

@@ -45,9 +45,9 @@ use bivalent_engine::check::{
     ClockCondition, Monitor, ReadWriteEvent, Value, consistency_monitors,
 };
 use bivalent_engine::run::{
-    self, Appearance, BuiltInScenario, Cause, Goal, Guarantee, InputError, InputSpec, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
-    SettingError, StateEntry, Step, TextSyntax, Trace,
+    self, Appearance, BuiltInScenario, Cause, Goal, Guarantee, InputError, InputSpec, LazyTrace,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
+    Scenario, SettingError, StateEntry, Step, TextSyntax,
 };
 use bivalent_engine::sim::{GlobalState, Process, ProcessId};
 use bivalent_python::{self as language, Quorum, Storage, Waiting};
@@ -464,11 +464,7 @@ impl ProtocolText for Python {
         picture::replicated_log(all, language)
     }
 
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> Trace<'a, ScriptProcess>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, ScriptProcess>, language: Language) -> Option<Cause> {
         cause::find_cause(&trace(), language)
     }
 

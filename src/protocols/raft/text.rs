@@ -23,10 +23,10 @@ use crate::shared::picture::picture_hooks;
 use crate::shared::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{
-    self, Goal, Moment, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario,
-    StateEntry, Voice,
+    self, Goal, LazyTrace, Moment, ProcessSummary, ProtocolSettings, ProtocolText, Purpose,
+    Scenario, StateEntry, Voice,
 };
-use bivalent_engine::run::{Cause, Explanation, Step, Trace};
+use bivalent_engine::run::{Cause, Explanation, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{MessageLabel, ReplicatedLogView, SummaryLineView, SummaryView};
@@ -644,11 +644,7 @@ impl ProtocolText for Raft {
         }
     }
 
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> Trace<'a, Self::Process>,
-        language: Language,
-    ) -> Option<Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, Server>, language: Language) -> Option<Cause> {
         super::causes::find(&trace(), language)
     }
 

@@ -48,9 +48,9 @@ use crate::shared::reasons;
 use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    self, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec,
-    StateEntry, option_names,
+    self, Cause, EnumOption, Goal, Guarantee, InputError, InputSpec, LazyTrace, Milestone,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
+    Scenario, ScenarioSpec, StateEntry, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::ParameterGroup;
@@ -215,11 +215,7 @@ fn describe_operation(
 }
 
 impl ProtocolText for Register {
-    fn find_cause<'a>(
-        &self,
-        trace: impl FnOnce() -> bivalent_engine::run::Trace<'a, Self::Process>,
-        language: Language,
-    ) -> Option<bivalent_engine::run::Cause> {
+    fn find_cause(&self, trace: LazyTrace<'_, AbdProcess>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }
 

@@ -80,7 +80,7 @@ impl Failure {
         if !machine.state().promises(name) {
             return None;
         }
-        machine.protocol().find_cause(|| trace(machine, name, &states), language)
+        machine.protocol().find_cause(&|| trace(machine, name, &states), language)
     }
 }
 
