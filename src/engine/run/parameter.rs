@@ -137,7 +137,12 @@ pub struct Parameter {
     /// True if the parameter gives the processes work. A lone proposer, for example, competes with
     /// nobody, so a search with less than the default misses most bugs.
     pub is_workload: bool,
+    /// The other settings that a value needs to have an effect: (value, settings).
+    pub implied: &'static [(&'static str, Assignments)],
 }
+
+/// Parameters and their values, as in a link: (name, value).
+type Assignments = &'static [(&'static str, &'static str)];
 
 /// An error for an unknown parameter or an invalid value.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -266,6 +271,7 @@ impl Parameter {
             default,
             stall_reason: None,
             is_workload: false,
+            implied: &[],
         }
     }
 
@@ -307,6 +313,11 @@ impl Parameter {
     /// Marks a flag as the cure for runs that stall for this reason.
     pub const fn curing(self, stall_reason: Phrase) -> Self {
         Self { stall_reason: Some(stall_reason), ..self }
+    }
+
+    /// Lists the other settings that some of the parameter's values need to have an effect.
+    pub const fn implying(self, implied: &'static [(&'static str, Assignments)]) -> Self {
+        Self { implied, ..self }
     }
 
     /// Parses the value of a parameter that is not a text.

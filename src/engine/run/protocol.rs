@@ -72,12 +72,10 @@ pub trait Protocol: Clone + Send + Sync + 'static {
 
     /// Returns the other settings that a parameter value needs to have an effect. Choosing the
     /// value also applies them.
-    fn implied_settings(
-        &self,
-        _parameter: &str,
-        _value: &str,
-    ) -> &'static [(&'static str, &'static str)] {
-        &[]
+    fn implied_settings(&self, name: &str, value: &str) -> &'static [(&'static str, &'static str)] {
+        let parameter = self.info().parameters.iter().find(|it| it.name == name);
+        let implied = parameter.and_then(|it| it.implied.iter().find(|(of, _)| *of == value));
+        implied.map_or(&[], |(_, settings)| settings)
     }
 
     /// Completes a scenario and checks its settings against each other. `given` names the fields of

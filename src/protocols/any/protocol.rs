@@ -50,13 +50,6 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).inputs(settings),)* }
             }
 
-            fn implied_settings(
-                &self,
-                parameter: &str,
-                value: &str,
-            ) -> &'static [(&'static str, &'static str)] {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).implied_settings(parameter, value),)* }
-            }
 
             fn settle(&self, scenario: &mut Scenario, given: &[&str]) -> Result<(), bivalent_engine::run::SettingError> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).settle(scenario, given),)* }

@@ -73,7 +73,8 @@ const BUGS: [EnumOption<bool>; 2] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS))
+    .implying(&[("no-parity", &[("protection", "ecc")])]);
 
 const REPORT_INTERVAL: Parameter = Parameter::new_number(
     "pace",
@@ -146,17 +147,6 @@ impl Protocol for BitFlips {
             Guarantee { requests: Some(("flip", flips)), ..Guarantee::safety(property) }
         };
         vec![despite("no-error", 1), despite("no-failure", if is_coded { 2 } else { 1 })]
-    }
-
-    fn implied_settings(
-        &self,
-        parameter: &str,
-        value: &str,
-    ) -> &'static [(&'static str, &'static str)] {
-        match (parameter, value) {
-            ("bug", "no-parity") => &[("protection", "ecc")],
-            _ => &[],
-        }
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<BalanceReplica>>> {

@@ -97,7 +97,8 @@ const BUGS: [EnumOption<Bug>; 6] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS))
+    .implying(&[("removes-first", &[("patience", "100")])]);
 
 const TURNS: Parameter = Parameter::new_number(
     "turns",
@@ -175,17 +176,6 @@ impl Protocol for MutualExclusion {
 
     fn info(&self) -> &ProtocolInfo {
         &ABOUT
-    }
-
-    fn implied_settings(
-        &self,
-        parameter: &str,
-        value: &str,
-    ) -> &'static [(&'static str, &'static str)] {
-        match (parameter, value) {
-            ("bug", "removes-first") => &[("patience", "100")],
-            _ => &[],
-        }
     }
 
     fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> MutexProcess {

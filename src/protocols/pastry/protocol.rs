@@ -73,13 +73,6 @@ impl Overlay for PastryNode {
         config.clamped()
     }
 
-    fn implied_settings(parameter: &str, value: &str) -> &'static [(&'static str, &'static str)] {
-        match (parameter, value) {
-            ("bug", "timestamps" | "probes" | "leases" | "no-rare-case") => &[("l", "2")],
-            _ => &[],
-        }
-    }
-
     fn warnings(settings: &ProtocolSettings, language: Language) -> Vec<String> {
         settings::warnings(settings, language)
     }

@@ -56,7 +56,12 @@ pub const BUGS: [EnumOption<(JoinProtocol, Variant)>; 7] = [
     ),
 ];
 
-pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
+pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS)).implying(&[
+    ("timestamps", &[("l", "2")]),
+    ("probes", &[("l", "2")]),
+    ("leases", &[("l", "2")]),
+    ("no-rare-case", &[("l", "2")]),
+]);
 
 pub const BITS: Parameter = IdSpace::bits_parameter(8);
 

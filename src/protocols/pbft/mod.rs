@@ -229,22 +229,6 @@ impl Protocol for Pbft {
         PbftProcess::new(p, Config::new(n, settings))
     }
 
-    fn implied_settings(
-        &self,
-        parameter: &str,
-        value: &str,
-    ) -> &'static [(&'static str, &'static str)] {
-        match (parameter, value) {
-            ("bug", "believe-claims") => &[("auth", "macs")],
-            ("bug", "cheap-reads") => &[("reads", "on")],
-            // Two requests must compete for one sequence number.
-            ("bug", "not-highest-view") => &[("n", "6"), ("clients", "2")],
-            // A gap needs a later request.
-            ("bug", "no-null") => &[("n", "6"), ("clients", "2")],
-            _ => &[],
-        }
-    }
-
     fn standing(&self, process: &PbftProcess, p: ProcessId, _: u32) -> Standing {
         const CLIENT: Role = Role::new(
             RoleKind::Client,

@@ -242,4 +242,11 @@ pub const DIGESTS: Parameter = Parameter::new_flag(
     ),
 );
 
-pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
+pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS)).implying(&[
+    ("believe-claims", &[("auth", "macs")]),
+    ("cheap-reads", &[("reads", "on")]),
+    // Two requests must compete for one sequence number.
+    ("not-highest-view", &[("n", "6"), ("clients", "2")]),
+    // A gap needs a later request.
+    ("no-null", &[("n", "6"), ("clients", "2")]),
+]);

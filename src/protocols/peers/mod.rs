@@ -217,11 +217,6 @@ pub trait Overlay: Peer {
         IdSpace::settle(scenario, given, Self::radix(&scenario.settings))
     }
 
-    /// See [`Protocol::implied_settings`](bivalent_engine::run::Protocol::implied_settings).
-    fn implied_settings(_parameter: &str, _value: &str) -> &'static [(&'static str, &'static str)] {
-        &[]
-    }
-
     /// Returns the requests that are offered with the given settings.
     fn inputs(_: &ProtocolSettings) -> &'static [InputSpec] {
         Self::ABOUT.inputs

@@ -41,17 +41,6 @@ impl<P: Overlay> Protocol for OverlayProtocol<P> {
         P::inputs(settings)
     }
 
-    fn implied_settings(
-        &self,
-        parameter: &str,
-        value: &str,
-    ) -> &'static [(&'static str, &'static str)] {
-        match (parameter, value) {
-            ("upkeep", "timed") => &[("attempts", "3")],
-            _ => P::implied_settings(parameter, value),
-        }
-    }
-
     fn settle(&self, scenario: &mut Scenario, given: &[&str]) -> Result<(), SettingError> {
         P::settle(scenario, given)
     }

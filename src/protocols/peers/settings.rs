@@ -36,7 +36,8 @@ pub const UPKEEP: Parameter = Parameter::new_choice(
     ),
     &option_names(UPKEEP_MODES),
 )
-.in_group(ParameterGroup::Basics);
+.in_group(ParameterGroup::Basics)
+.implying(&[("timed", &[("attempts", "3")])]);
 
 /// The base period of the periodic tasks. An overlay copies it into its own configuration.
 pub const PERIOD: Parameter = Parameter::new_number(

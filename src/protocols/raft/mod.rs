@@ -186,21 +186,6 @@ impl Protocol for Raft {
         }
     }
 
-    fn implied_settings(
-        &self,
-        parameter: &str,
-        value: &str,
-    ) -> &'static [(&'static str, &'static str)] {
-        match (parameter, value) {
-            // A new leader's own entry is sent along with all older ones, which would mask these
-            // bugs.
-            ("bug", "count-old-terms" | "ack-whole-log") => &[("no-op", "off"), ("commands", "0")],
-            ("bug", "members-too-soon") => &[("members", "4")],
-            ("bug", "same-name-new-disk") => &[("members", "3")],
-            _ => &[],
-        }
-    }
-
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> Server {
         let disk = initial_logs::initial_disk(settings.text_value(&INITIAL_LOGS), p.0);
         Server { disk, ..Server::new(settings::server_config(settings)) }

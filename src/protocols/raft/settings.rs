@@ -184,7 +184,13 @@ pub const BUGS: [EnumOption<Bug>; 28] = [
     ),
 ];
 
-pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
+pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS)).implying(&[
+    // A new leader's own entry is sent along with all older ones, which would mask these two bugs.
+    ("count-old-terms", &[("no-op", "off"), ("commands", "0")]),
+    ("ack-whole-log", &[("no-op", "off"), ("commands", "0")]),
+    ("members-too-soon", &[("members", "4")]),
+    ("same-name-new-disk", &[("members", "3")]),
+]);
 
 pub const NO_OP_PARAMETER: Parameter = Parameter {
     default: 1,
