@@ -135,12 +135,8 @@ impl ClockCondition {
 }
 
 impl<P: LogicalClock> Monitor<P> for ClockCondition {
-    fn name(&self) -> &'static str {
-        CLOCK_CONDITION
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("clock condition", "时钟条件")
+    fn property(&self) -> (&'static str, Phrase) {
+        (CLOCK_CONDITION, phrase!("clock condition", "时钟条件"))
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {

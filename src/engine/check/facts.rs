@@ -54,12 +54,8 @@ struct Always<P: Process, F> {
 }
 
 impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> for Always<P, F> {
-    fn name(&self) -> &'static str {
-        self.name
-    }
-
-    fn title(&self) -> Phrase {
-        self.title
+    fn property(&self) -> (&'static str, Phrase) {
+        (self.name, self.title)
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {
@@ -148,12 +144,8 @@ struct InvariantMonitor<P, I, B> {
 }
 
 impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Violation> {
-    fn name(&self) -> &'static str {
-        I::NAME
-    }
-
-    fn title(&self) -> Phrase {
-        I::TITLE
+    fn property(&self) -> (&'static str, Phrase) {
+        (I::NAME, I::TITLE)
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, slot: LocalState<'_, P>) {
@@ -232,12 +224,8 @@ impl<P: Process> Eventually<P> {
 }
 
 impl<P: Process> Monitor<P> for Eventually<P> {
-    fn name(&self) -> &'static str {
-        self.property.name
-    }
-
-    fn title(&self) -> Phrase {
-        self.property.title
+    fn property(&self) -> (&'static str, Phrase) {
+        (self.property.name, self.property.title)
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {

@@ -161,17 +161,10 @@ impl BoundMonitor {
 }
 
 impl<P: Process> Monitor<P> for BoundMonitor {
-    fn name(&self) -> &'static str {
+    fn property(&self) -> (&'static str, Phrase) {
         match self.part {
-            StampComponent::Reading => "hybrid-reading",
-            StampComponent::Counter => "hybrid-counter",
-        }
-    }
-
-    fn title(&self) -> Phrase {
-        match self.part {
-            StampComponent::Reading => phrase!("bounded lead", "超前有界"),
-            StampComponent::Counter => phrase!("bounded counter", "计数有界"),
+            StampComponent::Reading => ("hybrid-reading", phrase!("bounded lead", "超前有界")),
+            StampComponent::Counter => ("hybrid-counter", phrase!("bounded counter", "计数有界")),
         }
     }
 

@@ -121,12 +121,8 @@ struct ConsistencyMonitor {
 }
 
 impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
-    fn name(&self) -> &'static str {
-        consistency_model_names(self.history.order()).0
-    }
-
-    fn title(&self) -> Phrase {
-        consistency_model_names(self.history.order()).1
+    fn property(&self) -> (&'static str, Phrase) {
+        consistency_model_names(self.history.order())
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
@@ -291,12 +287,8 @@ fn obstacles<P: SharedRegister>(
 }
 
 impl<P: SharedRegister> Monitor<P> for RegisterTermination {
-    fn name(&self) -> &'static str {
-        TERMINATION
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("termination", "可终止性")
+    fn property(&self) -> (&'static str, Phrase) {
+        (TERMINATION, phrase!("termination", "可终止性"))
     }
 
     fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {

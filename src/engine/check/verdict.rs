@@ -138,11 +138,8 @@ pub struct SearchTraits {
 /// [`Monitor::fingerprint`] is part of the configuration's fingerprint, so that no violation is lost
 /// where paths merge.
 pub trait Monitor<P: Process>: DynClone + Send + Sync {
-    /// The property's name in scripts and JSON.
-    fn name(&self) -> &'static str;
-
-    /// The property's display name.
-    fn title(&self) -> Phrase;
+    /// The property's name in scripts and JSON, and its display name.
+    fn property(&self) -> (&'static str, Phrase);
 
     /// Called when a step begins, with its process if it has one.
     fn on_step_start(&mut self, _process: Option<ProcessId>) {}
@@ -302,3 +299,13 @@ pub trait Monitor<P: Process>: DynClone + Send + Sync {
 }
 
 dyn_clone::clone_trait_object!(<P> Monitor<P> where P: Process);
+
+impl<P: Process> dyn Monitor<P> + '_ {
+    pub fn name(&self) -> &'static str {
+        self.property().0
+    }
+
+    pub fn title(&self) -> Phrase {
+        self.property().1
+    }
+}

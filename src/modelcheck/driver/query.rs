@@ -127,12 +127,8 @@ struct OtherDecision {
 }
 
 impl Monitor<AnyProcess> for OtherDecision {
-    fn name(&self) -> &'static str {
-        "decision"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("another decision", "另一个决定")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("decision", phrase!("another decision", "另一个决定"))
     }
 
     fn on_output(&mut self, _: u32, _: ProcessId, output: &<AnyProcess as Process>::Output) {

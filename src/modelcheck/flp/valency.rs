@@ -204,12 +204,8 @@ struct Decision {
 }
 
 impl Monitor<AnyProcess> for Decision {
-    fn name(&self) -> &'static str {
-        "decision"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("decision", "决定")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("decision", phrase!("decision", "决定"))
     }
 
     fn on_output(&mut self, _: u32, _: ProcessId, output: &<AnyProcess as Process>::Output) {

@@ -140,12 +140,8 @@ impl<P: Process> Monitor<AnyProcess> for ErasedMonitor<P>
 where
     AnyProcess: Downcast<P>,
 {
-    fn name(&self) -> &'static str {
-        self.0.name()
-    }
-
-    fn title(&self) -> Phrase {
-        self.0.title()
+    fn property(&self) -> (&'static str, Phrase) {
+        self.0.property()
     }
 
     fn on_step_start(&mut self, p: Option<ProcessId>) {

@@ -31,12 +31,8 @@ pub struct Agreement {
 }
 
 impl Monitor<CommitProcess> for Agreement {
-    fn name(&self) -> &'static str {
-        AGREEMENT
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("agreement", "一致性")
+    fn property(&self) -> (&'static str, Phrase) {
+        (AGREEMENT, phrase!("agreement", "一致性"))
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, CommitProcess>) {
@@ -123,12 +119,8 @@ pub struct Unanimity {
 }
 
 impl Monitor<CommitProcess> for Unanimity {
-    fn name(&self) -> &'static str {
-        "unanimity"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("unanimity", "全票原则")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("unanimity", phrase!("unanimity", "全票原则"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, notice: &CommitOutput) {
@@ -266,12 +258,8 @@ impl Assumptions {
 }
 
 impl Monitor<CommitProcess> for Assumptions {
-    fn name(&self) -> &'static str {
-        ASSUMPTIONS
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("assumptions", "前提")
+    fn property(&self) -> (&'static str, Phrase) {
+        (ASSUMPTIONS, phrase!("assumptions", "前提"))
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, CommitProcess>) {

@@ -54,12 +54,8 @@ fn is_synchronous(engine: &dyn GlobalState<DlsProcess>, up: ProcessSet) -> bool 
 }
 
 impl Monitor<DlsProcess> for DeadlineMonitor {
-    fn name(&self) -> &'static str {
-        "deadline"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("deadline", "期限")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("deadline", phrase!("deadline", "期限"))
     }
 
     fn on_step_end(&mut self, engine: &dyn GlobalState<DlsProcess>) {

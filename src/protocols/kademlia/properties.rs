@@ -194,12 +194,8 @@ impl Retrievability {
 }
 
 impl Monitor<Process> for Retrievability {
-    fn name(&self) -> &'static str {
-        RETRIEVABLE
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("retrievable data", "值可读取")
+    fn property(&self) -> (&'static str, Phrase) {
+        (RETRIEVABLE, phrase!("retrievable data", "值可读取"))
     }
 
     fn on_output(&mut self, step: u32, ProcessId(node): ProcessId, output: &peers::Output<Output>) {
@@ -344,12 +340,8 @@ fn is_live(state: LocalState<'_, Process>) -> bool {
 }
 
 impl Monitor<Process> for LiveContacts {
-    fn name(&self) -> &'static str {
-        LIVE_CONTACTS
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("live contacts stay", "在线联系人不被替换")
+    fn property(&self) -> (&'static str, Phrase) {
+        (LIVE_CONTACTS, phrase!("live contacts stay", "在线联系人不被替换"))
     }
 
     fn on_output(&mut self, step: u32, node: ProcessId, output: &peers::Output<Output>) {
@@ -428,12 +420,8 @@ impl Assumptions {
 }
 
 impl Monitor<Process> for Assumptions {
-    fn name(&self) -> &'static str {
-        ASSUMPTIONS
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("assumptions", "前提")
+    fn property(&self) -> (&'static str, Phrase) {
+        (ASSUMPTIONS, phrase!("assumptions", "前提"))
     }
 
     fn on_output(&mut self, step: u32, node: ProcessId, output: &peers::Output<Output>) {

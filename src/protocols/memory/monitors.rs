@@ -189,11 +189,11 @@ impl DependabilityMonitor {
 }
 
 impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
-    fn name(&self) -> &'static str {
+    fn property(&self) -> (&'static str, Phrase) {
         match self.stage {
-            FaultStage::Fault => "no-fault",
-            FaultStage::Error => "no-error",
-            FaultStage::Failure => "no-failure",
+            FaultStage::Fault => ("no-fault", phrase!("no fault", "无故障")),
+            FaultStage::Error => ("no-error", phrase!("no error", "无错误")),
+            FaultStage::Failure => ("no-failure", phrase!("no failure", "无失效")),
         }
     }
 
@@ -213,14 +213,6 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
             (None, None) => say!(language, "every balance is correct", "各进程的余额都正确"),
         };
         Some((Clause::new(headline), self.fault(language)))
-    }
-
-    fn title(&self) -> Phrase {
-        match self.stage {
-            FaultStage::Fault => phrase!("no fault", "无故障"),
-            FaultStage::Error => phrase!("no error", "无错误"),
-            FaultStage::Failure => phrase!("no failure", "无失效"),
-        }
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {

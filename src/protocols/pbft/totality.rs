@@ -85,12 +85,8 @@ fn lag_reasons(
 }
 
 impl Monitor<PbftProcess> for Totality {
-    fn name(&self) -> &'static str {
-        TOTALITY
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("totality", "全体交付")
+    fn property(&self) -> (&'static str, Phrase) {
+        (TOTALITY, phrase!("totality", "全体交付"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {

@@ -119,12 +119,8 @@ impl<P: Overlay> Delivery<P> {
 }
 
 impl<P: Overlay> Monitor<PeerProcess<P>> for Delivery<P> {
-    fn name(&self) -> &'static str {
-        CORRECT_DELIVERY
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("correct delivery", "正确送达")
+    fn property(&self) -> (&'static str, Phrase) {
+        (CORRECT_DELIVERY, phrase!("correct delivery", "正确送达"))
     }
 
     fn on_output(&mut self, step: u32, node: ProcessId, output: &Output<P::Output>) {

@@ -484,12 +484,8 @@ fn is_membership_changing<P: Overlay>(state: &dyn GlobalState<PeerProcess<P>>) -
 }
 
 impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
-    fn name(&self) -> &'static str {
-        self.property.name
-    }
-
-    fn title(&self) -> Phrase {
-        self.property.title
+    fn property(&self) -> (&'static str, Phrase) {
+        (self.property.name, self.property.title)
     }
 
     fn on_output(&mut self, _: u32, p: ProcessId, output: &Output<P::Output>) {

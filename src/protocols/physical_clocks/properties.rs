@@ -200,12 +200,8 @@ impl BoundedSkew {
 }
 
 impl Monitor<Node> for BoundedSkew {
-    fn name(&self) -> &'static str {
-        "together"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("bounded skew", "时钟偏差有界")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("together", phrase!("bounded skew", "时钟偏差有界"))
     }
 
     fn on_step_end(&mut self, all: &dyn GlobalState<Node>) {

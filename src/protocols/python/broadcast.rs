@@ -205,20 +205,14 @@ impl Broadcast {
 }
 
 impl Monitor<ScriptProcess> for Broadcast {
-    fn name(&self) -> &'static str {
+    fn property(&self) -> (&'static str, Phrase) {
         match self.rule {
-            Rule::Integrity => "delivery-integrity",
-            Rule::Validity => "delivery-validity",
-            Rule::Agreement | Rule::UniformAgreement => "delivery-agreement",
-        }
-    }
-
-    fn title(&self) -> Phrase {
-        match self.rule {
-            Rule::Integrity => phrase!("integrity", "完整性"),
-            Rule::Validity => phrase!("validity", "有效性"),
-            Rule::Agreement => phrase!("agreement", "一致性"),
-            Rule::UniformAgreement => phrase!("uniform agreement", "统一一致性"),
+            Rule::Integrity => ("delivery-integrity", phrase!("integrity", "完整性")),
+            Rule::Validity => ("delivery-validity", phrase!("validity", "有效性")),
+            Rule::Agreement => ("delivery-agreement", phrase!("agreement", "一致性")),
+            Rule::UniformAgreement => {
+                ("delivery-agreement", phrase!("uniform agreement", "统一一致性"))
+            }
         }
     }
 
@@ -305,12 +299,8 @@ struct TotalOrder {
 }
 
 impl Monitor<ScriptProcess> for TotalOrder {
-    fn name(&self) -> &'static str {
-        "total-order"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("total order", "全序")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("total-order", phrase!("total order", "全序"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {

@@ -75,12 +75,8 @@ impl CausalOrder {
 }
 
 impl Monitor<ScriptProcess> for CausalOrder {
-    fn name(&self) -> &'static str {
-        NAME
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("causal order", "因果顺序")
+    fn property(&self) -> (&'static str, Phrase) {
+        (NAME, phrase!("causal order", "因果顺序"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {

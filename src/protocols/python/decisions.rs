@@ -124,6 +124,10 @@ impl Decisions {
         self.loyal().filter(|(_, it)| it.decision.is_none() && !it.is_stopped).map(|(p, _)| p)
     }
 
+    fn is_termination(&self) -> bool {
+        matches!(self.rule, Rule::Termination { .. })
+    }
+
     fn find_violation(&self) -> Option<Violation> {
         let decisions = || self.loyal().filter_map(|(p, it)| Some((p, it.decision?)));
         let proposals = || self.loyal().filter_map(|(p, it)| Some((p, it.proposal?)));
@@ -236,21 +240,14 @@ fn observe(state: LocalState<'_, ScriptProcess>) -> Record {
 }
 
 impl Monitor<ScriptProcess> for Decisions {
-    fn name(&self) -> &'static str {
+    fn property(&self) -> (&'static str, Phrase) {
         match self.rule {
-            Rule::Agreement => AGREEMENT,
-            Rule::Unanimity | Rule::CommitValidity { .. } => VALIDITY,
-            Rule::Termination { .. } => TERMINATION,
-            Rule::Integrity => "integrity",
-        }
-    }
-
-    fn title(&self) -> Phrase {
-        match self.rule {
-            Rule::Agreement => phrase!("agreement", "一致性"),
-            Rule::Unanimity | Rule::CommitValidity { .. } => phrase!("validity", "有效性"),
-            Rule::Termination { .. } => phrase!("termination", "可终止性"),
-            Rule::Integrity => phrase!("integrity", "完整性"),
+            Rule::Agreement => (AGREEMENT, phrase!("agreement", "一致性")),
+            Rule::Unanimity | Rule::CommitValidity { .. } => {
+                (VALIDITY, phrase!("validity", "有效性"))
+            }
+            Rule::Termination { .. } => (TERMINATION, phrase!("termination", "可终止性")),
+            Rule::Integrity => ("integrity", phrase!("integrity", "完整性")),
         }
     }
 
@@ -297,15 +294,15 @@ impl Monitor<ScriptProcess> for Decisions {
     }
 
     fn is_violated(&self) -> Option<bool> {
-        (self.name() != TERMINATION).then(|| self.violation.is_some())
+        (!self.is_termination()).then(|| self.violation.is_some())
     }
 
     fn waiting_processes(&self) -> ProcessSet {
-        self.undecided().filter(|_| self.name() == TERMINATION).collect()
+        self.undecided().filter(|_| self.is_termination()).collect()
     }
 
     fn is_goal_reached(&self) -> Option<bool> {
-        (self.name() == TERMINATION).then(|| self.undecided().next().is_none())
+        self.is_termination().then(|| self.undecided().next().is_none())
     }
 
     fn must_hold_eventually(&self) -> bool {

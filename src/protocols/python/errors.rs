@@ -14,6 +14,8 @@ use std::sync::Arc;
 /// The maximum number of variables in the reason for a failed assertion.
 const MAX_VALUES: usize = 3;
 
+const ERRORS_TITLE: Phrase = phrase!("“no errors”", "“程序无错误”");
+
 /// The property that the program compiles, and that no process hits a runtime error or fails an
 /// assertion.
 #[derive(Clone)]
@@ -21,11 +23,20 @@ pub struct NoErrors {
     /// The program, or its first compile error.
     program: Result<Arc<Program>, Diagnostic>,
     failure: Option<Failure>,
+    /// Names what has failed. Until then, it names the assertions, if the program has any.
+    title: Phrase,
 }
 
 impl NoErrors {
     pub fn new(program: Result<Arc<Program>, Diagnostic>) -> Self {
-        Self { program, failure: None }
+        let title = match program.as_ref().map(|program| &program.assertions[..]) {
+            Err(_) | Ok([]) => ERRORS_TITLE,
+            Ok([first, others @ ..]) if others.iter().all(|other| other.title == first.title) => {
+                quoted_title(&first.title)
+            }
+            Ok(_) => phrase!("“every assertion holds”", "“所有断言都成立”"),
+        };
+        Self { program, failure: None, title }
     }
 
     fn assertions(&self) -> &[Assertion] {
@@ -87,24 +98,8 @@ impl Failure {
 }
 
 impl Monitor<ScriptProcess> for NoErrors {
-    fn name(&self) -> &'static str {
-        NO_ERRORS
-    }
-
-    /// Names what has failed. Until then, it names the assertions, if the program has any.
-    fn title(&self) -> Phrase {
-        const OF_ERRORS: Phrase = phrase!("“no errors”", "“程序无错误”");
-
-        if let Some(failure) = &self.failure {
-            return failure.assertion().map_or(OF_ERRORS, |it| quoted_title(&it.title));
-        }
-        match self.assertions() {
-            [] => OF_ERRORS,
-            [first, others @ ..] if others.iter().all(|other| other.title == first.title) => {
-                quoted_title(&first.title)
-            }
-            _ => phrase!("“every assertion holds”", "“所有断言都成立”"),
-        }
+    fn property(&self) -> (&'static str, Phrase) {
+        (NO_ERRORS, self.title)
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, ScriptProcess>) {
@@ -113,7 +108,9 @@ impl Monitor<ScriptProcess> for NoErrors {
         }
         let process = &local_state.process.inner;
         if let Some(error) = process.failure().cloned() {
-            self.failure = Some(Failure { step, p, process: Arc::new(process.clone()), error });
+            let failure = Failure { step, p, process: Arc::new(process.clone()), error };
+            self.title = failure.assertion().map_or(ERRORS_TITLE, |it| quoted_title(&it.title));
+            self.failure = Some(failure);
         }
     }
 

@@ -52,6 +52,8 @@ type Views = Vec<(u32, Value)>;
 pub struct UserProperty {
     pub program: Arc<Program>,
     pub property: Arc<ProgramProperty>,
+    /// The docstring, or else the words of the name.
+    title: Phrase,
     /// The variables of each process that the property reads; `None` for one that is left out.
     seen: Vec<Value>,
     /// The faulty processes that the property reaches but does not test for with `p.crashed` or
@@ -72,8 +74,10 @@ pub struct UserProperty {
 
 impl UserProperty {
     pub fn new(program: Arc<Program>, property: ProgramProperty) -> Self {
+        let words = property.name.replace('_', " ");
         Self {
             program,
+            title: quoted_title(property.title.as_ref().unwrap_or(&words)),
             owed: (property.operator == TemporalOperator::Reachable).into(),
             last_true: None,
             property: Arc::new(property),
@@ -186,14 +190,8 @@ impl UserProperty {
 }
 
 impl Monitor<ScriptProcess> for UserProperty {
-    fn name(&self) -> &'static str {
-        InternedName::new(&self.property.name).0
-    }
-
-    /// Returns the docstring, or else the words of the name.
-    fn title(&self) -> Phrase {
-        let words = self.property.name.replace('_', " ");
-        quoted_title(self.property.title.as_ref().unwrap_or(&words))
+    fn property(&self) -> (&'static str, Phrase) {
+        (InternedName::new(&self.property.name).0, self.title)
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, local_state: LocalState<'_, ScriptProcess>) {

@@ -21,12 +21,8 @@ pub struct LeaseAssumptions {
 }
 
 impl Monitor<Server> for LeaseAssumptions {
-    fn name(&self) -> &'static str {
-        ASSUMPTIONS
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("assumptions", "前提")
+    fn property(&self) -> (&'static str, Phrase) {
+        (ASSUMPTIONS, phrase!("assumptions", "前提"))
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Server>) {

@@ -250,12 +250,8 @@ impl<E> Agreement<E> {
 }
 
 impl<P: AtomicBroadcast> Monitor<P> for Agreement<P::Entry> {
-    fn name(&self) -> &'static str {
-        AGREEMENT
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("agreement", "一致性")
+    fn property(&self) -> (&'static str, Phrase) {
+        (AGREEMENT, phrase!("agreement", "一致性"))
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, P>) {

@@ -129,15 +129,12 @@ fn describe<P: Acceptor>(
 }
 
 impl<P: Acceptor> Monitor<P> for OneValueChosen<P> {
-    fn name(&self) -> &'static str {
-        bivalent_wire::property::ONE_CHOSEN
-    }
-
-    fn title(&self) -> Phrase {
-        match P::HAS_SLOTS {
+    fn property(&self) -> (&'static str, Phrase) {
+        let title = match P::HAS_SLOTS {
             true => phrase!("one value chosen per slot", "每个槽位只选定一个值"),
             false => phrase!("one value chosen", "只选定一个值"),
-        }
+        };
+        (bivalent_wire::property::ONE_CHOSEN, title)
     }
 
     fn on_step_start(&mut self, _: Option<ProcessId>) {

@@ -170,12 +170,8 @@ impl Progress {
 }
 
 impl<P: LogReplica> Monitor<P> for Progress {
-    fn name(&self) -> &'static str {
-        "progress"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("liveness", "活性")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("progress", phrase!("liveness", "活性"))
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, state: LocalState<'_, P>) {

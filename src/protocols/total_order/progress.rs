@@ -49,12 +49,8 @@ pub struct Progress {
 }
 
 impl Monitor<Replica> for Progress {
-    fn name(&self) -> &'static str {
-        PROGRESS
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("every command executes", "命令都会执行")
+    fn property(&self) -> (&'static str, Phrase) {
+        (PROGRESS, phrase!("every command executes", "命令都会执行"))
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, state: LocalState<'_, Replica>) {

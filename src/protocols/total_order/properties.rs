@@ -74,12 +74,8 @@ pub struct ExternalOrder {
 }
 
 impl Monitor<Replica> for ExternalOrder {
-    fn name(&self) -> &'static str {
-        "telephone"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("external causality", "外部因果顺序")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("telephone", phrase!("external causality", "外部因果顺序"))
     }
 
     fn on_output(&mut self, step: u32, _: ProcessId, notice: &ReplicaOutput) {

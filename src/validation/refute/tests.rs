@@ -103,12 +103,8 @@ fn links_reported_as_timely_must_deliver() {
 struct Optimistic(Box<dyn Monitor<AnyProcess>>);
 
 impl Monitor<AnyProcess> for Optimistic {
-    fn name(&self) -> &'static str {
-        self.0.name()
-    }
-
-    fn title(&self) -> Phrase {
-        self.0.title()
+    fn property(&self) -> (&'static str, Phrase) {
+        self.0.property()
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, state: LocalState<'_, AnyProcess>) {

@@ -101,12 +101,8 @@ impl Agreement {
 }
 
 impl<P: Consensus> Monitor<P> for Agreement {
-    fn name(&self) -> &'static str {
-        AGREEMENT
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("agreement", "一致性")
+    fn property(&self) -> (&'static str, Phrase) {
+        (AGREEMENT, phrase!("agreement", "一致性"))
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {

@@ -18,12 +18,8 @@ pub struct Integrity {
 }
 
 impl<P: Consensus> Monitor<P> for Integrity {
-    fn name(&self) -> &'static str {
-        "integrity"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("integrity", "完整性")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("integrity", phrase!("integrity", "完整性"))
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {

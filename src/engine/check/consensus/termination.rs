@@ -309,12 +309,8 @@ fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<Ve
 }
 
 impl<P: Consensus> Monitor<P> for Termination {
-    fn name(&self) -> &'static str {
-        TERMINATION
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("termination", "可终止性")
+    fn property(&self) -> (&'static str, Phrase) {
+        (TERMINATION, phrase!("termination", "可终止性"))
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {

@@ -19,12 +19,8 @@ pub struct Validity {
 }
 
 impl<P: Consensus> Monitor<P> for Validity {
-    fn name(&self) -> &'static str {
-        VALIDITY
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("validity", "有效性")
+    fn property(&self) -> (&'static str, Phrase) {
+        (VALIDITY, phrase!("validity", "有效性"))
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {

@@ -66,12 +66,8 @@ impl CommitAgreement {
 }
 
 impl<P: Replication> Monitor<P> for CommitAgreement {
-    fn name(&self) -> &'static str {
-        AGREEMENT
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("agreement", "一致性")
+    fn property(&self) -> (&'static str, Phrase) {
+        (AGREEMENT, phrase!("agreement", "一致性"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {

@@ -218,12 +218,8 @@ fn vertex_cover(sound: ProcessSet, late: &Links) -> ProcessSet {
 }
 
 impl<P: Replication> Monitor<P> for AssumptionMonitor {
-    fn name(&self) -> &'static str {
-        ASSUMPTIONS
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("assumptions", "前提")
+    fn property(&self) -> (&'static str, Phrase) {
+        (ASSUMPTIONS, phrase!("assumptions", "前提"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {

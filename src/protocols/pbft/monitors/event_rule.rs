@@ -51,12 +51,8 @@ impl<R: EventRule> RuleMonitor<R> {
 }
 
 impl<P: Replication, R: EventRule> Monitor<P> for RuleMonitor<R> {
-    fn name(&self) -> &'static str {
-        R::NAME
-    }
-
-    fn title(&self) -> Phrase {
-        R::TITLE
+    fn property(&self) -> (&'static str, Phrase) {
+        (R::NAME, R::TITLE)
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {

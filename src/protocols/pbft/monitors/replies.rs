@@ -130,12 +130,8 @@ impl ReplyConsistency {
 }
 
 impl<P: Replication> Monitor<P> for ReplyConsistency {
-    fn name(&self) -> &'static str {
-        "replies"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("replies", "应答")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("replies", phrase!("replies", "应答"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {

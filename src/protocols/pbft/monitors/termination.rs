@@ -91,12 +91,8 @@ fn describe_wait<P: Replication>(
 }
 
 impl<P: Replication> Monitor<P> for RequestTermination {
-    fn name(&self) -> &'static str {
-        TERMINATION
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("termination", "可终止性")
+    fn property(&self) -> (&'static str, Phrase) {
+        (TERMINATION, phrase!("termination", "可终止性"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {

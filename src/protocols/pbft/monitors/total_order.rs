@@ -22,12 +22,8 @@ pub struct TotalOrder {
 }
 
 impl<P: Replication> Monitor<P> for TotalOrder {
-    fn name(&self) -> &'static str {
-        "order"
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("total order", "全序")
+    fn property(&self) -> (&'static str, Phrase) {
+        ("order", phrase!("total order", "全序"))
     }
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {

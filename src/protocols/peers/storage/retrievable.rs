@@ -98,12 +98,8 @@ impl Retrievable {
 }
 
 impl<P: Overlay> Monitor<PeerProcess<P>> for Retrievable {
-    fn name(&self) -> &'static str {
-        RETRIEVABLE
-    }
-
-    fn title(&self) -> Phrase {
-        phrase!("retrievable data", "值可读取")
+    fn property(&self) -> (&'static str, Phrase) {
+        (RETRIEVABLE, phrase!("retrievable data", "值可读取"))
     }
 
     fn on_output(&mut self, step: u32, node: ProcessId, output: &Output<P::Output>) {
