@@ -5,7 +5,6 @@ use super::verdict::PropertyVerdict;
 use crate::sim::{ProcessId, digest_of};
 use bivalent_consistency::{IncrementalChecker, Operation, OrderConstraint, RegisterAction, Value};
 use bivalent_history::{self as history, RecordedHistory};
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{HistoryValue, OperationKind, OperationView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -153,10 +152,7 @@ impl RegisterHistory {
             return Vec::new();
         };
         let all = conflict.operations.iter().map(|index| self.steps_of(*index));
-        let mut steps: Vec<u32> = all.flat_map(|(from, to)| [from, to]).collect();
-        steps.compact_sort();
-        steps.dedup();
-        steps
+        all.flat_map(|(from, to)| [from, to]).collect()
     }
 
     pub fn is_violated(&self) -> bool {
@@ -193,7 +189,7 @@ impl RegisterHistory {
             why +=
                 &say!(language, " These contradict each other: {all}.", "互相矛盾的操作：{all}。");
         }
-        PropertyVerdict { status: self.status(), why, witness: self.witness() }
+        PropertyVerdict::new(self.status(), why, &self.witness())
     }
 
     /// Returns the history for display. Times are steps.

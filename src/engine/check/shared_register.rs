@@ -12,7 +12,6 @@ use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Recovery, digest_of,
 };
 use bivalent_consistency::{OrderConstraint, RegisterAction};
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{OperationView, VerdictStatus};
@@ -223,9 +222,7 @@ impl RegisterTermination {
         });
         let text = text.collect::<Vec<_>>().join(&say!(language, "; ", "；"));
         let gone = reasons.iter().flat_map(|(_, it)| it.crashed.iter());
-        let mut steps: Vec<u32> = gone.filter_map(|p| self.stopped.get(&p).copied()).collect();
-        steps.compact_sort();
-        steps.dedup();
+        let steps = gone.filter_map(|p| self.stopped.get(&p).copied()).collect();
         (say!(language, "{text}.", "{text}。"), steps)
     }
 
@@ -340,7 +337,7 @@ impl<P: SharedRegister> Monitor<P> for RegisterTermination {
                 (why, Vec::new())
             }
         };
-        PropertyVerdict { status, why, witness }
+        PropertyVerdict::new(status, why, &witness)
     }
 
     fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {

@@ -36,14 +36,19 @@ pub enum VerdictClaim {
 }
 
 impl PropertyVerdict {
+    /// Creates a verdict from steps in any order, which may repeat.
+    pub fn new(status: VerdictStatus, why: String, steps: &[u32]) -> Self {
+        let mut witness = steps.to_vec();
+        witness.compact_sort();
+        witness.dedup();
+        Self { status, why, witness }
+    }
+
     /// Appends a cause to the explanation, and adds the steps that show it.
     pub fn with_cause(self, (cause, steps): (String, Vec<u32>), language: Language) -> Self {
         let Self { status, why, witness } = self;
         let why = say!(language, "{why} {cause}.", "{why}{cause}。");
-        let mut witness = [witness, steps].concat();
-        witness.compact_sort();
-        witness.dedup();
-        Self { status, why, witness }
+        Self::new(status, why, &[witness, steps].concat())
     }
 }
 

@@ -7,7 +7,6 @@ use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Schedule, digest_of,
 };
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS};
 use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -64,9 +63,7 @@ impl Monitor<CommitProcess> for Agreement {
     ) -> PropertyVerdict {
         let status = self.status(engine);
         let both = self.committed.iter().chain(&self.aborted);
-        let mut witness: Vec<u32> = both.map(|(step, _)| *step).collect();
-        witness.compact_sort();
-        witness.dedup();
+        let witness: Vec<u32> = both.map(|(step, _)| *step).collect();
         let why = match (self.committed, self.aborted) {
             (Some((at, p)), Some((then, q))) => {
                 let told = say!(
@@ -98,7 +95,7 @@ impl Monitor<CommitProcess> for Agreement {
                 say!(language, "No process has committed or aborted yet.", "还没有进程提交或中止。")
             }
         };
-        PropertyVerdict { status, why, witness }
+        PropertyVerdict::new(status, why, &witness)
     }
 
     fn fingerprint(&self) -> u128 {
@@ -337,10 +334,8 @@ impl Monitor<CommitProcess> for Assumptions {
             ),
         };
         let forgotten = engine.storage_losses().iter().map(|(step, _)| *step);
-        let mut witness: Vec<u32> = self.steps.iter().copied().chain(forgotten).collect();
-        witness.compact_sort();
-        witness.dedup();
-        PropertyVerdict { status, why, witness }
+        let witness: Vec<u32> = self.steps.iter().copied().chain(forgotten).collect();
+        PropertyVerdict::new(status, why, &witness)
     }
 
     fn broken_assumption(

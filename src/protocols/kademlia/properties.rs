@@ -64,13 +64,6 @@ fn get_fails(
     correct_peer(local).is_some_and(|peer| get(peer).owner.is_none())
 }
 
-fn verdict(status: VerdictStatus, why: String, steps: &[u32]) -> PropertyVerdict {
-    let mut witness = steps.to_vec();
-    witness.compact_sort();
-    witness.dedup();
-    PropertyVerdict { status, why, witness }
-}
-
 /// The first completed put of a key.
 #[derive(Clone)]
 struct Put {
@@ -303,11 +296,11 @@ impl Monitor<Process> for Retrievability {
                     )
                 }
             };
-            return verdict(VerdictStatus::Violated, why, &[put_step, *step]);
+            return PropertyVerdict::new(VerdictStatus::Violated, why, &[put_step, *step]);
         }
         if let Some((node, put)) = self.unreachable(state) {
             let why = self.describe_miss(&World::new(state), node, put, language);
-            return verdict(VerdictStatus::Pending, why, &[put.step]);
+            return PropertyVerdict::new(VerdictStatus::Pending, why, &[put.step]);
         }
         let why = match self.puts.is_empty() {
             true => say!(language, "No put has completed yet.", "还没有完成的存入操作。"),
@@ -317,7 +310,7 @@ impl Monitor<Process> for Retrievability {
                 "从每个正确的成员出发，沿 k 桶都能找到每个已存入的值的副本。"
             ),
         };
-        verdict(VerdictStatus::Holds, why, &[])
+        PropertyVerdict::new(VerdictStatus::Holds, why, &[])
     }
 
     fn fingerprint(&self) -> u128 {
@@ -379,7 +372,7 @@ impl Monitor<Process> for LiveContacts {
                 "No node has removed a live contact, except after a timeout.",
                 "除非请求超时，没有节点移除过在线的联系人。"
             );
-            return verdict(VerdictStatus::Holds, why, &[]);
+            return PropertyVerdict::new(VerdictStatus::Holds, why, &[]);
         };
         let (contact, new) = (name(contact), name(new));
         let why = say!(
@@ -387,7 +380,7 @@ impl Monitor<Process> for LiveContacts {
             "At step {step}, {node} replaced its contact {contact} with {new}, although {contact} was up.",
             "在第 {step} 步，{node} 用 {new} 替换了联系人 {contact}，而 {contact} 仍然在线。"
         );
-        verdict(VerdictStatus::Violated, why, &[step])
+        PropertyVerdict::new(VerdictStatus::Violated, why, &[step])
     }
 
     fn fingerprint(&self) -> u128 {
@@ -478,7 +471,7 @@ impl Monitor<Process> for Assumptions {
                     "By step {step}, every initial member had crashed, left or become Byzantine. They were too few for k = {k} replicas, so a value may now be lost.",
                     "到第 {step} 步，初始成员都已崩溃、离开或成为拜占庭节点。它们不足以存放 k = {k} 个副本，所以此后值可能丢失。"
                 );
-                return verdict(VerdictStatus::Impossible, why, &[step]);
+                return PropertyVerdict::new(VerdictStatus::Impossible, why, &[step]);
             }
             let nodes = names(nodes.iter().map(|node| node.0));
             let why = say!(
@@ -486,7 +479,7 @@ impl Monitor<Process> for Assumptions {
                 "By step {step}, the number of nodes that had crashed, left, joined or become Byzantine reached k = {k}: {nodes}. A value may now be lost or missed.",
                 "到第 {step} 步，已有至少 k = {k} 个节点崩溃、离开、加入或成为拜占庭节点：{nodes}。此后值可能丢失或读不到。"
             );
-            return verdict(VerdictStatus::Impossible, why, &[step]);
+            return PropertyVerdict::new(VerdictStatus::Impossible, why, &[step]);
         }
         if let Some((step, node, suspect)) = self.suspicion {
             let why = say!(
@@ -494,14 +487,14 @@ impl Monitor<Process> for Assumptions {
                 "At step {step}, a request from {node} to {suspect} timed out, although {suspect} had not crashed.",
                 "在第 {step} 步，{node} 发给 {suspect} 的请求超时，但 {suspect} 并未崩溃。"
             );
-            return verdict(VerdictStatus::Impossible, why, &[step]);
+            return PropertyVerdict::new(VerdictStatus::Impossible, why, &[step]);
         }
         let why = say!(
             language,
             "The number of nodes that have crashed, left, joined or become Byzantine is below k = {k}, and no request to another node has timed out.",
             "崩溃、离开、加入或成为拜占庭节点的少于 k = {k} 个，发给其他节点的请求也没有超时。"
         );
-        verdict(VerdictStatus::Holds, why, &[])
+        PropertyVerdict::new(VerdictStatus::Holds, why, &[])
     }
 
     /// Leaves out the limit on changes, which concerns only stored values.

@@ -3,7 +3,6 @@
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
 use bivalent_engine::sim::{GlobalState, LocalState, Process, ProcessId, ProcessStatus, digest_of};
 use bivalent_wire::VerdictStatus;
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{phrase, say};
 
@@ -116,11 +115,7 @@ impl DependabilityMonitor {
         let error = self.error.map(|wrong| wrong.step);
         let failure = self.failure.map(|(_, wrong)| wrong.step);
         let steps = [self.fault.map(|(step, ..)| step), error, failure];
-        let mut steps: Vec<u32> =
-            steps.into_iter().take(self.stage as usize + 1).flatten().collect();
-        steps.compact_sort();
-        steps.dedup();
-        steps
+        steps.into_iter().take(self.stage as usize + 1).flatten().collect()
     }
 
     fn fault(&self, language: Language) -> String {
@@ -269,7 +264,7 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
             FaultStage::Failure => self.failure(language),
         };
         let witness = if status == VerdictStatus::Violated { self.steps() } else { Vec::new() };
-        PropertyVerdict { status, why, witness }
+        PropertyVerdict::new(status, why, &witness)
     }
 
     fn fingerprint(&self) -> u128 {

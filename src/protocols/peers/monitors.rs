@@ -9,7 +9,6 @@ use bivalent_engine::sim::{GlobalState, LocalState, Process, ProcessId, ProcessS
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Data};
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, Phrase};
@@ -63,13 +62,6 @@ impl Evidence {
 
     pub fn text(&self, language: Language) -> String {
         (self.text)(language)
-    }
-
-    fn witness(&self, step: Option<u32>) -> Vec<u32> {
-        let mut steps: Vec<u32> = self.steps.iter().copied().chain(step).collect();
-        steps.compact_sort();
-        steps.dedup();
-        steps
     }
 }
 
@@ -595,7 +587,7 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
             }
             _ => text,
         };
-        PropertyVerdict { status, why, witness: evidence.witness(step) }
+        PropertyVerdict::new(status, why, &[&evidence.steps[..], step.as_slice()].concat())
     }
 
     fn broken_assumption(

@@ -6,7 +6,6 @@
 use super::phase_quorums::PhaseQuorums;
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, digest_of};
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -224,10 +223,8 @@ impl<P: Acceptor> Monitor<P> for OneValueChosen<P> {
             }
         };
         let later = self.conflict.iter().flat_map(|(_, votes)| votes);
-        let mut witness: Vec<u32> = votes.iter().chain(later).map(|(_, step)| *step).collect();
-        witness.compact_sort();
-        witness.dedup();
-        PropertyVerdict { status, why, witness }
+        let witness: Vec<u32> = votes.iter().chain(later).map(|(_, step)| *step).collect();
+        PropertyVerdict::new(status, why, &witness)
     }
 
     /// Says what is chosen. Unlike the acceptors' state, this is right even with an injected bug.

@@ -7,7 +7,6 @@ use super::{Ballot, Consensus, ConsensusEvent, Value};
 use crate::check::verdict::describe_storage_losses;
 use crate::check::{Monitor, PropertyVerdict, VerdictClaim};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -194,9 +193,7 @@ impl<P: Consensus> Monitor<P> for Agreement {
                 }
             }
         };
-        witness.compact_sort();
-        witness.dedup();
-        PropertyVerdict { status: Monitor::<P>::status(self, engine), why, witness }
+        PropertyVerdict::new(Monitor::<P>::status(self, engine), why, &witness)
     }
 
     fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {

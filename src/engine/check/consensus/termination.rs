@@ -4,7 +4,6 @@ use super::{Consensus, ConsensusEvent, DecisionProspect, ProgressObstacle, Value
 use crate::check::waits::{append_blocking_faults, can_hear_from};
 use crate::check::{MessageWait, Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of};
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, one_of};
 use bivalent_wire::{phrase, say};
@@ -363,14 +362,12 @@ impl<P: Consensus> Monitor<P> for Termination {
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let status = Monitor::<P>::status(self, engine);
         let decisions = || self.decided.values().copied().collect();
-        let (why, mut witness): (String, Vec<u32>) = match status {
+        let (why, witness): (String, Vec<u32>) = match status {
             VerdictStatus::Holds => (self.describe_all_decided(engine, language), decisions()),
             VerdictStatus::Impossible => self.impossible(engine, language),
             _ => (self.pending(engine, language), decisions()),
         };
-        witness.compact_sort();
-        witness.dedup();
-        PropertyVerdict { status, why, witness }
+        PropertyVerdict::new(status, why, &witness)
     }
 
     fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {

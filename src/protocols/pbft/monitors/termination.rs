@@ -5,7 +5,6 @@ use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStat
 use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of,
 };
-use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -147,10 +146,8 @@ impl<P: Replication> Monitor<P> for RequestTermination {
         let status = Monitor::<P>::status(self, engine);
         let waiting: Vec<RequestId> = self.waiting(engine).collect();
         if status == VerdictStatus::Impossible {
-            let (why, mut witness) = self.impossible(engine, language);
-            witness.compact_sort();
-            witness.dedup();
-            return PropertyVerdict { status, why, witness };
+            let (why, witness) = self.impossible(engine, language);
+            return PropertyVerdict::new(status, why, &witness);
         }
         let why = match (status, self.answered) {
             (VerdictStatus::Holds, 0) => {
