@@ -229,16 +229,14 @@ impl<P: Process> Monitor<P> for Eventually<P> {
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {
-        let this = ProcessSet::from_iter([p]);
         let owes = self.is_waiting(slot);
         if let Some(done) = &mut self.done
             && slot.status != ProcessStatus::Stopped
             && !owes
         {
-            *done = done.union(this);
+            done.insert(p);
         }
-        let now = if owes { this } else { ProcessSet::default() };
-        self.waiting = self.waiting.without(this).union(now).without(self.done.unwrap_or_default());
+        self.waiting.set(p, owes && !self.done.is_some_and(|done| done.contains(p)));
     }
 
     fn input_digest(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {

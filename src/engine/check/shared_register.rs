@@ -292,10 +292,8 @@ impl<P: SharedRegister> Monitor<P> for RegisterTermination {
         if state.status == ProcessStatus::Stopped {
             self.stopped.entry(process).or_insert(step);
         }
-        let this = ProcessSet::from_iter([process]);
-        let now = if P::has_operations_left(state) { this } else { ProcessSet::default() };
-        self.busy = self.busy.without(this).union(now);
-        self.due = self.due.without(this);
+        self.busy.set(process, P::has_operations_left(state));
+        self.due.remove(process);
     }
 
     fn on_step_end(&mut self, engine: &dyn GlobalState<P>) {

@@ -30,10 +30,7 @@ pub struct MessageWait {
 
 impl MessageWait {
     pub fn new(who: ProcessId, kind: Phrase, need: u32, from: ProcessSet) -> Self {
-        let nobody = ProcessSet::default;
-        let sent = nobody();
-        let idle = nobody();
-        let spent = nobody();
+        let [sent, idle, spent] = [ProcessSet::default(); 3];
         Self { who, kind, need, from, sent, idle, spent, view: None, sequence: None }
     }
 

@@ -27,6 +27,15 @@ impl ProcessSet {
         before != self.0
     }
 
+    pub fn remove(&mut self, p: ProcessId) {
+        self.0 &= !(1 << p.0);
+    }
+
+    /// Inserts or removes `p`.
+    pub fn set(&mut self, p: ProcessId, is_member: bool) {
+        self.0 = self.0 & !(1 << p.0) | u128::from(is_member) << p.0;
+    }
+
     /// True if the set contains `p`.
     pub fn contains(&self, p: ProcessId) -> bool {
         self.0 >> p.0 & 1 == 1

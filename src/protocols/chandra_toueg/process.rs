@@ -183,7 +183,7 @@ impl ChandraTouegProcess {
     /// Stops suspecting `p` after receiving a message from it.
     fn trust(&mut self, cx: Context, p: ProcessId, fx: &mut Effects<Self>) {
         if self.suspects.contains(p) {
-            self.suspects = self.suspects.without(ProcessSet::from_iter([p]));
+            self.suspects.remove(p);
             self.false_suspicions += 1;
         }
         let Disk { round_state, round, decided, .. } = self.state;

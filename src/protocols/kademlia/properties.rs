@@ -346,11 +346,7 @@ impl Monitor<Process> for LiveContacts {
     }
 
     fn on_state(&mut self, _: u32, node: ProcessId, state: LocalState<'_, Process>) {
-        if is_live(state) {
-            self.live.insert(node);
-        } else {
-            self.live = self.live.without(ProcessSet::from_iter([node]));
-        }
+        self.live.set(node, is_live(state));
     }
 
     fn input_digest(

@@ -80,9 +80,7 @@ impl<P: Overlay> Delivery<P> {
         if self.members.contains(node) == is_member {
             return;
         }
-        let node = ProcessSet::from_iter([node]);
-        self.members =
-            if is_member { self.members.union(node) } else { self.members.without(node) };
+        self.members.set(node, is_member);
         for index in 0..self.lookups.len() {
             if let Some(owner) = self.owner(self.lookups[index].key) {
                 self.lookups[index].owners.insert(owner);

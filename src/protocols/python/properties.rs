@@ -211,7 +211,7 @@ impl Monitor<ScriptProcess> for UserProperty {
         } else if process.has_view(&self.property, faults, &self.seen[index]) {
             return;
         } else {
-            self.unhandled = self.unhandled.without(ProcessSet::from_iter([p]));
+            self.unhandled.remove(p);
             self.seen[index] = process.view_with_faults(&self.property, faults);
         }
         self.result.take();

@@ -325,11 +325,10 @@ impl<P: Consensus> Monitor<P> for Termination {
         if P::decision(state).is_some() {
             self.decided.entry(process).or_insert(step);
         }
-        let this = ProcessSet::from_iter([process]);
+
         let is_owing =
             state.status != ProcessStatus::Stopped && !self.decided.contains_key(&process);
-        self.undecided =
-            self.undecided.without(this).union(if is_owing { this } else { ProcessSet::default() });
+        self.undecided.set(process, is_owing);
     }
 
     fn input_digest(&self, _: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {

@@ -131,7 +131,7 @@ impl Store {
 
     /// Notes that a node has sent a message, so that it may get keys again.
     pub fn hear_from(&mut self, node: Node) {
-        self.silent = self.silent.without(ProcessSet::from_iter([name(node)]));
+        self.silent.remove(name(node));
     }
 
     pub fn receive(&mut self, from: Node, message: &Message) -> Option<Output> {

@@ -115,12 +115,8 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Retrievable {
         for value in &mut self.values {
             let is_outgoing = outgoing.contains(&value.key);
             value.may_be_in_transit |= is_outgoing;
-            if !state.status.is_down() && (is_outgoing || stored.binary_search(&value.key).is_ok())
-            {
-                value.holders.insert(node);
-            } else {
-                value.holders = value.holders.without(ProcessSet::from_iter([node]));
-            }
+            let has_key = is_outgoing || stored.binary_search(&value.key).is_ok();
+            value.holders.set(node, has_key && !state.status.is_down());
             value.last_holder = value.holders.iter().next().unwrap_or(value.last_holder);
         }
     }
