@@ -232,10 +232,9 @@ impl RegisterTermination {
         &self,
         engine: &dyn GlobalState<P>,
     ) -> Vec<(ProcessId, Vec<MessageWait>)> {
-        let configuration = engine;
         let able = self.busy.without(self.stuck(engine));
-        let up = able.iter().filter(|p| configuration.state_of(*p).status == ProcessStatus::Up);
-        let waits = up.map(|p| (p, P::wait_chain(configuration, p)));
+        let up = able.iter().filter(|p| engine.state_of(*p).status == ProcessStatus::Up);
+        let waits = up.map(|p| (p, P::wait_chain(engine, p)));
         waits.filter(|(_, waits)| !waits.is_empty()).collect()
     }
 

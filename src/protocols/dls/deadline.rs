@@ -40,11 +40,10 @@ impl DeadlineMonitor {
 }
 
 fn is_synchronous(engine: &dyn GlobalState<DlsProcess>, up: ProcessSet) -> bool {
-    let configuration = engine;
-    let n = configuration.processes();
+    let n = engine.processes();
     // Rounds need not start simultaneously: a process that is half a round late still receives all
     // messages.
-    let span = Time(configuration.state_of(ProcessId(0)).process.config.round_duration.0 / 2);
+    let span = Time(engine.state_of(ProcessId(0)).process.config.round_duration.0 / 2);
     let has_true_clock = |p: ProcessId| engine.clock(p).drift == 0;
     let is_between = |(a, b): &(ProcessId, ProcessId)| up.contains(*a) && up.contains(*b);
     engine.is_timed()
@@ -59,13 +58,11 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
     }
 
     fn on_step_end(&mut self, engine: &dyn GlobalState<DlsProcess>) {
-        let configuration = engine;
         let is_up = |p: &ProcessId| {
-            configuration.state_of(*p).status == ProcessStatus::Up
-                && engine.planned_crash(*p).is_none()
+            engine.state_of(*p).status == ProcessStatus::Up && engine.planned_crash(*p).is_none()
         };
-        let up: ProcessSet = configuration.ids().filter(is_up).collect();
-        let round = |p: ProcessId| configuration.state_of(p).process.state.round;
+        let up: ProcessSet = engine.ids().filter(is_up).collect();
+        let round = |p: ProcessId| engine.state_of(p).process.state.round;
         let now = (engine.intervention_count(), up, engine.is_timed());
         if self.seen != Some(now) || engine.has_rescheduled() {
             let is_new = self.seen.replace(now) != Some(now);
@@ -79,9 +76,8 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
             self.gst_round = is_synchronous(engine, up).then_some(since);
         }
         if let (None, Some(from)) = (self.missed, self.gst_round) {
-            let is_undecided =
-                |p: &ProcessId| configuration.state_of(*p).process.state.decided.is_none();
-            let last = from + round_bound(configuration.processes());
+            let is_undecided = |p: &ProcessId| engine.state_of(*p).process.state.decided.is_none();
+            let last = from + round_bound(engine.processes());
             let late = up.iter().filter(is_undecided).find(|p| round(*p) > last);
             self.missed = late.map(|p| (p, round(p), engine.step_count()));
         }
@@ -92,10 +88,9 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
     }
 
     fn verdict(&self, engine: &dyn GlobalState<DlsProcess>, language: Language) -> PropertyVerdict {
-        let configuration = engine;
-        let within = round_bound(configuration.processes());
-        let owing = configuration.ids().filter(|p| {
-            let local_state = configuration.state_of(*p);
+        let within = round_bound(engine.processes());
+        let owing = engine.ids().filter(|p| {
+            let local_state = engine.state_of(*p);
             !local_state.status.is_down() && local_state.stable.decided.is_none()
         });
         let owing: Vec<ProcessId> = owing.collect();

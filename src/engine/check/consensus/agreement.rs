@@ -40,22 +40,21 @@ impl Agreement {
         &self,
         engine: &dyn GlobalState<P>,
     ) -> Option<(Ballot, Value, ProcessSet)> {
-        let configuration = engine;
         let votes = match (&self.first, &self.other) {
             (_, Some(_)) => return None,
             (Some(Decision { value, quorum, .. }), None) => {
                 let (ballot, voters) = (*quorum)?;
                 (ballot, *value, voters)
             }
-            (None, None) => self.chosen(configuration.processes())?,
+            (None, None) => self.chosen(engine.processes())?,
         };
         let (ballot, value, voters) = votes;
         let is_cast = voters.iter().all(|p| self.votes.contains_key(&(ballot, value, p)));
-        let is_majority = voters.len() > 1 && 2 * voters.len() > configuration.processes();
+        let is_majority = voters.len() > 1 && 2 * voters.len() > engine.processes();
         let binds = is_cast
             && is_majority
             && engine.storage_losses().is_empty()
-            && P::locks_value(configuration, ballot, value, voters);
+            && P::locks_value(engine, ballot, value, voters);
         binds.then_some(votes)
     }
 

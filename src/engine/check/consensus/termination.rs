@@ -64,10 +64,9 @@ impl Termination {
         engine: &dyn GlobalState<P>,
         language: Language,
     ) -> String {
-        let configuration = engine;
         let who = list(language, self.decided.keys());
         let gone = |p: &ProcessId| !self.decided.contains_key(p);
-        let gone: Vec<ProcessId> = configuration.ids().filter(gone).collect();
+        let gone: Vec<ProcessId> = engine.ids().filter(gone).collect();
         let excused = list(language, &gone);
         match (self.decided.len(), gone.len()) {
             (0, _) => say!(
@@ -115,14 +114,13 @@ impl Termination {
     }
 
     fn pending<P: Consensus>(&self, engine: &dyn GlobalState<P>, language: Language) -> String {
-        let configuration = engine;
         // Processes that are up but blocked unless another loses its stable storage are named together.
         let is_blocked = |p: &ProcessId| {
-            !configuration.state_of(*p).status.is_down()
-                && P::decision_prospect(configuration, *p) != DecisionProspect::Possible
+            !engine.state_of(*p).status.is_down()
+                && P::decision_prospect(engine, *p) != DecisionProspect::Possible
         };
         let (blocked_ones, owing): (Vec<ProcessId>, Vec<ProcessId>) =
-            self.must_still_decide(configuration).partition(is_blocked);
+            self.must_still_decide(engine).partition(is_blocked);
         let blocked = blocked(engine, &blocked_ones, language).into_iter().map(|(who, obstacle)| {
             let why = obstacle.why;
             say!(
@@ -168,9 +166,8 @@ fn blocked<P: Consensus>(
 
 /// True if `p` can currently reach a quorum.
 fn reaches_quorum<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
-    let configuration = engine;
-    let reached = configuration.ids().filter(|q| can_hear_from(engine, p, *q, false));
-    reached.count() as u32 >= P::quorum_size(configuration)
+    let reached = engine.ids().filter(|q| can_hear_from(engine, p, *q, false));
+    reached.count() as u32 >= P::quorum_size(engine)
 }
 
 /// The decision that messages in transit announce to a process, and their senders.
@@ -209,10 +206,9 @@ fn describe_wait<P: Consensus>(
     p: ProcessId,
     language: Language,
 ) -> String {
-    let configuration = engine;
     let nobody = ProcessSet::default();
     let hindered = |sentence, who| append_blocking_faults(engine, sentence, p, who, language);
-    match configuration.state_of(p).status {
+    match engine.state_of(p).status {
         ProcessStatus::Up => {}
         ProcessStatus::Paused => {
             return say!(
@@ -250,7 +246,7 @@ fn describe_wait<P: Consensus>(
                 "{p} waits for its coin flip, but cannot reach a quorum",
                 "{p} 在等待抛硬币的结果，但能联系到的进程不足法定人数",
             );
-            hindered(sentence, (configuration.surviving(), nobody, nobody, nobody))
+            hindered(sentence, (engine.surviving(), nobody, nobody, nobody))
         }
         WaitingFor::Retry if reaches_quorum(engine, p) => {
             say!(language, "{p} will retry", "{p} 将重新尝试")
@@ -261,7 +257,7 @@ fn describe_wait<P: Consensus>(
                 "{p} will retry, but cannot reach a quorum",
                 "{p} 将重新尝试，但能联系到的进程不足法定人数",
             );
-            hindered(sentence, (configuration.surviving(), nobody, nobody, nobody))
+            hindered(sentence, (engine.surviving(), nobody, nobody, nobody))
         }
         WaitingFor::Request(what) => {
             let what = what.say(language);
@@ -289,8 +285,7 @@ fn describe_wait<P: Consensus>(
 
 /// Returns what process `who` waits for, as a prediction that tests can check.
 fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<VerdictClaim> {
-    let configuration = engine;
-    if configuration.state_of(who).status != ProcessStatus::Up {
+    if engine.state_of(who).status != ProcessStatus::Up {
         return None;
     }
     if let Some((_, from)) = decision_in_transit(engine, who) {

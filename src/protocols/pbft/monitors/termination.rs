@@ -32,9 +32,8 @@ impl RequestTermination {
         &self,
         engine: &dyn GlobalState<P>,
     ) -> impl Iterator<Item = RequestId> {
-        let configuration = engine;
-        configuration.ids().filter(|p| !self.faulty.contains(*p)).filter_map(|p| {
-            let state = configuration.state_of(p);
+        engine.ids().filter(|p| !self.faulty.contains(*p)).filter_map(|p| {
+            let state = engine.state_of(p);
             P::pending_request(state).filter(|_| state.status != ProcessStatus::Stopped)
         })
     }
@@ -176,10 +175,8 @@ impl<P: Replication> Monitor<P> for RequestTermination {
         if Monitor::<P>::status(self, engine) != VerdictStatus::Pending {
             return Vec::new();
         }
-        let configuration = engine;
-        let is_up = |it: &RequestId| configuration.state_of(it.client).status == ProcessStatus::Up;
-        let waits =
-            self.waiting(engine).filter(is_up).flat_map(|it| P::wait_chain(configuration, it));
+        let is_up = |it: &RequestId| engine.state_of(it.client).status == ProcessStatus::Up;
+        let waits = self.waiting(engine).filter(is_up).flat_map(|it| P::wait_chain(engine, it));
         waits.map(|wait| wait.claim()).collect()
     }
 
