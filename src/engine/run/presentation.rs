@@ -15,7 +15,7 @@ use crate::sim::{GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::overlays::identifiers::IdSpaceView;
 use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::say;
-use bivalent_wire::words::{Clause, Language, Phrase};
+use bivalent_wire::words::{Clause, Language, Phrase, or_dash};
 use bivalent_wire::{
     ArrowLabel, EventLabel, GridView, MessageLabel, ProgramView, QuorumProgress, ReplicatedLogView,
     RoleView, SummaryView,
@@ -47,6 +47,11 @@ impl StateEntry {
     /// Creates an entry without a proposed value, named after its title.
     pub fn new(title: Phrase, value: impl ToString) -> Self {
         Self { name: title, title, value: value.to_string(), proposed_value: None }
+    }
+
+    /// Creates an entry that shows a proposed value in its colour, or a dash if there is none.
+    pub fn of_value(title: Phrase, value: Option<Value>) -> Self {
+        Self::new(title, or_dash(value)).with_proposed_value(value)
     }
 
     /// Sets a name that differs from the title.

@@ -66,7 +66,7 @@ use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
 use bivalent_wire::presentation::Presentation;
 use bivalent_wire::property::TERMINATION;
-use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Input, Message, Reason, Timer};
@@ -225,19 +225,16 @@ impl Protocol for Attempts {
 }
 
 fn proposed_entry(disk: &Disk) -> StateEntry {
-    StateEntry::new(phrase!("proposes", "提议"), or_dash(disk.proposed))
-        .with_proposed_value(disk.proposed)
+    StateEntry::of_value(phrase!("proposes", "提议"), disk.proposed)
 }
 
 fn accepted_entry(disk: &Disk) -> StateEntry {
-    StateEntry::new(phrase!("accepted", "已接受"), or_dash(disk.accepted))
-        .with_proposed_value(disk.accepted)
+    StateEntry::of_value(phrase!("accepted", "已接受"), disk.accepted)
 }
 
 fn preference_entry(disk: &Disk) -> StateEntry {
-    StateEntry::new(phrase!("prefers", "偏好"), or_dash(disk.accepted))
+    StateEntry::of_value(phrase!("prefers", "偏好"), disk.accepted)
         .with_name(phrase!("now wants", "现在想要"))
-        .with_proposed_value(disk.accepted)
 }
 
 fn received_entry(disk: &Disk) -> StateEntry {
@@ -265,8 +262,7 @@ fn state_entries(rule: Strategy, disk: &Disk, language: Language) -> Vec<StateEn
     if rule.uses_votes() {
         entries.extend([accepted_entry(disk), votes_entry(disk, language)]);
     }
-    let decided = StateEntry::new(phrase!("decided", "已决定"), or_dash(disk.decided));
-    entries.push(decided.with_proposed_value(disk.decided));
+    entries.push(StateEntry::of_value(phrase!("decided", "已决定"), disk.decided));
     entries
 }
 

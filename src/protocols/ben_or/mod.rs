@@ -47,7 +47,7 @@ use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::TERMINATION;
-use bivalent_wire::words::{Language, Phrase, or_dash};
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Message, Phase, Reason, RetryTimer, RoundPhase};
 use process::{BenOrProcess, Bug, Config, quorum};
@@ -171,14 +171,11 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
         Phase::Vote => phrase!("votes", "票"),
     };
     vec![
-        StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
-            .with_proposed_value(state.proposed),
+        StateEntry::of_value(phrase!("proposes", "提议"), state.proposed),
         StateEntry::new(phrase!("round", "轮次"), round),
-        StateEntry::new(phrase!("value", "值"), or_dash(state.value))
-            .with_proposed_value(state.value),
+        StateEntry::of_value(phrase!("value", "值"), state.value),
         StateEntry::new(heard, format_received(state, state.stage, language)),
-        StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
-            .with_proposed_value(state.decided),
+        StateEntry::of_value(phrase!("decided", "已决定"), state.decided),
     ]
 }
 
@@ -210,8 +207,7 @@ impl ProtocolText for BenOr {
         ProcessSummary {
             highlights: vec![
                 StateEntry::new(phrase!("round", "轮次"), state.stage.round),
-                StateEntry::new(phrase!("value", "值"), or_dash(state.value))
-                    .with_proposed_value(state.value),
+                StateEntry::of_value(phrase!("value", "值"), state.value),
             ],
             state: state_entries(state, language),
             stable: state_entries(disk, language),

@@ -175,20 +175,18 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
         round => say!(language, "from round {round}", "来自第 {round} 轮"),
     });
     vec![
-        StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
-            .with_proposed_value(state.proposed),
+        StateEntry::of_value(phrase!("proposes", "提议"), state.proposed),
         StateEntry::new(phrase!("round", "轮次"), state.round),
         estimate_entry(state),
         StateEntry::new(phrase!("estimate origin", "估计值来源"), or_dash(since))
             .with_name(phrase!("taken over", "采纳自")),
-        StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
-            .with_proposed_value(state.decided),
+        StateEntry::of_value(phrase!("decided", "已决定"), state.decided),
     ]
 }
 
 fn estimate_entry(state: &Disk) -> StateEntry {
     let value = state.estimate.map(|estimate| estimate.value);
-    StateEntry::new(phrase!("estimate", "估计值"), or_dash(value)).with_proposed_value(value)
+    StateEntry::of_value(phrase!("estimate", "估计值"), value)
 }
 
 /// Returns the coordinator's progress towards a majority of estimates or acks.

@@ -185,13 +185,11 @@ fn locks_entry(state: &Disk, language: Language) -> StateEntry {
 fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
     let proper = list(language, &state.proper);
     vec![
-        StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
-            .with_proposed_value(state.proposed),
+        StateEntry::of_value(phrase!("proposes", "提议"), state.proposed),
         StateEntry::new(phrase!("round", "轮次"), state.round),
         StateEntry::new(phrase!("known proposals", "已知提议"), proper),
         locks_entry(state, language),
-        StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
-            .with_proposed_value(state.decided),
+        StateEntry::of_value(phrase!("decided", "已决定"), state.decided),
     ]
 }
 

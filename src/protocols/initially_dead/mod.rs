@@ -144,13 +144,11 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
         _ => Some(list_or_count(state.reports.keys().copied().collect(), language)),
     };
     vec![
-        StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
-            .with_proposed_value(state.proposed),
+        StateEntry::of_value(phrase!("proposes", "提议"), state.proposed),
         heard_entry(state, language),
         StateEntry::new(phrase!("reports", "收到的报告"), or_dash(report))
             .with_name(phrase!("was told", "得知")),
-        StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
-            .with_proposed_value(state.decided),
+        StateEntry::of_value(phrase!("decided", "已决定"), state.decided),
     ]
 }
 
@@ -178,8 +176,7 @@ impl ProtocolText for InitiallyDead {
         let title = phrase!("alive", "存活进程");
         ProcessSummary {
             highlights: vec![
-                StateEntry::new(phrase!("proposes", "提议"), or_dash(state.proposed))
-                    .with_proposed_value(state.proposed),
+                StateEntry::of_value(phrase!("proposes", "提议"), state.proposed),
                 heard_entry(state, language),
             ],
             state: state_entries(state, language),

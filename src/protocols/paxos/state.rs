@@ -19,7 +19,7 @@ const BALLOT: Phrase = phrase!("ballot", "当前轮次");
 
 pub fn summary(process: &PaxosProcess, stable: &Disk, language: Language) -> ProcessSummary {
     let mut state = disk_entries(&process.disk, language);
-    state.push(value_entry(OWN_VALUE, process.own_value).with_name(WANTS));
+    state.push(StateEntry::of_value(OWN_VALUE, process.own_value).with_name(WANTS));
     let ballot =
         describe_ballot(&process.proposer, |it| it.to_string(), |it| it.to_string(), language);
     state.push(StateEntry::new(BALLOT, ballot));
@@ -41,18 +41,14 @@ pub fn summary(process: &PaxosProcess, stable: &Disk, language: Language) -> Pro
 /// Returns the furthest that a process has come: its decision, vote, promise or own value.
 fn highlight(process: &PaxosProcess, stable: &Disk, language: Language) -> Option<StateEntry> {
     Some(if stable.outcome.is_some() {
-        value_entry(phrase!("decided", "已决定"), stable.outcome)
+        StateEntry::of_value(phrase!("decided", "已决定"), stable.outcome)
     } else if process.disk.accepted.is_some() {
         vote_entry(phrase!("voted", "投给"), process.disk.accepted, language)
     } else if let Some(ballot) = process.disk.promised {
         StateEntry::new(PROMISED, ballot)
     } else {
-        value_entry(phrase!("wants", "想提议"), Some(process.own_value?))
+        StateEntry::of_value(phrase!("wants", "想提议"), Some(process.own_value?))
     })
-}
-
-fn value_entry(title: Phrase, value: Option<Value>) -> StateEntry {
-    StateEntry::new(title, or_dash(value)).with_proposed_value(value)
 }
 
 fn vote_entry(title: Phrase, vote: Option<Vote>, language: Language) -> StateEntry {
@@ -68,7 +64,7 @@ fn disk_entries(disk: &Disk, language: Language) -> Vec<StateEntry> {
             .with_name(LAST_TRIED),
         StateEntry::new(PROMISED, or_dash(disk.promised)),
         vote_entry(ACCEPTED, disk.accepted, language),
-        value_entry(CHOSEN, disk.outcome).with_name(OUTCOME),
+        StateEntry::of_value(CHOSEN, disk.outcome).with_name(OUTCOME),
     ]
 }
 

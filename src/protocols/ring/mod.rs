@@ -40,7 +40,7 @@ use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::Presentation;
 use bivalent_wire::property::TERMINATION;
-use bivalent_wire::words::{Language, Phrase, or_dash};
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Message, Reason, RingOutput, StartElection};
 use process::{
@@ -197,8 +197,7 @@ impl ProtocolText for Ring {
             StateEntry::new(phrase!("ID", "编号"), member.config.number)
                 .with_name(phrase!("number", "编号"))
                 .with_proposed_value(Some(Value(member.config.number))),
-            StateEntry::new(phrase!("leader", "领导者"), or_dash(leader))
-                .with_proposed_value(leader),
+            StateEntry::of_value(phrase!("leader", "领导者"), leader),
         ];
         ProcessSummary {
             highlights: known.clone(),
