@@ -1,7 +1,10 @@
 //! Fault, error and failure, distinguished on a replicated bank balance.
 
+use super::messages::Output;
+use super::process::{BalanceReplica, INITIAL_BALANCE, StoredBalance};
+use super::word::ReadResult;
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
-use bivalent_engine::sim::{GlobalState, LocalState, Process, ProcessId, ProcessStatus, digest_of};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessStatus, digest_of};
 use bivalent_wire::VerdictStatus;
 use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -25,30 +28,6 @@ pub enum BalanceEvent {
         deposits: u32,
         balance: u8,
     },
-}
-
-/// A replica's reading of the balance.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BalanceReading {
-    /// The balance after the given number of deposits.
-    Balance {
-        deposits: u32,
-        balance: u8,
-    },
-    /// The stored balance is detectably corrupted.
-    Unreadable,
-    Nothing,
-}
-
-/// The interface through which monitors check a replicated bank balance that only deposits may
-/// change.
-pub trait ReplicatedBalance: Process {
-    /// The initial balance.
-    const INITIAL_BALANCE: u8;
-
-    fn balance_event(output: &Self::Output) -> Option<BalanceEvent>;
-
-    fn balance_reading(&self) -> BalanceReading;
 }
 
 /// The stages through which a fault propagates (Laprie; Avižienis et al. 2004).
@@ -89,11 +68,11 @@ pub struct DependabilityMonitor {
 }
 
 /// Creates the monitors that detect a fault, an error and a failure, in that order.
-pub fn dependability_monitors<P: ReplicatedBalance>() -> Vec<Box<dyn Monitor<P>>> {
-    let monitor = |stage| -> Box<dyn Monitor<P>> {
+pub fn dependability_monitors() -> Vec<Box<dyn Monitor<BalanceReplica>>> {
+    let monitor = |stage| -> Box<dyn Monitor<BalanceReplica>> {
         Box::new(DependabilityMonitor {
             stage,
-            right: vec![P::INITIAL_BALANCE],
+            right: vec![INITIAL_BALANCE],
             fault: None,
             faults: 0,
             repaired: 0,
@@ -183,7 +162,7 @@ impl DependabilityMonitor {
     }
 }
 
-impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
+impl Monitor<BalanceReplica> for DependabilityMonitor {
     fn property(&self) -> (&'static str, Phrase) {
         match self.stage {
             FaultStage::Fault => ("no-fault", phrase!("no fault", "无故障")),
@@ -200,7 +179,11 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
         SearchTraits { is_precursor: self.stage != FaultStage::Failure, ..SearchTraits::default() }
     }
 
-    fn summary(&self, _: &dyn GlobalState<P>, language: Language) -> Option<(Clause, String)> {
+    fn summary(
+        &self,
+        _: &dyn GlobalState<BalanceReplica>,
+        language: Language,
+    ) -> Option<(Clause, String)> {
         let headline = match (self.fault, self.error) {
             (_, Some(_)) => return None,
             (Some(_), None) => say!(language, "the fault causes no error", "这个故障没有造成错误"),
@@ -210,44 +193,40 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
         Some((Clause::new(headline), self.fault(language)))
     }
 
-    fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
-        match P::balance_event(output) {
-            Some(BalanceEvent::Deposited { amount }) => {
-                let before = self.right.last().copied().unwrap_or(P::INITIAL_BALANCE);
+    fn on_output(&mut self, step: u32, process: ProcessId, output: &Output) {
+        match output.0 {
+            BalanceEvent::Deposited { amount } => {
+                let before = self.right.last().copied().unwrap_or(INITIAL_BALANCE);
                 self.right.push(before.wrapping_add(amount));
             }
-            Some(BalanceEvent::Flipped { bit }) => {
+            BalanceEvent::Flipped { bit } => {
                 self.faults += 1;
                 self.fault.get_or_insert((step, process, bit));
             }
-            Some(BalanceEvent::Repaired) => self.repaired += 1,
-            Some(BalanceEvent::Adopted { from, deposits, balance }) => {
+            BalanceEvent::Repaired => self.repaired += 1,
+            BalanceEvent::Adopted { from, deposits, balance } => {
                 if let Some(expected) = self.expected_if_wrong(deposits, balance) {
                     let wrong = WrongBalance { step, process, actual: Some(balance), expected };
                     self.failure.get_or_insert((from, wrong));
                 }
             }
-            None => {}
         }
     }
 
-    fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {
+    fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, BalanceReplica>) {
         if self.error.is_some() || state.status != ProcessStatus::Up {
             return;
         }
-        self.error = match state.process.balance_reading() {
-            BalanceReading::Balance { deposits, balance } => self
-                .expected_if_wrong(deposits, balance)
-                .map(|expected| WrongBalance { step, process, actual: Some(balance), expected }),
-            BalanceReading::Unreadable => {
-                let expected = self.right.last().copied().unwrap_or(P::INITIAL_BALANCE);
-                Some(WrongBalance { step, process, actual: None, expected })
-            }
-            BalanceReading::Nothing => None,
+        let Some(StoredBalance { deposits, .. }) = state.process.stored else { return };
+        let actual = state.process.decode_balance().and_then(ReadResult::value);
+        let expected = match actual {
+            Some(balance) => self.expected_if_wrong(deposits, balance),
+            None => self.right.last().copied(),
         };
+        self.error = expected.map(|expected| WrongBalance { step, process, actual, expected });
     }
 
-    fn status(&self, _: &dyn GlobalState<P>) -> VerdictStatus {
+    fn status(&self, _: &dyn GlobalState<BalanceReplica>) -> VerdictStatus {
         let has_come = match self.stage {
             FaultStage::Fault => self.fault.is_some(),
             FaultStage::Error => self.error.is_some(),
@@ -256,8 +235,12 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
         if has_come { VerdictStatus::Violated } else { VerdictStatus::Holds }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        let status = Monitor::<P>::status(self, engine);
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<BalanceReplica>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
         let why = match self.stage {
             FaultStage::Fault => self.fault(language),
             FaultStage::Error => self.error(language),

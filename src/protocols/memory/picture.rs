@@ -1,8 +1,8 @@
 //! The error bars of the bit flip model in the diagram, and its grid of bits.
 
 use super::messages::{Message, Output};
-use super::monitors::{BalanceEvent, ReplicatedBalance};
-use super::process::{BalanceReplica, StoredBalance};
+use super::monitors::BalanceEvent;
+use super::process::{BalanceReplica, INITIAL_BALANCE, StoredBalance};
 use super::word::Protection;
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
@@ -23,9 +23,8 @@ struct Replay {
 
 impl Replay {
     fn new(protection: Protection) -> Self {
-        let memory =
-            StoredBalance { deposits: 0, word: protection.encode(BalanceReplica::INITIAL_BALANCE) };
-        Self { protection, correct: vec![BalanceReplica::INITIAL_BALANCE], memory, disk: memory }
+        let memory = StoredBalance { deposits: 0, word: protection.encode(INITIAL_BALANCE) };
+        Self { protection, correct: vec![INITIAL_BALANCE], memory, disk: memory }
     }
 
     fn balance(&self) -> Option<u8> {

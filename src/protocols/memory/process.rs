@@ -1,7 +1,7 @@
 //! A process that stores a replica of the balance.
 
 use super::messages::{Input, Message, Output, Reason, ReportTimer};
-use super::monitors::{BalanceEvent, BalanceReading, ReplicatedBalance};
+use super::monitors::BalanceEvent;
 use super::word::{Protection, ReadResult};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
@@ -9,7 +9,7 @@ use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 const FIRST: ProcessId = ProcessId(0);
 
 /// The balance before any deposit.
-const INITIAL_BALANCE: u8 = 10;
+pub const INITIAL_BALANCE: u8 = 10;
 
 /// A balance in its encoded form, in memory or on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -144,23 +144,5 @@ impl Process for BalanceReplica {
     fn recover(&mut self, _: Context, stable: &Option<StoredBalance>, fx: &mut Effects<Self>) {
         self.stored = *stable;
         self.schedule_report(fx);
-    }
-}
-
-impl ReplicatedBalance for BalanceReplica {
-    const INITIAL_BALANCE: u8 = INITIAL_BALANCE;
-
-    fn balance_event(output: &Output) -> Option<BalanceEvent> {
-        Some(output.0)
-    }
-
-    fn balance_reading(&self) -> BalanceReading {
-        match (self.stored, self.decode_balance().map(ReadResult::value)) {
-            (Some(StoredBalance { deposits, .. }), Some(Some(balance))) => {
-                BalanceReading::Balance { deposits, balance }
-            }
-            (Some(_), _) => BalanceReading::Unreadable,
-            (None, _) => BalanceReading::Nothing,
-        }
     }
 }
