@@ -43,11 +43,10 @@
 //!
 //! 1. `messages.rs`: the five messages and the persistent state, with the papers' names.
 //! 2. `process.rs`: the six steps, followed by retries and the distinguished proposer.
-//! 3. `ballots.rs`: the conditions B1, B2 and B3, as checks on a set of ballots.
+//! 3. `tests/ballots.rs`: the conditions B1, B2 and B3, as checks on a set of ballots.
 //! 4. `bugs.rs`: the rule that each injected bug breaks.
 //! 5. `lemmas.rs`: an outline of the safety proof, which the tests check in random runs.
 
-pub mod ballots;
 pub mod bugs;
 mod causes;
 mod explanation;

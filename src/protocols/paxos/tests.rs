@@ -1,13 +1,12 @@
 //! Unit tests for each rule of Paxos, and for the paper's example ballots.
 
+mod ballots;
 mod guards;
 
 use super::Paxos;
-use super::ballots::{
-    BallotRecord, BallotViolation, check_ballot_conditions, parse_process_letters,
-};
 use super::messages::{Disk, Input, Message, Reason, Vote};
 use super::process::{PaxosProcess, ProposerState};
+use ballots::{BallotRecord, BallotViolation, check_ballot_conditions, parse_process_letters};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Context, Effect, Effects, Process, ProcessId, ProcessSet};
