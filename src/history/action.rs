@@ -1,10 +1,9 @@
 //! Converts the operations of each data model from and to their representation in files.
 
+use super::DataModelKind;
 use super::edn::EdnForm;
-use super::{DataModelKind, TypedHistory};
 use bivalent_consistency::{
-    Bag, DataModel, GrowOnlySet, History, Lock, LockAction, OwnedLock, PutResult, Queue,
-    QueueAction, Register, RegisterAction, SetAction, Value, VersionedAction, VersionedEntry,
+    LockAction, PutResult, QueueAction, RegisterAction, SetAction, Value, VersionedAction,
 };
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -43,31 +42,26 @@ impl<'a> ActionFields<'a> {
     }
 }
 
-/// A data model whose operations can be read from and written to files.
-pub trait FileCodec: DataModel {
+/// An action that can be read from and written to files.
+pub trait FileCodec: Sized {
     /// Interprets a raw operation. The error describes what was expected.
-    fn read(model: DataModelKind, raw: &RawAction) -> Result<Self::Action, Phrase>;
-    fn write(model: DataModelKind, action: &Self::Action) -> ActionFields<'_>;
-    fn wrap(history: History<Self>) -> TypedHistory;
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<Self, Phrase>;
+    fn write(model: DataModelKind, action: &Self) -> ActionFields<'_>;
 
     /// Like `read`, but may expand one operation into several: draining a queue becomes one dequeue
     /// per value.
-    fn read_all(
-        model: DataModelKind,
-        raw: &RawAction,
-        _: usize,
-    ) -> Result<Vec<Self::Action>, Phrase> {
+    fn read_all(model: DataModelKind, raw: &RawAction, _: usize) -> Result<Vec<Self>, Phrase> {
         Self::read(model, raw).map(|action| vec![action])
     }
 
     /// The inverse of `read_all`: merges simultaneous operations into one. `None` if they are
     /// written separately.
-    fn write_all<'a>(_actions: &[&'a Self::Action]) -> Option<ActionFields<'a>> {
+    fn write_all<'a>(_: DataModelKind, _actions: &[&'a Self]) -> Option<ActionFields<'a>> {
         None
     }
 
     /// True if the object rejected the operation, which Jepsen records as `:fail`.
-    fn is_refused(_action: &Self::Action) -> bool {
+    fn is_refused(_action: &Self) -> bool {
         false
     }
 }
@@ -153,7 +147,7 @@ fn returning<'a>(name: &'static str, result: Option<EdnForm<'a>>) -> ActionField
     ActionFields { name, result, ..ActionFields::default() }
 }
 
-impl FileCodec for Register {
+impl FileCodec for RegisterAction {
     fn read(model: DataModelKind, raw: &RawAction) -> Result<RegisterAction, Phrase> {
         match (model, &*raw.name) {
             (
@@ -220,64 +214,32 @@ impl FileCodec for Register {
         }
     }
 
-    fn wrap(history: History<Self>) -> TypedHistory {
-        TypedHistory::Register(history)
-    }
-
     fn is_refused(action: &RegisterAction) -> bool {
         matches!(action, RegisterAction::CompareAndSet { was_set: Some(false), .. })
     }
 }
 
-fn read_queue(model: DataModelKind, raw: &RawAction) -> Result<QueueAction, Phrase> {
-    match &*raw.name {
-        "enqueue" => Ok(QueueAction::Enqueue(argument(model, raw)?)),
-        "dequeue" => {
-            let is_empty = raw.result == Some(EdnForm::Nil);
-            let taken = result(model, raw);
-            Ok(QueueAction::Dequeue(taken.map(|value| Some(value).filter(|_| !is_empty))))
+impl FileCodec for QueueAction {
+    fn read(model: DataModelKind, raw: &RawAction) -> Result<QueueAction, Phrase> {
+        match &*raw.name {
+            "enqueue" => Ok(QueueAction::Enqueue(argument(model, raw)?)),
+            "dequeue" => {
+                let is_empty = raw.result == Some(EdnForm::Nil);
+                let taken = result(model, raw);
+                Ok(QueueAction::Dequeue(taken.map(|value| Some(value).filter(|_| !is_empty))))
+            }
+            _ => Err(operation_names(model)),
         }
-        _ => Err(operation_names(model)),
-    }
-}
-
-fn write_queue(action: &QueueAction) -> ActionFields<'_> {
-    match action {
-        QueueAction::Enqueue(value) => echoing("enqueue", value_to_edn(value)),
-        QueueAction::Dequeue(taken) => returning(
-            "dequeue",
-            taken.as_ref().map(|taken| taken.as_ref().map_or(EdnForm::Nil, value_to_edn)),
-        ),
-    }
-}
-
-impl FileCodec for Queue {
-    fn read(model: DataModelKind, raw: &RawAction) -> Result<QueueAction, Phrase> {
-        read_queue(model, raw)
     }
 
-    fn write(_: DataModelKind, action: &QueueAction) -> ActionFields<'_> {
-        write_queue(action)
-    }
-
-    fn wrap(history: History<Self>) -> TypedHistory {
-        TypedHistory::Queue(history)
-    }
-}
-
-impl FileCodec for Bag {
-    fn read(model: DataModelKind, raw: &RawAction) -> Result<QueueAction, Phrase> {
-        read_queue(model, raw)
-    }
-
-    /// A drain dequeues every value and then finds the queue empty. Without a response it may have
-    /// dequeued up to `max_taken` values.
+    /// Expands the drain of an unordered queue, which dequeues every value and then finds the queue
+    /// empty. Without a response it may have dequeued up to `max_taken` values.
     fn read_all(
         model: DataModelKind,
         raw: &RawAction,
         max_taken: usize,
     ) -> Result<Vec<QueueAction>, Phrase> {
-        if raw.name != "drain" {
+        if model != DataModelKind::Bag || raw.name != "drain" {
             return Self::read(model, raw).map(|action| vec![action]);
         }
         let take = |form| QueueAction::Dequeue(Some(Some(parse_value(model, form))));
@@ -292,11 +254,20 @@ impl FileCodec for Bag {
     }
 
     fn write(_: DataModelKind, action: &QueueAction) -> ActionFields<'_> {
-        write_queue(action)
+        match action {
+            QueueAction::Enqueue(value) => echoing("enqueue", value_to_edn(value)),
+            QueueAction::Dequeue(taken) => returning(
+                "dequeue",
+                taken.as_ref().map(|taken| taken.as_ref().map_or(EdnForm::Nil, value_to_edn)),
+            ),
+        }
     }
 
-    fn write_all<'a>(actions: &[&'a QueueAction]) -> Option<ActionFields<'a>> {
-        let (last, taken) = actions.split_last()?;
+    fn write_all<'a>(
+        model: DataModelKind,
+        actions: &[&'a QueueAction],
+    ) -> Option<ActionFields<'a>> {
+        let (last, taken) = actions.split_last().filter(|_| model == DataModelKind::Bag)?;
         let value = |action: &&'a QueueAction| match action {
             QueueAction::Dequeue(Some(Some(value))) => Some(value_to_edn(value)),
             _ => None,
@@ -310,13 +281,9 @@ impl FileCodec for Bag {
             _ => None,
         }
     }
-
-    fn wrap(history: History<Self>) -> TypedHistory {
-        TypedHistory::Bag(history)
-    }
 }
 
-impl FileCodec for GrowOnlySet {
+impl FileCodec for SetAction {
     fn read(model: DataModelKind, raw: &RawAction) -> Result<SetAction, Phrase> {
         match &*raw.name {
             "add" => Ok(SetAction::Add(argument(model, raw)?)),
@@ -344,13 +311,9 @@ impl FileCodec for GrowOnlySet {
             }
         }
     }
-
-    fn wrap(history: History<Self>) -> TypedHistory {
-        TypedHistory::Set(history)
-    }
 }
 
-impl FileCodec for VersionedEntry {
+impl FileCodec for VersionedAction {
     fn read(model: DataModelKind, raw: &RawAction) -> Result<VersionedAction, Phrase> {
         let pair = |form: &EdnForm| match form.as_list() {
             Some([first, EdnForm::Number(version)]) if *version >= 0 => {
@@ -400,52 +363,22 @@ impl FileCodec for VersionedEntry {
             }
         }
     }
-
-    fn wrap(history: History<Self>) -> TypedHistory {
-        TypedHistory::Versioned(history)
-    }
 }
 
 fn versioned(value: &Value, version: u64) -> EdnForm<'_> {
     EdnForm::List(vec![value_to_edn(value), EdnForm::Number(version as i64)])
 }
 
-fn read_lock(model: DataModelKind, raw: &RawAction) -> Result<LockAction, Phrase> {
-    match &*raw.name {
-        "acquire" => Ok(LockAction::Acquire),
-        "release" => Ok(LockAction::Release),
-        _ => Err(operation_names(model)),
-    }
-}
-
-fn write_lock(action: LockAction) -> ActionFields<'static> {
-    returning(if action == LockAction::Acquire { "acquire" } else { "release" }, None)
-}
-
-impl FileCodec for Lock {
+impl FileCodec for LockAction {
     fn read(model: DataModelKind, raw: &RawAction) -> Result<LockAction, Phrase> {
-        read_lock(model, raw)
+        match &*raw.name {
+            "acquire" => Ok(LockAction::Acquire),
+            "release" => Ok(LockAction::Release),
+            _ => Err(operation_names(model)),
+        }
     }
 
     fn write(_: DataModelKind, action: &LockAction) -> ActionFields<'_> {
-        write_lock(*action)
-    }
-
-    fn wrap(history: History<Self>) -> TypedHistory {
-        TypedHistory::Lock(history)
-    }
-}
-
-impl FileCodec for OwnedLock {
-    fn read(model: DataModelKind, raw: &RawAction) -> Result<LockAction, Phrase> {
-        read_lock(model, raw)
-    }
-
-    fn write(_: DataModelKind, action: &LockAction) -> ActionFields<'_> {
-        write_lock(*action)
-    }
-
-    fn wrap(history: History<Self>) -> TypedHistory {
-        TypedHistory::OwnedLock(history)
+        returning(if *action == LockAction::Acquire { "acquire" } else { "release" }, None)
     }
 }

@@ -2,11 +2,10 @@
 
 use super::evidence::ValueAccess;
 use super::value_text::{format_value, quoted};
-use super::{ConsistencyVerdict, RecordedHistory, TimeBase, TypedHistory, with_history};
+use super::{Action, ConsistencyVerdict, RecordedHistory, TimeBase, TypedHistory};
 use bivalent_consistency::{
-    Bag, Conflict, ConflictReason, DataModel, GrowOnlySet, History, Lock, LockAction, Operation,
-    OwnedLock, PutResult, Queue, QueueAction, Register, RegisterAction, SetAction, Value,
-    VersionedAction, VersionedEntry,
+    Conflict, ConflictReason, LockAction, Operation, PutResult, QueueAction, RegisterAction,
+    SetAction, Value, VersionedAction,
 };
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -28,44 +27,6 @@ const OTHER_INITIAL: Phrase = phrase!(
     "如果寄存器的初始值是其他值，请用 `bivalent check --initial` 指定。"
 );
 
-/// A data model whose operations can be described in text.
-pub trait DescribeAction: DataModel {
-    /// Describes an operation, such as `wrote 3`.
-    fn describe(action: &Self::Action, language: Language) -> String;
-}
-
-/// A type-erased view of a history of any data model.
-trait AnyHistory {
-    fn client(&self, index: usize) -> u32;
-    fn object(&self, index: usize) -> u32;
-    fn has_response(&self, index: usize) -> bool;
-    fn describe_action(&self, index: usize, language: Language) -> String;
-}
-
-impl<O: DescribeAction> AnyHistory for History<O> {
-    fn client(&self, index: usize) -> u32 {
-        self.operations[index].client
-    }
-
-    fn object(&self, index: usize) -> u32 {
-        self.operations[index].object
-    }
-
-    fn has_response(&self, index: usize) -> bool {
-        self.operations[index].end.is_some()
-    }
-
-    fn describe_action(&self, index: usize, language: Language) -> String {
-        O::describe(&self.operations[index].action, language)
-    }
-}
-
-impl TypedHistory {
-    fn erased(&self) -> &dyn AnyHistory {
-        with_history!(self, history => history)
-    }
-}
-
 impl RecordedHistory {
     /// Returns the display name of an operation's client, such as `client 3`.
     pub fn client(&self, index: usize, language: Language) -> String {
@@ -85,7 +46,7 @@ impl RecordedHistory {
     }
 
     pub fn client_number(&self, index: usize) -> u32 {
-        self.operations.erased().client(index)
+        self.operation(index).client
     }
 
     /// Returns a client's name as written in the file.
@@ -95,8 +56,7 @@ impl RecordedHistory {
 
     /// Returns the name of an operation's object, which may be empty.
     pub fn key(&self, index: usize) -> &str {
-        let object = self.operations.erased().object(index);
-        &self.keys[object as usize]
+        &self.keys[self.operation(index).object as usize]
     }
 
     /// Returns the line on which an operation was invoked.
@@ -106,9 +66,16 @@ impl RecordedHistory {
 
     /// Describes an operation without its client and key, such as `wrote 3`.
     pub fn describe_action(&self, index: usize, language: Language) -> String {
-        let operations = self.operations.erased();
-        let action = operations.describe_action(index, language);
-        match operations.has_response(index) {
+        let operation = self.operation(index);
+        let action = match operation.action {
+            Action::Register(action) => describe_register_action(action, language),
+            Action::Queue(action) => describe_queue_action(action, language),
+            Action::Set(action) => describe_set_action(action, language),
+            Action::Versioned(action) => describe_versioned_action(action, language),
+            Action::Lock(LockAction::Acquire) => say!(language, "acquired the lock", "获得锁"),
+            Action::Lock(LockAction::Release) => say!(language, "released the lock", "释放锁"),
+        };
+        match operation.end.is_some() {
             true => action,
             false => say!(language, "{action} (outcome unknown)", "{action}（结果未知）"),
         }
@@ -336,8 +303,7 @@ impl RecordedHistory {
 
     /// Returns the value that a register operation observed, or else the one that it stored.
     fn observed_or_stored(&self, index: usize) -> Option<Value> {
-        let TypedHistory::Register(history) = &self.operations else { return None };
-        let action = &history.operations[index].action;
+        let Action::Register(action) = self.operation(index).action else { return None };
         action.observed().or_else(|| action.stored().cloned())
     }
 
@@ -394,8 +360,7 @@ impl RecordedHistory {
     }
 
     fn end(&self, index: usize) -> u64 {
-        with_history!(&self.operations, history => history.operations[index].end)
-            .unwrap_or(u64::MAX)
+        self.operation(index).end.unwrap_or(u64::MAX)
     }
 
     /// True if the value that an operation read is known to be the initial value, or if another
@@ -500,46 +465,44 @@ impl RecordedHistory {
     }
 }
 
-impl DescribeAction for Register {
-    fn describe(action: &RegisterAction, language: Language) -> String {
-        match action {
-            RegisterAction::Read(None) => say!(language, "read", "读取"),
-            RegisterAction::Read(Some(value)) => {
-                let value = format_value(value);
-                say!(language, "read {value}", "读到 {value}")
-            }
-            RegisterAction::Write(value) => {
-                let value = format_value(value);
-                say!(language, "wrote {value}", "写入 {value}")
-            }
-            RegisterAction::Append { end, before: None } => {
-                let end = quoted(end);
-                say!(language, "appended {end}", "追加 {end}")
-            }
-            RegisterAction::Append { end, before: Some(before) } => {
-                let end = quoted(end);
-                let before = quoted(before);
-                say!(language, "appended {end} to {before}", "在 {before} 之后追加 {end}")
-            }
-            RegisterAction::Add(more) => say!(language, "added {more}", "加上 {more}"),
-            RegisterAction::CompareAndSet { expected, new, was_set } => {
-                let expected = format_value(expected);
-                let new = format_value(new);
-                match was_set {
-                    Some(true) => {
-                        say!(language, "changed {expected} to {new}", "把 {expected} 改为 {new}")
-                    }
-                    Some(false) => say!(
-                        language,
-                        "failed to change {expected} to {new} (value mismatch)",
-                        "想把 {expected} 改为 {new}，但当前值不是 {expected}"
-                    ),
-                    None => say!(
-                        language,
-                        "tried to change {expected} to {new}",
-                        "尝试把 {expected} 改为 {new}"
-                    ),
+fn describe_register_action(action: &RegisterAction, language: Language) -> String {
+    match action {
+        RegisterAction::Read(None) => say!(language, "read", "读取"),
+        RegisterAction::Read(Some(value)) => {
+            let value = format_value(value);
+            say!(language, "read {value}", "读到 {value}")
+        }
+        RegisterAction::Write(value) => {
+            let value = format_value(value);
+            say!(language, "wrote {value}", "写入 {value}")
+        }
+        RegisterAction::Append { end, before: None } => {
+            let end = quoted(end);
+            say!(language, "appended {end}", "追加 {end}")
+        }
+        RegisterAction::Append { end, before: Some(before) } => {
+            let end = quoted(end);
+            let before = quoted(before);
+            say!(language, "appended {end} to {before}", "在 {before} 之后追加 {end}")
+        }
+        RegisterAction::Add(more) => say!(language, "added {more}", "加上 {more}"),
+        RegisterAction::CompareAndSet { expected, new, was_set } => {
+            let expected = format_value(expected);
+            let new = format_value(new);
+            match was_set {
+                Some(true) => {
+                    say!(language, "changed {expected} to {new}", "把 {expected} 改为 {new}")
                 }
+                Some(false) => say!(
+                    language,
+                    "failed to change {expected} to {new} (value mismatch)",
+                    "想把 {expected} 改为 {new}，但当前值不是 {expected}"
+                ),
+                None => say!(
+                    language,
+                    "tried to change {expected} to {new}",
+                    "尝试把 {expected} 改为 {new}"
+                ),
             }
         }
     }
@@ -562,88 +525,49 @@ fn describe_queue_action(action: &QueueAction, language: Language) -> String {
     }
 }
 
-impl DescribeAction for Queue {
-    fn describe(action: &QueueAction, language: Language) -> String {
-        describe_queue_action(action, language)
-    }
-}
-
-impl DescribeAction for Bag {
-    fn describe(action: &QueueAction, language: Language) -> String {
-        describe_queue_action(action, language)
-    }
-}
-
-fn describe_lock_action(action: LockAction, language: Language) -> String {
+fn describe_set_action(action: &SetAction, language: Language) -> String {
     match action {
-        LockAction::Acquire => say!(language, "acquired the lock", "获得锁"),
-        LockAction::Release => say!(language, "released the lock", "释放锁"),
-    }
-}
-
-impl DescribeAction for Lock {
-    fn describe(action: &LockAction, language: Language) -> String {
-        describe_lock_action(*action, language)
-    }
-}
-
-impl DescribeAction for OwnedLock {
-    fn describe(action: &LockAction, language: Language) -> String {
-        describe_lock_action(*action, language)
-    }
-}
-
-impl DescribeAction for GrowOnlySet {
-    fn describe(action: &SetAction, language: Language) -> String {
-        match action {
-            SetAction::Add(value) => {
-                let value = format_value(value);
-                say!(language, "added {value}", "加入 {value}")
-            }
-            SetAction::Read(None) => say!(language, "read the set", "读取集合"),
-            SetAction::Read(Some(values)) if values.is_empty() => {
-                say!(language, "found the set empty", "发现集合为空")
-            }
-            SetAction::Read(Some(values)) => {
-                let values = list(language, values.iter().map(format_value));
-                say!(language, "found {values}", "读到集合 {values}")
-            }
+        SetAction::Add(value) => {
+            let value = format_value(value);
+            say!(language, "added {value}", "加入 {value}")
+        }
+        SetAction::Read(None) => say!(language, "read the set", "读取集合"),
+        SetAction::Read(Some(values)) if values.is_empty() => {
+            say!(language, "found the set empty", "发现集合为空")
+        }
+        SetAction::Read(Some(values)) => {
+            let values = list(language, values.iter().map(format_value));
+            say!(language, "found {values}", "读到集合 {values}")
         }
     }
 }
 
-impl DescribeAction for VersionedEntry {
-    fn describe(action: &VersionedAction, language: Language) -> String {
-        match action {
-            VersionedAction::Get(None) => say!(language, "read", "读取"),
-            VersionedAction::Get(Some(None)) => say!(language, "found no such key", "没有找到该键"),
-            VersionedAction::Get(Some(Some((value, version)))) => {
-                let value = format_value(value);
-                say!(
+fn describe_versioned_action(action: &VersionedAction, language: Language) -> String {
+    match action {
+        VersionedAction::Get(None) => say!(language, "read", "读取"),
+        VersionedAction::Get(Some(None)) => say!(language, "found no such key", "没有找到该键"),
+        VersionedAction::Get(Some(Some((value, version)))) => {
+            let value = format_value(value);
+            say!(language, "read {value} at version {version}", "读到 {value}（版本 {version}）")
+        }
+        VersionedAction::Put { value, version, answer } => {
+            let value = format_value(value);
+            match answer {
+                PutResult::Done => say!(
                     language,
-                    "read {value} at version {version}",
-                    "读到 {value}（版本 {version}）"
-                )
-            }
-            VersionedAction::Put { value, version, answer } => {
-                let value = format_value(value);
-                match answer {
-                    PutResult::Done => say!(
-                        language,
-                        "wrote {value} over version {version}",
-                        "在版本 {version} 上写入 {value}"
-                    ),
-                    PutResult::Refused => say!(
-                        language,
-                        "failed to write {value} (version was not {version})",
-                        "想在版本 {version} 上写入 {value}，但当前是另一版本"
-                    ),
-                    PutResult::Maybe => say!(
-                        language,
-                        "may have written {value} over version {version}",
-                        "可能在版本 {version} 上写入了 {value}"
-                    ),
-                }
+                    "wrote {value} over version {version}",
+                    "在版本 {version} 上写入 {value}"
+                ),
+                PutResult::Refused => say!(
+                    language,
+                    "failed to write {value} (version was not {version})",
+                    "想在版本 {version} 上写入 {value}，但当前是另一版本"
+                ),
+                PutResult::Maybe => say!(
+                    language,
+                    "may have written {value} over version {version}",
+                    "可能在版本 {version} 上写入了 {value}"
+                ),
             }
         }
     }

@@ -31,8 +31,9 @@ pub use read::{is_history, read, unknown_operations};
 
 use action::parse_value;
 use bivalent_consistency::{
-    Bag, GrowOnlySet, History, Lock, Operation, OwnedLock, Queue, Register, RegisterAction, Value,
-    VersionedEntry, check_linearizability, check_sequential_consistency, find_order_flaw,
+    Bag, GrowOnlySet, History, Lock, LockAction, Operation, OwnedLock, Queue, QueueAction,
+    Register, RegisterAction, SetAction, Value, VersionedAction, VersionedEntry,
+    check_linearizability, check_sequential_consistency, find_order_flaw,
 };
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{phrase, say};
@@ -114,6 +115,16 @@ pub enum TypedHistory {
     Bag(History<Bag>),
     Lock(History<Lock>),
     OwnedLock(History<OwnedLock>),
+}
+
+/// The action of an operation in a history of any object type.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Action<'a> {
+    Register(&'a RegisterAction),
+    Queue(&'a QueueAction),
+    Set(&'a SetAction),
+    Versioned(&'a VersionedAction),
+    Lock(&'a LockAction),
 }
 
 /// Evaluates an expression for a history of any object type.
@@ -246,6 +257,22 @@ impl RecordedHistory {
 
     pub fn is_empty(&self) -> bool {
         self.lines.is_empty()
+    }
+
+    fn operation(&self, index: usize) -> Operation<Action<'_>> {
+        let action = match &self.operations {
+            TypedHistory::Register(it) => Action::Register(&it.operations[index].action),
+            TypedHistory::Versioned(it) => Action::Versioned(&it.operations[index].action),
+            TypedHistory::Set(it) => Action::Set(&it.operations[index].action),
+            TypedHistory::Queue(it) => Action::Queue(&it.operations[index].action),
+            TypedHistory::Bag(it) => Action::Queue(&it.operations[index].action),
+            TypedHistory::Lock(it) => Action::Lock(&it.operations[index].action),
+            TypedHistory::OwnedLock(it) => Action::Lock(&it.operations[index].action),
+        };
+        with_history!(&self.operations, history => {
+            let Operation { client, object, start, end, .. } = history.operations[index];
+            Operation { client, object, start, end, action }
+        })
     }
 
     /// Returns the models with a total order that apply, the strongest first. Linearizability needs

@@ -6,10 +6,12 @@ use super::events::{EventPairer, JepsenEvent};
 use super::failure::{FailedOperation, FailureKind};
 use super::source::{JsonOperations, RawHistory, RawOperation, line_error};
 use super::{
-    DataModelKind, FileKind, HistoryError, MAX_FILE_BYTES, RecordedHistory, TimeBase, log, textbook,
+    DataModelKind, FileKind, HistoryError, MAX_FILE_BYTES, RecordedHistory, TimeBase, TypedHistory,
+    log, textbook,
 };
 use bivalent_consistency::{
-    Bag, GrowOnlySet, History, Lock, Operation, OwnedLock, Queue, Register, VersionedEntry,
+    Bag, DataModel, GrowOnlySet, History, Lock, Operation, OwnedLock, Queue, Register,
+    VersionedEntry,
 };
 use bivalent_wire::{notation, phrase};
 use std::borrow::Cow;
@@ -102,21 +104,25 @@ fn interpret(
         return Err(if has_operations { HistoryError::AllFailed } else { HistoryError::Empty });
     }
     match model {
-        DataModelKind::Queue => build_history(Queue::default(), model, source),
-        DataModelKind::Bag => build_history(Bag::default(), model, source),
-        DataModelKind::Set => build_history(GrowOnlySet, model, source),
-        DataModelKind::Versioned => build_history(VersionedEntry::default(), model, source),
-        DataModelKind::Lock => build_history(Lock, model, source),
-        DataModelKind::OwnedLock => build_history(OwnedLock, model, source),
+        DataModelKind::Queue => build_history(TypedHistory::Queue, Queue::default(), model, source),
+        DataModelKind::Bag => build_history(TypedHistory::Bag, Bag::default(), model, source),
+        DataModelKind::Set => build_history(TypedHistory::Set, GrowOnlySet, model, source),
+        DataModelKind::Versioned => {
+            build_history(TypedHistory::Versioned, VersionedEntry::default(), model, source)
+        }
+        DataModelKind::Lock => build_history(TypedHistory::Lock, Lock, model, source),
+        DataModelKind::OwnedLock => {
+            build_history(TypedHistory::OwnedLock, OwnedLock, model, source)
+        }
         DataModelKind::Counter => {
             let initial = source.initial.as_ref().map_or(0.into(), |form| parse_value(model, form));
-            build_history(model.register(initial), model, source)
+            build_history(TypedHistory::Register, model.register(initial), model, source)
         }
         DataModelKind::Register | DataModelKind::CasRegister | DataModelKind::Store => {
             let initial = source.initial.as_ref().map(|form| parse_value(model, form));
             let (is_stated, assumes_pairs) = (initial.is_some(), source.assumes_pairs);
-            let mut record =
-                build_history(Register::new(initial.unwrap_or_default()), model, source)?;
+            let register = Register::new(initial.unwrap_or_default());
+            let mut record = build_history(TypedHistory::Register, register, model, source)?;
             record.assumes_pairs = assumes_pairs;
             if !is_stated {
                 record.assume_initial_value();
@@ -263,7 +269,8 @@ fn drain_and_free<T>(mut items: Vec<T>) -> impl Iterator<Item = T> {
     })
 }
 
-fn build_history<O: FileCodec>(
+fn build_history<O: DataModel<Action: FileCodec>>(
+    wrap: fn(History<O>) -> TypedHistory,
     object: O,
     model: DataModelKind,
     source: RawHistory,
@@ -319,7 +326,7 @@ fn build_history<O: FileCodec>(
         // everything.
         let is_endless = raw.name == "drain" && end.is_none();
         let max_taken = if is_endless && !drained.insert(object) { 0 } else { enqueued };
-        let actions = O::read_all(model, &raw, max_taken).map_err(|expected| {
+        let actions = O::Action::read_all(model, &raw, max_taken).map_err(|expected| {
             let name = EdnForm::Symbol(&raw.name);
             let found = if expected == operation_names(model) {
                 Some(&name)
@@ -341,6 +348,6 @@ fn build_history<O: FileCodec>(
         (false, true) => TimeBase::Indices(indices),
         (false, false) => TimeBase::Lines(lines),
     };
-    record.operations = O::wrap(History { object, operations });
+    record.operations = wrap(History { object, operations });
     Ok(record)
 }

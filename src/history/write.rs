@@ -3,7 +3,7 @@
 use super::action::{ActionFields, FileCodec, value_to_edn};
 use super::edn::EdnForm;
 use super::{DataModelKind, RecordedHistory, TimeBase, TypedHistory, with_history};
-use bivalent_consistency::{History, Operation};
+use bivalent_consistency::Operation;
 use std::collections::BTreeMap;
 
 impl RecordedHistory {
@@ -13,7 +13,8 @@ impl RecordedHistory {
         let initial = self.initial().map(|initial| initial.to_text("null"));
         let initial =
             initial.map_or(String::new(), |initial| format!("  \"initial\": {initial},\n"));
-        let operations = with_history!(&self.operations, history => self.json_lines(history));
+        let operations =
+            with_history!(&self.operations, history => self.json_lines(&history.operations));
         let times = if self.is_untimed { "  \"times\": \"none\",\n" } else { "" };
         let model = self.model.name();
         let head = "  \"format\": \"bivalent-history\", \"version\": 1,\n";
@@ -26,7 +27,7 @@ impl RecordedHistory {
     /// Returns the history in Jepsen's EDN format, one line per invocation or completion. Jepsen's
     /// checkers take no initial value, so the export begins with a write of it.
     pub fn edn(&self) -> String {
-        with_history!(&self.operations, history => self.edn_events(history))
+        with_history!(&self.operations, history => self.edn_events(&history.operations))
     }
 
     /// Returns the initial value of the registers, or `None` for other objects.
@@ -49,32 +50,31 @@ impl RecordedHistory {
 
     /// Returns the file representation of each operation. Simultaneous operations may be merged
     /// into one, such as a drain.
-    fn fields<'a, O: FileCodec>(
+    fn fields<'a, A: FileCodec>(
         &self,
-        history: &'a History<O>,
-    ) -> Vec<(&'a Operation<O::Action>, ActionFields<'a>)> {
-        let is_one = |a: &Operation<O::Action>, b: &Operation<O::Action>| {
+        operations: &'a [Operation<A>],
+    ) -> Vec<(&'a Operation<A>, ActionFields<'a>)> {
+        let is_one = |a: &Operation<A>, b: &Operation<A>| {
             (a.client, a.object, a.start, a.end) == (b.client, b.object, b.start, b.end)
         };
-        let mut all = Vec::with_capacity(history.operations.len());
-        for group in history.operations.chunk_by(is_one) {
-            let actions: Vec<&O::Action> = group.iter().map(|one| &one.action).collect();
-            match O::write_all(&actions) {
+        let mut all = Vec::with_capacity(operations.len());
+        for group in operations.chunk_by(is_one) {
+            let actions: Vec<&A> = group.iter().map(|one| &one.action).collect();
+            match A::write_all(self.model, &actions) {
                 Some(fields) => all.push((&group[0], fields)),
                 None => {
-                    all.extend(group.iter().map(|one| (one, O::write(self.model, &one.action))));
+                    all.extend(group.iter().map(|one| (one, A::write(self.model, &one.action))));
                 }
             }
         }
         all
     }
 
-    fn edn_events<O: FileCodec>(&self, history: &History<O>) -> String {
-        let mut all = self.fields(history);
+    fn edn_events<A: FileCodec>(&self, operations: &[Operation<A>]) -> String {
+        let mut all = self.fields(operations);
         let returns_previous = all.iter().any(|(_, fields)| fields.extra_field("before").is_some());
-        let mut lines = self.initial_writes(history);
-        let mut write_event = |(one, fields): &(&Operation<O::Action>, ActionFields),
-                               ends: bool| {
+        let mut lines = self.initial_writes(operations);
+        let mut write_event = |(one, fields): &(&Operation<A>, ActionFields), ends: bool| {
             let (client, key) = self.client_and_key(one);
             let before = fields.extra_field("before");
             let value = match ends {
@@ -87,7 +87,7 @@ impl RecordedHistory {
                 (Some(key), value) => EdnForm::List(vec![key, value]),
             };
             let error = fields.extra_field("error").filter(|_| ends);
-            let (kind, more) = match (ends, O::is_refused(&one.action), error) {
+            let (kind, more) = match (ends, A::is_refused(&one.action), error) {
                 (false, ..) => ("invoke", String::new()),
                 (true, true, _) => ("fail", ", :was-set false".to_owned()),
                 (true, false, None) => ("ok", String::new()),
@@ -130,9 +130,9 @@ impl RecordedHistory {
 
     /// Returns the events that write each register's initial value. `:initial` distinguishes them
     /// from client operations.
-    fn initial_writes<O: FileCodec>(&self, history: &History<O>) -> String {
+    fn initial_writes<A>(&self, operations: &[Operation<A>]) -> String {
         let Some(initial) = self.initial() else { return String::new() };
-        let clients = history.operations.iter().map(|one| self.client_and_key(one).0);
+        let clients = operations.iter().map(|one| self.client_and_key(one).0);
         let numbers = clients.filter_map(|name| match name {
             EdnForm::Number(number) => Some(number),
             _ => None,
@@ -160,8 +160,8 @@ impl RecordedHistory {
             .collect()
     }
 
-    fn json_lines<O: FileCodec>(&self, history: &History<O>) -> Vec<String> {
-        let line = |(one, fields): (&Operation<O::Action>, ActionFields)| {
+    fn json_lines<A: FileCodec>(&self, operations: &[Operation<A>]) -> Vec<String> {
+        let line = |(one, fields): (&Operation<A>, ActionFields)| {
             let (client, key) = self.client_and_key(one);
             let field = |name: &str, value: String| format!("\"{name}\": {value}, ");
             let key = key.map_or(String::new(), |key| field("key", key.to_text("null")));
@@ -179,7 +179,7 @@ impl RecordedHistory {
                 "    {{\"client\": {client}, {key}\"start\": {start}, {end}\"do\": \"{name}\"{rest}}}"
             )
         };
-        self.fields(history).into_iter().map(line).collect()
+        self.fields(operations).into_iter().map(line).collect()
     }
 
     /// Formats a timestamp as it is written in files.

@@ -2,7 +2,7 @@
 
 use super::{DrawnHistory, MAX_OPERATIONS};
 use crate::value_text::{visible, without_middle};
-use crate::{RecordedHistory, TypedHistory};
+use crate::{Action, RecordedHistory, TypedHistory};
 use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
 use bivalent_wire::link::figure::{Figure, MAX_ENTRIES, MAX_NAME_CHARS};
 use bivalent_wire::{HistoryValue, MAX_CLIENTS, MAX_OBJECTS, OperationKind, OperationView};
@@ -20,9 +20,30 @@ pub struct ImportedOperation {
 }
 
 impl ImportedOperation {
-    fn of<A>(one: &Operation<A>, (kind, value, expected): (OperationKind, Value, Value)) -> Self {
-        let Operation { client, object, start, end, .. } = *one;
-        Self { client, object, start, end, kind, value, expected }
+    fn of(operation: &Operation<Action>) -> Option<Self> {
+        let Operation { client, object, start, end, action } = *operation;
+        let mut expected = Value::default();
+        let (kind, value) = match action {
+            Action::Register(action) => match action.clone() {
+                RegisterAction::Read(value) => (OperationKind::Read, value.unwrap_or_default()),
+                RegisterAction::Write(value) => (OperationKind::Write, value),
+                RegisterAction::Append { end, .. } => (OperationKind::Append, Value::Text(end)),
+                RegisterAction::Add(more) => (OperationKind::Add, more.into()),
+                RegisterAction::CompareAndSet { expected: old, new, was_set } => {
+                    expected = old;
+                    let has_missed = was_set == Some(false);
+                    (if has_missed { OperationKind::Miss } else { OperationKind::Swap }, new)
+                }
+            },
+            Action::Queue(QueueAction::Enqueue(value)) => (OperationKind::Enqueue, value.clone()),
+            Action::Queue(QueueAction::Dequeue(value)) => {
+                (OperationKind::Dequeue, value.clone().flatten().unwrap_or_default())
+            }
+            Action::Lock(LockAction::Acquire) => (OperationKind::Acquire, Value::default()),
+            Action::Lock(LockAction::Release) => (OperationKind::Release, Value::default()),
+            Action::Set(_) | Action::Versioned(_) => return None,
+        };
+        Some(Self { client, object, start, end, kind, value, expected })
     }
 
     /// True if this operation may have written all or part of the value that `other` observed.
@@ -43,57 +64,10 @@ impl ImportedOperation {
 /// Converts the operations to the editor's kinds. Empty if the editor does not support the data
 /// model.
 pub fn imported_operations(record: &RecordedHistory) -> Vec<ImportedOperation> {
-    let nothing = Value::default;
-    match &record.operations {
-        TypedHistory::Register(history) => {
-            let of = |one: &Operation<RegisterAction>| {
-                let kind = match one.action.clone() {
-                    RegisterAction::Read(value) => {
-                        (OperationKind::Read, value.unwrap_or_default(), nothing())
-                    }
-                    RegisterAction::Write(value) => (OperationKind::Write, value, nothing()),
-                    RegisterAction::Append { end, .. } => {
-                        (OperationKind::Append, Value::Text(end), nothing())
-                    }
-                    RegisterAction::Add(more) => (OperationKind::Add, more.into(), nothing()),
-                    RegisterAction::CompareAndSet { expected, new, was_set } => {
-                        let kind = if was_set == Some(false) {
-                            OperationKind::Miss
-                        } else {
-                            OperationKind::Swap
-                        };
-                        (kind, new, expected)
-                    }
-                };
-                ImportedOperation::of(one, kind)
-            };
-            history.operations.iter().map(of).collect()
-        }
-        TypedHistory::Queue(history) => {
-            let of = |one: &Operation<QueueAction>| {
-                let (kind, value) = match one.action.clone() {
-                    QueueAction::Enqueue(value) => (OperationKind::Enqueue, value),
-                    QueueAction::Dequeue(value) => {
-                        (OperationKind::Dequeue, value.flatten().unwrap_or_default())
-                    }
-                };
-                ImportedOperation::of(one, (kind, value, nothing()))
-            };
-            history.operations.iter().map(of).collect()
-        }
-        TypedHistory::Lock(history) => {
-            let of = |one: &Operation<LockAction>| {
-                let is_first = one.action == LockAction::Acquire;
-                let kind = if is_first { OperationKind::Acquire } else { OperationKind::Release };
-                ImportedOperation::of(one, (kind, nothing(), nothing()))
-            };
-            history.operations.iter().map(of).collect()
-        }
-        TypedHistory::Versioned(_)
-        | TypedHistory::Set(_)
-        | TypedHistory::Bag(_)
-        | TypedHistory::OwnedLock(_) => Vec::new(),
+    if matches!(record.operations, TypedHistory::Bag(_) | TypedHistory::OwnedLock(_)) {
+        return Vec::new();
     }
+    (0..record.len()).filter_map(|index| ImportedOperation::of(&record.operation(index))).collect()
 }
 
 /// Operations of a file as the editor draws them.

@@ -1,8 +1,8 @@
 //! Explains conflicts on queues, sets and locks by counting operations.
 
-use super::problem::{Action, Problem};
-use crate::TypedHistory;
+use super::problem::Problem;
 use crate::value_text::format_value;
+use crate::{Action, TypedHistory};
 use bivalent_consistency::{LockAction, SetAction, Value};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;

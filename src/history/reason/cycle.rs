@@ -1,7 +1,7 @@
 //! Derives the orders that the results force on a few operations, until they form a cycle.
 
-use super::problem::{Action, Constraint, Problem};
-use crate::TypedHistory;
+use super::problem::{Constraint, Problem};
+use crate::{Action, TypedHistory};
 use bivalent_consistency::{QueueAction, RegisterAction, SetAction, Value};
 use std::collections::VecDeque;
 

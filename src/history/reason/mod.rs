@@ -11,14 +11,14 @@ mod replay;
 mod tests;
 
 use crate::value_text::{format_value, quoted};
-use crate::{RecordedHistory, TypedHistory};
+use crate::{Action, RecordedHistory, TypedHistory};
 use bivalent_consistency::{
     Conflict, LockAction, QueueAction, RegisterAction, SetAction, Value, WeakModel,
 };
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, one_of};
 use cycle::{Cause, Edge, Graph};
-use problem::{Action, Constraint, Problem};
+use problem::{Constraint, Problem};
 use replay::{Content, DeadEnd};
 use std::collections::BTreeSet;
 

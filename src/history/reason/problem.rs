@@ -1,20 +1,10 @@
 //! A history of any data model in one form, with the order that a consistency model imposes.
 
 use crate::evidence::ValueAccess;
-use crate::{RecordedHistory, TypedHistory};
+use crate::{Action, RecordedHistory, TypedHistory};
 use bivalent_consistency::{
-    LockAction, Operation, OrderConstraint, QueueAction, Register, RegisterAction, SetAction,
-    Value, VersionedAction, WeakModel,
+    Operation, OrderConstraint, Register, RegisterAction, SetAction, Value, WeakModel,
 };
-
-#[derive(Clone, Copy, Debug)]
-pub enum Action<'a> {
-    Register(&'a RegisterAction),
-    Queue(&'a QueueAction),
-    Set(&'a SetAction),
-    Versioned(&'a VersionedAction),
-    Lock(&'a LockAction),
-}
 
 /// The pairs of operations whose order is fixed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,25 +22,7 @@ pub struct Problem<'a> {
 
 impl<'a> Problem<'a> {
     pub fn new(record: &'a RecordedHistory, constraint: Constraint) -> Self {
-        fn wrap<'a, A>(
-            all: &'a [Operation<A>],
-            wrap: fn(&'a A) -> Action<'a>,
-        ) -> Vec<Operation<Action<'a>>> {
-            let one = |one: &'a Operation<A>| {
-                let Operation { client, object, start, end, .. } = *one;
-                Operation { client, object, start, end, action: wrap(&one.action) }
-            };
-            all.iter().map(one).collect()
-        }
-        let operations = match &record.operations {
-            TypedHistory::Register(it) => wrap(&it.operations, Action::Register),
-            TypedHistory::Queue(it) => wrap(&it.operations, Action::Queue),
-            TypedHistory::Bag(it) => wrap(&it.operations, Action::Queue),
-            TypedHistory::Set(it) => wrap(&it.operations, Action::Set),
-            TypedHistory::Versioned(it) => wrap(&it.operations, Action::Versioned),
-            TypedHistory::Lock(it) => wrap(&it.operations, Action::Lock),
-            TypedHistory::OwnedLock(it) => wrap(&it.operations, Action::Lock),
-        };
+        let operations = (0..record.len()).map(|index| record.operation(index)).collect();
         Self { record, operations, constraint }
     }
 

@@ -1,7 +1,7 @@
 //! Tries every order of a short history, to find what an operation could have observed.
 
-use super::problem::{Action, Problem};
-use crate::TypedHistory;
+use super::problem::Problem;
+use crate::{Action, TypedHistory};
 use bivalent_consistency::{
     LockAction, PutResult, QueueAction, RegisterAction, SetAction, Value, VersionedAction,
 };
