@@ -42,4 +42,4 @@ pub use session::{
     Session, import, json, open, open_at_link_step, open_at_start, open_leniently, restore,
 };
 pub use what_if::failure::blocked_line;
-pub use what_if::{find_counterexample, judge_fixes, with_late_start};
+pub use what_if::{judge_fixes, with_late_start};

@@ -115,6 +115,3 @@ pub use program::{Handler, Program, ProgramProperty, TemporalOperator, TruthValu
 pub use show::Shown;
 pub use supplied::{Clock, SuppliedInputs};
 pub use value::{Items, Value};
-
-/// The language version, as written in URLs.
-pub const VERSION: u32 = 1;

@@ -1,9 +1,10 @@
 //! Enumerates what visitors try first, and checks what the app says about each of those runs.
 
+use super::shared_names::find_shared_name;
 use crate::simulator::actions::opening;
 use crate::support::sweep::{catch_panic, seeds};
 use bivalent::protocols::AnyProtocol;
-use bivalent::refute::{CheckResult, check_verdicts, find_shared_name};
+use bivalent::refute::{CheckResult, check_verdicts};
 use bivalent::run::Protocol;
 use bivalent::session::{Link, Session};
 use bivalent::wire::{Move, OutcomeKind};

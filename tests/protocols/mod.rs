@@ -16,6 +16,7 @@ mod reasons;
 mod refute;
 mod scenarios;
 mod sentences;
+mod shared_names;
 mod snapshots;
 mod survivors;
 pub mod verdicts;

@@ -1,7 +1,8 @@
 //! Tests that the refuter finds no wrong verdict.
 
 use crate::support::sweep::{EventCounts, catch_panic, sweep};
-use bivalent::refute::{CheckResult, check_scenario_verdicts, check_verdicts, random_run};
+use bivalent::refute::{CheckResult, Refutation, check_verdicts, random_run};
+use bivalent::run::Scenario;
 use bivalent::session::Link;
 use bivalent_testing::sample_size;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -95,6 +96,14 @@ const SLOW_REGRESSIONS: &[&str] = &[
     "#v1/multi-paxos?n=4&seed=4123465373&crashes=stop.lost.kept.lost&storm=3&clients=log&pause=23&do=2:link.all.0.0.0;24:ask.0.command.3;crash.0;pause.2;dup.0-3;29:dup.2-7;drop.2-9;dup.2-8;dup.2-8&at=49",
     "#v1/pastry?seed=172&ids=1301,0021,3122,1033,1021,3010&upkeep=timed&do=20:crash.1;220:recover.1&at=268",
 ];
+
+/// Checks the verdicts of a run like `check_verdicts`, without a deadline.
+pub fn check_scenario_verdicts(scenario: &Scenario) -> Result<(), Box<Refutation>> {
+    match check_verdicts(scenario, &|| false) {
+        CheckResult::Refuted(found) => Err(found),
+        _ => Ok(()),
+    }
+}
 
 #[test]
 fn no_verdict_of_a_random_run_is_refuted() {

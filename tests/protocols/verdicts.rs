@@ -282,7 +282,7 @@ fn ignored_input_is_not_a_proposal() {
     // p4 has already proposed 5 when it is asked to propose 0.
     let link = "#v1/attempts?loss=100&rule=all-but-one&pick=unanimous&do=9:ask.4.propose.0&at=14";
     let scenario = Link::read(link).expect("it reads").scenario;
-    assert_eq!(bivalent::refute::check_scenario_verdicts(&scenario), Ok(()));
+    assert_eq!(super::refute::check_scenario_verdicts(&scenario), Ok(()));
 }
 
 #[test]

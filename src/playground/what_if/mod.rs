@@ -12,7 +12,7 @@ pub(crate) use fix::{
     Effort, FailureSearch, FixError, OnProgress, SearchEnd, judge, judge_all, search_for_failure,
     with_what_ifs,
 };
-pub use fix::{find_counterexample, fix_verdicts, judge_fixes, with_late_start};
+pub use fix::{fix_verdicts, judge_fixes, with_late_start};
 pub(crate) use invite::invite;
 pub(crate) use record::record;
 

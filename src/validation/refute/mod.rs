@@ -8,7 +8,7 @@
 //! `forecasts` checks that no text tells the future as a fact.
 //! `outcomes` checks what is said to come of the last action and the run's story, whose claims
 //! `narration` reads back, with the help of `logs`. `unchanged` replays the run without that action,
-//! and `new_request` tests both runs afterwards. `names` looks for two things with one name.
+//! and `new_request` tests both runs afterwards.
 //!
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
@@ -18,7 +18,6 @@ mod forecasts;
 mod interventions;
 mod liveness;
 mod logs;
-mod names;
 mod narration;
 mod new_request;
 mod outcomes;
@@ -31,8 +30,6 @@ mod statements;
 #[cfg(test)]
 mod tests;
 mod unchanged;
-
-pub use names::find_shared_name;
 
 use bivalent_engine::run::{
     Parameter, ParameterKind, Protocol, ProtocolText, RunTree, Scenario, TimeMachine,
@@ -123,17 +120,6 @@ pub fn check_verdicts(scenario: &Scenario, stop: &(dyn Fn() -> bool + Sync)) -> 
             let shrunk = shrink(&protocol, truncate(scenario, at), found, &Budget::new(stop));
             CheckResult::Refuted(Box::new(shrunk))
         }
-    }
-}
-
-/// Checks the verdicts of a run like [`check_verdicts`], without a deadline.
-///
-/// # Errors
-/// Returns the first false claim, with the smallest run found that shows it.
-pub fn check_scenario_verdicts(scenario: &Scenario) -> Result<(), Box<Refutation>> {
-    match check_verdicts(scenario, &|| false) {
-        CheckResult::Refuted(found) => Err(found),
-        _ => Ok(()),
     }
 }
 

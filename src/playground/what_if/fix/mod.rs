@@ -12,8 +12,8 @@ mod replay;
 mod search;
 mod wording;
 
+pub use search::with_late_start;
 pub(crate) use search::{FailureSearch, SearchEnd, search_for_failure};
-pub use search::{find_counterexample, with_late_start};
 pub(super) use wording::{attribute_to_author, describe};
 
 use super::{cannot_play, failure, read};

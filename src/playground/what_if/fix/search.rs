@@ -196,19 +196,6 @@ pub fn with_late_start(start: &Session) -> Option<Box<Session>> {
     open_at_start(link).ok().filter(|late| failure::violated(late).is_none())
 }
 
-/// Searches from the step of a link, within the limits that apply to a fix. Returns the link of a
-/// counterexample at its last step.
-///
-/// # Errors
-/// Returns the reason if the link cannot be opened or searched.
-pub fn find_counterexample(link: &str, language: Language) -> Result<Option<String>, String> {
-    Ok(match search_for_failure(link, &|_| {}, language)?.end {
-        SearchEnd::Failure(link) => Some(link),
-        SearchEnd::Stuck(link, cause) => cause.deadlock_line.is_none().then_some(link),
-        SearchEnd::NoFailure(_) => None,
-    })
-}
-
 /// The result of [`search_for_failure`].
 pub struct FailureSearch {
     pub end: SearchEnd,
@@ -226,7 +213,8 @@ pub enum SearchEnd {
     NoFailure(Box<JudgedFix>),
 }
 
-/// Works like [`find_counterexample`], and tries to prove a run that has none.
+/// Searches for a counterexample from the step of a link, within the limits that apply to a fix, and
+/// tries to prove a run that has none.
 pub fn search_for_failure(
     link: &str,
     on_progress: OnProgress<'_>,

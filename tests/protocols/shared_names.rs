@@ -1,10 +1,9 @@
 //! Checks that different processes, values and commands have different names.
 
-use super::outcomes::open;
-use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose, Scenario};
-use bivalent_engine::sim::ProcessId;
-use bivalent_session::OpenRun;
-use bivalent_wire::words::Language::English;
+use bivalent::run::{Epoch, Protocol, ProtocolText, Purpose, Scenario};
+use bivalent::session::{Link, Session, open_at_link_step};
+use bivalent::sim::ProcessId;
+use bivalent::words::Language::English;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of steps for which logs are followed beyond the run's end, to include later leaders.
@@ -12,9 +11,10 @@ const EXTRA_STEPS: u32 = 200;
 
 /// Returns a name that stands for two things in a run.
 ///
-/// This is no part of [`super::check_verdicts`], because a link's author may use a number twice.
+/// This is no part of `check_verdicts`, because a link's author may use a number twice.
 pub fn find_shared_name(scenario: &Scenario) -> Option<String> {
-    let mut run = open(scenario.clone())?;
+    let mut run =
+        open_at_link_step(Link { scenario: scenario.clone(), checks: Vec::new() }).ok()?;
     let view = run.view_without_outcome(English);
 
     let processes = view.processes.into_iter().map(|process| process.name);
@@ -29,7 +29,7 @@ fn repeated(names: impl IntoIterator<Item = String>) -> Option<String> {
 }
 
 /// Returns a command that two entries of a replicated log hold, at any steps up to `end`.
-fn shared_command(run: &mut OpenRun, end: u32) -> Option<String> {
+fn shared_command(run: &mut Session, end: u32) -> Option<String> {
     let (protocol, engine) = (*run.protocol(), run.tree().current_run().engine());
     if protocol.goal(run.scenario(), engine).purpose != Purpose::Log {
         return None;
