@@ -2,7 +2,7 @@
 //! flawed protocols escape it.
 
 use bivalent::check::Value;
-use bivalent::flp::{FlpAdversary, GameRecord, GameStatus, Valence};
+use bivalent::flp::{FlpAdversary, GameRecord, GameStatus, estimate_valence};
 use bivalent::protocols::AnyProtocol;
 use bivalent::protocols::attempts::Attempts;
 use bivalent::protocols::ben_or::BenOr;
@@ -39,12 +39,9 @@ fn play(protocol: &str, stages: u32, set: &[(&str, &str)]) -> GameStatus {
 #[test]
 fn appointed_decider_blocks_all_when_silent() {
     let engine = start::<Attempts>(&[("n", "3"), ("rule", "appointed")]);
-    let values = Valence::estimate(&Attempts, &engine).0;
-    let is_blocked = |silent| {
-        let mut futures = values.iter().filter(|future| future.silent == silent);
-        futures.all(|future| future.value.is_none())
-    };
-    assert!(is_blocked(Some(ProcessId(0))) && !is_blocked(None) && !is_blocked(Some(ProcessId(1))));
+    let values = estimate_valence(&Attempts, &engine);
+    let (none_paused, p0_paused, p1_paused) = (values[0], values[1], values[2]);
+    assert!(p0_paused.is_none() && none_paused.is_some() && p1_paused.is_some());
 }
 
 #[test]
@@ -122,11 +119,7 @@ fn bivalent_initial_configuration_lies_between_univalent_ones() {
                 &mut NullObserver,
             );
         }
-        Valence::estimate(&Paxos, &engine)
-            .0
-            .iter()
-            .map(|it| it.value.map(|value| value.0))
-            .collect()
+        estimate_valence(&Paxos, &engine).iter().map(|it| it.map(|value| value.0)).collect()
     };
     let only = |value| vec![Some(value); 4];
     let either = vec![Some(2), Some(2), Some(2), Some(1)];

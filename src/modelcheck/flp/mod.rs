@@ -25,7 +25,7 @@ pub(crate) use livelock::{LOOP_REPETITIONS, livelocks};
 #[cfg(feature = "cli")]
 pub use play::play_adversary;
 pub use proof::{FlpAdversary, GameRecord, GameStatus, MoveCycle};
-pub use valence::{PredictedDecision, Valence};
+pub use valence::estimate_valence;
 
 use bivalent_engine::check::Value;
 use bivalent_engine::run::ProtocolText;

@@ -1,6 +1,6 @@
 //! Plays the FLP adversary from the current state of a simulation, and describes the result.
 
-use super::{FlpAdversary, GameRecord, GameStatus, MoveCycle, Valence};
+use super::{FlpAdversary, GameRecord, GameStatus, MoveCycle, estimate_valence};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Protocol, format_actions};
 use bivalent_engine::sim::{Action, Process};
@@ -42,9 +42,7 @@ pub fn play_adversary(
     }
     let protocol = run.protocol();
     let engine = run.tree().current_run().engine();
-    if protocol.info().is_store
-        && Valence::estimate(protocol, engine).0.iter().all(|future| future.value.is_none())
-    {
+    if protocol.info().is_store && estimate_valence(protocol, engine).iter().all(Option::is_none) {
         return Err(NO_ANSWERS);
     }
     let processes = engine.configuration().process_count() as usize;

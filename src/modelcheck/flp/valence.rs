@@ -8,34 +8,20 @@ use bivalent_engine::sim::{Action, Engine, Process, ProcessId, ProcessStatus};
 
 /// The process that is paused from now on, if any. It takes no steps and keeps its state; messages
 /// to it wait.
-pub type SilentProcess = Option<ProcessId>;
+type SilentProcess = Option<ProcessId>;
 
 /// The maximum number of steps simulated while waiting for a decision.
 const MAX_STEPS_TO_DECISION: u32 = 400;
 
-/// The predicted decision: the first value decided if `silent` is paused from now on and no other
-/// fault occurs. `value` is `None` if no process decides within `MAX_STEPS_TO_DECISION` steps.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PredictedDecision {
-    pub silent: SilentProcess,
-    pub value: Option<Value>,
-}
-
-/// The estimated valence of a configuration (the values that can still be decided): one predicted
-/// decision for each choice of a process to pause.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Valence(pub Vec<PredictedDecision>);
-
-impl Valence {
-    pub fn estimate<P: ProtocolText>(protocol: &P, engine: &Engine<P::Process>) -> Self {
-        let future =
-            |silent| PredictedDecision { silent, value: first_decision(protocol, engine, silent) };
-        Self(silent_choices(engine).map(future).collect())
-    }
-}
-
-fn silent_choices<P: Process>(engine: &Engine<P>) -> impl Iterator<Item = SilentProcess> + use<P> {
-    [None].into_iter().chain(engine.configuration().process_ids().map(Some))
+/// Estimates the values that can still be decided. Returns the first decision if no process is
+/// paused from now on, and then if each process in turn is. No other fault occurs. `None` means that
+/// no process decides within `MAX_STEPS_TO_DECISION` steps.
+pub fn estimate_valence<P: ProtocolText>(
+    protocol: &P,
+    engine: &Engine<P::Process>,
+) -> Vec<Option<Value>> {
+    let choices = [None].into_iter().chain(engine.configuration().process_ids().map(Some));
+    choices.map(|silent| first_decision(protocol, engine, silent)).collect()
 }
 
 /// Returns the actions that pause `silent` and resume all other processes.
