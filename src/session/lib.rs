@@ -100,9 +100,7 @@ pub fn open_at_link_step(link: Link) -> Result<Box<OpenRun>, LoadError> {
 /// Opens the run that a parsed scenario URL describes. If only part of the URL could be parsed,
 /// `damage` is the parse error.
 fn open_link(link: Link, damage: Option<LoadError>) -> Result<Box<OpenRun>, LoadError> {
-    let name = link.scenario.protocol;
-    let unknown = || LoadError::Link(LinkError::Protocol { name: name.to_owned() });
-    let protocol = AnyProtocol::from_name(name).ok_or_else(unknown)?;
+    let protocol = find_protocol(link.scenario.protocol)?;
     Ok(Box::new(OpenRun::new(protocol, link, damage)?))
 }
 
@@ -113,8 +111,10 @@ fn open_link(link: Link, damage: Option<LoadError>) -> Result<Box<OpenRun>, Load
 /// accept.
 pub fn restore_saved_run(text: &str) -> Result<Box<OpenRun>, LoadError> {
     let saved = SavedTree::parse(text)?;
-    let name = saved.protocol();
-    let unknown = || LoadError::Link(LinkError::Protocol { name: name.to_owned() });
-    let protocol = AnyProtocol::from_name(name).ok_or_else(unknown)?;
+    let protocol = find_protocol(saved.protocol())?;
     Ok(Box::new(OpenRun::restored(protocol, saved)?))
+}
+
+fn find_protocol(name: &str) -> Result<AnyProtocol, LinkError> {
+    AnyProtocol::from_name(name).ok_or_else(|| LinkError::Protocol { name: name.to_owned() })
 }

@@ -1,6 +1,5 @@
 //! An open run of one protocol.
 
-use super::event_counts::EventCounts;
 use super::link::{self, Link, MAX_NOTES};
 use super::saved::SavedTree;
 use super::script::Script;
@@ -75,24 +74,7 @@ impl OpenRun {
         let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
         let opened = tree.current_branch();
         let script = Script::new(&protocol, &opened.scenario, Some(opened.id));
-        let (choices, outcomes, bands, parts, comparison) = Default::default();
-        Ok(Self {
-            tree,
-            target,
-            previous: None,
-            damage,
-            script,
-            choices,
-            outcomes,
-            chapters: ChapterCache::default(),
-            bands,
-            requests: RequestCache::default(),
-            parts,
-            comparison,
-            blame: None,
-            known_edge_lag: None,
-        }
-        .with_whole_trace())
+        Ok(Self { damage, ..Self::of_tree(tree, target, script) }.with_whole_trace())
     }
 
     pub(super) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
@@ -104,7 +86,11 @@ impl OpenRun {
         let target = tree.current_branch().scenario.at;
         let first = tree.branches().first().unwrap_or(tree.current_branch());
         let script = Script::new(&protocol, &first.scenario, None);
-        Ok(Self {
+        Ok(Self::of_tree(tree, target, script))
+    }
+
+    fn of_tree(tree: RunTree<AnyProtocol>, target: u32, script: Script) -> Self {
+        Self {
             tree,
             target,
             previous: None,
@@ -119,7 +105,7 @@ impl OpenRun {
             comparison: None,
             blame: None,
             known_edge_lag: None,
-        })
+        }
     }
 
     /// Takes one step and remembers the configuration before it. Returns false if no step is
@@ -440,21 +426,6 @@ impl OpenRun {
     /// Returns a digest of the whole run up to the current step.
     pub fn digest(&self) -> u64 {
         self.tree.current_run().engine().digest()
-    }
-
-    /// Returns (name, count) for each kind of event in all simulated steps.
-    pub fn event_counts(&self) -> Vec<(&'static str, u64)> {
-        let log = self.tree.current_run().log();
-        let mut counts = EventCounts::default();
-        for step in 0..=log.last_step() {
-            if let Some(record) = log.step_record(step) {
-                counts.count_event(&record.event);
-            }
-            log.effects(step)
-                .iter()
-                .for_each(|happening| counts.count_effect(self.protocol(), happening));
-        }
-        counts.named_counts()
     }
 
     /// Returns the scenario link (the content of a shareable URL) that reopens this run at the
