@@ -1,6 +1,6 @@
 //! The `assert` statements that are checked like properties.
 
-use crate::ast::{Expression, ExpressionKind, Statement, StatementKind, all_statements};
+use crate::ast::{ExpressionKind, Statement, StatementKind, all_statements};
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::parse::ReferenceKind;
 use crate::program::Program;
@@ -62,19 +62,9 @@ fn read_assertion(statement: &Statement, lines: &[&str]) -> Option<Assertion> {
         at: condition.at,
         title: literal.map_or_else(|| condition_source(lines, statement.at), ToString::to_string),
         has_computed_message: message.is_some() && literal.is_none(),
-        reads: variables_in(condition),
+        reads: BTreeSet::from_iter(condition.globals()).into_iter().collect(),
         always_fails: matches!(&condition.kind, ExpressionKind::Constant(it) if !it.is_true()),
     })
-}
-
-fn variables_in(expression: &Expression) -> Vec<usize> {
-    let mut all = BTreeSet::new();
-    expression.walk(&mut |part| {
-        if let ExpressionKind::Global(index) = part.kind {
-            all.insert(usize::from(index));
-        }
-    });
-    all.into_iter().collect()
 }
 
 /// Returns the condition of the `assert` at `keyword` on one line, without comments.

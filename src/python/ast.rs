@@ -371,6 +371,17 @@ impl Expression {
         visit(self);
         self.parts.iter().for_each(|part| part.walk(visit));
     }
+
+    /// Returns the index of each global variable in this expression, once for each occurrence.
+    pub(crate) fn globals(&self) -> Vec<usize> {
+        let mut all = Vec::new();
+        self.walk(&mut |part| {
+            if let ExpressionKind::Global(index) = part.kind {
+                all.push(usize::from(index));
+            }
+        });
+        all
+    }
 }
 
 impl StatementKind {

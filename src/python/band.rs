@@ -12,28 +12,22 @@ fn variable_index(kind: &ExpressionKind) -> Option<usize> {
     if let ExpressionKind::Global(index) = kind { Some(usize::from(*index)) } else { None }
 }
 
-fn variables_in(expression: &Expression) -> Vec<usize> {
-    let mut all = Vec::new();
-    expression.walk(&mut |part| all.extend(variable_index(&part.kind)));
-    all
-}
-
 /// Returns the variables that a statement's own conditions and comparisons read.
 fn tested_in(statement: &StatementKind) -> Vec<usize> {
     use ExpressionKind as Kind;
     let expressions = statement.expressions();
     if let StatementKind::If(..) | StatementKind::While(..) | StatementKind::Assert(..) = statement
     {
-        return expressions.into_iter().flat_map(variables_in).collect();
+        return expressions.into_iter().flat_map(Expression::globals).collect();
     }
 
     let mut all = Vec::new();
     for expression in expressions {
         expression.walk(&mut |part| match part.kind {
-            Kind::Operation(operator) if operator.is_comparison() => all.extend(variables_in(part)),
-            Kind::Comparisons(_) | Kind::Not => all.extend(variables_in(part)),
+            Kind::Operation(operator) if operator.is_comparison() => all.extend(part.globals()),
+            Kind::Comparisons(_) | Kind::Not => all.extend(part.globals()),
             Kind::Conditional | Kind::Await(Awaited::Condition) => {
-                all.extend(variables_in(&part.parts[0]));
+                all.extend(part.parts[0].globals());
             }
             _ => {}
         });
@@ -64,7 +58,7 @@ impl Program {
         let lines = self.shown.iter().filter(|(it, _)| *it == subject);
         let values = lines.flat_map(|(_, code)| &code.body).flat_map(|it| it.kind.expressions());
         let mut seen = BTreeSet::new();
-        values.flat_map(variables_in).filter(|index| seen.insert(*index)).collect()
+        values.flat_map(Expression::globals).filter(|index| seen.insert(*index)).collect()
     }
 
     /// Returns each assignment to a whole variable in a function, as (line, index of the variable).
@@ -83,7 +77,7 @@ impl Program {
     pub fn uses_of(&self, variables: &[usize]) -> Vec<(u32, usize)> {
         let mut all = Vec::new();
         for Statement { at, kind } in self.statements() {
-            let used = kind.expressions().into_iter().flat_map(variables_in);
+            let used = kind.expressions().into_iter().flat_map(Expression::globals);
             all.extend(used.filter(|it| variables.contains(it)).map(|index| (at.line, index)));
         }
         all
@@ -145,7 +139,7 @@ impl Process {
                 && self.variables()[*index] == Value::Bool(true)
         };
         let branches = program.statements().filter(|it| matches!(it.kind, StatementKind::If(..)));
-        let conditions = branches.flat_map(|it| it.kind.expressions()).map(variables_in);
+        let conditions = branches.flat_map(|it| it.kind.expressions()).map(Expression::globals);
         let tested = conditions.filter(|variables| variables.iter().any(is_on)).flatten();
         tested.filter(|index| self.is_mutated(*index)).collect()
     }

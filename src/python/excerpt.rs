@@ -17,8 +17,8 @@ pub struct Excerpt {
 impl Program {
     /// Returns the excerpt for the settings with these names. Other names are ignored.
     pub fn excerpt(&self, settings: &[&str]) -> Excerpt {
-        let is_setting = |index: &u16| {
-            let variable = &self.variables[usize::from(*index)];
+        let is_setting = |index: &usize| {
+            let variable = &self.variables[*index];
             variable.default.is_some() && settings.contains(&variable.name.as_str())
         };
         let lines: Vec<&str> = self.source().lines().collect();
@@ -29,7 +29,7 @@ impl Program {
         for statement in bodies.flat_map(|function| all_statements(&function.body)) {
             let is_if = matches!(statement.kind, StatementKind::If(..));
             for expression in statement.kind.expressions() {
-                let read = variables_in(expression);
+                let read = expression.globals();
                 if read.iter().any(is_setting) {
                     // An `elif` starts on the line of its condition.
                     let start = if is_if { expression.at } else { statement.at };
@@ -49,18 +49,8 @@ impl Program {
     }
 }
 
-fn variables_in(expression: &Expression) -> Vec<u16> {
-    let mut all = Vec::new();
-    expression.walk(&mut |part| {
-        if let ExpressionKind::Global(index) = part.kind {
-            all.push(index);
-        }
-    });
-    all
-}
-
 /// Returns the variable that a statement such as `lease += 1` or `keys.add(key)` changes.
-fn advances(statement: &Statement) -> Option<u16> {
+fn advances(statement: &Statement) -> Option<usize> {
     let target = match &statement.kind {
         StatementKind::Update(target, ..) => target,
         StatementKind::Evaluate(Expression {
@@ -69,7 +59,7 @@ fn advances(statement: &Statement) -> Option<u16> {
         _ => return None,
     };
     match target.variable()? {
-        ExpressionKind::Global(index) => Some(*index),
+        ExpressionKind::Global(index) => Some(usize::from(*index)),
         _ => None,
     }
 }

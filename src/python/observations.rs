@@ -14,6 +14,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 
+#[derive(Default)]
 pub struct Observations {
     /// Each difference, after its line.
     differences: Mutex<BTreeSet<(u32, Difference)>>,
@@ -31,16 +32,6 @@ impl Observations {
             differences: Mutex::default(),
             assertions: flags(program.assertions.len()),
             variables: flags(program.variables.len()),
-            has_read_clock: AtomicBool::new(false),
-        }
-    }
-
-    /// Creates a record for one call of a property, in which only differences count.
-    pub(crate) fn of_property() -> Self {
-        Self {
-            differences: Mutex::default(),
-            assertions: [].into(),
-            variables: [].into(),
             has_read_clock: AtomicBool::new(false),
         }
     }

@@ -56,7 +56,8 @@ pub fn get_or_evaluate<E>(
     evaluate: impl FnOnce(&PropertyCall, &Observations) -> Result<TruthValues, E>,
 ) -> (Result<TruthValues, E>, Differences) {
     let evaluate = |call: &PropertyCall| {
-        let observations = Observations::of_property();
+        // In a call of a property, only differences count.
+        let observations = Observations::default();
         (evaluate(call, &observations), observations.differences())
     };
     if call.processes.size().values.saturating_add(total_size(&call.variables)) > MAX_SIZE {
