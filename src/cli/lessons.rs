@@ -61,7 +61,7 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
     Ok(Report { text: lessons.iter().map(entry).collect(), ..Report::default() })
 }
 
-fn path_error(path: &Path, error: &dyn Error) -> Box<dyn Error> {
+pub fn path_error(path: &Path, error: &dyn Error) -> Box<dyn Error> {
     format!("{}: {error}", path.display()).into()
 }
 

@@ -179,32 +179,25 @@ fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
 }
 
 fn bandwidth(measurements: &mut Measurements, system: &OneHop, role: Role, rate: u64) {
-    let (keys, names) = match role {
+    let (keys, sends) = match role {
         Role::Ordinary => (
             ["ordinary_sent", "ordinary_formula", "ordinary_received"],
-            [
-                phrase!("ordinary node sends, B/s", "普通节点发送（字节/秒）"),
-                phrase!("  by this project's formula", "  按本项目公式"),
-                phrase!("  receives", "  接收"),
-            ],
+            phrase!("ordinary node sends, B/s", "普通节点发送（字节/秒）"),
         ),
         Role::UnitLeader => (
             ["unit_leader_sent", "unit_leader_formula", "unit_leader_received"],
-            [
-                phrase!("unit leader sends, B/s", "单元领导者发送（字节/秒）"),
-                phrase!("  by this project's formula", "  按本项目公式"),
-                phrase!("  receives", "  接收"),
-            ],
+            phrase!("unit leader sends, B/s", "单元领导者发送（字节/秒）"),
         ),
         Role::SliceLeader => (
             ["slice_leader_sent", "slice_leader_formula", "slice_leader_received"],
-            [
-                phrase!("slice leader sends, B/s", "切片领导者发送（字节/秒）"),
-                phrase!("  by this project's formula", "  按本项目公式"),
-                phrase!("  receives", "  接收"),
-            ],
+            phrase!("slice leader sends, B/s", "切片领导者发送（字节/秒）"),
         ),
     };
+    let names = [
+        sends,
+        phrase!("  by this project's formula", "  按本项目公式"),
+        phrase!("  receives", "  接收"),
+    ];
     let settings = system.settings();
     let traffic = system.traffic();
     let values = [

@@ -146,7 +146,7 @@ fn write_cards(cards: &[Card], arguments: &Arguments) -> Result<usize, Box<dyn E
 fn write_post_images(folder: &Path) -> Result<usize, Box<dyn Error>> {
     let read = |name: &str| {
         let path = folder.join(name);
-        fs::read_to_string(&path).map_err(|error| path_error(&path, &error))
+        fs::read_to_string(&path).map_err(|error| lessons::path_error(&path, &error))
     };
 
     let mut bytes = 0;
@@ -300,8 +300,4 @@ fn page(preview: &Preview, index: usize, host: &str) -> String {
 fn write(folder: &Path, name: &str, bytes: &[u8]) -> Result<usize, Box<dyn Error>> {
     files::write(&folder.join(name), bytes)?;
     Ok(bytes.len())
-}
-
-fn path_error(path: &Path, error: &dyn Error) -> Box<dyn Error> {
-    format!("{}: {error}", path.display()).into()
 }
