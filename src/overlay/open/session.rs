@@ -157,6 +157,14 @@ impl OverlaySession {
         self.simulation.is_idle() && self.begun == self.link.actions.len()
     }
 
+    /// Simulates until all actions of the link are done.
+    pub fn run_until_idle(&mut self) {
+        const STEPS_PER_BATCH: u64 = 100_000;
+        while !self.is_idle() {
+            self.advance(STEPS_PER_BATCH);
+        }
+    }
+
     pub fn act(&mut self, text: &str) -> Result<(), OverlayError> {
         let actions: Vec<&str> = text.split(';').filter(|action| !action.is_empty()).collect();
         if self.link.actions.len() + actions.len() > MAX_ACTIONS {

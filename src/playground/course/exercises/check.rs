@@ -72,8 +72,6 @@ fn open(link: &str) -> Result<Document, String> {
 
 fn run_until_idle(opened: &mut Document) {
     if let Document::Overlay(overlay) = opened {
-        while !overlay.is_idle() {
-            overlay.advance(100_000);
-        }
+        overlay.run_until_idle();
     }
 }

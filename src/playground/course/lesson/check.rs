@@ -227,10 +227,10 @@ fn run_facts(link: &str, step: Option<u32>) -> Result<ConditionFacts, String> {
 
 fn overlay_facts(link: &str, does: Option<&str>) -> Result<ConditionFacts, String> {
     let mut session = OverlaySession::open(link).map_err(|error| format!("{link}: {error}"))?;
-    run_until_idle(&mut session);
+    session.run_until_idle();
     for intervention in does.into_iter().flat_map(|acts| acts.split(';')) {
         session.act(intervention).map_err(|error| format!("{intervention}: {error}"))?;
-        run_until_idle(&mut session);
+        session.run_until_idle();
     }
     // The page uses this suffix to detect that the interventions were applied.
     if !session.link().write().ends_with(does.unwrap_or_default()) {
@@ -241,16 +241,6 @@ fn overlay_facts(link: &str, does: Option<&str>) -> Result<ConditionFacts, Strin
     }
     Ok(ConditionFacts::of_overlay(session.view(Language::English)))
 }
-
-/// Runs the overlay network until it has no work left.
-fn run_until_idle(session: &mut OverlaySession) {
-    while !session.is_idle() {
-        session.advance(STEPS_PER_BATCH);
-    }
-}
-
-/// The number of overlay network steps per call of `advance`.
-const STEPS_PER_BATCH: u64 = 100_000;
 
 fn holds(condition: &str, facts: &ConditionFacts) -> Result<bool, String> {
     let read: Condition = condition.parse().map_err(|error| format!("{error}"))?;

@@ -125,9 +125,7 @@ fn facts_without_interventions(
         }
         Some(mut other) => {
             if let Document::Overlay(overlay) = &mut other {
-                while !overlay.is_idle() {
-                    overlay.advance(100_000);
-                }
+                overlay.run_until_idle();
             }
             [Some(other.facts(language)), None, None]
         }
