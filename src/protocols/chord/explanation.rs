@@ -1,7 +1,8 @@
 //! Says why a Chord node acted as it did in a step. The hops of a user's lookup are explained in
 //! `choice.rs`.
 
-use crate::peers::{PeerProcess, name, steps};
+use super::Cx;
+use crate::peers::{OverlaySteps, PeerProcess, name, steps};
 use bivalent_engine::run::Step;
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{ChordNode, Message, Purpose};
@@ -9,36 +10,41 @@ use bivalent_overlay::peer::NextHop;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
-pub fn of_step(
-    step: &Step<'_, PeerProcess<ChordNode>>,
-    before: &ChordNode,
-    after: &ChordNode,
-    language: Language,
-) -> Vec<String> {
-    let arrived = steps::arrived(step).map(|(_, message)| message);
-    let mut reasons = Vec::from_iter(arrived.and_then(|message| found_finger(message, language)));
-    if after.successor() != before.successor() {
-        reasons.extend(new_successor(step, before, after, language));
-    }
-    if let Some(node) = after.predecessor().filter(|it| Some(*it) != before.predecessor()).map(name)
-    {
-        reasons.push(match (arrived, before.predecessor().map(name)) {
-            (Some(Message::Notify), Some(old)) => say!(
-                language,
-                "{node} is closer than {old}, and becomes its predecessor.",
-                "{node} 比 {old} 更近，成为它的前驱。"
-            ),
-            _ => say!(language, "Its predecessor is now {node}.", "它的前驱现在是 {node}。"),
-        });
-    }
+impl OverlaySteps for ChordNode {
+    fn explain_step(
+        step: &Step<'_, PeerProcess<Self>>,
+        before: &Self,
+        after: &Self,
+        _: Cx<'_>,
+        language: Language,
+    ) -> Vec<String> {
+        let arrived = steps::arrived(step).map(|(_, message)| message);
+        let mut reasons =
+            Vec::from_iter(arrived.and_then(|message| found_finger(message, language)));
+        if after.successor() != before.successor() {
+            reasons.extend(new_successor(step, before, after, language));
+        }
+        if let Some(node) =
+            after.predecessor().filter(|it| Some(*it) != before.predecessor()).map(name)
+        {
+            reasons.push(match (arrived, before.predecessor().map(name)) {
+                (Some(Message::Notify), Some(old)) => say!(
+                    language,
+                    "{node} is closer than {old}, and becomes its predecessor.",
+                    "{node} 比 {old} 更近，成为它的前驱。"
+                ),
+                _ => say!(language, "Its predecessor is now {node}.", "它的前驱现在是 {node}。"),
+            });
+        }
 
-    // One reason is enough for a step that sends many messages.
-    let mut sent = steps::sent(step).into_iter();
-    reasons.extend(sent.find_map(|(to, message)| why_sent(after, to, message, language)));
-    if reasons.is_empty() {
-        reasons.extend(arrived.and_then(|message| unchanged(message, language)));
+        // One reason is enough for a step that sends many messages.
+        let mut sent = steps::sent(step).into_iter();
+        reasons.extend(sent.find_map(|(to, message)| why_sent(after, to, message, language)));
+        if reasons.is_empty() {
+            reasons.extend(arrived.and_then(|message| unchanged(message, language)));
+        }
+        reasons
     }
-    reasons
 }
 
 fn found_finger(message: &Message, language: Language) -> Option<String> {

@@ -1,23 +1,20 @@
-//! Connects Chord's node to the common engine: its configuration, search, views and texts.
+//! Connects Chord's node to the common engine: its configuration, search and lookups.
 
 use super::settings::{
     self, ABOUT, BUG, BUGS, COPY_LIST, FALLBACK, FINGERS, FIX_FINGERS, LIST, ROUTING,
     ROUTING_STYLES, STABILIZE, lacks_joining_node,
 };
-use super::{Cx, causes, choice, explanation, properties, rules, text, view};
-use crate::peers::{self, ACK, Overlay, PERIOD, PeerProcess, World};
+use super::{Cx, causes, properties, rules};
+use crate::peers::{self, ACK, Overlay, PERIOD, PeerProcess};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    Cause, IdSpace, InputSpec, LazyTrace, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
-    ScenarioSpec, SettingError, Step, Upkeep,
+    Cause, IdSpace, InputSpec, LazyTrace, ProtocolInfo, ProtocolSettings, Scenario, ScenarioSpec,
+    SettingError, Step, Upkeep,
 };
 use bivalent_engine::sim::{SystemModel, Time};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{Bug, ChordNode, Config, Message, Purpose, Task};
 use bivalent_overlay::id::Id;
-use bivalent_wire::MessageLabel;
-use bivalent_wire::overlays::identifiers::PeerView;
-use bivalent_wire::overlays::routing::RoutingChoice;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 
@@ -81,10 +78,6 @@ impl Overlay for ChordNode {
         self.successors().iter().copied().chain(self.predecessor()).collect()
     }
 
-    fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
-        view::changed_entries(cx.me, before, self, language)
-    }
-
     fn system_model(_: &peers::Setup<Self>) -> SystemModel {
         peers::crash_stop(2, 4)
     }
@@ -97,55 +90,8 @@ impl Overlay for ChordNode {
         matches!(message, Message::Leave(..))
     }
 
-    fn summary(&self, _: Cx<'_>, _: Language) -> ProcessSummary {
-        view::summary(self)
-    }
-
-    fn view(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView {
-        view::node(self, cx, world, key, language)
-    }
-
-    fn explain_hop(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice> {
-        choice::explain(cx.me, world, key, to, language)
-    }
-
     fn rules(step: &Step<'_, PeerProcess<Self>>, _: &PeerProcess<Self>) -> Vec<&'static str> {
         rules::of_step(step)
-    }
-
-    fn explain_step(
-        step: &Step<'_, PeerProcess<Self>>,
-        before: &Self,
-        after: &Self,
-        _: Cx<'_>,
-        language: Language,
-    ) -> Vec<String> {
-        explanation::of_step(step, before, after, language)
-    }
-
-    fn kind_of(message: &Message) -> usize {
-        text::kind_of(message)
-    }
-
-    fn describe_message(message: &Message, language: Language) -> String {
-        text::describe_message(message, language)
-    }
-
-    fn message_label(message: &Message, language: Language) -> MessageLabel {
-        MessageLabel { detail: text::message_detail(message, language), ..MessageLabel::default() }
     }
 
     fn lookup_key(message: &Message) -> Option<Id> {

@@ -2,8 +2,8 @@
 
 mod guards;
 
-use super::{Chord, view};
-use crate::peers::{Output, PeerProcess, World, name, to_id};
+use super::Chord;
+use crate::peers::{Output, OverlayTables, PeerProcess, World, name, to_id};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{LoggedEffect, Protocol, Scenario, TimeMachine};
 use bivalent_overlay::Node;
@@ -66,7 +66,7 @@ fn finger_table(run: &Run, node: Node, key: Option<u32>) -> PeerTable {
     let (process, world) = (process(run, node), World::new(run.engine()));
     let key = key.map(|key| to_id(&process.setup.space, key));
     let peer = process.peer().expect("it has joined");
-    view::node(peer, process.context(), &world, key, English).tables.remove(0)
+    peer.view(process.context(), &world, key, English).tables.remove(0)
 }
 
 fn fingers(run: &Run, node: Node) -> Vec<u32> {

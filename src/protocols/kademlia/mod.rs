@@ -27,24 +27,22 @@ mod text;
 
 use crate::peers::{
     self, ACK, ATTEMPTS, Argument, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol,
-    PRESENTATION, PUT, PeerProcess, ROUND, TIMEOUT, UPKEEP, World, crash_stop, key_ref, name,
+    PRESENTATION, PUT, PeerProcess, ROUND, TIMEOUT, UPKEEP, crash_stop, key_ref, name,
 };
 use crate::shared::labels;
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    EnumOption, IdSpace, InputSpec, LookupResult, Parameter, ProcessSummary, ProtocolInfo,
-    ProtocolSettings, ScenarioSpec, option_names,
+    EnumOption, IdSpace, InputSpec, LookupResult, Parameter, ProtocolInfo, ProtocolSettings,
+    ScenarioSpec, option_names,
 };
 use bivalent_engine::sim::{SearchRequest, SystemModel, Time};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::kademlia::node::{
-    Command, Config, Context, KademliaNode, Message, Output, Purpose, Task,
+    Command, Config, Context, KademliaNode, Message, Output, Task,
 };
 use bivalent_overlay::peer::Peer;
-use bivalent_wire::overlays::identifiers::PeerView;
-use bivalent_wire::overlays::routing::RoutingChoice;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Phrase;
 use bivalent_wire::{ParameterGroup, phrase};
 
 pub type Kademlia = OverlayProtocol<KademliaNode>;
@@ -223,49 +221,6 @@ impl Overlay for KademliaNode {
         (name == DENY).then_some(phrase!("hides its contacts and values", "隐瞒联系人和值"))
     }
 
-    fn summary(&self, _: Context<'_>, _: Language) -> ProcessSummary {
-        text::summary(self)
-    }
-
-    fn view(
-        &self,
-        cx: Context<'_>,
-        _: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView {
-        text::view(self, cx, key, language)
-    }
-
-    fn explain_hop(
-        &self,
-        cx: Context<'_>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice> {
-        choice::explain(self, cx, &world.setup.space, key, to, language)
-    }
-
-    fn kind_of(message: &Message) -> usize {
-        match message {
-            Message::Find(query) if query.purpose.is_maintenance() => 8,
-            Message::Nodes(query, _) if query.purpose.is_maintenance() => 9,
-            Message::Find(query) => usize::from(query.purpose == Purpose::Get),
-            Message::Nodes(..) => 2,
-            Message::Value(_) => 3,
-            Message::Store(_) => 4,
-            Message::Stored(_) => 5,
-            Message::Ping => 6,
-            Message::Pong => 7,
-        }
-    }
-
-    fn describe_message(message: &Message, language: Language) -> String {
-        text::describe_message(message, language)
-    }
-
     fn lookup_key(message: &Message) -> Option<Id> {
         let Message::Find(query) = message else { return None };
         (!query.purpose.is_maintenance()).then_some(query.key)
@@ -292,9 +247,5 @@ impl Overlay for KademliaNode {
 
     fn owner_rank(key: Id, node: Id) -> (u128, u128) {
         (key.xor(node), 0)
-    }
-
-    fn describe_output(output: &Output, language: Language) -> Option<String> {
-        text::describe_output(output, language)
     }
 }

@@ -2,7 +2,7 @@
 //! lookups are explained in `choice.rs`.
 
 use super::Cx;
-use crate::peers::{PeerProcess, name, steps};
+use crate::peers::{OverlaySteps, PeerProcess, name, steps};
 use bivalent_engine::run::Step;
 use bivalent_engine::sim::ProcessId;
 use bivalent_overlay::Node;
@@ -11,7 +11,7 @@ use bivalent_overlay::peer::Peer;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
-pub fn of_step(
+fn of_step(
     step: &Step<'_, PeerProcess<OneHopNode>>,
     before: &OneHopNode,
     after: &OneHopNode,
@@ -47,29 +47,41 @@ pub fn of_step(
     before.is_member().then(|| onward(after, cx, *route, changes, language)).flatten()
 }
 
-/// Returns a title for a message that carries news between the levels of the hierarchy.
-pub fn milestone(
-    from: ProcessId,
-    to: ProcessId,
-    message: &Message,
-    language: Language,
-) -> Option<String> {
-    let Message::Notify { route, changes, .. } = message else { return None };
-    Some(match route {
-        _ if changes.is_empty() => return None,
-        Route::Leader => say!(
-            language,
-            "{from} reports to its slice leader {to}",
-            "{from} 向切片领导者 {to} 报告"
-        ),
-        Route::Slice(_) => {
-            say!(language, "{from} tells {to}, in another slice", "{from} 通知另一切片的 {to}")
-        }
-        Route::Unit(_) => {
-            say!(language, "{from} tells the unit leader {to}", "{from} 通知单元领导者 {to}")
-        }
-        Route::Successor | Route::Predecessor => return None,
-    })
+impl OverlaySteps for OneHopNode {
+    fn explain_step(
+        step: &Step<'_, PeerProcess<Self>>,
+        before: &Self,
+        after: &Self,
+        cx: Cx<'_>,
+        language: Language,
+    ) -> Vec<String> {
+        Vec::from_iter(of_step(step, before, after, cx, language))
+    }
+
+    /// Returns a title for a message that carries news between the levels of the hierarchy.
+    fn milestone(
+        from: ProcessId,
+        to: ProcessId,
+        message: &Message,
+        language: Language,
+    ) -> Option<String> {
+        let Message::Notify { route, changes, .. } = message else { return None };
+        Some(match route {
+            _ if changes.is_empty() => return None,
+            Route::Leader => say!(
+                language,
+                "{from} reports to its slice leader {to}",
+                "{from} 向切片领导者 {to} 报告"
+            ),
+            Route::Slice(_) => {
+                say!(language, "{from} tells {to}, in another slice", "{from} 通知另一切片的 {to}")
+            }
+            Route::Unit(_) => {
+                say!(language, "{from} tells the unit leader {to}", "{from} 通知单元领导者 {to}")
+            }
+            Route::Successor | Route::Predecessor => return None,
+        })
+    }
 }
 
 fn why_sent(to: Node, message: &Message, language: Language) -> Option<String> {

@@ -1,22 +1,21 @@
-//! Connects One-Hop's node to the common engine: its configuration, search, views and texts.
+//! Connects One-Hop's node to the common engine: its configuration, search and lookups.
 
 use super::settings::{ABOUT, BUG, BUGS, KEEP_ALIVE, SLICES, UNITS};
-use super::{Cx, causes, choice, explanation, properties, rules, spread, text, view};
-use crate::peers::{self, ACK, EntryName, Overlay, PERIOD, PeerProcess, Setup, World, to_id};
+use super::{Cx, causes, properties, rules, spread, view};
+use crate::peers::{self, ACK, Overlay, PERIOD, PeerProcess, Setup, World, to_id};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    Cause, IdSpace, InputSpec, LazyTrace, News, ProcessSummary, ProtocolInfo, ProtocolSettings,
-    Role, ScenarioSpec, Step, Upkeep,
+    Cause, IdSpace, InputSpec, LazyTrace, News, ProtocolInfo, ProtocolSettings, Role, ScenarioSpec,
+    Step, Upkeep,
 };
-use bivalent_engine::sim::{Digest, ProcessId, SystemModel, Time};
+use bivalent_engine::sim::{Digest, SystemModel, Time};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
-use bivalent_overlay::one_hop::node::{Config, KeepAlive, Message, OneHopNode, Output, Timer};
-use bivalent_wire::overlays::identifiers::{IdRegion, PeerView};
-use bivalent_wire::overlays::routing::{RoutingChoice, SpreadView};
+use bivalent_overlay::one_hop::node::{Config, KeepAlive, Message, OneHopNode, Timer};
+use bivalent_wire::overlays::routing::SpreadView;
 use bivalent_wire::phrase;
 use bivalent_wire::property::COMPLETE_TABLES;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Language;
 use std::hash::Hash;
 use std::mem::discriminant;
 
@@ -53,11 +52,6 @@ impl Overlay for OneHopNode {
 
     fn neighbours(&self, cx: Cx<'_>) -> Vec<Node> {
         cx.config.after(cx.me).filter(|node| self.believes(*node)).collect()
-    }
-
-    fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
-        let entry = EntryName { singular: "member", plural: "members", chinese_table: "成员表" };
-        peers::changed_set(before, self, cx, entry, language)
     }
 
     fn find_cause(trace: LazyTrace<'_, PeerProcess<Self>>, language: Language) -> Option<Cause> {
@@ -98,33 +92,8 @@ impl Overlay for OneHopNode {
         }
     }
 
-    fn summary(&self, cx: Cx<'_>, language: Language) -> ProcessSummary {
-        view::summary(self, cx, language)
-    }
-
     fn role(&self, cx: Cx<'_>) -> Option<&'static Role> {
         view::leadership(self, cx, cx.me)
-    }
-
-    fn view(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView {
-        view::node(self, cx, world, key, language)
-    }
-
-    fn explain_hop(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice> {
-        choice::explain(self, cx, world, key, to, language)
     }
 
     fn spread<'a>(
@@ -135,50 +104,11 @@ impl Overlay for OneHopNode {
         spread::view(steps, world, language)
     }
 
-    fn regions(setup: &Setup<Self>, language: Language) -> Vec<IdRegion> {
-        view::regions(setup, language)
-    }
-
     fn rules(step: &Step<'_, PeerProcess<Self>>, _: &PeerProcess<Self>) -> Vec<&'static str> {
         rules::of_step(step)
     }
 
-    fn explain_step(
-        step: &Step<'_, PeerProcess<Self>>,
-        before: &Self,
-        after: &Self,
-        cx: Cx<'_>,
-        language: Language,
-    ) -> Vec<String> {
-        Vec::from_iter(explanation::of_step(step, before, after, cx, language))
-    }
-
-    fn milestone(
-        from: ProcessId,
-        to: ProcessId,
-        message: &Message,
-        language: Language,
-    ) -> Option<String> {
-        explanation::milestone(from, to, message, language)
-    }
-
-    fn kind_of(message: &Message) -> usize {
-        text::kind_of(message)
-    }
-
-    fn describe_message(message: &Message, language: Language) -> String {
-        text::describe_message(message, language)
-    }
-
     fn lookup_key(message: &Message) -> Option<Id> {
         if let Message::Lookup(lookup, _) = message { Some(lookup.key) } else { None }
-    }
-
-    fn timer_title(timer: Timer) -> Phrase {
-        text::timer_title(timer)
-    }
-
-    fn describe_output(output: &Output, language: Language) -> Option<String> {
-        text::describe_output(output, language)
     }
 }

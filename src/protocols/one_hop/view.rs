@@ -2,7 +2,7 @@
 
 use super::Cx;
 use super::text::describe_change;
-use crate::peers::{Setup, World, name, names, to_number};
+use crate::peers::{EntryName, OverlayTables, Setup, World, changed_set, name, names, to_number};
 use bivalent_engine::run::Role;
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
@@ -35,17 +35,70 @@ pub fn leadership(node: &OneHopNode, cx: Cx<'_>, other: Node) -> Option<&'static
     leads_unit.then_some(&LEADS_UNIT)
 }
 
-pub fn summary(node: &OneHopNode, cx: Cx<'_>, _: Language) -> ProcessSummary {
-    let partner = |title, route| StateEntry::new(title, names(node.partner(route)));
-    let count = (0..cx.ids.len() as Node).filter(|other| node.believes(*other)).count();
-    let members = StateEntry::new(phrase!("members", "成员数"), count);
-    let state = vec![
-        members.clone(),
-        partner(phrase!("predecessor", "前驱"), Route::Predecessor),
-        partner(phrase!("successor", "后继"), Route::Successor),
-        partner(SLICE_LEADER, Route::Leader),
-    ];
-    ProcessSummary { highlights: vec![members], state, ..ProcessSummary::default() }
+impl OverlayTables for OneHopNode {
+    fn summary(&self, cx: Cx<'_>, _: Language) -> ProcessSummary {
+        let partner = |title, route| StateEntry::new(title, names(self.partner(route)));
+        let count = (0..cx.ids.len() as Node).filter(|other| self.believes(*other)).count();
+        let members = StateEntry::new(phrase!("members", "成员数"), count);
+        let state = vec![
+            members.clone(),
+            partner(phrase!("predecessor", "前驱"), Route::Predecessor),
+            partner(phrase!("successor", "后继"), Route::Successor),
+            partner(SLICE_LEADER, Route::Leader),
+        ];
+        ProcessSummary { highlights: vec![members], state, ..ProcessSummary::default() }
+    }
+
+    fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
+        let entry = EntryName { singular: "member", plural: "members", chinese_table: "成员表" };
+        changed_set(before, self, cx, entry, language)
+    }
+
+    fn view(
+        &self,
+        cx: Cx<'_>,
+        world: &World<'_, Self>,
+        key: Option<Id>,
+        language: Language,
+    ) -> PeerView {
+        let space = &world.setup.space;
+        let number = |it: Node| to_number(space, cx.id(it));
+        let is_member = world.is_member(cx.me);
+        let predecessor = self.partner(Route::Predecessor).unwrap_or(cx.me);
+        let first = space.format.after(number(predecessor), 1);
+        let successor = self.partner(Route::Successor);
+        let mut nodes = 0..world.setup.count();
+        let unheard = nodes.find(|it| self.believes(*it) != world.is_member(*it)).map(name);
+        let mut tables = vec![membership(self, cx, world, key, language)];
+        tables.extend(queued_events(self, language));
+        PeerView {
+            pointers: Vec::from_iter(successor.map(|to| PeerPointer {
+                to,
+                kind: PointerKind::Successor,
+                index: 0,
+            })),
+            claim: is_member.then_some((first, number(cx.me))),
+            mark: unheard
+                .filter(|_| is_member)
+                .map(|it| say!(language, "has not heard about {it}", "尚未得知 {it} 的变更")),
+            tables,
+            ..PeerView::default()
+        }
+    }
+
+    fn regions(setup: &Setup<Self>, language: Language) -> Vec<IdRegion> {
+        let (layout, size) = (setup.config.layout(), setup.space.format.count());
+        let region = |unit: u32| {
+            let slice = layout.slice_of_unit(unit);
+            let number = slice + 1;
+            let is_first = layout.units_of(slice).start == unit;
+            IdRegion {
+                first: ((u64::from(unit) * size).div_ceil(layout.arcs().into()) % size) as u32,
+                title: is_first.then(|| say!(language, "slice {number}", "切片 {number}")),
+            }
+        };
+        (0..layout.arcs()).map(region).collect()
+    }
 }
 
 /// Returns the membership table. It includes the members that the node has not heard of.
@@ -98,50 +151,4 @@ fn queued_events(node: &OneHopNode, language: Language) -> Option<PeerTable> {
         columns: vec![say!(language, "event", "事件"), say!(language, "receiver", "接收者")],
         rows,
     })
-}
-
-pub fn node(
-    node: &OneHopNode,
-    cx: Cx<'_>,
-    world: &World<'_, OneHopNode>,
-    key: Option<Id>,
-    language: Language,
-) -> PeerView {
-    let space = &world.setup.space;
-    let number = |it: Node| to_number(space, cx.id(it));
-    let is_member = world.is_member(cx.me);
-    let predecessor = node.partner(Route::Predecessor).unwrap_or(cx.me);
-    let first = space.format.after(number(predecessor), 1);
-    let successor = node.partner(Route::Successor);
-    let mut nodes = 0..world.setup.count();
-    let unheard = nodes.find(|it| node.believes(*it) != world.is_member(*it)).map(name);
-    let mut tables = vec![membership(node, cx, world, key, language)];
-    tables.extend(queued_events(node, language));
-    PeerView {
-        pointers: Vec::from_iter(successor.map(|to| PeerPointer {
-            to,
-            kind: PointerKind::Successor,
-            index: 0,
-        })),
-        claim: is_member.then_some((first, number(cx.me))),
-        mark: unheard
-            .filter(|_| is_member)
-            .map(|it| say!(language, "has not heard about {it}", "尚未得知 {it} 的变更")),
-        tables,
-        ..PeerView::default()
-    }
-}
-
-pub fn regions(setup: &Setup<OneHopNode>, language: Language) -> Vec<IdRegion> {
-    let (layout, size) = (setup.config.layout(), setup.space.format.count());
-    let region = |unit: u32| {
-        let slice = layout.slice_of_unit(unit);
-        let number = slice + 1;
-        let is_first = layout.units_of(slice).start == unit;
-        IdRegion {
-            first: ((u64::from(unit) * size).div_ceil(layout.arcs().into()) % size) as u32,
-            title: is_first.then(|| say!(language, "slice {number}", "切片 {number}")),
-        }
-    };
-    (0..layout.arcs()).map(region).collect()
 }

@@ -1,7 +1,7 @@
 //! Explains why a node forwarded a lookup to another.
 
 use super::view::routing_table;
-use crate::peers::{name, to_number};
+use crate::peers::{OverlayRouting, World, name, to_number};
 use bivalent_engine::run::IdSpace;
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
@@ -29,56 +29,60 @@ pub fn rule(node: &PastryNode, cx: Cx<'_>, key: Id, to: Node) -> Option<Rule> {
     }
 }
 
-/// Explains the hop to `to`, unless the node's tables no longer lead there.
-pub fn explain(
-    node: &PastryNode,
-    cx: Cx<'_>,
-    space: &IdSpace,
-    (key, to): (Id, Node),
-    language: Language,
-) -> Option<RoutingChoice> {
-    let rule = rule(node, cx, key, to)?;
-    if rule == Rule::LeafSet {
-        return Some(by_leaf_set(node, cx, space, (key, to), language));
+impl OverlayRouting for PastryNode {
+    /// Explains the hop to `to`, unless the node's tables no longer lead there.
+    fn explain_hop(
+        &self,
+        cx: Cx<'_>,
+        world: &World<'_, Self>,
+        key: Id,
+        to: Node,
+        language: Language,
+    ) -> Option<RoutingChoice> {
+        let rule = rule(self, cx, key, to)?;
+        if rule == Rule::LeafSet {
+            return Some(by_leaf_set(self, cx, &world.setup.space, (key, to), language));
+        }
+        let (b, me, next) = (cx.config.bits, name(cx.me), name(to));
+        let row = cx.my_id().shared(key, b);
+        let column = key.digit(row, b);
+        let cell = |r, c| PeerCell {
+            is_used: (r, c) == (row, column),
+            ..self.tables().entry(r, c).map_or_else(PeerCell::default, PeerCell::node)
+        };
+        let rows = excerpt_range(row, SHOWN_CELLS, cx.bits.div_ceil(b));
+        let table =
+            routing_table(cx, rows, excerpt_range(column, SHOWN_CELLS, 1 << b), cell, language);
+        let plural = if row == 1 { "" } else { "s" };
+        let (rule, why) = match rule {
+            Rule::Table => (
+                say!(language, "table row {row}", "路由表第 {row} 行"),
+                say!(
+                    language,
+                    "{me} shares {row} digit{plural} with the key, whose next digit is {column:x}.",
+                    "{me} 与键有 {row} 位公共前缀，键的下一位是 {column:x}。"
+                ),
+            ),
+            // Only an injected bug forwards to such a node.
+            _ if key.distance(cx.id(to)) >= key.distance(cx.my_id()) => (
+                say!(language, "rare case", "罕见情形"),
+                say!(
+                    language,
+                    "Row {row} has no usable entry for the digit {column:x}. {next} shares at least as many digits with the key, but is no closer to it.",
+                    "第 {row} 行没有数字 {column:x} 的可用表项。{next} 与键的公共前缀不会更短，但数值上并不更接近。"
+                ),
+            ),
+            _ => (
+                say!(language, "closer node", "更近的节点"),
+                say!(
+                    language,
+                    "Row {row} has no usable entry for the digit {column:x}. {next} shares at least as many digits with the key, and is numerically closer.",
+                    "第 {row} 行没有数字 {column:x} 的可用表项。{next} 与键的公共前缀不会更短，而且数值上更接近。"
+                ),
+            ),
+        };
+        Some(RoutingChoice { rule, why, table, ..RoutingChoice::default() })
     }
-    let (b, me, next) = (cx.config.bits, name(cx.me), name(to));
-    let row = cx.my_id().shared(key, b);
-    let column = key.digit(row, b);
-    let cell = |r, c| PeerCell {
-        is_used: (r, c) == (row, column),
-        ..node.tables().entry(r, c).map_or_else(PeerCell::default, PeerCell::node)
-    };
-    let rows = excerpt_range(row, SHOWN_CELLS, cx.bits.div_ceil(b));
-    let table = routing_table(cx, rows, excerpt_range(column, SHOWN_CELLS, 1 << b), cell, language);
-    let plural = if row == 1 { "" } else { "s" };
-    let (rule, why) = match rule {
-        Rule::Table => (
-            say!(language, "table row {row}", "路由表第 {row} 行"),
-            say!(
-                language,
-                "{me} shares {row} digit{plural} with the key, whose next digit is {column:x}.",
-                "{me} 与键有 {row} 位公共前缀，键的下一位是 {column:x}。"
-            ),
-        ),
-        // Only an injected bug forwards to such a node.
-        _ if key.distance(cx.id(to)) >= key.distance(cx.my_id()) => (
-            say!(language, "rare case", "罕见情形"),
-            say!(
-                language,
-                "Row {row} has no usable entry for the digit {column:x}. {next} shares at least as many digits with the key, but is no closer to it.",
-                "第 {row} 行没有数字 {column:x} 的可用表项。{next} 与键的公共前缀不会更短，但数值上并不更接近。"
-            ),
-        ),
-        _ => (
-            say!(language, "closer node", "更近的节点"),
-            say!(
-                language,
-                "Row {row} has no usable entry for the digit {column:x}. {next} shares at least as many digits with the key, and is numerically closer.",
-                "第 {row} 行没有数字 {column:x} 的可用表项。{next} 与键的公共前缀不会更短，而且数值上更接近。"
-            ),
-        ),
-    };
-    Some(RoutingChoice { rule, why, table, ..RoutingChoice::default() })
 }
 
 fn by_leaf_set(

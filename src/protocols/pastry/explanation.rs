@@ -1,7 +1,7 @@
 //! Says why a Pastry node acted as it did in a step, and what it still waits for. The hops of
 //! lookups are explained in `choice.rs`.
 
-use crate::peers::{Output, PeerProcess, Timer, name, steps};
+use crate::peers::{Output, OverlaySteps, PeerProcess, Timer, name, steps};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::ProcessId;
 use bivalent_overlay::Node;
@@ -10,64 +10,71 @@ use bivalent_overlay::peer::Peer;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
-pub fn of_step(
-    step: &Step<'_, PeerProcess<PastryNode>>,
-    before: &PastryNode,
-    after: &PastryNode,
-    cx: Cx<'_>,
-    language: Language,
-) -> Vec<String> {
-    let mut reasons = Vec::new();
-    if matches!(step.trigger, Trigger::Timer(Timer::Peer(_))) && !step.sent.is_empty() {
-        reasons.push(say!(
-            language,
-            "Its join has not finished in time, so it tries again.",
-            "它没能按时完成加入，于是再试一次。"
-        ));
+impl OverlaySteps for PastryNode {
+    fn explain_step(
+        step: &Step<'_, PeerProcess<Self>>,
+        before: &Self,
+        after: &Self,
+        cx: Cx<'_>,
+        language: Language,
+    ) -> Vec<String> {
+        let mut reasons = Vec::new();
+        if matches!(step.trigger, Trigger::Timer(Timer::Peer(_))) && !step.sent.is_empty() {
+            reasons.push(say!(
+                language,
+                "Its join has not finished in time, so it tries again.",
+                "它没能按时完成加入，于是再试一次。"
+            ));
+        }
+        reasons.extend(step.outputs.iter().filter_map(|output| match output {
+            Output::Lookup(trace) if trace.owner.is_some() => {
+                Some(kept_key(after.router(cx, trace.key, &[]).leaf_set_covers(), language))
+            }
+            Output::Joined if before.stage() == Some(Stage::Leasing) => Some(say!(
+                language,
+                "Both neighbours have granted it a lease.",
+                "两侧的邻居都已授予它租约。"
+            )),
+            _ => None,
+        }));
+
+        // One reason is enough for a step that sends many messages.
+        let mut sent = steps::sent(step).into_iter();
+        reasons
+            .extend(sent.find_map(|(to, message)| why_sent(after, cx.me, to, message, language)));
+
+        if after.deferred().len() > before.deferred().len() {
+            reasons.push(deferral(after, language));
+        } else if let Some((_, message)) = steps::arrived(step) {
+            reasons.extend(awaited(after, language));
+            if reasons.is_empty() {
+                reasons.extend(news(message, before, after, language));
+            }
+        }
+        reasons
     }
-    reasons.extend(step.outputs.iter().filter_map(|output| match output {
-        Output::Lookup(trace) if trace.owner.is_some() => {
-            Some(kept_key(after.router(cx, trace.key, &[]).leaf_set_covers(), language))
-        }
-        Output::Joined if before.stage() == Some(Stage::Leasing) => Some(say!(
-            language,
-            "Both neighbours have granted it a lease.",
-            "两侧的邻居都已授予它租约。"
-        )),
-        _ => None,
-    }));
 
-    // One reason is enough for a step that sends many messages.
-    let mut sent = steps::sent(step).into_iter();
-    reasons.extend(sent.find_map(|(to, message)| why_sent(after, cx.me, to, message, language)));
-
-    if after.deferred().len() > before.deferred().len() {
-        reasons.push(deferral(after, language));
-    } else if let Some((_, message)) = steps::arrived(step) {
-        reasons.extend(awaited(after, language));
-        if reasons.is_empty() {
-            reasons.extend(news(message, before, after, language));
-        }
+    /// Returns a title for a message that begins a repair.
+    fn milestone(
+        from: ProcessId,
+        to: ProcessId,
+        message: &Message,
+        language: Language,
+    ) -> Option<String> {
+        Some(match message {
+            Message::EntryRequest(_) => {
+                say!(
+                    language,
+                    "{from} asks {to} for a new table entry",
+                    "{from} 向 {to} 询问替补表项"
+                )
+            }
+            Message::LeafSetRequest(_) => {
+                say!(language, "{from} asks {to} for a new leaf", "{from} 向 {to} 询问替补的叶节点")
+            }
+            _ => return None,
+        })
     }
-    reasons
-}
-
-/// Returns a title for a message that begins a repair.
-pub fn milestone(
-    from: ProcessId,
-    to: ProcessId,
-    message: &Message,
-    language: Language,
-) -> Option<String> {
-    Some(match message {
-        Message::EntryRequest(_) => {
-            say!(language, "{from} asks {to} for a new table entry", "{from} 向 {to} 询问替补表项")
-        }
-        Message::LeafSetRequest(_) => {
-            say!(language, "{from} asks {to} for a new leaf", "{from} 向 {to} 询问替补的叶节点")
-        }
-        _ => return None,
-    })
 }
 
 fn kept_key(is_covered: bool, language: Language) -> String {

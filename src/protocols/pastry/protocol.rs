@@ -1,25 +1,23 @@
-//! Connects Pastry's node to the common engine: its configuration, search, views and texts.
+//! Connects Pastry's node to the common engine: its configuration, search and lookups.
 
 use super::settings::{
     self, ABOUT, B, BUG, BUGS, KEEP_ALIVE, L, M, REFRESH, align_bits, join_count, joins_needed,
 };
-use super::{causes, choice, explanation, join, properties, rules, text, view};
-use crate::peers::{self, EntryName, Overlay, PERIOD, PeerProcess, TIMEOUT, World};
+use super::{causes, join, properties, rules, text};
+use crate::peers::{self, Overlay, PERIOD, PeerProcess, TIMEOUT, World};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    Cause, IdSpace, InputSpec, LazyTrace, ProcessSummary, ProtocolInfo, ProtocolSettings, Scenario,
-    ScenarioSpec, SettingError, Step, Upkeep,
+    Cause, IdSpace, InputSpec, LazyTrace, ProtocolInfo, ProtocolSettings, Scenario, ScenarioSpec,
+    SettingError, Step, Upkeep,
 };
-use bivalent_engine::sim::{CrashModel, ProcessId, SystemModel, Time, TimerRole};
+use bivalent_engine::sim::{CrashModel, SystemModel, Time, TimerRole};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::pastry::node::{Cx, JoinTimer, Message, PastryNode, Task};
 use bivalent_overlay::pastry::{JoinMode, Settings};
-use bivalent_wire::MessageLabel;
-use bivalent_wire::overlays::identifiers::PeerView;
-use bivalent_wire::overlays::routing::{JoinView, RoutingChoice};
+use bivalent_wire::overlays::routing::JoinView;
 use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Language;
 
 /// The join timeout, in request timeouts.
 const JOIN_TIMEOUTS: u64 = 20;
@@ -85,11 +83,6 @@ impl Overlay for PastryNode {
         self.tables().leaves().collect()
     }
 
-    fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
-        let entry = EntryName { singular: "leaf", plural: "leaves", chinese_table: "叶集" };
-        peers::changed_set(before, self, cx, entry, language)
-    }
-
     fn contact_rank(cx: Cx<'_>, contact: Node) -> u128 {
         cx.distance(contact).into()
     }
@@ -116,10 +109,6 @@ impl Overlay for PastryNode {
         TimerRole::Irrelevant
     }
 
-    fn timer_title(_: JoinTimer) -> Phrase {
-        text::JOIN_TIMEOUT
-    }
-
     /// A node that has granted a lease keeps the new leaf. Requests of concurrent joins wait for
     /// the lease request, so that a search without crashes has few more states.
     fn is_repeated_after(&self, request: &Message, _: Node, news: &Message) -> bool {
@@ -144,33 +133,8 @@ impl Overlay for PastryNode {
         self.remeasure(cx);
     }
 
-    fn summary(&self, _: Cx<'_>, language: Language) -> ProcessSummary {
-        view::summary(self, language)
-    }
-
-    fn view(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView {
-        view::node(self, cx, world, key, language)
-    }
-
     fn digit_bits(config: &Settings) -> Option<u32> {
         Some(config.bits)
-    }
-
-    fn explain_hop(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice> {
-        choice::explain(self, cx, &world.setup.space, (key, to), language)
     }
 
     fn joiner(message: &Message) -> Option<Node> {
@@ -191,37 +155,6 @@ impl Overlay for PastryNode {
 
     fn rules(step: &Step<'_, PeerProcess<Self>>, process: &PeerProcess<Self>) -> Vec<&'static str> {
         rules::of_step(step, process)
-    }
-
-    fn explain_step(
-        step: &Step<'_, PeerProcess<Self>>,
-        before: &Self,
-        after: &Self,
-        cx: Cx<'_>,
-        language: Language,
-    ) -> Vec<String> {
-        explanation::of_step(step, before, after, cx, language)
-    }
-
-    fn milestone(
-        from: ProcessId,
-        to: ProcessId,
-        message: &Message,
-        language: Language,
-    ) -> Option<String> {
-        explanation::milestone(from, to, message, language)
-    }
-
-    fn kind_of(message: &Message) -> usize {
-        text::kind_of(message)
-    }
-
-    fn describe_message(message: &Message, language: Language) -> String {
-        text::describe(message, language)
-    }
-
-    fn message_label(message: &Message, language: Language) -> MessageLabel {
-        MessageLabel { detail: text::detail(message, language), ..MessageLabel::default() }
     }
 
     fn lookup_key(message: &Message) -> Option<Id> {

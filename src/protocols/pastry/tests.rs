@@ -2,9 +2,9 @@
 
 mod guards;
 
+use super::Pastry;
 use super::claims::claims;
-use super::{Pastry, view};
-use crate::peers::{Output, PeerProcess, World, name, to_id};
+use crate::peers::{Output, OverlayTables, PeerProcess, World, name, to_id};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Violated};
 use bivalent_engine::run::{LoggedEffect, Protocol, Scenario, TimeMachine};
 use bivalent_engine::sim::{KeyedRng, RngStream};
@@ -53,7 +53,7 @@ fn tables(run: &Run, node: Node) -> Vec<String> {
     let (process, world) = (process(run, node), World::new(run.engine()));
     let peer = process.peer().expect("it has joined");
     let text = |cell: &PeerCell| cell.node.map_or_else(|| cell.text.clone(), |it| id(run, it));
-    let tables = view::node(peer, process.context(), &world, None, English).tables;
+    let tables = peer.view(process.context(), &world, None, English).tables;
     let rows = tables.iter().flat_map(|table| &table.rows);
     let lines = rows.map(|row| row[1..].iter().map(text).collect::<Vec<_>>().join(" "));
     lines.map(|line| line.replace(&crate::peers::names(None), "-")).collect()

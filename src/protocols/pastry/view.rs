@@ -2,7 +2,7 @@
 
 use super::claims::{arc_around, claims};
 use super::properties::side_name;
-use crate::peers::{World, name, names, to_number};
+use crate::peers::{EntryName, OverlayTables, World, changed_set, name, names, to_number};
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
@@ -25,25 +25,79 @@ fn stage_title(stage: Stage) -> Phrase {
     }
 }
 
-pub fn summary(node: &PastryNode, language: Language) -> ProcessSummary {
-    let nearest = |side| node.tables().side(side).first().copied();
-    let adjacent = names([Side::Smaller, Side::Larger].into_iter().filter_map(nearest));
-    let adjacent = StateEntry::new(phrase!("nearest leaves", "最近的叶节点"), adjacent);
-    let mut state = vec![adjacent.clone()];
-    if let Some(stage) = node.stage() {
-        state.push(StateEntry::new(phrase!("stage", "阶段"), stage_title(stage).say(language)));
+impl OverlayTables for PastryNode {
+    fn summary(&self, _: Cx<'_>, language: Language) -> ProcessSummary {
+        let nearest = |side| self.tables().side(side).first().copied();
+        let adjacent = names([Side::Smaller, Side::Larger].into_iter().filter_map(nearest));
+        let adjacent = StateEntry::new(phrase!("nearest leaves", "最近的叶节点"), adjacent);
+        let mut state = vec![adjacent.clone()];
+        if let Some(stage) = self.stage() {
+            state.push(StateEntry::new(phrase!("stage", "阶段"), stage_title(stage).say(language)));
+        }
+        for (title, nodes) in [
+            (phrase!("awaits answers from", "等待应答的节点"), self.awaited()),
+            (phrase!("admits", "正在接纳"), Vec::from_iter(self.admitting())),
+            (
+                phrase!("defers requests from", "请求被推迟的节点"),
+                self.deferred().iter().map(|(from, _)| *from).collect(),
+            ),
+        ] {
+            state.extend((!nodes.is_empty()).then(|| StateEntry::new(title, names(nodes))));
+        }
+        ProcessSummary { highlights: vec![adjacent], state, ..ProcessSummary::default() }
     }
-    for (title, nodes) in [
-        (phrase!("awaits answers from", "等待应答的节点"), node.awaited()),
-        (phrase!("admits", "正在接纳"), Vec::from_iter(node.admitting())),
-        (
-            phrase!("defers requests from", "请求被推迟的节点"),
-            node.deferred().iter().map(|(from, _)| *from).collect(),
-        ),
-    ] {
-        state.extend((!nodes.is_empty()).then(|| StateEntry::new(title, names(nodes))));
+
+    fn changed_entries(&self, before: &Self, cx: Cx<'_>, language: Language) -> Vec<String> {
+        let entry = EntryName { singular: "leaf", plural: "leaves", chinese_table: "叶集" };
+        changed_set(before, self, cx, entry, language)
     }
-    ProcessSummary { highlights: vec![adjacent], state, ..ProcessSummary::default() }
+
+    fn view(
+        &self,
+        cx: Cx<'_>,
+        world: &World<'_, Self>,
+        key: Option<Id>,
+        language: Language,
+    ) -> PeerView {
+        let (space, tables, is_member) =
+            (&world.setup.space, self.tables(), world.is_member(cx.me));
+        // A joining node is not a stale entry, but neither is it missing from other tables yet.
+        let known = tables.known().filter(|other| world.peer(*other).is_some());
+        let eligible: Vec<Node> = world.members.iter().copied().chain(known).collect();
+        let ideal = is_member.then(|| PastryNode::converged(cx, &eligible));
+        let hop = match key.filter(|_| is_member).map(|key| self.router(cx, key, &[]).route(None)) {
+            Some(Choice::Forward { to, rule }) => Some((to, rule)),
+            _ => None,
+        };
+        let ideal = ideal.as_ref().map_or(tables, PastryNode::tables);
+        let comparison = Comparison { cx, actual: tables, ideal, hop, language };
+
+        let leaves = |side, kind| {
+            (1..).zip(tables.side(side)).map(move |(index, to)| PeerPointer {
+                to: *to,
+                kind,
+                index,
+            })
+        };
+        let entry =
+            |to| PeerPointer { to, kind: PointerKind::Row, index: tables.cell_of(cx, to).0 };
+        let pointers = leaves(Side::Larger, PointerKind::Successor)
+            .chain(leaves(Side::Smaller, PointerKind::Leaf))
+            .chain(tables.entries().map(entry));
+        let admits =
+            self.admitting().map(name).map(|it| say!(language, "admits {it}", "正在接纳 {it}"));
+        let own = to_number(space, cx.my_id());
+        PeerView {
+            pointers: pointers.collect(),
+            claim: arc_around(&claims(self, cx), own, space.format.last()).filter(|_| is_member),
+            mark: admits.filter(|_| is_member),
+            tables: [comparison.leaf_set(), comparison.routing_table()]
+                .into_iter()
+                .chain(comparison.neighbourhood_set())
+                .collect(),
+            ..PeerView::default()
+        }
+    }
 }
 
 /// Lays out a part of a routing table. `entry` creates the cell of a row and a column.
@@ -121,46 +175,5 @@ impl Comparison<'_> {
             columns: Vec::new(),
             rows: (0..size).step_by(4).map(row).collect(),
         })
-    }
-}
-
-pub fn node(
-    node: &PastryNode,
-    cx: Cx<'_>,
-    world: &World<'_, PastryNode>,
-    key: Option<Id>,
-    language: Language,
-) -> PeerView {
-    let (space, tables, is_member) = (&world.setup.space, node.tables(), world.is_member(cx.me));
-    // A joining node is not a stale entry, but neither is it missing from other tables yet.
-    let known = tables.known().filter(|other| world.peer(*other).is_some());
-    let eligible: Vec<Node> = world.members.iter().copied().chain(known).collect();
-    let ideal = is_member.then(|| PastryNode::converged(cx, &eligible));
-    let hop = match key.filter(|_| is_member).map(|key| node.router(cx, key, &[]).route(None)) {
-        Some(Choice::Forward { to, rule }) => Some((to, rule)),
-        _ => None,
-    };
-    let ideal = ideal.as_ref().map_or(tables, PastryNode::tables);
-    let comparison = Comparison { cx, actual: tables, ideal, hop, language };
-
-    let leaves = |side, kind| {
-        (1..).zip(tables.side(side)).map(move |(index, to)| PeerPointer { to: *to, kind, index })
-    };
-    let entry = |to| PeerPointer { to, kind: PointerKind::Row, index: tables.cell_of(cx, to).0 };
-    let pointers = leaves(Side::Larger, PointerKind::Successor)
-        .chain(leaves(Side::Smaller, PointerKind::Leaf))
-        .chain(tables.entries().map(entry));
-    let admits =
-        node.admitting().map(name).map(|it| say!(language, "admits {it}", "正在接纳 {it}"));
-    let own = to_number(space, cx.my_id());
-    PeerView {
-        pointers: pointers.collect(),
-        claim: arc_around(&claims(node, cx), own, space.format.last()).filter(|_| is_member),
-        mark: admits.filter(|_| is_member),
-        tables: [comparison.leaf_set(), comparison.routing_table()]
-            .into_iter()
-            .chain(comparison.neighbourhood_set())
-            .collect(),
-        ..PeerView::default()
     }
 }

@@ -1,7 +1,9 @@
 //! Correct delivery, judged by the lookups and puts of a run.
 
 use super::monitors::{Evidence, unpromised_verdict};
-use super::{LOOKUP, Output, Overlay, OverlayProtocol, PeerProcess, Setup, World, key_ref, name};
+use super::{
+    LOOKUP, Output, Overlay, OverlayProtocol, OverlayText, PeerProcess, Setup, World, key_ref, name,
+};
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
 use bivalent_engine::run::{LookupResult, OverlayEvent, ProtocolText};
 use bivalent_engine::sim::{
@@ -20,7 +22,7 @@ const HOLDS: Phrase = phrase!("No lookup has ended at a wrong node.", "没有查
 ///
 /// Only a lookup's first answer counts. A lookup that is routed around a slow node also continues
 /// at that node, so its origin can get more answers later.
-pub fn correct_delivery<P: Overlay>(caveat: Phrase) -> Box<dyn Monitor<PeerProcess<P>>> {
+pub fn correct_delivery<P: OverlayText>(caveat: Phrase) -> Box<dyn Monitor<PeerProcess<P>>> {
     Box::new(Delivery {
         caveat,
         is_selected: false,
@@ -116,7 +118,7 @@ impl<P: Overlay> Delivery<P> {
     }
 }
 
-impl<P: Overlay> Monitor<PeerProcess<P>> for Delivery<P> {
+impl<P: OverlayText> Monitor<PeerProcess<P>> for Delivery<P> {
     fn property(&self) -> (&'static str, Phrase) {
         (CORRECT_DELIVERY, phrase!("correct delivery", "正确送达"))
     }

@@ -1,6 +1,7 @@
 //! Small overlays on the common engine.
 //!
-//! An overlay implements [`Overlay`] for its [`Peer`] and registers [`OverlayProtocol`]:
+//! An overlay implements [`Overlay`] and [`OverlayText`] for its [`Peer`], and registers
+//! [`OverlayProtocol`]:
 //!
 //! ```text
 //! pub type Chord = OverlayProtocol<ChordNode>;
@@ -34,6 +35,7 @@ mod delivery;
 mod entries;
 mod messages;
 pub mod monitors;
+mod presentation;
 mod process;
 mod protocol;
 mod settings;
@@ -47,6 +49,7 @@ mod world;
 pub use delivery::correct_delivery;
 pub use entries::{EntryName, changed_set};
 pub use messages::{Argument, Body, Input, Message, Output, Reason, Timer};
+pub use presentation::{OverlayRouting, OverlaySteps, OverlayTables, OverlayText};
 pub use process::PeerProcess;
 pub use protocol::OverlayProtocol;
 pub use settings::{ATTEMPTS, BASE, PERIOD, Setup, TIMEOUT, UPKEEP};
@@ -55,21 +58,19 @@ pub use world::{World, reachable};
 
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    Cause, IdSpace, InputSpec, KeyRef, LookupResult, NODE_COUNTS, News, ProcessSummary,
-    ProtocolInfo, ProtocolSettings, Scenario, ScenarioSpec, SettingError, Step, Upkeep,
+    Cause, IdSpace, InputSpec, KeyRef, LazyTrace, LookupResult, NODE_COUNTS, News, ProtocolInfo,
+    ProtocolSettings, Role, Scenario, ScenarioSpec, SettingError, Step, Upkeep,
 };
-use bivalent_engine::run::{LazyTrace, Role};
 use bivalent_engine::sim::{
     CrashModel, Digest, ProcessId, SearchRequest, SystemModel, TimerRole, Timing,
 };
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Peer};
-use bivalent_wire::overlays::identifiers::{IdRegion, PeerView};
-use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
+use bivalent_wire::overlays::routing::{JoinView, SpreadView};
+use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, join_or_dash};
-use bivalent_wire::{MessageLabel, phrase};
 use std::hash::Hash;
 
 pub const PRESENTATION: Presentation = Presentation::new(ViewKind::Network, ViewKind::Route);
@@ -185,7 +186,7 @@ pub trait Overlay: Peer {
     const ANSWERS_WHILE_JOINING: bool = true;
     /// True if the other nodes can find a new one only after a round of maintenance.
     const JOINS_NEED_MAINTENANCE: bool = false;
-    /// True if the overlay implements [`Self::explain_step`].
+    /// True if the overlay implements [`OverlaySteps::explain_step`].
     const EXPLAINS_STEPS: bool = false;
     /// The signs that a change of membership is still being announced, if every node must learn it.
     const NEWS: Option<News> = None;
@@ -232,11 +233,6 @@ pub trait Overlay: Peer {
 
     /// Returns the nodes that maintenance keeps current, and to which this one may hand keys over.
     fn neighbours(&self, _: Context<'_, Self>) -> Vec<Node> {
-        Vec::new()
-    }
-
-    /// Names each entry among those neighbours that has changed since `before`, and its new value.
-    fn changed_entries(&self, _before: &Self, _: Context<'_, Self>, _: Language) -> Vec<String> {
         Vec::new()
     }
 
@@ -335,64 +331,20 @@ pub trait Overlay: Peer {
         None
     }
 
-    /// Summarizes the node's state.
-    fn summary(&self, cx: Context<'_, Self>, language: Language) -> ProcessSummary;
-
     /// Returns the role of a member, if the overlay has roles.
     fn role(&self, _: Context<'_, Self>) -> Option<&'static Role> {
         None
     }
-
-    /// Returns the node's pointers, claim, mark and tables. `key` is that of the latest lookup.
-    fn view(
-        &self,
-        cx: Context<'_, Self>,
-        world: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView;
 
     /// Returns the bits per digit, if the overlay routes by prefixes.
     fn digit_bits(_: &Self::Config) -> Option<u32> {
         None
     }
 
-    /// Explains why the node has just sent a request for `key` to `to`.
-    fn explain_hop(
-        &self,
-        cx: Context<'_, Self>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice>;
-
     /// See [`ProtocolText::rules`](bivalent_engine::run::ProtocolText::rules). `process` is the
     /// node after the step.
     fn rules(_: &Step<'_, PeerProcess<Self>>, _process: &PeerProcess<Self>) -> Vec<&'static str> {
         Vec::new()
-    }
-
-    /// Says why a node acted as it did, given its states around the step. The hops of lookups are
-    /// left to [`Self::explain_hop`].
-    fn explain_step(
-        _: &Step<'_, PeerProcess<Self>>,
-        _before: &Self,
-        _after: &Self,
-        _: Context<'_, Self>,
-        _: Language,
-    ) -> Vec<String> {
-        Vec::new()
-    }
-
-    /// Returns a title for sending a message, if that is worth a stop in free play.
-    fn milestone(
-        _from: ProcessId,
-        _to: ProcessId,
-        _: &Self::Message,
-        _: Language,
-    ) -> Option<String> {
-        None
     }
 
     /// Returns the new node if the message is a hop of a join that is routed like a lookup.
@@ -416,21 +368,6 @@ pub trait Overlay: Peer {
         _: Language,
     ) -> Option<SpreadView> {
         None
-    }
-
-    /// Returns the parts into which the ring is divided.
-    fn regions(_: &Setup<Self>, _: Language) -> Vec<IdRegion> {
-        Vec::new()
-    }
-
-    /// Returns the index of a message's kind in [`Self::ABOUT`].
-    fn kind_of(message: &Self::Message) -> usize;
-
-    /// Describes a message's content in a few words.
-    fn describe_message(message: &Self::Message, language: Language) -> String;
-
-    fn message_label(_: &Self::Message, _: Language) -> MessageLabel {
-        MessageLabel::default()
     }
 
     /// Returns the key if the message is a request of a user's lookup.
@@ -459,15 +396,6 @@ pub trait Overlay: Peer {
     /// Orders the nodes for a key. The lowest member owns it. Default: the key's successor.
     fn owner_rank(key: Id, node: Id) -> (u128, u128) {
         (key.clockwise(node), 0)
-    }
-
-    fn timer_title(_: Self::Timer) -> Phrase {
-        phrase!("timer", "定时器")
-    }
-
-    /// Describes an output as a predicate, such as `stores 7`, or returns `None` to hide it.
-    fn describe_output(_: &Self::Output, _: Language) -> Option<String> {
-        None
     }
 
     /// Looks for the cause of a violation. `trace` collects the run up to it.

@@ -1,8 +1,8 @@
 //! The texts and views that all small overlays share.
 
 use super::{
-    ACK, Argument, Body, GET, Input, Message, Output, Overlay, OverlayProtocol, PUT, PeerProcess,
-    ROUND, Reason, Timer, World, key_list, key_ref, name, steps, storage, to_id,
+    ACK, Argument, Body, GET, Input, Message, Output, Overlay, OverlayProtocol, OverlayText, PUT,
+    PeerProcess, ROUND, Reason, Timer, World, key_list, key_ref, name, steps, storage, to_id,
 };
 use bivalent_engine::run::{
     Cause, Explanation, Goal, IdSpace, KeyRef, LazyTrace, LookupResult, OverlayEvent,
@@ -40,7 +40,7 @@ fn describe_lookup(trace: &LookupTrace, language: Language) -> String {
     }
 }
 
-impl<P: Overlay> OverlayProtocol<P> {
+impl<P: OverlayText> OverlayProtocol<P> {
     /// Returns the title of a step in which a node takes over, times out, joins or repairs.
     fn milestone(&self, step: &Step<'_, PeerProcess<P>>, language: Language) -> Option<String> {
         let p = step.process;
@@ -60,7 +60,7 @@ impl<P: Overlay> OverlayProtocol<P> {
     }
 }
 
-impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
+impl<P: OverlayText> ProtocolText for OverlayProtocol<P> {
     fn process_summary(
         &self,
         process: &PeerProcess<P>,

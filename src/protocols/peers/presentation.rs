@@ -1,0 +1,98 @@
+//! The traits through which an overlay is drawn and put into words.
+
+use super::{Overlay, PeerProcess, Setup, World};
+use bivalent_engine::run::{ProcessSummary, Step};
+use bivalent_engine::sim::ProcessId;
+use bivalent_overlay::Node;
+use bivalent_overlay::id::Id;
+use bivalent_overlay::peer::Context;
+use bivalent_wire::overlays::identifiers::{IdRegion, PeerView};
+use bivalent_wire::overlays::routing::RoutingChoice;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{MessageLabel, phrase};
+
+/// The views of a node's state.
+pub trait OverlayTables: Overlay {
+    /// Summarizes the node's state.
+    fn summary(&self, cx: Context<'_, Self>, language: Language) -> ProcessSummary;
+
+    /// Returns the node's pointers, claim, mark and tables. `key` is that of the latest lookup.
+    fn view(
+        &self,
+        cx: Context<'_, Self>,
+        world: &World<'_, Self>,
+        key: Option<Id>,
+        language: Language,
+    ) -> PeerView;
+
+    /// Names each entry among the [neighbours](Overlay::neighbours) that has changed since `before`,
+    /// and its new value.
+    fn changed_entries(&self, _before: &Self, _: Context<'_, Self>, _: Language) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns the parts into which the ring is divided.
+    fn regions(_: &Setup<Self>, _: Language) -> Vec<IdRegion> {
+        Vec::new()
+    }
+}
+
+/// The reasons for the hops of lookups.
+pub trait OverlayRouting: Overlay {
+    /// Explains why the node has just sent a request for `key` to `to`.
+    fn explain_hop(
+        &self,
+        cx: Context<'_, Self>,
+        world: &World<'_, Self>,
+        key: Id,
+        to: Node,
+        language: Language,
+    ) -> Option<RoutingChoice>;
+}
+
+/// The reasons for all other steps.
+pub trait OverlaySteps: Overlay {
+    /// Says why a node acted as it did, given its states around the step. The hops of lookups are
+    /// left to [`OverlayRouting::explain_hop`].
+    fn explain_step(
+        _: &Step<'_, PeerProcess<Self>>,
+        _before: &Self,
+        _after: &Self,
+        _: Context<'_, Self>,
+        _: Language,
+    ) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns a title for sending a message, if that is worth a stop in free play.
+    fn milestone(
+        _from: ProcessId,
+        _to: ProcessId,
+        _: &Self::Message,
+        _: Language,
+    ) -> Option<String> {
+        None
+    }
+}
+
+/// The names of an overlay's messages, timers and outputs, which complete its presentation.
+pub trait OverlayText: OverlayTables + OverlayRouting + OverlaySteps {
+    /// Returns the index of a message's kind in [`Overlay::ABOUT`].
+    fn kind_of(message: &Self::Message) -> usize;
+
+    /// Describes a message's content in a few words.
+    fn describe_message(message: &Self::Message, language: Language) -> String;
+
+    fn message_label(_: &Self::Message, _: Language) -> MessageLabel {
+        MessageLabel::default()
+    }
+
+    fn timer_title(_: Self::Timer) -> Phrase {
+        phrase!("timer", "定时器")
+    }
+
+    /// Describes an output as a predicate, such as `stores 7`, or returns `None` to hide it.
+    fn describe_output(_: &Self::Output, _: Language) -> Option<String> {
+        None
+    }
+}
