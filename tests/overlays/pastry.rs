@@ -5,8 +5,8 @@ use bivalent::overlay::Node;
 use bivalent::overlay::dht::{Lookup, Workload};
 use bivalent::overlay::id::Id;
 use bivalent::overlay::pastry::{
-    Aim, Application, Contact, End, Fallback, Heuristic, Job, Joins, Keys, Lookups, Pastry,
-    PastryNode, Rule, Settings, Side, Step, Upkeep, Variant,
+    Aim, Contact, End, Fallback, Heuristic, Job, Joins, Keys, Lookups, Pastry, PastryNode, Rule,
+    Settings, Side, Upkeep, Variant,
 };
 use bivalent::overlay::peer::{Context, Peer};
 use bivalent::overlay::plane::Position;
@@ -355,48 +355,4 @@ fn recovered_node_rejoins_and_serves_its_keys() {
     let (walk, _) = pastry.route(120, key, 1);
     assert_eq!((walk.end, walk.at), (Some(End::Delivered), 50));
     assert_eq!(leaf_sets(&pastry), ideal_leaf_sets(&pastry));
-}
-
-/// Records its callbacks. If `stops` is set, it stops every message at its first hop.
-#[derive(Default)]
-struct RecordingApplication {
-    delivered: Vec<Node>,
-    forwarded: Vec<Node>,
-    leaf_set_changes: Vec<Node>,
-    stops: bool,
-}
-
-impl Application for RecordingApplication {
-    fn deliver(&mut self, at: Node, _: Id) {
-        self.delivered.push(at);
-    }
-    fn forward(&mut self, at: Node, _: Id, next: &mut Option<Node>) {
-        self.forwarded.push(at);
-        next.take_if(|_| self.stops);
-    }
-    fn new_leafs(&mut self, node: Node, leaves: &[Node]) {
-        assert!(!leaves.is_empty());
-        self.leaf_set_changes.push(node);
-    }
-}
-
-#[test]
-fn application_gets_all_callbacks_and_can_stop_a_message() {
-    let mut pastry = Pastry::all_down(Settings::default(), 100);
-    Joins::all(&pastry, 1).finish(&mut pastry);
-    let mut application = RecordingApplication::default();
-    pastry.report_leaf_changes(&mut application);
-    assert_eq!(application.leaf_set_changes.len(), 100);
-    let mut walk = pastry.walk(3, pastry.population().id(60), 1);
-    while let Step::Forward(hop) = pastry.forward(&mut walk, &mut application) {
-        assert_eq!(application.forwarded.last(), Some(&hop.from));
-    }
-    assert_eq!(
-        (application.delivered.as_slice(), application.forwarded.len()),
-        ([60].as_slice(), walk.hops as usize)
-    );
-    application.stops = true;
-    let mut walk = pastry.walk(3, pastry.population().id(60), 2);
-    assert_eq!(pastry.forward(&mut walk, &mut application), Step::Ended(End::Stopped));
-    assert_eq!(application.delivered.len(), 1);
 }

@@ -13,8 +13,6 @@ pub enum End {
     Dropped,
     /// The lookup looped, or found no way on.
     Lost,
-    /// The application stopped the lookup.
-    Stopped,
 }
 
 /// A lookup that has ended, judged by the members of that moment.

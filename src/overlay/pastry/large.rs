@@ -3,7 +3,7 @@
 use super::ideal::Ideal;
 use super::lookups::Counts;
 use super::node::kind;
-use super::{Application, End, PastryNode, Settings, Tables};
+use super::{End, PastryNode, Settings, Tables};
 use crate::Node;
 use crate::dht::{Dht, DhtPeer, Lookup, Turns, Workload};
 use crate::id::Id;
@@ -26,8 +26,6 @@ pub struct Environment {
     pub(super) droppers: BTreeSet<Node>,
     /// The routing table entries that lookups have tried, as (node, row, column), if they are tracked.
     pub(super) used: Option<BTreeSet<(Node, u32, u32)>>,
-    /// The version of each leaf set that was last reported to the application.
-    reported: Vec<u32>,
 }
 
 /// The numbers of requests that repairs have sent.
@@ -186,17 +184,5 @@ impl Pastry {
 
     pub(super) fn was_used(&self, node: Node, row: u32, column: u32) -> bool {
         self.environment.used.as_ref().is_some_and(|used| used.contains(&(node, row, column)))
-    }
-
-    /// Calls [`Application::new_leafs`] for each leaf set that has changed since the last call.
-    pub fn report_leaf_changes(&mut self, application: &mut impl Application) {
-        self.environment.reported.resize(self.network.peers().len(), 0);
-        for ((node, peer), reported) in
-            (0..).zip(self.network.peers()).zip(&mut self.environment.reported)
-        {
-            if std::mem::replace(reported, peer.stamp()) != peer.stamp() {
-                application.new_leafs(node, &peer.tables().leaves().collect::<Vec<_>>());
-            }
-        }
     }
 }

@@ -1,6 +1,6 @@
 //! Batches of lookups, and the check of where each was delivered.
 
-use super::route::{Step, Walk};
+use super::route::Walk;
 use super::{Aim, Fallback, Job, Pastry};
 use crate::dht::{End, Lookup, Stats};
 use crate::id::Id;
@@ -117,7 +117,7 @@ impl Pastry {
     /// Makes and counts one attempt of a lookup. Returns false if it was dropped and is not the last.
     pub(super) fn attempt(&mut self, source: Node, key: Id, number: u64, is_last: bool) -> bool {
         let mut walk = self.walk(source, key, number);
-        while let Step::Forward(_) = self.forward(&mut walk, &mut ()) {}
+        while self.forward(&mut walk).is_some() {}
         self.stats.counts.hops += u64::from(walk.hops);
         self.stats.counts.rare += u64::from(walk.rare);
         if walk.end == Some(End::Dropped) && !is_last {

@@ -32,5 +32,5 @@ pub use jobs::{Job, Joins, Upkeep};
 pub use large::{Pastry, Repairs};
 pub use lookups::{Keys, Lookups, Outcome};
 pub use node::{PastryNode, Rule, Side, Tables, Variant};
-pub use route::{Application, Hop, Step, Walk};
+pub use route::{Hop, Walk};
 pub use settings::{Aim, Fallback, Heuristic, JoinMode, JoinProtocol, Settings, Uptake};

@@ -53,26 +53,6 @@ pub struct Hop {
     pub timeouts: u32,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
-    Forward(Hop),
-    Ended(End),
-}
-
-/// The callbacks of the paper's API (section 2.3): `deliver`, `forward` and `newLeafs`.
-pub trait Application {
-    /// Called at the node that considers itself the closest to the key.
-    fn deliver(&mut self, _at: Node, _key: Id) {}
-
-    /// Called before each hop. It may change the next node, or stop the message by setting `None`.
-    fn forward(&mut self, _at: Node, _key: Id, _next: &mut Option<Node>) {}
-
-    /// Called for a node whose leaf set has changed.
-    fn new_leafs(&mut self, _node: Node, _leaves: &[Node]) {}
-}
-
-impl Application for () {}
-
 impl Pastry {
     /// Starts a lookup. `number` keys its random choices.
     pub fn walk(&self, source: Node, key: Id, number: u64) -> Walk {
@@ -101,7 +81,7 @@ impl Pastry {
     pub fn route(&mut self, source: Node, key: Id, number: u64) -> (Walk, Vec<Hop>) {
         let mut walk = self.walk(source, key, number);
         let mut hops = Vec::new();
-        while let Step::Forward(hop) = self.forward(&mut walk, &mut ()) {
+        while let Some(hop) = self.forward(&mut walk) {
             hops.push(hop);
         }
         (walk, hops)
@@ -111,7 +91,7 @@ impl Pastry {
     pub fn dry_run(&self, source: Node, key: Id, number: u64) -> (Walk, Vec<Hop>) {
         let (mut walk, mut hops) = (self.walk(source, key, number), Vec::new());
         while walk.end.is_none() {
-            match self.choose(&mut walk).and_then(|next| self.try_hop(&mut walk, next, &mut ())) {
+            match self.choose(&mut walk).and_then(|next| self.try_hop(&mut walk, next)) {
                 Ok(hop) => hops.extend(hop),
                 Err(end) => walk.end = Some(end),
             }
@@ -119,35 +99,22 @@ impl Pastry {
         (walk, hops)
     }
 
-    /// Advances a lookup by one hop.
-    pub fn forward(&mut self, walk: &mut Walk, application: &mut impl Application) -> Step {
-        if let Some(end) = walk.end {
-            return Step::Ended(end);
-        }
-        let end = match self.next_live_hop(walk, application) {
-            Ok(hop) => return Step::Forward(hop),
-            Err(end) => end,
-        };
-        if end == End::Delivered {
-            application.deliver(walk.at, walk.key);
-        }
-        walk.end = Some(end);
-        Step::Ended(end)
+    /// Advances a lookup by one hop. Returns `None` if the lookup ends instead.
+    pub(super) fn forward(&mut self, walk: &mut Walk) -> Option<Hop> {
+        let next = self.next_live_hop(walk);
+        walk.end = next.err();
+        next.ok()
     }
 
     /// Tries next hops until one is up, and starts the repair of the others' entries.
-    fn next_live_hop(
-        &mut self,
-        walk: &mut Walk,
-        application: &mut impl Application,
-    ) -> Result<Hop, End> {
+    fn next_live_hop(&mut self, walk: &mut Walk) -> Result<Hop, End> {
         loop {
             let (to, rule) = self.choose(walk)?;
             if rule == Rule::Table && self.environment.used.is_some() {
                 let (row, column) = self.cell_of(walk.at, walk.key);
                 self.environment.used.get_or_insert_default().insert((walk.at, row, column));
             }
-            if let Some(hop) = self.try_hop(walk, (to, rule), application)? {
+            if let Some(hop) = self.try_hop(walk, (to, rule))? {
                 return Ok(hop);
             }
             if self.settings().repair {
@@ -157,12 +124,7 @@ impl Pastry {
     }
 
     /// Moves a lookup to the next node. Returns `None` if that node times out.
-    fn try_hop(
-        &self,
-        walk: &mut Walk,
-        (to, rule): (Node, Rule),
-        application: &mut impl Application,
-    ) -> Result<Option<Hop>, End> {
+    fn try_hop(&self, walk: &mut Walk, (to, rule): (Node, Rule)) -> Result<Option<Hop>, End> {
         let (at, key) = (walk.at, walk.key);
         if !self.network.up().contains(to) {
             walk.timeouts += 1;
@@ -173,9 +135,7 @@ impl Pastry {
             return Err(End::Dropped);
         }
         let timeouts = walk.silent.drain(..).len() as u32;
-        let mut next = Some(to);
-        application.forward(at, key, &mut next);
-        let to = next.filter(|next| self.network.up().contains(*next)).ok_or(End::Stopped)?;
+
         let (row, column) = self.cell_of(at, key);
         let distance = self.population().distance(at, to);
         walk.at = to;

@@ -7,7 +7,6 @@
 //! |---|---|---|---|
 //! | 2.1 | Node state: routing table, neighbourhood set and leaf set | `tables.rs` | `Tables` |
 //! | 2.2 | Routing, by table 1 | `routing.rs` | `route` |
-//! | 2.3 | The API: `deliver`, `forward` and `newLeafs` | `../route.rs` | `Application` |
 //! | 2.4 | Node arrival: the new node fills its tables | `join.rs` | `start_join` |
 //! | 2.4 | Node arrival: the nodes on the route send their state | `admission.rs` | `on_join` |
 //! | 2.4 | Node arrival: the announcement, and timestamps | `announce.rs` | `announce` |
@@ -17,7 +16,8 @@
 //! | 2.5 | Locality: the nearest of `k` replicas | `routing.rs` | `route_to_replica` |
 //! | 2.6 | Arbitrary failures: randomized routing | `routing.rs` | `route_randomized` |
 //!
-//! The multicast that reunites a partitioned overlay (section 2.6) is not implemented. `probe.rs` has
+//! The callbacks for applications (section 2.3) and the multicast that reunites a partitioned overlay
+//! (section 2.6) are not implemented. `probe.rs` has
 //! the joins of later papers, and `bugs.rs` the injected bugs of routing.
 
 mod admission;
@@ -170,10 +170,6 @@ impl PastryNode {
 
     pub(super) fn set_ready(&mut self) {
         self.is_ready = true;
-    }
-
-    pub fn stamp(&self) -> u32 {
-        self.stamp
     }
 
     pub fn admitting(&self) -> Option<Node> {
