@@ -57,15 +57,6 @@ impl<T: Ord> Agenda<T> {
         let (at, what) = self.pop()?;
         Some((at, Due::Planned(what)))
     }
-
-    /// Returns the number of tasks.
-    pub fn len(&self) -> usize {
-        self.due.len()
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.due.is_empty()
-    }
 }
 
 #[cfg(test)]

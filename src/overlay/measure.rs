@@ -26,14 +26,6 @@ impl Histogram {
     /// The last bin, which also counts all larger values. The mean stays exact.
     pub const LAST_BIN: usize = 1 << 16;
 
-    /// Adds the counts of another histogram.
-    pub fn merge(&mut self, other: &Histogram) {
-        self.counts.resize(self.counts.len().max(other.counts.len()), 0);
-        self.counts.iter_mut().zip(&other.counts).for_each(|(mine, theirs)| *mine += theirs);
-        self.total += other.total;
-        self.sum += other.sum;
-    }
-
     /// Returns the number of values.
     pub fn total(&self) -> u64 {
         self.total
@@ -171,14 +163,8 @@ mod tests {
     #[test]
     fn mean_and_percentiles_match_the_sorted_values() {
         let values = [3u64, 1, 4, 1, 5, 9, 2, 6, 5, 3];
-        let (mut all, mut left, mut right) =
-            (Histogram::default(), Histogram::default(), Histogram::default());
-        for (i, value) in values.into_iter().enumerate() {
-            all.add(value);
-            if i < 4 { left.add(value) } else { right.add(value) }
-        }
-        left.merge(&right);
-        assert_eq!(left, all);
+        let mut all = Histogram::default();
+        values.into_iter().for_each(|value| all.add(value));
         assert_eq!((all.mean(), all.max(), all.total(), all.sum()), (3900, 9, 10, 39));
         assert_eq!((all.percentile(0), all.percentile(1), all.percentile(50)), (1, 1, 3));
         assert_eq!((all.percentile(51), all.percentile(99), all.percentile(100)), (4, 9, 9));

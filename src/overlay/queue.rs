@@ -150,12 +150,7 @@ impl<M: Payload> MessageQueue<M> {
         self.sequence += 1;
     }
 
-    /// Removes and returns the next event at a node that is up.
-    pub fn next(&mut self, is_up: impl Fn(Node) -> bool) -> Option<Arrival<M>> {
-        self.next_until(Time::NEVER, is_up)
-    }
-
-    /// Like [`Self::next`], but only if the event is due by `until`.
+    /// Advances the clock to the next event for a node that is up, if one is due by `until`.
     pub fn next_until(&mut self, until: Time, is_up: impl Fn(Node) -> bool) -> Option<Arrival<M>> {
         loop {
             self.due().filter(|due| *due <= until)?;
@@ -207,7 +202,7 @@ mod tests {
         queue.after(1, Time(30), "tick");
         let is_up = |node| node != 9;
         let mut seen = Vec::new();
-        while let Some(arrival) = queue.next(is_up) {
+        while let Some(arrival) = queue.next_until(Time::NEVER, is_up) {
             seen.push((queue.now().0, arrival));
         }
         assert_eq!(

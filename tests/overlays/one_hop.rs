@@ -1,7 +1,7 @@
 //! Tests One-Hop against the verifiable claims of its papers, and the dissemination of membership
 //! events.
 
-use bivalent::overlay::one_hop::{Kind, NONE, OneHop, Role, Settings, Variant, formula, told};
+use bivalent::overlay::one_hop::{Kind, NONE, OneHop, Role, Settings, Step, Variant, formula};
 use bivalent::papers::{ExperimentSize, ResultRow, ResultTable, all_figures};
 use bivalent::sim::Time;
 
@@ -49,6 +49,22 @@ fn one_event(variant: Variant, up: bool) -> (OneHop, Vec<(u32, u32)>) {
     assert_eq!(system.history().len(), 1);
     let told = told(&system.path(0));
     (system, told)
+}
+
+/// Returns each node that received an event, with the number of times.
+///
+/// Without failures, every node except the event's subject receives it once.
+fn told(path: &[Step]) -> Vec<(u32, u32)> {
+    let mut told: Vec<(u32, u32)> = Vec::new();
+    let mut receivers: Vec<u32> = path.iter().map(|step| step.to).collect();
+    receivers.sort_unstable();
+    for node in receivers {
+        match told.last_mut() {
+            Some((last, times)) if *last == node => *times += 1,
+            _ => told.push((node, 1)),
+        }
+    }
+    told
 }
 
 #[test]

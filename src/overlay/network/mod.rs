@@ -252,14 +252,6 @@ impl<P: Peer<Message: Payload>> Network<P> {
         self.incarnations[node as usize] += 1;
     }
 
-    /// Lets a member leave gracefully.
-    pub fn leave(&mut self, node: Node) {
-        if self.members.contains(node) {
-            self.handle(node, Event::Leave);
-        }
-        self.crash(node);
-    }
-
     /// Changes a node's position. The caller decides when to send it [`Event::Moved`].
     pub fn set_position(&mut self, node: Node, position: Position) {
         self.population.move_to(node, position);

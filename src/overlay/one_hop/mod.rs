@@ -51,7 +51,7 @@ mod view;
 pub use history::{Event, History, NONE};
 pub use layout::Layout;
 pub use lookup::{LookupRequest, Lookups, Reason, Trace};
-pub use path::{Step, told};
+pub use path::Step;
 pub use traffic::{Kind, Role, TrafficStats, formula};
 pub use unit::{Delivery, Wave};
 

@@ -94,19 +94,3 @@ impl OneHop {
         }
     }
 }
-
-/// Returns each node that received an event, with the number of times.
-///
-/// Without failures, every node except the event's subject receives it once.
-pub fn told(path: &[Step]) -> Vec<(u32, u32)> {
-    let mut told: Vec<(u32, u32)> = Vec::new();
-    let mut receivers: Vec<u32> = path.iter().map(|step| step.to).collect();
-    receivers.sort_unstable();
-    for node in receivers {
-        match told.last_mut() {
-            Some((last, times)) if *last == node => *times += 1,
-            _ => told.push((node, 1)),
-        }
-    }
-    told
-}

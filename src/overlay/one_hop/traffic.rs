@@ -13,10 +13,6 @@ pub enum Role {
 
 impl Role {
     pub const ALL: [Role; 3] = [Role::Ordinary, Role::UnitLeader, Role::SliceLeader];
-
-    pub fn name(self) -> &'static str {
-        ["ordinary node", "unit leader", "slice leader"][self as usize]
-    }
 }
 
 /// The kind of a message.
