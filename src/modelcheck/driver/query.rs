@@ -142,7 +142,7 @@ impl Monitor<AnyProcess> for OtherDecision {
 
     fn verdict(&self, _: &dyn GlobalState<AnyProcess>, language: Language) -> PropertyVerdict {
         let status = if self.is_reached { VerdictStatus::Holds } else { VerdictStatus::Pending };
-        let title = Monitor::<AnyProcess>::title(self);
+        let (_, title) = Monitor::<AnyProcess>::property(self);
         PropertyVerdict { status, why: title.say(language).to_owned(), witness: Vec::new() }
     }
 
