@@ -143,6 +143,7 @@ impl<M: Send> Search<M> {
             let all = || {
                 (0..moves.len()).map(|nth| if is_reversed { moves.len() - 1 - nth } else { nth })
             };
+            self.visited.prefetch(fingerprints);
             let mut found_new = false;
             for nth in all().filter(is_ample).chain(all().filter(|nth| !is_ample(nth))) {
                 // Cycle proviso: if the ample set leads only to visited states, explore the other

@@ -3,6 +3,8 @@
 /// The number of segments of the visited set. They grow one at a time, so that the set never needs
 /// memory for a second copy of itself.
 const SEGMENTS: usize = 256;
+/// The shift that turns a fingerprint into the index of its segment.
+const SEGMENT_SHIFT: u32 = u64::BITS - SEGMENTS.ilog2();
 const INITIAL_CAPACITY: usize = 16;
 
 /// A hash set of 64-bit fingerprints with open addressing and linear probing; 0 is an empty slot.
@@ -34,7 +36,7 @@ impl VisitedSet {
     #[inline]
     pub fn insert(&mut self, fingerprint: u64) -> bool {
         let fingerprint = fingerprint.max(1);
-        let segment = &mut self.segments[(fingerprint >> 56) as usize];
+        let segment = &mut self.segments[(fingerprint >> SEGMENT_SHIFT) as usize];
         if !segment.insert(fingerprint) {
             return false;
         }
@@ -43,6 +45,14 @@ impl VisitedSet {
             segment.resize(segment.slots.len() * 4 / 3);
         }
         true
+    }
+
+    /// Loads the slots of fingerprints that are about to be inserted. Loads without a branch between
+    /// them wait for memory at the same time.
+    #[inline]
+    pub fn prefetch(&self, fingerprints: &[u64]) {
+        let peek = |it: u64| self.segments[(it >> SEGMENT_SHIFT) as usize].peek(it);
+        std::hint::black_box(fingerprints.iter().fold(0, |sum, it| sum ^ peek(*it)));
     }
 
     /// The allocated memory, in bytes.
@@ -86,7 +96,6 @@ impl Segment {
     }
 
     /// Reads the first slot that a search for a fingerprint tries.
-    #[cfg(feature = "parallel")]
     #[inline]
     pub fn peek(&self, fingerprint: u64) -> u64 {
         self.slots[self.first_slot(fingerprint)]
