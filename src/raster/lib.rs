@@ -122,9 +122,10 @@ impl RgbImage {
         for y in top..bottom {
             let from = (y - top + MARGIN) * tile.width() as usize + MARGIN;
             let row = &tile.pixels()[from..from + right - left];
-            let colours = row.iter().flat_map(|it| [it.red(), it.green(), it.blue()]);
-            let to = (y * self.width + left) * 3;
-            self.colours[to..].iter_mut().zip(colours).for_each(|(to, colour)| *to = colour);
+            let colours = &mut self.colours.as_chunks_mut().0[y * self.width + left..];
+            for (colour, pixel) in colours.iter_mut().zip(row) {
+                *colour = [pixel.red(), pixel.green(), pixel.blue()];
+            }
         }
     }
 }
