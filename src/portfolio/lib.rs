@@ -21,7 +21,7 @@ pub use delays::DELAY_ROUND;
 pub use report::{
     NO_BYZANTINE_PROCESS_WARNING, describe_omitted_runs, describe_unchecked_properties,
 };
-pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
+pub use tuning::SEARCHES_PER_TASK_CHECK;
 
 use bivalent_wire::{
     Counterexample, DEFAULT_FAULT_BUDGET, FaultBudget, Observations, PropertyResult, PropertyRow,
@@ -59,14 +59,13 @@ pub struct SearchPortfolio {
     wants_byzantine: bool,
     /// The number of the last bounded search to run, unless a counterexample is found earlier.
     last_round: u32,
-    next: u32,
+    /// The number of the next bounded search to assign.
+    next_round: u32,
     /// The numbers of the bounded searches that workers are running.
     running: BTreeSet<u32>,
     /// The maximal fault budgets within which exhaustive searches proved that there is no
     /// violation.
     verified: Vec<FaultBudget>,
-    /// Each fault budget that was verified before a larger one, with its number of states.
-    covered: Vec<(FaultBudget, u64)>,
     /// The results of the exhaustive searches of `verified`.
     outcomes: Vec<(FaultBudget, PropertyRow)>,
     /// The reachability properties that some search has reached.
@@ -158,7 +157,7 @@ impl SearchPortfolio {
 
     /// Returns the number of bounded searches done or skipped, and their maximum number.
     pub fn progress(&self) -> (u32, u32) {
-        let mut done = self.running.first().copied().unwrap_or(self.next);
+        let mut done = self.running.first().copied().unwrap_or(self.next_round);
         if self.awaits_proof() {
             done = done.min(self.proof.after_round + 1);
         }
@@ -185,11 +184,6 @@ impl SearchPortfolio {
         };
         let mut early_rounds = 0..HEAD_START_ROUNDS.min(self.last_round + 1);
         early_rounds.find(is_essential).map_or(0, |nth| nth + 1)
-    }
-
-    /// Returns the number of the next bounded search to assign.
-    pub(crate) fn next_round(&self) -> u32 {
-        self.next
     }
 
     /// Returns the parameters of the `nth` bounded search.
@@ -262,9 +256,8 @@ impl SearchPortfolio {
                 let is_left_to_proof = self.has_proof() && most > EXHAUSTIVE_SEARCH_LIMITS[0].1;
                 is_left_to_proof || self.is_verified(faults) || self.is_repeated(faults, most)
             }
-            SearchRound::Proof { faults, .. } => self.is_verified(faults),
-            SearchRound::Delays => !self.awaits_first_delays(),
-            SearchRound::MoreDelays => !self.awaits_more_delays(),
+            // These lie outside the sequence of rounds.
+            SearchRound::Proof { .. } | SearchRound::Delays | SearchRound::MoreDelays => false,
             SearchRound::Random { limits, .. } => {
                 self.is_verified(limits) && !self.has_deeper_runs()
             }
@@ -318,12 +311,12 @@ impl SearchPortfolio {
             if let Some(round) = self.assign_proof() {
                 return Some((PROOF_ROUND, round));
             }
-            if self.next > self.last() || self.has_enough_rounds() {
+            if self.next_round > self.last() || self.has_enough_rounds() {
                 return Some((MORE_DELAYS_ROUND, self.assign_more_delays()?));
             }
 
-            let nth = self.next;
-            self.next += 1;
+            let nth = self.next_round;
+            self.next_round += 1;
             let round = self.scheduled_round(nth);
             if !self.is_redundant(round) {
                 self.running.insert(nth);
@@ -371,7 +364,6 @@ impl SearchPortfolio {
         {
             self.verified.retain(|known| !known.is_within(faults));
             self.verified.push(faults);
-            self.covered.push((faults, result.configurations));
             self.outcomes.retain(|(known, _)| !known.is_within(faults));
             self.outcomes.extend(result.outcomes.iter().map(|row| (faults, row.clone())));
         }
@@ -446,7 +438,7 @@ impl SearchPortfolio {
     /// True if at most the choice of the run to show is open.
     fn have_searches_ended(&self) -> bool {
         let last = self.last();
-        let is_at_end = self.has_enough_rounds() || self.next > last;
+        let is_at_end = self.has_enough_rounds() || self.next_round > last;
         let is_waiting = self.awaits_proof() || self.awaits_first_delays();
         is_at_end && !is_waiting && self.running.first().is_none_or(|open| *open > last)
     }

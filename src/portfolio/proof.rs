@@ -1,12 +1,12 @@
 //! The place of a program's proof in the portfolio.
 //!
-//! Exhaustive search wins on some programs and random search on others, so the two take turns of
-//! similar length. The proof covers three growing fault budgets, and a tick needs the first.
+//! Exhaustive search wins on some programs and random search on others, so the two take turns.
+//! The proof covers three growing fault budgets, and a tick needs the first.
 
 use crate::SearchPortfolio;
 use crate::simulated::Simulating;
 use crate::tuning::{
-    DOUBLE_PROOF_WORK_ROUND, MIN_PROOF_TIMEOUTS, PREFERRED_ROUNDS, PROOF_WORK_PER_ROUND,
+    MIN_PROOF_TIMEOUTS, PREFERRED_ROUNDS, PROOF_WORK_PER_ROUND, ROUNDS_PER_PROOF_SHARE,
 };
 use bivalent_wire::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchTarget};
 
@@ -106,7 +106,7 @@ impl SearchPortfolio {
     /// Returns the proof's next round, if it is due.
     pub(super) fn assign_proof(&mut self) -> Option<SearchRound> {
         // The first round alone settles a program without faults and timers.
-        let is_due = self.next > self.proof.after_round && !self.running.contains(&0);
+        let is_due = self.next_round > self.proof.after_round && !self.running.contains(&0);
         if !is_due || self.proof.is_running || !self.awaits_proof() {
             return None;
         }
@@ -116,8 +116,9 @@ impl SearchPortfolio {
             self.proof.latest = (faults, 0);
         }
         self.proof.is_running = true;
-        let share = if self.proof.after_round < DOUBLE_PROOF_WORK_ROUND { 1 } else { 2 };
-        let work = (share * PROOF_WORK_PER_ROUND).saturating_mul(self.proof.after_round + 1);
+        let rounds = self.proof.after_round + 1;
+        let shares = rounds.div_ceil(ROUNDS_PER_PROOF_SHARE);
+        let work = PROOF_WORK_PER_ROUND.saturating_mul(rounds).saturating_mul(shares);
         Some(SearchRound::Proof { faults, work })
     }
 

@@ -157,7 +157,7 @@ impl SearchPortfolio {
 
     /// Describes the search result for a program's properties other than safety; empty if it has
     /// none.
-    pub fn describe_liveness_result(&self, language: Language) -> String {
+    fn describe_liveness_result(&self, language: Language) -> String {
         join_sentences(
             &[&describe_unchecked_properties(&self.scope, language), self.remark()],
             language,

@@ -71,7 +71,7 @@ impl SearchSeries {
     }
 
     fn turn(&self, system: usize) -> u32 {
-        let round = self.searches[system].next_round();
+        let round = self.searches[system].next_round;
         if system == 0 && round < HEAD_START_ROUNDS { 0 } else { round }
     }
 

@@ -55,7 +55,8 @@ impl SearchPortfolio {
         match self.simulating {
             Simulating::Never => self.is_exhausted(),
             Simulating::Sometimes => {
-                self.is_exhausted() && self.next >= MIN_SIMULATED_ROUNDS * SIMULATED_ROUND_INTERVAL
+                self.is_exhausted()
+                    && self.next_round >= MIN_SIMULATED_ROUNDS * SIMULATED_ROUND_INTERVAL
             }
             Simulating::Always => self.simulated().is_some_and(|it| it.skipped.is_some()),
         }

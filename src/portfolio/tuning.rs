@@ -41,9 +41,6 @@ pub const MAX_SEARCHES: u32 = 1_000_000;
 /// grading.
 pub const SEARCHES_PER_TASK_CHECK: u32 = 40;
 
-/// The number of bounded searches that suffices for the bugs of typical programs.
-pub const SEARCHES_PER_PROGRAM_CHECK: u32 = 120;
-
 /// The limits of the search that judges a fix when its figure is made: rounds, and the states after
 /// which no further round starts. The states of the proof do not count.
 pub const SEARCHES_PER_FIX_CHECK: u32 = 60;
@@ -57,12 +54,12 @@ pub const OPERATIONS_PER_FIX_CHECK: u64 = 2 * MAX_PROGRAM_OPERATIONS;
 /// The timeouts that an automatic tick must cover. Repeating timers make many more unaffordable.
 pub const MIN_PROOF_TIMEOUTS: u8 = 4;
 
-/// The work that the proof may do for each other round.
+/// One share of the work that the proof may do for each other round.
 pub const PROOF_WORK_PER_ROUND: u32 = 80_000;
 
-/// The round from which that work doubles. Random search finds most bugs earlier, and a proof that
-/// lasts so long mostly takes cached steps, which cost less than those of a random search.
-pub const DOUBLE_PROOF_WORK_ROUND: u32 = 5;
+/// The number of rounds after each of which the proof gets another share. Random search finds most
+/// bugs in its first rounds, so the longer it has found none, the likelier the proof is to succeed.
+pub const ROUNDS_PER_PROOF_SHARE: u32 = 5;
 
 /// The number of first rounds whose counterexample is preferred to the proof's. They try fewer
 /// faults, and published captions describe the runs that they find.

@@ -11,9 +11,12 @@ use bivalent::wire::{
     TaskSpec,
 };
 use bivalent::words::Language::English;
-use bivalent_portfolio::{SEARCHES_PER_PROGRAM_CHECK, SearchPortfolio};
+use bivalent_portfolio::SearchPortfolio;
 use serde_json::Value;
 use std::process::Command;
+
+/// The number of rounds that suffices for the bugs of typical programs.
+const SEARCHES_PER_PROGRAM_CHECK: u32 = 120;
 
 const GAP: &str = "got = []
 def on_start():
