@@ -3,6 +3,7 @@
 #![cfg(feature = "cli")]
 
 use crate::courses::content::catalog_files;
+use crate::search::proofs::UNREACHED_ASSERTION;
 use bivalent::run::Protocol;
 use bivalent::session::open;
 use bivalent::wire::{FaultBudget, SearchTarget};
@@ -117,6 +118,24 @@ fn program_has_one_result_for_any_number_of_workers() {
     let link = link_of(&format!("{ASSUMPTIONS}{PROGRAM}{LIVENESS}"), "3");
     assert_eq!(common_result(&link).0, Some(0));
     assert_eq!(common_result(&format!("{link} --crashes 1")).0, Some(1));
+}
+
+#[test]
+fn reductions_wait_until_a_run_has_reached_every_assertion() {
+    let link = link_of(UNREACHED_ASSERTION, "2");
+    for reduction in ["merging", "symmetry", "order"] {
+        let (code, result) = common_result(&format!("{link} --reduce {reduction} --require-proof"));
+        assert_eq!(code, Some(4), "{reduction}: {result}");
+    }
+
+    // With 16 messages, the search outlasts the first check of its progress.
+    let larger = PROGRAM
+        .replace("send(others, \"hello\")", "for p in range(n): send(p, \"hello\")")
+        .replace("heard += 1", "heard += 1\n    assert heard <= n")
+        .replace(">= n", "> n");
+    let link = link_of(&larger, "4");
+    let (code, result) = common_result(&format!("{link} --reduce merging --require-proof"));
+    assert_eq!((code, &result["reductions"][0]), (Some(0), &"merging".into()), "{result}");
 }
 
 #[test]

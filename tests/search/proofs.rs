@@ -20,6 +20,25 @@ const HEARTBEAT: &str = include_str!("../programs/checker/heartbeat.py");
 const NEVER_DECIDES: &str = include_str!("../programs/checker/never-decides.py");
 const STUCK: &str = include_str!("../programs/checker/stuck-timer.py");
 
+/// A program whose assertion is reached only if a message arrives before it is sent.
+pub const UNREACHED_ASSERTION: &str = "processes: assume = 2
+links: assume = 'reliable'
+crashes: assume = 0
+seen = 0
+
+def on_start():
+    if me == 0:
+        send(1, 'first')
+
+def on_first(sender):
+    seen = 1
+    send(me, 'second')
+
+def on_second(sender):
+    if seen == 0:
+        assert seen == 0
+";
+
 fn link(source: &str) -> String {
     format!("#v1/own?code={}", pack(source))
 }
@@ -200,28 +219,18 @@ fn page_names_the_command_if_the_proof_lacks_memory() {
 
 #[test]
 fn assertion_that_only_merging_would_reach_earns_no_tick() {
-    let source = "processes: assume = 2
-links: assume = 'reliable'
-crashes: assume = 0
-seen = 0
+    let reachable = UNREACHED_ASSERTION.replace("seen == 0", "seen == 1");
+    for (source, is_reached) in [(UNREACHED_ASSERTION, false), (&reachable, true)] {
+        assert_eq!(search_fully(source).conclusion == Conclusion::Verified, is_reached);
 
-def on_start():
-    if me == 0:
-        send(1, 'first')
-
-def on_first(sender):
-    seen = 1
-    send(me, 'second')
-
-def on_second(sender):
-    if seen == 0:
-        assert seen == 0
-";
-    assert_eq!(search_fully(source).conclusion, Conclusion::Unproved);
-    assert_eq!(
-        search_fully(&source.replace("seen == 0", "seen == 1")).conclusion,
-        Conclusion::Verified
-    );
+        for most in [1_000, 1_000_000] {
+            let run = open(&link(source)).expect("the program opens");
+            let round = SearchRound::Exhaustive { faults: FaultBudget::default(), most };
+            let result = run.search(SearchTarget::Violation, round, English);
+            let observed = result.expect("it is searched").observed.expect("it is a program");
+            assert_eq!(observed.has_checked_assertion, is_reached, "{most} states");
+        }
+    }
 }
 
 #[test]

@@ -38,7 +38,8 @@ pub(super) enum Strategy {
     /// itself are delayed. Once it has grown large, it restarts depth first with the bisimulation
     /// reduction.
     Adaptive,
-    /// A search with the user's choice of order and state-space reductions.
+    /// A search in the user's order, with the reductions that it has yet to try. It restarts with
+    /// them as soon as it [may](Driver::may_reduce).
     #[cfg(feature = "cli")]
     Planned(SearchStrategy),
     /// A breadth-first search of at most `max_states` states. It uses the bisimulation reduction if
@@ -99,7 +100,7 @@ impl ExhaustiveSearch {
         let (current, reduction_attempts): (_, &[_]) = match strategy {
             Strategy::Adaptive => (standalone(driver, query, true)?, reduction_attempts(driver)),
             #[cfg(feature = "cli")]
-            Strategy::Planned(plan) => (planned(driver, query, plan)?, &[]),
+            Strategy::Planned(_) => (standalone(driver, query, false)?, &[]),
             Strategy::Round { max_states } => (round(driver, query, max_states)?, &[]),
             Strategy::Proof { max_calls } => (proof(driver, query, max_calls)?, &[]),
         };
@@ -123,19 +124,34 @@ impl ExhaustiveSearch {
         plan: Option<SearchStrategy>,
         resources: Resources,
     ) -> Result<Self, Phrase> {
-        let mut search = Self::new(driver, query, Strategy::Adaptive)?;
+        let strategy = plan.map_or(Strategy::Adaptive, Strategy::Planned);
+        let mut search = Self::new(driver, query, strategy)?;
         search.resources = Some(resources);
-        if let Some(plan) = plan {
-            search.current = match plan.reductions {
-                Reductions::NONE => standalone(driver, query, false)?,
-                asked => search.reduced(driver, false, asked, MAX_REQUESTED_REDUCTION_CALLS)?,
-            };
-            if plan.is_deep {
-                search.current.switch_to_depth_first();
-            }
-            (search.strategy, search.reduction_attempts) = (Strategy::Planned(plan), &[]);
+        if plan.is_some_and(|it| it.is_deep) {
+            search.current.switch_to_depth_first();
         }
+
+        // A pass that is replaced before it has begun has visited nothing.
+        search.try_requested_reductions(driver)?;
+        search.earlier_states = 0;
         Ok(search)
+    }
+
+    /// Restarts with the user's reductions, unless they have been tried or must still wait.
+    #[cfg(feature = "cli")]
+    fn try_requested_reductions(&mut self, driver: &Driver) -> Result<(), Phrase> {
+        let Strategy::Planned(plan) = &mut self.strategy else { return Ok(()) };
+        if plan.reductions == Reductions::NONE || !driver.may_reduce() {
+            return Ok(());
+        }
+
+        let reductions = std::mem::take(&mut plan.reductions);
+        let mut search = self.reduced(driver, false, reductions, MAX_REQUESTED_REDUCTION_CALLS)?;
+        if self.current.is_depth_first() {
+            search.switch_to_depth_first();
+        }
+        self.restart(search, &[]);
+        Ok(())
     }
 
     pub(super) fn query(&self) -> Query {
@@ -224,11 +240,9 @@ impl ExhaustiveSearch {
                 // The reduction delivers each message any number of times. For a program that
                 // counts or appends, that can take far longer than a small search.
                 let is_small = self.states() < PROGRAM_REDUCTION_ATTEMPTS[0].0 as u64;
-                if is_small && driver.program().is_some() {
-                    self.restart(
-                        standalone(driver, self.query, false)?,
-                        &PROGRAM_REDUCTION_ATTEMPTS,
-                    );
+                if (is_small && driver.program().is_some()) || !driver.may_reduce() {
+                    let search = standalone(driver, self.query, false)?;
+                    self.restart(search, &PROGRAM_REDUCTION_ATTEMPTS);
                 } else {
                     let search =
                         self.reduced(driver, false, Reductions::MERGING, MAX_REDUCTION_CALLS)?;
@@ -251,7 +265,11 @@ impl ExhaustiveSearch {
                 self.current.switch_to_breadth_first();
                 Outcome::Running
             }
-            SearchStatus::InProgress => Outcome::Running,
+            SearchStatus::InProgress => {
+                #[cfg(feature = "cli")]
+                self.try_requested_reductions(driver)?;
+                Outcome::Running
+            }
         })
     }
 
@@ -330,7 +348,7 @@ impl ExhaustiveSearch {
         let [(min_states, max_calls), later @ ..] = self.reduction_attempts else {
             return Ok(false);
         };
-        if self.current.visited_count() < *min_states || !driver.may_merge() {
+        if self.current.visited_count() < *min_states || !driver.may_reduce() {
             return Ok(false);
         }
         self.reduction_attempts = later;
@@ -379,22 +397,6 @@ fn standalone(
         .with_button_presses(driver.buttons(), MAX_EXHAUSTIVE_BUTTON_PRESSES))
 }
 
-#[cfg(feature = "cli")]
-fn planned(
-    driver: &Driver,
-    query: Query,
-    plan: SearchStrategy,
-) -> Result<ModelChecker<AnyProtocol>, Phrase> {
-    let mut search = standalone(driver, query, false)?;
-    if plan.reductions != Reductions::NONE {
-        search.apply_reductions(plan.reductions, MAX_REQUESTED_REDUCTION_CALLS);
-    }
-    if plan.is_deep {
-        search.switch_to_depth_first();
-    }
-    Ok(search)
-}
-
 fn round(
     driver: &Driver,
     query: Query,
@@ -402,10 +404,10 @@ fn round(
 ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     let max_bytes = (REDUCTION_BYTES_PER_STATE * max_states as u64).min(MAX_REDUCTION_BYTES);
     let mut search = driver.new_search(query, false)?.with_memory_limit(max_bytes);
-    // A small search with global moves ends sooner than its reduction. A program's assertions must
-    // first be reached without one: see `Driver::may_merge`.
-    let avoids_merging = search.needs_global_reduction() || driver.start().has_assertions();
-    if max_states >= REDUCTION_ATTEMPTS[0].0 || !avoids_merging {
+    // A small search with global moves ends sooner than its reduction.
+    let may_pay = max_states >= REDUCTION_ATTEMPTS[0].0 || !search.needs_global_reduction();
+    // Asking `Driver::may_reduce` would make the result depend on the worker's earlier rounds.
+    if may_pay && !driver.start().has_assertions() {
         search.apply_reductions(Reductions::MERGING, max_states);
     }
     if !search.reductions().merging {
@@ -421,7 +423,7 @@ fn proof(
     max_calls: usize,
 ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     let mut search = driver.new_search(query, false)?;
-    if max_calls > 0 && driver.may_merge() {
+    if max_calls > 0 && driver.may_reduce() {
         search = search.with_memory_limit(driver.limits.bytes.min(MAX_REDUCTION_BYTES));
         search.apply_reductions(Reductions::MERGING, max_calls);
     }

@@ -32,9 +32,9 @@ impl Driver<'_> {
         python::observe(&python::scripts(self.start().engine()), language)
     }
 
-    /// False while no run has reached an assertion of the program. Merging runs the handlers in
-    /// states that no run has, after which the assertion would count as checked.
-    pub(super) fn may_merge(&self) -> bool {
+    /// False while no run has reached an assertion of the program. Every reduction runs the
+    /// handlers in states that no run has, after which the assertion would count as checked.
+    pub(super) fn may_reduce(&self) -> bool {
         self.observations(Language::English).unreached_assertions.is_empty()
     }
 

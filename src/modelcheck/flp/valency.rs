@@ -139,7 +139,10 @@ impl Valencies {
             Some((_, checker)) => checker,
             None => {
                 let Some(mut checker) = new_search(state, value) else { return known };
-                checker.apply_reductions(Reductions::MERGING, MAX_MERGING_CALLS);
+                // Merging would reach assertions in states that no run has.
+                if !state.has_assertions() {
+                    checker.apply_reductions(Reductions::MERGING, MAX_MERGING_CALLS);
+                }
                 Box::new(checker)
             }
         };
