@@ -12,6 +12,7 @@ use crate::components::{IconButton, icons, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::press::{is_dragged, is_repeated, use_escape};
+use crate::platform::touch::distance;
 use crate::platform::viewport::use_element_size;
 use crate::state::overlay::OverlayState;
 use bivalent_draw::{Point, Size, SvgElement};
@@ -544,10 +545,6 @@ impl PictureController {
 
 fn pointer_position(event: &PointerEvent) -> Point {
     Point::new(f64::from(event.offset_x()), f64::from(event.offset_y()))
-}
-
-fn distance(a: Point, b: Point) -> f64 {
-    (a.x - b.x).hypot(a.y - b.y)
 }
 
 /// Converts a plane coordinate from 0..=1 to millionths, the unit of the engine's `move` command.

@@ -1,6 +1,7 @@
 //! Tells a finger that drags something from one that scrolls or pinches.
 
 use super::browser;
+use bivalent_draw::Point;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{AddEventListenerOptions, Element};
 use yew::prelude::*;
@@ -79,4 +80,9 @@ pub fn use_touch_drag<F: Fn() -> bool + 'static>(node: &NodeRef, is_dragging: F)
             }
         }
     });
+}
+
+/// Returns the distance between two points, such as two fingers.
+pub fn distance(a: Point, b: Point) -> f64 {
+    (a.x - b.x).hypot(a.y - b.y)
 }

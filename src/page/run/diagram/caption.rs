@@ -57,8 +57,6 @@ pub struct CaptionProps {
     /// line.
     #[prop_or_default]
     pub bend: Option<(Phrase, Callback<MouseEvent>)>,
-    /// Called with the step to jump to.
-    pub go: Callback<u32>,
     /// Called with a step, to select the message delivered at that step.
     pub carry: Callback<u32>,
 }
@@ -101,10 +99,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         };
     };
     let arrives = props.events.get(&cone.step).is_some_and(|event| event.received.is_some());
-    let action = |word: Phrase, action: &Callback<u32>| {
-        let step = cone.step;
-        text_button("chip", word.say(language), action.reform(move |_| step))
-    };
+    let step = cone.step;
     html! {
         <div class={if shows_details(&state) { "diagram-caption" } else { "hidden" }}>
             <p id="diagram-caption" aria-live="polite" aria-atomic="true">
@@ -118,8 +113,8 @@ pub fn Caption(props: &CaptionProps) -> Html {
             </p>
             if shows_details(&state) {
                 <div class="caption-buttons">
-                    { action(GO, &props.go) }
-                    if arrives { { action(CHANGE_ARRIVAL, &props.carry) } }
+                    { text_button("chip", GO.say(language), page.session.callback(move |it| it.seek(step))) }
+                    if arrives { { text_button("chip", CHANGE_ARRIVAL.say(language), props.carry.reform(move |_| step)) } }
                 </div>
             }
         </div>

@@ -131,9 +131,6 @@ pub struct DiagramProps {
     /// True to keep the drawing of the figure's player. A run whose time goes across is compressed to fit.
     #[prop_or_default]
     pub keeps_frame: bool,
-    /// The direction of time, which overrides that of the link.
-    #[prop_or_default]
-    pub time: Option<TimeDirection>,
     /// The last step that the run shares with its original. Steps up to it are dimmed.
     #[prop_or_default]
     pub fork: Option<u32>,
@@ -197,7 +194,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let original = use_mut_ref(|| None::<(f64, TimeDirection)>);
     let is_changed = props.is_figure && (props.view.script.is_changed || props.fork.is_some());
     let kept = original.borrow().filter(|(width, _)| is_changed && *width == size.width);
-    let time = props.time.or(figure.time_in(&props.view)).or(kept.map(|(_, time)| time));
+    let time = figure.time_in(&props.view).or(kept.map(|(_, time)| time));
     let choices = (figure.hidden.clone(), time, shown_axis, (*instance).clone(), *clocks, language);
     let inputs = (props.view.clone(), events.clone(), props.focus.clone(), size, max_zoom, choices);
     let planned = use_memo(inputs, |(view, events, focus, ..)| {
@@ -363,13 +360,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             <>{ listed }</>
             <div ref={room} class="diagram-room" tabindex="0" role="application"
                 aria-label={texts::DIAGRAM_TITLE.say(language)} aria-describedby={if can_send { "diagram-send diagram-how diagram-caption" } else { "diagram-how diagram-caption" }}
-                onkeydown={scene.on_keydown()}>
+                onkeydown={scene.on(DiagramCanvas::handle_keydown)}>
                 <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }if can_drop { { DROP_HELP.say(language) } }</p>
                 <canvas ref={canvas} class="diagram-drawing" role="img" aria-label={summary}
-                    onpointerdown={scene.on_pointer(DiagramCanvas::handle_pointer_down)} onpointermove={scene.on_pointer(DiagramCanvas::handle_pointer_move)}
-                    onpointerup={scene.on_pointer(DiagramCanvas::handle_pointer_up)} onpointercancel={scene.on_pointer(DiagramCanvas::handle_pointer_cancel)}
-                    onpointerleave={scene.on_pointer(DiagramCanvas::handle_pointer_leave)} onwheel={can_scroll.then(|| scene.on_wheel())}
-                    oncontextmenu={scene.on_context_menu()} />
+                    onpointerdown={scene.on(DiagramCanvas::handle_pointer_down)} onpointermove={scene.on(DiagramCanvas::handle_pointer_move)}
+                    onpointerup={scene.on(DiagramCanvas::handle_pointer_up)} onpointercancel={scene.on(DiagramCanvas::handle_pointer_cancel)}
+                    onpointerleave={scene.on(DiagramCanvas::handle_pointer_leave)} onwheel={can_scroll.then(|| scene.on(DiagramCanvas::handle_wheel))}
+                    oncontextmenu={scene.on(DiagramCanvas::handle_context_menu)} />
                 if can_send {
                     <p id="diagram-send" class="diagram-send">
                         { SEND_HELP.say(language) }if props.view.by_hand { { EVENT_HELP.say(language) } }
@@ -377,11 +374,10 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 }
                 if let Some(delivery) = delivery {
                     <ArrowMenu node={menu} {delivery} view={props.view.clone()}
-                        onclose={scene.on_close_menu()} />
+                        onclose={scene.on(|scene, ()| scene.close_menu())} />
                 }
             </div>
-            <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings} has_phases={props.has_phases} cut={told} {bend} go={scene.on_seek()}
-                carry={scene.on_select_delivery()} />
+            <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings} has_phases={props.has_phases} cut={told} {bend} carry={scene.on(DiagramCanvas::select_delivery)} />
             if props.view.trace.is_some() && !props.is_figure && !state.is_simple() {
                 <div class="trace-filters"><Filters view={props.view.clone()} {figure} onchange={set_figure} /></div>
             }

@@ -17,64 +17,55 @@ const KEY_STEP: i32 = 25;
 const SIMPLE_KEY_STEP: i32 = 125;
 
 impl PointerController {
-    /// Returns the `keydown` handler for the focused item.
-    pub fn on_keydown(&self) -> Callback<KeyboardEvent> {
-        let controller = self.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let Some(thing) = selection_from_event(&event) else { return };
-            let key = event.key();
-            let has_menus = !controller.is_in_challenge();
-            let clicks = is_direct_key(&key) || key == "Enter" && !has_menus;
-            if controller.is_simple()
-                && clicks
-                && let Some(click) = controller.offer(&thing).click
-                && !matches!(click, Click::OpenMenu)
-            {
-                if !event.repeat() {
-                    controller.carry_out(click, thing);
-                }
-            } else if matches!(key.as_str(), "Enter" | " ") {
-                if has_menus {
-                    controller.session.select_and_pause(thing);
-                }
-            } else if let Some(step) = direction(&key).filter(|_| !event.shift_key()) {
-                controller.arrow(thing, step);
-            } else if !controller.session.state().shortcuts || !has_menus {
+    /// Handles a `keydown` event for the focused item.
+    pub fn handle_keydown(&self, event: &KeyboardEvent) {
+        let Some(thing) = selection_from_event(event) else { return };
+        let key = event.key();
+        let has_menus = !self.is_in_challenge();
+        let clicks = is_direct_key(&key) || key == "Enter" && !has_menus;
+        if self.is_simple()
+            && clicks
+            && let Some(click) = self.offer(&thing).click
+            && !matches!(click, Click::OpenMenu)
+        {
+            if !event.repeat() {
+                self.carry_out(click, thing);
+            }
+        } else if matches!(key.as_str(), "Enter" | " ") {
+            if has_menus {
+                self.session.select_and_pause(thing);
+            }
+        } else if let Some(step) = direction(&key).filter(|_| !event.shift_key()) {
+            self.arrow(thing, step);
+        } else if !self.session.state().shortcuts || !has_menus {
+            return;
+        } else {
+            let acts = actions_for_shortcut(&self.picture.view, &thing, &key);
+            let state = self.session.state();
+            if acts.is_empty() || !acts.iter().all(|act| state.offers(act)) {
                 return;
-            } else {
-                let acts = actions_for_shortcut(&controller.picture.view, &thing, &key);
-                let state = controller.session.state();
-                if acts.is_empty() || !acts.iter().all(|act| state.offers(act)) {
-                    return;
-                }
-                // The action comes first, since it depends on whether the run was playing.
-                controller.session.apply_actions(&acts);
-                if !controller.is_simple() {
-                    controller.session.pause();
-                }
             }
-            event.prevent_default();
-        })
+            // The action comes first, since it depends on whether the run was playing.
+            self.session.apply_actions(&acts);
+            if !self.is_simple() {
+                self.session.pause();
+            }
+        }
+        event.prevent_default();
     }
 
-    /// Returns the `focusin` handler, which notes an item that the keyboard has reached.
-    pub fn on_focus_in(&self) -> Callback<FocusEvent> {
-        let attention = self.attention.clone();
-        Callback::from(move |event: FocusEvent| {
-            let target = event.target_dyn_into::<Element>();
-            if target.is_some_and(|target| target.matches(":focus-visible").unwrap_or(false)) {
-                attention.set(selection_from_event(&event).map(Attention::Focus));
-            }
-        })
+    /// Notes an item that the keyboard has reached.
+    pub fn handle_focus_in(&self, event: &FocusEvent) {
+        let target = event.target_dyn_into::<Element>();
+        if target.is_some_and(|target| target.matches(":focus-visible").unwrap_or(false)) {
+            self.attention.set(selection_from_event(event).map(Attention::Focus));
+        }
     }
 
-    pub fn on_focus_out(&self) -> Callback<FocusEvent> {
-        let attention = self.attention.clone();
-        Callback::from(move |_| {
-            if matches!(*attention, Some(Attention::Focus(_))) {
-                attention.set(None);
-            }
-        })
+    pub fn handle_focus_out(&self, _: &FocusEvent) {
+        if matches!(*self.attention, Some(Attention::Focus(_))) {
+            self.attention.set(None);
+        }
     }
 
     fn arrow(&self, thing: Selection, (dx, dy): (i32, i32)) {

@@ -171,16 +171,12 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     use_second_finger(move || _ = pinched.cancel_drag());
     let escaped = controller.clone();
     use_escape(Callback::from(move |()| escaped.cancel_drag()));
-    use_window_event("pointerdown", controller.on_press_anywhere());
-    let up = {
-        let session = page.session.clone();
-        let done = controller.on_pointer_up();
-        Callback::from(move |event: PointerEvent| {
-            session.dispatch(LayoutAction::DrawPartition(false));
-            done.emit(event);
-        })
-    };
-    let note_focus = controller.on_focus_in();
+    use_window_event("pointerdown", controller.on(PointerController::handle_press_anywhere));
+    let up = controller.on(|controller, event: &PointerEvent| {
+        controller.session.dispatch(LayoutAction::DrawPartition(false));
+        controller.handle_pointer_up(event);
+    });
+    let note_focus = controller.on(PointerController::handle_focus_in);
     let onfocusin = move |event: FocusEvent| {
         retain_focus.emit(event.clone());
         note_focus.emit(event);
@@ -217,11 +213,11 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                     }
                     <svg ref={drawing_ref} {class} role="group"
                         aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)} viewBox={view_box}
-                        onpointerdown={controller.on_pointer_down()} onpointermove={controller.on_pointer_move()}
-                        onpointerup={up} onpointercancel={controller.on_pointer_cancel()}
-                        onpointerleave={controller.on_pointer_leave()} oncontextmenu={frame.is_simple.then(|| controller.on_context_menu())}
-                        onclick={controller.on_click()} onkeydown={controller.on_keydown()} {onfocusin}
-                        onfocusout={controller.on_focus_out()}>
+                        onpointerdown={controller.on(PointerController::handle_pointer_down)} onpointermove={controller.on_pointer_move()}
+                        onpointerup={up} onpointercancel={controller.on(|it, _| _ = it.cancel_drag())}
+                        onpointerleave={controller.on(|it, _| it.let_go())} oncontextmenu={frame.is_simple.then(|| controller.on(PointerController::handle_context_menu))}
+                        onclick={controller.on(PointerController::handle_click)} onkeydown={controller.on(PointerController::handle_keydown)} {onfocusin}
+                        onfocusout={controller.on(PointerController::handle_focus_out)}>
                         <Drawing element={hatch_pattern()} />
                         <Drawing element={links.lines} />
                         <Drawing element={tracks(&picture)} />

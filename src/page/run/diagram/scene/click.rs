@@ -26,7 +26,7 @@ impl DiagramCanvas {
             return;
         }
 
-        let session = self.0.borrow().session.clone();
+        let session = self.session();
         let asks_to_send =
             session.state().open_challenge().is_some_and(|it| it.accepts(Gesture::Send));
         if let Some(message) = message {
@@ -67,7 +67,7 @@ impl DiagramCanvas {
                 }
             }
             DiagramHit::Event(step) => {
-                let session = self.0.borrow().session.clone();
+                let session = self.session();
                 session.dispatch(SelectionAction::Inspect(Selection::Event(step)));
                 session.seek(step);
             }

@@ -64,7 +64,7 @@ impl DiagramCanvas {
         };
 
         self.0.borrow_mut().ghost = None;
-        let session = self.0.borrow().session.clone();
+        let session = self.session();
         let reason = reason.say(session.state().language).to_owned();
         session.dispatch(PageAction::ShowToast(reason));
     }
@@ -95,7 +95,7 @@ impl DiagramCanvas {
             return;
         }
 
-        let (session, scene) = (self.0.borrow().session.clone(), self.clone());
+        let (session, scene) = (self.session(), self.clone());
         session.reschedule_delivery(delivery.message.clone(), step, move |why| {
             if let Some(ghost) = &mut scene.0.borrow_mut().ghost {
                 (ghost.is_blocked, ghost.label) = (true, why.to_owned());

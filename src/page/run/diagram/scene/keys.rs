@@ -14,14 +14,11 @@ const ZOOM_STEP: f64 = 1.4;
 const PAN_STEP: f64 = 120.0;
 
 impl DiagramCanvas {
-    /// Returns the `keydown` handler.
-    pub fn on_keydown(&self) -> Callback<KeyboardEvent> {
-        let scene = self.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if scene.handle_key(&event.key(), event.shift_key()) {
-                event.prevent_default();
-            }
-        })
+    /// Handles a `keydown` event.
+    pub fn handle_keydown(&self, event: &KeyboardEvent) {
+        if self.handle_key(event.key(), event.shift_key()) {
+            event.prevent_default();
+        }
     }
 
     /// Handles a key. Returns false if the diagram does not use it.
@@ -36,22 +33,15 @@ impl DiagramCanvas {
             (true, "ArrowRight") => "ArrowDown",
             _ => key,
         };
+        let pan = |x, y| self.update_camera(|camera, extent| camera.pan(Point::new(x, y), extent));
         match key {
             "+" | "=" => self.zoom(ZOOM_STEP),
             "-" => self.zoom(1.0 / ZOOM_STEP),
             "0" => self.zoom_to_fit(),
-            "ArrowLeft" if shift => {
-                self.update_camera(|camera, e| camera.pan(Point::new(-PAN_STEP, 0.0), e))
-            }
-            "ArrowRight" if shift => {
-                self.update_camera(|camera, e| camera.pan(Point::new(PAN_STEP, 0.0), e))
-            }
-            "ArrowUp" if shift => {
-                self.update_camera(|camera, e| camera.pan(Point::new(0.0, -PAN_STEP), e))
-            }
-            "ArrowDown" if shift => {
-                self.update_camera(|camera, e| camera.pan(Point::new(0.0, PAN_STEP), e))
-            }
+            "ArrowLeft" if shift => pan(-PAN_STEP, 0.0),
+            "ArrowRight" if shift => pan(PAN_STEP, 0.0),
+            "ArrowUp" if shift => pan(0.0, -PAN_STEP),
+            "ArrowDown" if shift => pan(0.0, PAN_STEP),
             "ArrowLeft" => self.move_selection(NavigationDirection::Back),
             "ArrowRight" => self.move_selection(NavigationDirection::Forward),
             "ArrowUp" => self.move_selection(NavigationDirection::Up),
@@ -107,23 +97,18 @@ impl DiagramCanvas {
 
     /// Selects an event and scrolls it into view.
     pub(super) fn select_event(&self, step: u32) {
-        let session = {
-            let mut state = self.0.borrow_mut();
-            state.selected = Some(step);
-            state.reveal(step);
-            state.session.clone()
-        };
+        self.0.borrow_mut().selected = Some(step);
+        self.0.borrow_mut().reveal(step);
+
+        let session = self.session();
         session.dispatch(SelectionAction::HoverStep(Some(step)));
         session.dispatch(SelectionAction::Inspect(Selection::Event(step)));
         self.request_frame();
     }
 
     pub(super) fn seek_to_selected(&self) -> bool {
-        let (session, selected) = {
-            let state = self.0.borrow();
-            (state.session.clone(), state.selected)
-        };
-        selected.inspect(|step| session.seek(*step)).is_some()
+        let selected = self.0.borrow().selected;
+        selected.inspect(|step| self.session().seek(*step)).is_some()
     }
 
     pub(super) fn select_delivered_message(&self) -> bool {
@@ -142,14 +127,11 @@ impl DiagramCanvas {
 
     /// Clears the selection. Returns false if there was none.
     pub(super) fn clear_selection(&self) -> bool {
-        let (session, choose, was) = {
-            let mut state = self.0.borrow_mut();
-            let was = state.selected.take().is_some() | state.ghost.take().is_some();
-            (state.session.clone(), state.on_select_message.clone(), was)
-        };
-        choose.emit(None);
-        session.dispatch(SelectionAction::HoverStep(None));
+        let selected = self.0.borrow_mut().selected.take();
+        let ghost = self.0.borrow_mut().ghost.take();
+        self.choose_message(None);
+        self.session().dispatch(SelectionAction::HoverStep(None));
         self.request_frame();
-        was
+        selected.is_some() || ghost.is_some()
     }
 }

@@ -167,6 +167,17 @@ impl DiagramCanvas {
         });
     }
 
+    /// Returns the session, which callers can use without keeping the state borrowed.
+    fn session(&self) -> SessionHandle {
+        self.0.borrow().session.clone()
+    }
+
+    /// Opens the menu of a message, or closes it.
+    fn choose_message(&self, message: Option<String>) {
+        let choose = self.0.borrow().on_select_message.clone();
+        choose.emit(message);
+    }
+
     /// Zooms the diagram by `factor` around its centre.
     pub fn zoom(&self, factor: f64) {
         self.update_camera(|camera, extent| {
@@ -188,45 +199,27 @@ impl DiagramCanvas {
 
     /// Selects a message's arrow, and pauses so that the user can act on it.
     fn select_message(&self, message: String) {
-        let (session, choose) = {
-            let state = self.0.borrow();
-            (state.session.clone(), state.on_select_message.clone())
-        };
+        let session = self.session();
         session.pause_for_menu();
         session.dispatch(SelectionAction::Inspect(Selection::Message(message.clone())));
-        choose.emit(Some(message));
+        self.choose_message(Some(message));
     }
 
-    /// Returns a callback that closes the arrow menu.
-    pub fn on_close_menu(&self) -> Callback<()> {
-        let scene = self.clone();
-        Callback::from(move |()| {
-            let (choose, canvas) = {
-                let state = scene.0.borrow();
-                (state.on_select_message.clone(), state.canvas.cast::<Element>())
-            };
-            choose.emit(None);
-            if let Some(room) = canvas.and_then(|canvas| canvas.parent_element()) {
-                browser::focus_on(&room);
-            }
-        })
+    /// Closes the arrow menu.
+    pub fn close_menu(&self) {
+        let canvas = self.0.borrow().canvas.cast::<Element>();
+        self.choose_message(None);
+        if let Some(room) = canvas.and_then(|canvas| canvas.parent_element()) {
+            browser::focus_on(&room);
+        }
     }
 
-    /// Returns a callback that seeks to a step.
-    pub fn on_seek(&self) -> Callback<u32> {
-        let session = self.0.borrow().session.clone();
-        Callback::from(move |step| session.seek(step))
-    }
-
-    /// Returns a callback that selects the message delivered at a step.
-    pub fn on_select_delivery(&self) -> Callback<u32> {
-        let scene = self.clone();
-        Callback::from(move |step| {
-            let message = scene.0.borrow().message_at(step);
-            if let Some(message) = message {
-                scene.select_message(message);
-            }
-        })
+    /// Selects the message delivered at a step.
+    pub fn select_delivery(&self, step: &u32) {
+        let message = self.0.borrow().message_at(*step);
+        if let Some(message) = message {
+            self.select_message(message);
+        }
     }
 }
 
@@ -244,10 +237,7 @@ impl CanvasState {
     }
 
     fn current_position(&self) -> f64 {
-        match (self.run(), &self.camera) {
-            (Some(run), Some(camera)) => run.current_position(camera.axis),
-            _ => 0.0,
-        }
+        self.layout().map_or(0.0, |layout| layout.run.current_position(layout.camera.axis))
     }
 
     fn update_camera(&mut self, change: impl FnOnce(&mut Camera, RunExtent)) {

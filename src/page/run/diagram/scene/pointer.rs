@@ -3,6 +3,7 @@
 
 use super::drag::Drag;
 use super::{CanvasState, DiagramCanvas};
+use crate::platform::touch::distance;
 use crate::platform::{browser, press};
 use crate::state::SelectionAction;
 use bivalent_draw::{Cut, DiagramGrip, DiagramHit, DiagramLayout, Point, hit_test};
@@ -44,10 +45,10 @@ pub(super) enum PointerMode {
 }
 
 impl DiagramCanvas {
-    /// Wraps a method as a pointer event handler.
-    pub fn on_pointer(&self, handler: fn(&Self, &PointerEvent)) -> Callback<PointerEvent> {
+    /// Wraps a method as an event handler.
+    pub fn on<E: 'static>(&self, handler: fn(&Self, &E)) -> Callback<E> {
         let scene = self.clone();
-        Callback::from(move |event: PointerEvent| handler(&scene, &event))
+        Callback::from(move |event| handler(&scene, &event))
     }
 
     /// True if the pressed pointer drags a part of the diagram, or is about to.
@@ -64,30 +65,24 @@ impl DiagramCanvas {
         }
     }
 
-    /// Returns the `wheel` handler.
-    pub fn on_wheel(&self) -> Callback<WheelEvent> {
-        let scene = self.clone();
-        Callback::from(move |event: WheelEvent| {
-            event.prevent_default();
-            let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_LINE {
-                WHEEL_LINE_PIXELS
+    /// Handles a `wheel` event.
+    pub fn handle_wheel(&self, event: &WheelEvent) {
+        event.prevent_default();
+        let unit =
+            if event.delta_mode() == WheelEvent::DOM_DELTA_LINE { WHEEL_LINE_PIXELS } else { 1.0 };
+        let (dx, dy) = (event.delta_x() * unit, event.delta_y() * unit);
+        let x = self.0.borrow().point(event).x;
+        self.update_camera(|camera, extent| {
+            if event.ctrl_key() || event.meta_key() {
+                camera.zoom((1.0 - dy * WHEEL_ZOOM_RATE).clamp(0.5, 2.0), x, extent);
+            } else if camera.time.is_down() {
+                camera.pan(Point::new(dy, dx), extent);
+            } else if event.shift_key() || dx != 0.0 || camera.fits_in_height() {
+                camera.pan(Point::new(if dx == 0.0 { dy } else { dx }, 0.0), extent);
             } else {
-                1.0
-            };
-            let (dx, dy) = (event.delta_x() * unit, event.delta_y() * unit);
-            let x = scene.0.borrow().point(&event).x;
-            scene.update_camera(|camera, extent| {
-                if event.ctrl_key() || event.meta_key() {
-                    camera.zoom((1.0 - dy * WHEEL_ZOOM_RATE).clamp(0.5, 2.0), x, extent);
-                } else if camera.time.is_down() {
-                    camera.pan(Point::new(dy, dx), extent);
-                } else if event.shift_key() || dx != 0.0 || camera.fits_in_height() {
-                    camera.pan(Point::new(if dx == 0.0 { dy } else { dx }, 0.0), extent);
-                } else {
-                    camera.pan(Point::new(0.0, dy), extent);
-                }
-            });
-        })
+                camera.pan(Point::new(0.0, dy), extent);
+            }
+        });
     }
 
     pub fn handle_pointer_down(&self, event: &PointerEvent) {
@@ -199,12 +194,10 @@ impl DiagramCanvas {
     }
 
     fn scrub(&self, event: &PointerEvent) {
-        let (session, step) = {
-            let state = self.0.borrow();
-            (state.session.clone(), state.step_at(state.point(event).x))
-        };
+        let x = self.0.borrow().point(event).x;
+        let step = self.0.borrow().step_at(x);
         if let Some(step) = step {
-            session.seek(step);
+            self.session().seek(step);
         }
     }
 }
@@ -396,10 +389,6 @@ impl CanvasState {
         };
         std::mem::replace(&mut self.gesture, next)
     }
-}
-
-fn distance(a: Point, b: Point) -> f64 {
-    (a.x - b.x).hypot(a.y - b.y)
 }
 
 fn midpoint(a: Point, b: Point) -> Point {

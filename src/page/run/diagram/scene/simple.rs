@@ -57,7 +57,7 @@ impl DiagramCanvas {
 
     /// Drops a message. Returns false if it has no arrow that could be dropped.
     pub(super) fn drop_message(&self, message: &str) -> bool {
-        let session = self.0.borrow().session.clone();
+        let session = self.session();
         let delivery =
             self.0.borrow().run().and_then(|run| MovableDelivery::from_message_id(run, message));
         delivery.map(|delivery| act_in_flight(&session, &delivery, Action::Drop)).is_some()
@@ -74,7 +74,7 @@ impl DiagramCanvas {
     /// false if the delivery must be moved by steps instead.
     pub(super) fn shift_arrival(&self, delivery: &MovableDelivery, step: u32) -> bool {
         let Some(shift) = self.0.borrow().shift_to(delivery, step) else { return false };
-        let session = self.0.borrow().session.clone();
+        let session = self.session();
         self.0.borrow_mut().ghost = None;
         let by = Time::millis(shift.unsigned_abs());
         if shift > 0 {
@@ -86,20 +86,17 @@ impl DiagramCanvas {
         true
     }
 
-    pub fn on_context_menu(&self) -> Callback<MouseEvent> {
-        let scene = self.clone();
-        Callback::from(move |event: MouseEvent| {
-            if !scene.is_direct() {
-                return;
-            }
+    pub fn handle_context_menu(&self, event: &MouseEvent) {
+        if !self.is_direct() {
+            return;
+        }
 
-            event.prevent_default();
-            if !press::is_touching() {
-                scene.0.borrow_mut().gesture = PointerMode::None;
-                let at = scene.0.borrow().point(&event);
-                scene.open_menu(at, &event);
-            }
-        })
+        event.prevent_default();
+        if !press::is_touching() {
+            self.0.borrow_mut().gesture = PointerMode::None;
+            let at = self.0.borrow().point(event);
+            self.open_menu(at, event);
+        }
     }
 
     /// Opens the menu of the process or the arrow at a point.

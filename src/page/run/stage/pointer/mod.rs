@@ -6,7 +6,7 @@ mod target;
 pub use target::selection_from_event;
 
 use self::target::StageTarget;
-use crate::platform::touch::{can_scroll, is_second_finger};
+use crate::platform::touch::{can_scroll, distance, is_second_finger};
 use crate::platform::{browser, press};
 use crate::run::legend::refuse_drag;
 use crate::run::shortcuts::partition_action;
@@ -139,22 +139,25 @@ pub struct PointerController {
 }
 
 impl PointerController {
-    /// Returns the `pointerdown` handler.
-    pub fn on_pointer_down(&self) -> Callback<PointerEvent> {
+    /// Returns a callback that passes its event to `handler`.
+    pub fn on<E: 'static>(&self, handler: fn(&Self, &E)) -> Callback<E> {
         let controller = self.clone();
-        Callback::from(move |event: PointerEvent| {
-            let is_on_button = press::closest(&event, "[data-once]").is_some();
-            if is_second_finger(&event) || is_on_button || event.button() != 0 {
-                return;
-            }
+        Callback::from(move |event| handler(&controller, &event))
+    }
 
-            let start = controller.point_of(&event);
-            if controller.is_simple() {
-                controller.press_simple(&event, start);
-            } else {
-                controller.press_in_workbench(&event, start);
-            }
-        })
+    /// Handles a `pointerdown` event.
+    pub fn handle_pointer_down(&self, event: &PointerEvent) {
+        let is_on_button = press::closest(event, "[data-once]").is_some();
+        if is_second_finger(event) || is_on_button || event.button() != 0 {
+            return;
+        }
+
+        let start = self.point_of(event);
+        if self.is_simple() {
+            self.press_simple(event, start);
+        } else {
+            self.press_in_workbench(event, start);
+        }
     }
 
     fn press_in_workbench(&self, event: &PointerEvent, start: Point) {
@@ -260,25 +263,22 @@ impl PointerController {
         }
     }
 
-    /// Returns the `pointerup` handler, which completes a click or a drag. A browser's own `click`
+    /// Completes a click or a drag. A browser's own `click`
     /// would come too late for a moving message, and not at all after a finger has slipped.
-    pub fn on_pointer_up(&self) -> Callback<PointerEvent> {
-        let controller = self.clone();
-        Callback::from(move |event: PointerEvent| {
-            let own = controller.drag.borrow_mut().take_if(|it| it.pointer == event.pointer_id());
-            controller.let_go();
-            let Some(drag) = own else { return };
+    pub fn handle_pointer_up(&self, event: &PointerEvent) {
+        let own = self.drag.borrow_mut().take_if(|it| it.pointer == event.pointer_id());
+        self.let_go();
+        let Some(drag) = own else { return };
 
-            press::consume();
-            if drag.is_dragging {
-                controller.finish_drag(&drag, controller.point_of(&event));
-            } else if controller.is_simple() {
-                controller.release_simple(drag);
-            } else {
-                controller.click(drag.pressed);
-            }
-            controller.session.end_gesture();
-        })
+        press::consume();
+        if drag.is_dragging {
+            self.finish_drag(&drag, self.point_of(event));
+        } else if self.is_simple() {
+            self.release_simple(drag);
+        } else {
+            self.click(drag.pressed);
+        }
+        self.session.end_gesture();
     }
 
     /// Moves a process, sends a message or partitions the network, or else says why it cannot.
@@ -328,13 +328,6 @@ impl PointerController {
         self.session.dispatch(PageAction::ShowToast(text.to_owned()));
     }
 
-    /// Returns the `pointercancel` handler, which runs when the browser takes over, for example to
-    /// scroll.
-    pub fn on_pointer_cancel(&self) -> Callback<PointerEvent> {
-        let controller = self.clone();
-        Callback::from(move |_| _ = controller.cancel_drag())
-    }
-
     /// Ends a press or a drag without its effect. Returns false if there is none.
     pub fn cancel_drag(&self) -> bool {
         if self.drag.take().is_none() {
@@ -347,24 +340,21 @@ impl PointerController {
         true
     }
 
-    /// Returns the handler for a `click` that has had no press here, such as a screen reader's.
-    pub fn on_click(&self) -> Callback<MouseEvent> {
-        let controller = self.clone();
-        Callback::from(move |event: MouseEvent| {
-            if press::take_consumed() {
-                return;
-            }
+    /// Handles a `click` that has had no press here, such as a screen reader's.
+    pub fn handle_click(&self, event: &MouseEvent) {
+        if press::take_consumed() {
+            return;
+        }
 
-            let at = controller.point_of(&event);
-            // The press was on one of the picture's buttons.
-            if press::is_dragged() && event.detail() > 0 {
-                refuse_drag(&controller.session);
-            } else if controller.is_simple() {
-                controller.click_simple(controller.aimed_item(&event, at));
-            } else {
-                controller.click(controller.target(&event, at));
-            }
-        })
+        let at = self.point_of(event);
+        // The press was on one of the picture's buttons.
+        if press::is_dragged() && event.detail() > 0 {
+            refuse_drag(&self.session);
+        } else if self.is_simple() {
+            self.click_simple(self.aimed_item(event, at));
+        } else {
+            self.click(self.target(event, at));
+        }
     }
 
     fn click(&self, pressed: Option<StageTarget>) {
@@ -393,10 +383,6 @@ impl PointerController {
             && !browser::is_embedded()
             && browser::is_narrow_layout()
     }
-}
-
-fn distance(a: Point, b: Point) -> f64 {
-    (a.x - b.x).hypot(a.y - b.y)
 }
 
 /// Returns the processes on each side of a line, the smaller group first.

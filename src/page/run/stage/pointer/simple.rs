@@ -55,34 +55,26 @@ impl PointerController {
     }
 
     /// Ends a hover or a press, and releases the clock.
-    pub(super) fn let_go(&self) {
+    pub fn let_go(&self) {
         self.attention.set(None);
         self.session.hold_clock(false);
         self.aimed.set(None);
     }
 
-    pub fn on_pointer_leave(&self) -> Callback<PointerEvent> {
-        let controller = self.clone();
-        Callback::from(move |_| controller.let_go())
-    }
-
-    /// Returns the handler for every press on the page. The picture has no visible upper edge, so a
+    /// Handles every press on the page. The picture has no visible upper edge, so a
     /// line for a partition may also begin in the row of hints above it.
-    pub fn on_press_anywhere(&self) -> Callback<PointerEvent> {
-        let controller = self.clone();
-        Callback::from(move |event: PointerEvent| {
-            let card = press::closest(&event, ".card-head").and_then(|it| it.parent_element());
-            let is_above = card.is_some_and(|it| it.contains(controller.drawing.get().as_ref()));
-            let is_free = event
-                .target_dyn_into::<Element>()
-                .is_some_and(|it| it.matches(FREE_SPACE).unwrap_or(false));
+    pub fn handle_press_anywhere(&self, event: &PointerEvent) {
+        let card = press::closest(event, ".card-head").and_then(|it| it.parent_element());
+        let is_above = card.is_some_and(|it| it.contains(self.drawing.get().as_ref()));
+        let is_free = event
+            .target_dyn_into::<Element>()
+            .is_some_and(|it| it.matches(FREE_SPACE).unwrap_or(false));
 
-            let is_first = event.button() == 0 && !is_second_finger(&event);
-            if is_above && is_free && is_first && !controller.is_in_challenge() {
-                let nothing = StageTarget::Thing(Selection::Network);
-                controller.begin(&event, DragSource::Background, Some(nothing));
-            }
-        })
+        let is_first = event.button() == 0 && !is_second_finger(event);
+        if is_above && is_free && is_first && !self.is_in_challenge() {
+            let nothing = StageTarget::Thing(Selection::Network);
+            self.begin(event, DragSource::Background, Some(nothing));
+        }
     }
 
     pub(super) fn press_simple(&self, event: &PointerEvent, start: Point) {
@@ -168,17 +160,14 @@ impl PointerController {
         }
     }
 
-    pub fn on_context_menu(&self) -> Callback<MouseEvent> {
-        let controller = self.clone();
-        Callback::from(move |event: MouseEvent| {
-            event.prevent_default();
-            // A long press opens the menu at its release, before or after this event.
-            let is_long_press = press::is_touching() || press::is_consumed();
-            let item = controller.aimed_item(&event, controller.point_of(&event));
-            if !is_long_press && !is_dragging(&controller.drag) && controller.has_menu(&item) {
-                controller.open_menu(item);
-            }
-        })
+    pub fn handle_context_menu(&self, event: &MouseEvent) {
+        event.prevent_default();
+        // A long press opens the menu at its release, before or after this event.
+        let is_long_press = press::is_touching() || press::is_consumed();
+        let item = self.aimed_item(event, self.point_of(event));
+        if !is_long_press && !is_dragging(&self.drag) && self.has_menu(&item) {
+            self.open_menu(item);
+        }
     }
 
     /// True if a challenge is open. It has no menus and no shortcuts, but only its gestures.

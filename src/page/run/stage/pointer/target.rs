@@ -1,7 +1,8 @@
 //! Finds the item of the network view that a pointer means.
 
-use super::{PointerController, distance};
+use super::PointerController;
 use crate::platform::press;
+use crate::platform::touch::distance;
 use crate::state::Selection;
 use bivalent_draw::{HIT_RADIUS, Point};
 use bivalent_wire::intervention::TimerId;
