@@ -1,7 +1,6 @@
 //! A table of the names and values of state variables.
 
 use super::mark::ValueBadge;
-use crate::context::use_page_context;
 use crate::texts;
 use bivalent_wire::StateField;
 use bivalent_wire::phrase;
@@ -11,24 +10,13 @@ use yew::prelude::*;
 const BEFORE: Phrase = phrase!("before:", "之前：");
 const NOW: Phrase = phrase!("now:", "现在：");
 
-#[derive(PartialEq, Properties)]
-pub struct FieldsProps {
-    pub fields: Vec<StateField>,
-}
-
 /// Labelled values in two columns. Values that changed in this step are marked and show their
 /// previous value.
-#[component]
-pub fn Fields(props: &FieldsProps) -> Html {
-    let page = &use_page_context();
-    if props.fields.is_empty() {
-        return html! { <p class="quiet">{ texts::EMPTY_STATE_TEXT.say(page.language) }</p> };
+pub fn state_fields(fields: &[StateField], language: Language) -> Html {
+    if fields.is_empty() {
+        return html! { <p class="quiet">{ texts::EMPTY_STATE_TEXT.say(language) }</p> };
     }
-    html! {
-        <dl class="fields">
-            { for props.fields.iter().map(|field| row(field, page.language)) }
-        </dl>
-    }
+    html! { <dl class="fields">{ for fields.iter().map(|field| row(field, language)) }</dl> }
 }
 
 fn row(field: &StateField, language: Language) -> Html {

@@ -21,6 +21,7 @@ mod more_views;
 mod moves;
 mod panes;
 mod popover;
+mod props;
 mod quiz;
 pub mod routing;
 pub mod sentence;
@@ -43,22 +44,23 @@ pub use entry::{
     event_value, field_value, name_option, on_form_submit, on_number, on_text, select_option,
     set_field_value, use_field_value,
 };
-pub use fields::Fields;
+pub use fields::state_fields;
 pub use fold::Collapsible;
 pub use handlers::{on_escape, on_set, state_setter};
-pub use home::HomeLink;
+pub use home::home_link;
 pub use link_field::{LinkField, system_share_button};
 pub use mark::ValueBadge;
 pub use more_views::MoreViews;
 pub use moves::{labelled, named_buttons, outcome_button, outcome_sentence};
 pub use panes::{PaneView, Panes};
 pub use popover::Popover;
+pub use props::{ProtocolProps, StateProps, ViewProps};
 pub use quiz::{
-    AnswerChoices, correction, done_label, render_goal, render_success_status,
+    answer_choices, correction, done_label, render_goal, render_success_status,
     use_condition_results,
 };
 pub use stop::stop_class;
-pub use strip::VerdictStrip;
+pub use strip::verdict_strip;
 pub use tabs::Tabs;
 pub use ticks::{CheckedProcesses, process_checkbox};
 pub use transport::{play_button, speed_select, timeline_slider_to};

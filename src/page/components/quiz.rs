@@ -23,30 +23,25 @@ pub fn correction(options: &[AnswerOption], language: Language) -> (String, Stri
     (sentence, Vec::from_iter(reasons).join(language.gap()))
 }
 
-#[derive(PartialEq, Properties)]
-pub struct AnswerChoicesProps {
-    /// Each answer option, and whether it is correct.
-    pub answers: Vec<(Html, bool)>,
-    /// The index of the chosen option.
-    pub chosen: Option<usize>,
-    pub onchoose: Callback<usize>,
-}
-
-/// Single-choice answer buttons. The correct answer is marked once one is chosen.
-#[component]
-pub fn AnswerChoices(props: &AnswerChoicesProps) -> Html {
-    let language = use_page_context().language;
-    let is_answered = props.chosen.is_some();
+/// Renders the buttons of a single choice. Each answer comes with whether it is correct, which is
+/// marked once one is `chosen`.
+pub fn answer_choices(
+    answers: &[(Html, bool)],
+    chosen: Option<usize>,
+    onchoose: &Callback<usize>,
+    language: Language,
+) -> Html {
+    let is_answered = chosen.is_some();
     let answer = |(index, (text, right)): (usize, &(Html, bool))| {
-        let chosen = props.chosen == Some(index);
-        let mark = match (is_answered, *right, chosen) {
+        let is_chosen = chosen == Some(index);
+        let mark = match (is_answered, *right, is_chosen) {
             (true, true, _) => Some((VerdictStatus::Holds, RIGHT)),
             (true, false, true) => Some((VerdictStatus::Violated, WRONG)),
             _ => None,
         };
-        let onclick = props.onchoose.reform(move |_: MouseEvent| index);
+        let onclick = onchoose.reform(move |_: MouseEvent| index);
         html! {
-            <button type="button" class="answer" aria-pressed={chosen.to_string()}
+            <button type="button" class="answer" aria-pressed={is_chosen.to_string()}
                 disabled={is_answered} {onclick}>
                 <span>{ text.clone() }</span>
                 if let Some((verdict, word)) = mark {
@@ -57,7 +52,7 @@ pub fn AnswerChoices(props: &AnswerChoicesProps) -> Html {
             </button>
         }
     };
-    html! { <>{ for props.answers.iter().enumerate().map(answer) }</> }
+    html! { <>{ for answers.iter().enumerate().map(answer) }</> }
 }
 
 /// Evaluates `conditions` on the open document whenever the document's URL, `link`, changes. `None`

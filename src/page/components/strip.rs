@@ -4,12 +4,9 @@ use super::drawing::format_tenths;
 use bivalent_wire::{PropertyStatus, VerdictStatus};
 use yew::prelude::*;
 
-/// The height of one property's verdict bar, including the gap to the next bar.
-pub const ROW_HEIGHT: f64 = 6.0;
-
-/// Renders the bar that shows a property's verdict at each step, in row `row`. `steps` steps are
-/// scaled to a width of 1000.
-fn render_verdict_bar(row: usize, property: &PropertyStatus, steps: u32) -> Html {
+/// Renders the bar that shows a property's verdict at each step. `steps` steps are scaled
+/// to a width of 1000.
+fn render_verdict_bar(property: &PropertyStatus, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
     let ends = property.timeline.iter().skip(1).map(|(step, _)| *step).chain([steps]);
     let piece = |((from, verdict), to): (&(u32, VerdictStatus), u32)| {
@@ -24,27 +21,19 @@ fn render_verdict_bar(row: usize, property: &PropertyStatus, steps: u32) -> Html
         let width = f64::from(to.saturating_sub(*from)) * scale;
         html! {
             <rect class={format!("strip verdict-{verdict}")} x={format_tenths(x)}
-                y={format_tenths(row as f64 * ROW_HEIGHT + top)} width={format_tenths(width)}
+                y={format_tenths(top)} width={format_tenths(width)}
                 height={format_tenths(height)} />
         }
     };
     html! { <g><title>{ &property.title }</title>{ for property.timeline.iter().zip(ends).map(piece) }</g> }
 }
 
-#[derive(PartialEq, Properties)]
-pub struct VerdictStripProps {
-    pub property: PropertyStatus,
-    /// The number of steps that the full width represents.
-    pub steps: u32,
-}
-
 /// A standalone SVG bar that shows one property's verdict at each step. It is decorative: the
 /// verdict is shown as text beside it.
-#[component]
-pub fn VerdictStrip(props: &VerdictStripProps) -> Html {
+pub fn verdict_strip(property: &PropertyStatus, steps: u32) -> Html {
     html! {
         <svg class="strips alone" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true">
-            { render_verdict_bar(0, &props.property, props.steps) }
+            { render_verdict_bar(property, steps) }
         </svg>
     }
 }

@@ -2,7 +2,10 @@
 //! tasks.
 
 use super::print::{PrintableWorksheet, short_worksheet_url};
-use crate::components::{Collapsible, IconButton, LinkField, event_value, icons, text_button};
+use crate::components::{
+    Collapsible, IconButton, LinkField, ProtocolProps, event_value, icons, state_setter,
+    text_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::{catalog_notice, use_data};
 use crate::gallery::scenarios::{exercise_button, list_button};
@@ -40,14 +43,9 @@ const ON_PAPER: Phrase = phrase!("On paper", "打印");
 const MOVE_UP: Phrase = phrase!("Move up", "上移");
 const REMOVE: Phrase = phrase!("Remove", "移除");
 
-#[derive(PartialEq, Properties)]
-pub struct AlgorithmExercisesProps {
-    pub protocol: AttrValue,
-}
-
 /// The header's list of an algorithm's exercises, with the user's progress.
 #[component]
-pub fn AlgorithmExercises(props: &AlgorithmExercisesProps) -> Html {
+pub fn AlgorithmExercises(props: &ProtocolProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let loaded = use_data::<ExerciseList>("exercises", texts::language_tag(language));
@@ -101,13 +99,10 @@ pub fn ExerciseIndex() -> Html {
     let language = page.language;
     let loaded = use_data::<ExerciseList>("exercises", texts::language_tag(language));
     let composed = use_state_eq(WorksheetDraft::load);
-    let onchange = {
-        let composed = composed.setter();
-        Callback::from(move |now: WorksheetDraft| {
-            now.save();
-            composed.set(now);
-        })
-    };
+    let onchange = state_setter(&composed).reform(|now: WorksheetDraft| {
+        now.save();
+        now
+    });
     let all: &ExerciseList = match &loaded {
         Ok(all) => all,
         Err(notice) => return notice.clone(),
@@ -126,7 +121,7 @@ pub fn ExerciseIndex() -> Html {
         <div class="exercises">
             <p class="quiet">{ ABOUT.say(language) }</p>
             if !composed.tasks.is_empty() {
-                <WorksheetEditor composed={(*composed).clone()} onchange={onchange.clone()} all={all.clone()} />
+                { worksheet_editor(language, &composed, all, &onchange) }
             }
             { for all.topics.iter().map(topic) }
             if !composed.tasks.is_empty() { { scroll_to_draft_button(language, composed.tasks.len()) } }
@@ -152,11 +147,8 @@ fn exercise(
     let language = page.language;
     let ExerciseView { name, title, link, .. } = exercise;
     let is_on = composed.tasks.contains(link);
-    let ontick = {
-        let composed = composed.clone();
-        let link = link.clone();
-        onchange.reform(move |_: Event| composed.clone().toggle_task(&link))
-    };
+    let (before, task) = (composed.clone(), link.clone());
+    let ontick = onchange.reform(move |_: Event| before.clone().toggle_task(&task));
     let label = say!(language, "Put on your sheet: {title}", "加入练习卷：{title}");
     html! {
         <li key={name.clone()}>
@@ -169,20 +161,14 @@ fn exercise(
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct WorksheetEditorProps {
-    composed: WorksheetDraft,
-    all: ExerciseList,
-    onchange: Callback<WorksheetDraft>,
-}
-
 /// Edits the worksheet being composed: its title and the order of its tasks. Also shows its URL and
 /// print view.
-#[component]
-fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
-    let page = &use_page_context();
-    let WorksheetEditorProps { composed, all, onchange } = props;
-    let language = page.language;
+fn worksheet_editor(
+    language: Language,
+    composed: &WorksheetDraft,
+    all: &ExerciseList,
+    onchange: &Callback<WorksheetDraft>,
+) -> Html {
     let titled = composed.clone();
     let oninput = onchange.reform(move |event: InputEvent| WorksheetDraft {
         title: event_value(&event),

@@ -1,7 +1,7 @@
 //! The navigation of a worksheet: its tasks, and which of them are solved.
 
 use crate::components::text_button;
-use crate::context::{PageContext, use_page_context};
+use crate::context::PageContext;
 use crate::state::CourseAction;
 use crate::state::worksheet::OpenWorksheet;
 use bivalent_wire::phrase;
@@ -12,17 +12,9 @@ use yew::prelude::*;
 const TASKS: Phrase = phrase!("Exercises of this sheet", "这份练习的题目");
 const NEXT: Phrase = phrase!("Next exercise", "下一题");
 
-#[derive(PartialEq, Properties)]
-pub struct WorksheetNavProps {
-    pub working: OpenWorksheet,
-}
-
 /// One button per task, and the number of solutions.
-#[component]
-pub fn WorksheetNav(props: &WorksheetNavProps) -> Html {
-    let page = &use_page_context();
+pub fn worksheet_nav(page: &PageContext, working: &OpenWorksheet) -> Html {
     let language = page.language;
-    let working = &props.working;
     let count = working.worksheet.tasks.len();
     let done = working.solutions.len();
     let step = |index: usize| {

@@ -19,7 +19,7 @@ const LABEL: Phrase = phrase!("Text", "文本");
 const FIELD: &str = ".editor-text textarea";
 
 #[derive(PartialEq, Properties)]
-pub struct TextPaneProps {
+pub struct EditorPaneProps {
     pub editor: EditorState,
     pub check: Check,
     pub position: Position,
@@ -27,7 +27,7 @@ pub struct TextPaneProps {
 
 /// `www/editor.js` replaces the textarea with CodeMirror, and keeps the two in sync.
 #[component]
-pub fn TextPane(TextPaneProps { editor, check, position }: &TextPaneProps) -> Html {
+pub fn TextPane(EditorPaneProps { editor, check, position }: &EditorPaneProps) -> Html {
     let page = use_page_context();
     let language = page.language;
     let field = use_node_ref();

@@ -3,10 +3,11 @@
 use super::check::Check;
 use super::drafts::{DraftMenu, title};
 use super::figure::Position;
+use super::text::EditorPaneProps;
 use crate::components::{Popover, icons, state_setter};
 use crate::context::{PageContext, use_page_context};
 use crate::shell::header::use_tab_title;
-use crate::state::{EditorState, Storage};
+use crate::state::Storage;
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -19,15 +20,8 @@ const UNSAVED: Phrase = phrase!(
 );
 const OWN_RUN: Phrase = phrase!("Back to my run", "回到我的运行");
 
-#[derive(PartialEq, Properties)]
-pub struct TitleRowProps {
-    pub editor: EditorState,
-    pub check: Check,
-    pub position: Position,
-}
-
 #[component]
-pub fn TitleRow(TitleRowProps { editor, check, position }: &TitleRowProps) -> Html {
+pub fn TitleRow(EditorPaneProps { editor, check, position }: &EditorPaneProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let title = title(&editor.text, language);

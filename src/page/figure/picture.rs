@@ -1,6 +1,6 @@
 //! The views of a run that an embed can show.
 
-use crate::components::{Tabs, render_svg_element};
+use crate::components::{Tabs, ViewProps, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::files;
 use crate::platform::theme::Theme;
@@ -117,13 +117,8 @@ pub fn picture_tabs(
     (tabs, vec![views[open]])
 }
 
-#[derive(PartialEq, Properties)]
-struct RoutePictureProps {
-    view: IdentityRc<RunView>,
-}
-
 #[component]
-fn RoutePicture(RoutePictureProps { view }: &RoutePictureProps) -> Html {
+fn RoutePicture(ViewProps { view }: &ViewProps) -> Html {
     let page = use_page_context();
     view.overlay.as_ref().map(|space| route_panel(view, space, &page, true)).unwrap_or_default()
 }

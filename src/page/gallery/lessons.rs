@@ -3,6 +3,7 @@
 use super::data::catalog_notice;
 use super::scenarios::list_button;
 use super::switcher::{ALL_LESSONS, dialog_link};
+use crate::components::ProtocolProps;
 use crate::context::{PageContext, use_page_context};
 use crate::session::lesson::{LessonProgress, resume_lesson};
 use crate::state::Dialog;
@@ -20,14 +21,9 @@ const NO_LESSON: Phrase = phrase!(
     "这个算法还没有课程。可以通过场景了解它的工作原理。"
 );
 
-#[derive(PartialEq, Properties)]
-pub struct AlgorithmLessonsProps {
-    pub protocol: AttrValue,
-}
-
 /// The header's list of an algorithm's lessons.
 #[component]
-pub fn AlgorithmLessons(props: &AlgorithmLessonsProps) -> Html {
+pub fn AlgorithmLessons(props: &ProtocolProps) -> Html {
     let page = &use_page_context();
     let Some(catalog) = &page.catalog else { return catalog_notice(page) };
     let subject = catalog.algorithm(&props.protocol);

@@ -5,7 +5,7 @@ use super::fault_tolerance::FAULT_TABLE_LABEL;
 use super::filter::Query;
 use super::results::SearchResults;
 use super::stars::{ladder_progress, ladder_stars, total};
-use crate::components::{icons, on_text, text_button};
+use crate::components::{ProtocolProps, icons, on_text, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::ManualPage;
 use crate::platform::browser;
@@ -31,14 +31,8 @@ const PLACEHOLDER: Phrase = phrase!(
     "搜索算法、场景和术语：选举超时、视图切换、FLP……"
 );
 
-#[derive(PartialEq, Properties)]
-pub struct SwitcherProps {
-    /// The name of the algorithm whose page is open.
-    pub protocol: AttrValue,
-}
-
 #[component]
-pub fn Switcher(props: &SwitcherProps) -> Html {
+pub fn Switcher(props: &ProtocolProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let query = use_state_eq(String::new);

@@ -1,10 +1,9 @@
 //! User actions on a whole overlay network: lookups, failures, malicious nodes, repair and
 //! advancing time.
 
+use super::metrics::OverlayViewProps;
 use crate::components::{on_form_submit, on_number, text_button};
 use crate::context::use_page_context;
-use crate::state::IdentityRc;
-use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
@@ -72,15 +71,10 @@ const REPAIR: Phrase =
     phrase!("Run a round of maintenance at every node", "让每个节点运行一轮维护");
 const REVIVE: Phrase = phrase!("Restart all nodes", "重启所有节点");
 
-#[derive(PartialEq, Properties)]
-pub struct ActionsPanelProps {
-    pub view: IdentityRc<OverlayView>,
-}
-
 /// Controls for the actions that the open overlay network supports, such as running lookups or
 /// failing nodes.
 #[component]
-pub fn ActionsPanel(props: &ActionsPanelProps) -> Html {
+pub fn ActionsPanel(props: &OverlayViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let view = &props.view;

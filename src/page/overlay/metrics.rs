@@ -43,13 +43,13 @@ const FAILED_NODES: Phrase = phrase!("failed nodes per thousand", "每一千个�
 const LOOKUP_COUNT: Phrase = phrase!("lookups", "查找次数");
 
 #[derive(PartialEq, Properties)]
-pub struct MeasurementsProps {
+pub struct OverlayViewProps {
     pub view: IdentityRc<OverlayView>,
 }
 
 /// Shows the lookup and traffic statistics since the last change to the overlay network.
 #[component]
-pub fn MeasurementsPanel(props: &MeasurementsProps) -> Html {
+pub fn MeasurementsPanel(props: &OverlayViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let measured = &props.view.measured;

@@ -1,13 +1,14 @@
 //! The run's branches (alternative continuations from earlier steps) as a tree.
 
+use crate::components::ViewProps;
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
-use crate::state::{IdentityRc, LayoutAction};
+use crate::state::LayoutAction;
 use crate::texts;
 use bivalent_draw::Size;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{BranchView, Command, RunView};
+use bivalent_wire::{BranchView, Command};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
@@ -23,14 +24,9 @@ const ONLY_ONE: Phrase = phrase!(
     "目前只有一个分支。退回到较早的一步进行干预：原来的后续会保留下来。"
 );
 
-#[derive(PartialEq, Properties)]
-pub struct BranchesProps {
-    pub view: IdentityRc<RunView>,
-}
-
 /// The branch tree, with a button for each branch.
 #[component]
-pub fn Branches(BranchesProps { view }: &BranchesProps) -> Html {
+pub fn Branches(ViewProps { view }: &ViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let rows = sort_in_tree_order(&view.branches);
@@ -88,14 +84,9 @@ fn add_with_children<'a>(
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct TreeProps {
-    view: IdentityRc<RunView>,
-}
-
 /// Draws each branch as a line along the steps that forks from its parent.
 #[component]
-fn Tree(props: &TreeProps) -> Html {
+fn Tree(props: &ViewProps) -> Html {
     let room = use_node_ref();
     let Size { width, .. } = use_element_size(&room);
     let view = &props.view;

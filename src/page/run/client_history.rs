@@ -1,15 +1,10 @@
 //! The clients' operations in a run: a row each, with its interval on a common time axis.
 
+use crate::components::ViewProps;
 use crate::context::use_page_context;
-use crate::state::IdentityRc;
 use bivalent_wire::words::Language;
-use bivalent_wire::{OperationKind, OperationView, RunView, VerdictStatus, object_name, say};
+use bivalent_wire::{OperationKind, OperationView, VerdictStatus, object_name, say};
 use yew::prelude::*;
-
-#[derive(PartialEq, Properties)]
-pub struct ClientHistoryProps {
-    pub view: IdentityRc<RunView>,
-}
 
 /// Describes an operation, such as `read → 3`. `has_keys` adds the key.
 fn describe(operation: &OperationView, has_keys: bool, language: Language) -> String {
@@ -26,7 +21,7 @@ fn describe(operation: &OperationView, has_keys: bool, language: Language) -> St
 
 /// Lists the latest operations. Overlapping bars are concurrent operations.
 #[component]
-pub fn ClientHistory(props: &ClientHistoryProps) -> Html {
+pub fn ClientHistory(props: &ViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let view = &props.view;

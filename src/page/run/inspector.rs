@@ -2,7 +2,9 @@
 
 use super::menu::identifiers::current_node;
 use super::node_tables::{node_select, node_tables};
-use crate::components::{Fields, ValueBadge, icons, on_form_submit, text_button, use_field_value};
+use crate::components::{
+    ValueBadge, icons, on_form_submit, state_fields, text_button, use_field_value,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction};
@@ -246,11 +248,11 @@ impl InspectorSections<'_> {
                 <div class="memories">
                     <div>
                         <h3>{ self.say(texts::VOLATILE_STATE_TITLE) }</h3>
-                        <Fields fields={process.state.clone()} />
+                        { state_fields(&process.state, self.language()) }
                     </div>
                     <div class="stable">
                         <h3>{ self.say(texts::PERSISTENT_STATE_TITLE) }</h3>
-                        <Fields fields={process.stable.clone()} />
+                        { state_fields(&process.stable, self.language()) }
                     </div>
                 </div>
                 if !process.state.iter().chain(&process.stable).any(|field| field.changed) {
@@ -282,7 +284,7 @@ impl InspectorSections<'_> {
                 if process.status.is_down() || process.is_byzantine { { self.status(process) } }
                 { node_tables(self.view(), space, p, self.language()) }
                 <h3>{ self.say(texts::VOLATILE_STATE_TITLE) }</h3>
-                <Fields fields={process.state.clone()} />
+                { state_fields(&process.state, self.language()) }
                 <h3>{ self.say(INBOX) }</h3>
                 { self.message_list(inbox, EMPTY_INBOX) }
                 if !process.timers.is_empty() {

@@ -1,12 +1,12 @@
 //! The dialog for the user's notes on steps. Notes are stored in the scenario URL.
 
-use crate::components::{on_form_submit, text_button, use_field_value};
+use crate::components::{ViewProps, on_form_submit, text_button, use_field_value};
 use crate::context::{PageContext, use_page_context};
-use crate::state::{IdentityRc, LayoutAction};
+use crate::state::LayoutAction;
 use crate::texts;
+use bivalent_wire::StepNote;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{RunView, StepNote};
 use yew::prelude::*;
 
 /// The maximum length of a note, in characters.
@@ -18,14 +18,9 @@ const SAVE: Phrase = phrase!("Save", "保存");
 const REMOVE: Phrase = phrase!("Remove", "删除");
 const OTHERS: Phrase = phrase!("All notes of this run", "这次运行的全部备注");
 
-#[derive(PartialEq, Properties)]
-pub struct NoteFormProps {
-    pub view: IdentityRc<RunView>,
-}
-
 /// Edits the note on the current step and lists all notes of the run.
 #[component]
-pub fn NoteForm(props: &NoteFormProps) -> Html {
+pub fn NoteForm(props: &ViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let view = &props.view;

@@ -1,26 +1,20 @@
 //! The simple screen's button that partitions the network, and then heals it.
 
 use super::menu::action_forms::partition_form;
-use crate::components::{Popover, icons, on_set};
+use crate::components::{Popover, ViewProps, icons, on_set};
 use crate::context::use_page_context;
-use crate::state::IdentityRc;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{ActionKind, RunView, phrase};
+use bivalent_wire::{ActionKind, phrase};
 use yew::prelude::*;
 
 const PARTITION: Phrase = phrase!("Partition", "网络分区");
 const HEAL: Phrase = phrase!("Heal the network", "恢复网络");
 
-#[derive(PartialEq, Properties)]
-pub struct PartitionButtonProps {
-    pub view: IdentityRc<RunView>,
-}
-
 /// A button that opens the form of a partition or, if links are cut, heals them. Both are one
 /// element, so that the keyboard's focus stays on it.
 #[component]
-pub fn PartitionButton(PartitionButtonProps { view }: &PartitionButtonProps) -> Html {
+pub fn PartitionButton(ViewProps { view }: &ViewProps) -> Html {
     let page = &use_page_context();
     let open = use_state_eq(|| false);
     let is_open = *open;

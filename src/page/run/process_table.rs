@@ -1,18 +1,12 @@
 //! A table of each process's role, most important state and decision.
 
 use super::replicated_log::render_process_button;
-use crate::components::ValueBadge;
+use crate::components::{ValueBadge, ViewProps};
 use crate::context::use_page_context;
-use crate::state::IdentityRc;
 use bivalent_draw::labels::value_name;
 use bivalent_wire::words::capitalize;
 use bivalent_wire::{ProcessView, RunView, StateField, say};
 use yew::prelude::*;
-
-#[derive(PartialEq, Properties)]
-pub struct ProcessTableProps {
-    pub view: IdentityRc<RunView>,
-}
 
 /// Returns the fields to show: all variables of a program, or else the most important ones.
 fn fields<'a>(view: &RunView, process: &'a ProcessView) -> &'a [StateField] {
@@ -36,7 +30,7 @@ fn value(names: &[String], text: &str, mark: Option<u32>, double: bool) -> Html 
 
 /// Shows a row per process. Fields that all processes have are columns; others follow the role.
 #[component]
-pub fn ProcessTable(props: &ProcessTableProps) -> Html {
+pub fn ProcessTable(props: &ViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let view = &props.view;

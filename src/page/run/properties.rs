@@ -1,6 +1,6 @@
 //! The list of properties with their verdicts and explanations.
 
-use crate::components::{IconButton, VerdictStrip, icons, on_escape, text_button};
+use crate::components::{IconButton, icons, on_escape, text_button, verdict_strip};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{BreakingRun, breaking_run_offer};
 use crate::glossary;
@@ -96,7 +96,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
         let details = html! {
             <>
                 // The extra step gives a verdict that changed in the last step some width.
-                if *is_open { <VerdictStrip property={property.clone()} steps={props.view.steps + 1} /> }
+                if *is_open { { verdict_strip(property, props.view.steps + 1) } }
                 if let Some(highlight) = highlight {
                     { explanation(page, property, highlight, None) }
                 } else if *is_open {

@@ -1,8 +1,8 @@
 //! The "Run until" dialog, which advances the run until a condition holds.
 
-use crate::components::{name_option, on_form_submit, on_number, on_set, select_option};
+use crate::components::{ViewProps, name_option, on_form_submit, on_number, on_set, select_option};
 use crate::context::use_page_context;
-use crate::state::{IdentityRc, LayoutAction};
+use crate::state::LayoutAction;
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -27,11 +27,6 @@ const IS_OVER: Phrase = phrase!(
     "运行到此为止。请先退回几步，或进行干预。"
 );
 
-#[derive(PartialEq, Properties)]
-pub struct UntilFormProps {
-    pub view: IdentityRc<RunView>,
-}
-
 #[derive(Clone, Copy, PartialEq)]
 enum ConditionKind {
     Decision,
@@ -49,7 +44,7 @@ const KINDS: [(ConditionKind, Phrase); 4] = [
 
 /// A form that selects a stop condition and runs the simulation until it holds.
 #[component]
-pub fn UntilForm(props: &UntilFormProps) -> Html {
+pub fn UntilForm(props: &ViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let view = &props.view;

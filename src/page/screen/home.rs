@@ -5,6 +5,7 @@ use super::challenge::{ChallengeBar, introduction, step_buttons};
 use super::play::title;
 use super::sentence::sentence;
 use super::track::play_button;
+use crate::components::StateProps;
 use crate::components::icons::STAR;
 use crate::context::use_page_context;
 use crate::figure::playback::use_figure_playback;
@@ -15,7 +16,6 @@ use crate::platform::{browser, focus};
 use crate::run::stage::render_network_view;
 use crate::session::SessionHandle;
 use crate::session::course::{Course, continue_course};
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::{ChallengeState, Dialog, LayoutAction};
 use bivalent_draw::escape_markup;
@@ -28,7 +28,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[component]
-pub fn HomePage(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn HomePage(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let progress = page.catalog.iter().flat_map(|catalog| {

@@ -2,7 +2,7 @@
 
 use super::lesson_card::lesson_card;
 use super::lesson_challenge;
-use crate::components::{action_button, action_row, icons};
+use crate::components::{StateProps, action_button, action_row, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::course::lesson::lesson_text;
 use crate::course::question::render_question_panel;
@@ -11,7 +11,6 @@ use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::game_buttons;
 use crate::shell::actions::RunActions;
 use crate::shell::header::heading;
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::{Dialog, Document, LayoutAction, OpenLesson, OpenQuestion, PageState};
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;
@@ -41,7 +40,7 @@ const TOUCH_MENUS: Phrase = phrase!(
 );
 
 #[component]
-pub fn LessonScreen(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn LessonScreen(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
     let is_upright = use_is_upright_tablet();

@@ -6,7 +6,7 @@ use super::sentence::sentence;
 use super::track::{Track, play_button, undo_button};
 use crate::components::fitted::look;
 use crate::components::sentence::Sentence;
-use crate::components::{IconButton, MoreViews, Tabs, icons};
+use crate::components::{IconButton, MoreViews, StateProps, Tabs, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::course::proof_figure::{figure_caption, render_figure};
 use crate::figure::shared::ShownPictures;
@@ -16,7 +16,6 @@ use crate::run::menu::floating::floating_menu;
 use crate::run::panel::PanelRenderer;
 use crate::run::properties::MainProperties;
 use crate::shell::document::document;
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Place, is_section_end, lettered};
 use crate::state::panes::{PaneTabs, lesson_tabs};
 use crate::state::remark::Mark;
@@ -174,7 +173,7 @@ fn property_names(view: &RunView, section: &LessonSection, language: Language) -
 
 /// The sentence of a section. At the section's end, it asks the engine for the result.
 #[component]
-fn SectionSentence(LayoutProps { state }: &LayoutProps) -> Html {
+fn SectionSentence(StateProps { state }: &StateProps) -> Html {
     let page = use_page_context();
     let ended = state.run_view().filter(|view| is_section_end(state, view));
     let story = use_story(&page, ended.map(|view| view.link.clone()), ended.map(|view| view.step));

@@ -8,7 +8,9 @@ use super::overlay;
 use super::sentence::sentence;
 use super::title_tools::TitleTools;
 use super::track::{play_button, run_track, skip_button, speed_button, step_buttons, undo_button};
-use crate::components::{ACTIONS, IconButton, icons, labelled, named_buttons, session_button};
+use crate::components::{
+    ACTIONS, IconButton, StateProps, icons, labelled, named_buttons, session_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::figure::playback::use_figure_playback;
 use crate::figure::what_ifs::what_if_buttons;
@@ -20,7 +22,6 @@ use crate::run::track::{first_step, last_step};
 use crate::search::find_counterexample;
 use crate::shell::actions::RunActions;
 use crate::shell::system_size::size_control;
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::PageState;
 use crate::state::narration::{Buttons, Place};
 use crate::state::remark::stop_captions;
@@ -55,7 +56,7 @@ fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
 }
 
 #[component]
-pub fn PlayScreen(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn PlayScreen(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let shows_tables = overlay::use_tables(state.run_view().map(|view| &**view));
     let is_upright = use_is_upright_tablet();

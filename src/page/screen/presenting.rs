@@ -4,7 +4,7 @@ use super::card::RunCard;
 use super::lesson_card::{document_card, lesson_card, marked_answer};
 use super::sentence::sentence;
 use super::{heading, lesson_challenge, play};
-use crate::components::{IconButton, icons};
+use crate::components::{IconButton, StateProps, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::course::lesson::{
     ChallengeTask, SectionTask, answers, judged_link, markup, section_count,
@@ -13,7 +13,6 @@ use crate::course::question::render_question_panel;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::graph::GraphSearch;
 use crate::session::layout::set_presentation_mode;
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::panes::is_picture;
 use crate::state::remark::stop_captions;
@@ -40,7 +39,7 @@ struct Slide {
 }
 
 #[component]
-pub fn Presentation(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn Presentation(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
     let reading = state.course.open_lesson.as_ref();

@@ -1,13 +1,12 @@
 //! The controls beside the title: a challenge's steps or the scenarios, and the rules.
 
 use super::challenge::{rungs, steps};
-use crate::components::{IconButton, icons};
+use crate::components::{IconButton, StateProps, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::scenarios::scenarios_button;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::rules::RULES;
 use crate::session::layout::set_presentation_mode;
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::PageState;
 use crate::texts;
 use bivalent_wire::phrase;
@@ -17,7 +16,7 @@ use yew::prelude::*;
 const RULES_WITH_SWITCHES: Phrase = phrase!("Rules: switch one off", "规则：关掉一条试试");
 
 #[component]
-pub fn TitleTools(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn TitleTools(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
     // The rungs fill a row of their own.

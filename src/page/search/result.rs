@@ -2,7 +2,7 @@
 
 use super::details::{Details, other_searches};
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
-use crate::components::{icons, text_button};
+use crate::components::{StateProps, icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::rules::{REPLAY_WITH_RULE, show_me_button};
 use crate::session::SessionHandle;
@@ -26,14 +26,9 @@ const FAILED: Phrase = phrase!("The search failed.", "搜索失败。");
 const STOPPED: Phrase = phrase!("Checking was stopped.", "检查已停止。");
 const SOLVED: Phrase = phrase!("The task is solved.", "这道题已完成。");
 
-#[derive(PartialEq, Properties)]
-pub struct SearchResultProps {
-    pub state: PageState,
-}
-
 /// Shows the current search: its outcome, then its cause or its reach, and the rest on demand.
 #[component]
-pub fn SearchResult(SearchResultProps { state }: &SearchResultProps) -> Html {
+pub fn SearchResult(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let opened_for = use_state_eq(|| None);

@@ -6,7 +6,7 @@ use super::identifiers::{FIELDS, identifier_form};
 use super::open_file::{CORRECTION_TITLE, OpenFileForm};
 use super::setup::ScenarioSettingsForm;
 use super::toast::render_error_toast;
-use super::workbench_layout::LayoutProps;
+use crate::components::StateProps;
 use crate::context::use_page_context;
 use crate::course::authoring::QuestionForm;
 use crate::course::exercises::ExerciseIndex;
@@ -43,7 +43,7 @@ const SETUP_HISTORY: Phrase = phrase!(
 
 /// Renders the open modal dialog, if any.
 #[component]
-pub fn ActiveDialog(props: &LayoutProps) -> Html {
+pub fn ActiveDialog(props: &StateProps) -> Html {
     let page = &use_page_context();
     let session = &page.session;
     let state = &props.state;

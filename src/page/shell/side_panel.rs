@@ -4,8 +4,7 @@
 
 use super::actions::comparison_link;
 use super::model::model_summary;
-use super::workbench_layout::LayoutProps;
-use crate::components::{IconButton, icons, session_button};
+use crate::components::{IconButton, StateProps, icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::course::question::render_question_panel;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
@@ -27,7 +26,7 @@ const EXPAND: Phrase = phrase!("Show the whole panel", "展开面板");
 const COLLAPSE: Phrase = phrase!("Collapse the panel", "收起面板");
 
 #[component]
-pub fn SidePanel(props: &LayoutProps) -> Html {
+pub fn SidePanel(props: &StateProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let is_narrow = use_is_narrow_layout();

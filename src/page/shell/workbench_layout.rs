@@ -3,7 +3,7 @@
 use super::actions::RunActions;
 use crate::components::data_flow::read_variables;
 use crate::components::fitted::look;
-use crate::components::{MoreViews, PaneView, Panes, bug_buttons};
+use crate::components::{MoreViews, PaneView, Panes, StateProps, bug_buttons};
 use crate::context::use_page_context;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_is_narrow_layout;
@@ -15,15 +15,10 @@ use crate::run::timeline::Timeline;
 use crate::run::trace::trace_actions;
 use crate::search::SearchResult;
 use crate::state::panes::PaneTabs;
-use crate::state::{LayoutAction, OpenQuestion, PageState, Pane, tab_title};
+use crate::state::{LayoutAction, OpenQuestion, Pane, tab_title};
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;
 use yew::prelude::*;
-
-#[derive(PartialEq, Properties)]
-pub struct LayoutProps {
-    pub state: PageState,
-}
 
 /// The number of page regions that refresh at their own reduced rate during playback: the status
 /// line, the text panels, and the timeline.
@@ -34,7 +29,7 @@ const MAX_PHONE_ROWS: usize = 5;
 
 /// Arranges the views of a run, or shows a loading message until a run is open.
 #[component]
-pub fn WorkbenchLayout(props: &LayoutProps) -> Html {
+pub fn WorkbenchLayout(props: &StateProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
     // The drawings update on every frame. Text is throttled to a readable rate.

@@ -2,11 +2,10 @@
 //! checked before the task's URL appears, and is not part of that URL.
 
 use super::fields::{checkbox, on_input_value, render_question_url, update_draft_callback};
-use super::task::TaskDraft;
+use super::task::{TaskDraft, TaskFormProps};
 use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
 use crate::platform::client::WorkerConnection;
-use crate::share::ShareTarget;
 use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{
@@ -106,16 +105,10 @@ fn checked_task(
     })
 }
 
-#[derive(PartialEq, Properties)]
-pub struct ProgramFormProps {
-    pub given: ShareTarget,
-    pub draft: UseStateHandle<TaskDraft>,
-}
-
 #[component]
-pub fn ProgramForm(props: &ProgramFormProps) -> Html {
+pub fn ProgramForm(props: &TaskFormProps) -> Html {
     let language = use_page_context().language;
-    let ProgramFormProps { given, draft } = props;
+    let TaskFormProps { given, draft } = props;
     let program = &draft.program;
     let solution = Some(program.solution.trim().to_owned()).filter(|link| !link.is_empty());
     let goal = use_goal(solution.clone(), language);

@@ -1,19 +1,15 @@
 //! The task of a section that has a challenge, and the rules that it is about.
 
+use crate::components::StateProps;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::rules::{RULES, some_rules};
-use crate::state::{ChallengeStage, CourseAction, OpenLesson, PageState};
+use crate::state::{ChallengeStage, CourseAction, OpenLesson};
 use yew::prelude::*;
-
-#[derive(PartialEq, Properties)]
-pub struct ChallengeTaskProps {
-    pub state: PageState,
-}
 
 /// The challenge's title and, after the first move, the section's rules. A win completes the section.
 #[component]
-pub fn ChallengeTask(ChallengeTaskProps { state }: &ChallengeTaskProps) -> Html {
+pub fn ChallengeTask(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let challenge = state.section_challenge();
     let is_won = challenge.is_some() && state.has_won_challenge();

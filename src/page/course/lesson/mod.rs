@@ -10,7 +10,7 @@ pub use footer::section_count;
 pub use task::SectionTask;
 
 use self::footer::footer;
-use crate::components::{AnswerChoices, correction, text_button};
+use crate::components::{answer_choices, correction, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::switcher::{ALL_LESSONS, dialog_link};
 use crate::platform::browser;
@@ -277,7 +277,7 @@ pub fn answers(page: &PageContext, reading: &OpenLesson, chosen: Option<usize>) 
         lesson::record_answer(&session, &lesson, section, Some(order[place]));
         lesson::play_section(&session, &lesson.sections[section]);
     });
-    html! { <AnswerChoices {answers} {chosen} {onchoose} /> }
+    answer_choices(&answers, chosen, &onchoose, page.language)
 }
 
 fn feedback(option: &AnswerOption, options: &[AnswerOption], language: Language) -> Html {

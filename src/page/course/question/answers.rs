@@ -1,7 +1,7 @@
 //! The answer controls of a question. Once it is answered, they show the feedback and the run
 //! continues.
 
-use crate::components::{AnswerChoices as OneOf, correction, icons, on_form_submit, text_button};
+use crate::components::{answer_choices, correction, icons, on_form_submit, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::SessionHandle;
@@ -52,7 +52,7 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
             let options =
                 answers.options.iter().map(|option| (html! { &option.text }, option.right));
             let onchoose = reply.reform(|index| (vec![index], String::new()));
-            html! { <OneOf answers={options.collect::<Vec<_>>()} {chosen} {onchoose} /> }
+            answer_choices(&Vec::from_iter(options), chosen, &onchoose, language)
         }
     };
     let watched = answers.clone();

@@ -12,7 +12,7 @@ use self::built_in::use_built_in_exercise;
 use self::hand_in::HandIn;
 use self::handed_in::RestoreWork;
 use self::task::{HandedInResult, TaskSection};
-use super::worksheet::{WorksheetNav, render_next_button};
+use super::worksheet::{render_next_button, worksheet_nav};
 use crate::components::{IconButton, icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
@@ -137,7 +137,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
                     <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={onclose} />
                 }
             </div>
-            if let Some(working) = worksheet.clone() { <WorksheetNav {working} /> }
+            if let Some(working) = worksheet { { worksheet_nav(page, working) } }
             if let Some(author) = author { <p class="worksheet quiet">{ author }</p> }
             <div>if is_unsaved { <p class="worksheet warning" role="alert">{ UNSAVED.say(language) }</p> }</div>
             <h2>{ glossary::text(page, &asked.question.text) }</h2>

@@ -5,20 +5,17 @@ use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_draw::id_space_of;
 use bivalent_wire::link::figure::{Figure, TimeDirection};
+use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, say};
 use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
-pub struct FiltersProps {
-    pub view: IdentityRc<RunView>,
-    pub figure: Figure,
-    pub onchange: Callback<Figure>,
-}
-
 /// A checkbox for each process and each kind of message.
-#[component]
-pub fn Filters(FiltersProps { view, figure, onchange }: &FiltersProps) -> Html {
-    let language = use_page_context().language;
+pub fn filters(
+    view: &RunView,
+    figure: &Figure,
+    onchange: &Callback<Figure>,
+    language: Language,
+) -> Html {
     let is_shown = |item: &String| !figure.hidden.contains(item);
     let checkbox = |items: &[String], title: Html, is_last: bool| {
         let checked = items.iter().any(is_shown);
@@ -84,7 +81,7 @@ pub fn ViewMenu(ViewMenuProps { view, figure, time, tools, onchange }: &ViewMenu
                 </fieldset>
                 if let Some(tools) = tools { <fieldset>{ tools.clone() }</fieldset> }
             </div>
-            <Filters view={view.clone()} figure={figure.clone()} {onchange} />
+            { filters(view, figure, onchange, language) }
         </Popover>
     }
 }

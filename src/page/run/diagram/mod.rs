@@ -12,7 +12,7 @@ mod zoom;
 
 use self::arrow::ArrowMenu;
 use self::caption::Caption;
-use self::filters::{Filters, ViewMenu};
+use self::filters::{ViewMenu, filters};
 use self::scene::{DiagramCanvas, DiagramData};
 use self::zoom::Arrangement;
 use crate::components::fitted::{max_zoom, shows_details, slide_zoom};
@@ -379,7 +379,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             </div>
             <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings} has_phases={props.has_phases} cut={told} {bend} carry={scene.on(DiagramCanvas::select_delivery)} />
             if props.view.trace.is_some() && !props.is_figure && !state.is_simple() {
-                <div class="trace-filters"><Filters view={props.view.clone()} {figure} onchange={set_figure} /></div>
+                <div class="trace-filters">{ filters(&props.view, &figure, &set_figure, language) }</div>
             }
         </section>
     }

@@ -1,7 +1,7 @@
 //! The forms that the row of actions opens: a request, a process to crash, a partition.
 
 use super::MenuProps;
-use super::forms::process_choice;
+use super::forms::{FormProps, process_choice};
 use super::network::{PartitionForm, heal};
 use super::process::{accepted_inputs, inputs};
 use crate::components::text_button;
@@ -42,15 +42,9 @@ pub fn next_command(view: &RunView) -> Option<Action> {
     Some(Action::Input(ProcessId(usual_target(view)?), request))
 }
 
-#[derive(PartialEq, Properties)]
-pub struct RequestFormProps {
-    pub view: IdentityRc<RunView>,
-    pub ondone: Callback<()>,
-}
-
 /// A form that sends any of the protocol's requests to a process.
 #[component]
-pub fn RequestForm(props: &RequestFormProps) -> Html {
+pub fn RequestForm(props: &FormProps) -> Html {
     let page = &use_page_context();
     let view = &props.view;
     let chosen = use_state_eq(|| usual_target(view));

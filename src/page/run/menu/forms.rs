@@ -3,6 +3,7 @@
 use crate::components::{
     name_option, on_form_submit, on_text, select_option, text_button, use_field_value,
 };
+use crate::state::IdentityRc;
 use bivalent_wire::RunView;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -115,4 +116,12 @@ pub fn process_choice(
             </label>
         </div>
     }
+}
+
+/// The properties of a form that the row of actions opens.
+#[derive(PartialEq, Properties)]
+pub struct FormProps {
+    pub view: IdentityRc<RunView>,
+    /// Called after the form has applied an action.
+    pub ondone: Callback<()>,
 }

@@ -1,6 +1,6 @@
 //! The forms of a small overlay: requests with a key, joins, and the menu of an identifier.
 
-use super::forms::process_choice;
+use super::forms::{FormProps, process_choice};
 use crate::components::{field_value, select_option, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -189,15 +189,9 @@ fn on_join(
     })
 }
 
-#[derive(PartialEq, Properties)]
-pub struct JoinFormProps {
-    pub view: IdentityRc<RunView>,
-    pub ondone: Callback<()>,
-}
-
 /// A choice of the contact, a button for each node that waits to join, and a field for a new node.
 #[component]
-pub fn JoinForm(JoinFormProps { view, ondone }: &JoinFormProps) -> Html {
+pub fn JoinForm(FormProps { view, ondone }: &FormProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let chosen = use_state_eq(|| None::<u32>);

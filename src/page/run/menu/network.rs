@@ -4,7 +4,8 @@
 use super::link::LinkQualityForm;
 use super::refusable_button;
 use crate::components::{
-    CheckedProcesses, on_form_submit, on_text, process_checkbox, select_option, use_field_value,
+    CheckedProcesses, ViewProps, on_form_submit, on_text, process_checkbox, select_option,
+    use_field_value,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::platform::focus;
@@ -70,11 +71,6 @@ pub fn summarize_network_settings(view: &RunView, language: Language) -> String 
     words.join(" · ")
 }
 
-#[derive(PartialEq, Properties)]
-pub struct NetworkFormProps {
-    pub view: IdentityRc<RunView>,
-}
-
 /// Returns a callback that applies an action to the run and closes the menu.
 fn intervene_and_close(page: &PageContext) -> Callback<Action> {
     let session = page.session.clone();
@@ -88,7 +84,7 @@ fn intervene_and_close(page: &PageContext) -> Callback<Action> {
 /// A form for system-wide changes: partitions, network quality, scheduling, crash semantics and the
 /// number of processes.
 #[component]
-pub fn NetworkForm(props: &NetworkFormProps) -> Html {
+pub fn NetworkForm(props: &ViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let doing = intervene_and_close(page);
@@ -253,7 +249,7 @@ fn CrashModelForm(props: &ChoiceProps) -> Html {
 }
 
 /// Buttons that add a process or remove the last one.
-fn processes(page: &PageContext, props: &NetworkFormProps) -> Html {
+fn processes(page: &PageContext, props: &ViewProps) -> Html {
     let is_number = |parameter: &&ParameterView| parameter.name == "n";
     let Some(number) = props.view.parameters.iter().find(is_number) else { return html! {} };
     let now = props.view.processes.len() as u64;

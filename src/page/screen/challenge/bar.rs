@@ -3,12 +3,11 @@
 use super::guided::GuidedBar;
 use super::sentence::sentence;
 use crate::components::sentence::{Sentence, SentenceProps};
-use crate::components::session_button;
+use crate::components::{StateProps, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::screen::lies::send_button;
 use crate::session::SessionHandle;
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::{ChallengeAction, ChallengeStage, PageState, Screen};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
@@ -32,7 +31,7 @@ const WAY_ON: &str = "button way-on";
 
 /// The sentence of the open challenge. It awards the stars that the run has earned.
 #[component]
-pub fn ChallengeBar(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn ChallengeBar(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
     use_effect_with((page.session.clone(), earned_star(state)), |(session, name)| {

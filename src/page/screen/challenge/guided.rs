@@ -4,12 +4,11 @@
 use super::bar::{HINT, PRIMARY, SECONDARY, TRY_AGAIN};
 use super::sentence::{WAITING, with_hint, without_star};
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
-use crate::components::session_button;
+use crate::components::{StateProps, session_button};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::run::narration::plain;
 use crate::session::SessionHandle;
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::{ChallengeAction, OpenLesson, PageState};
 use crate::texts;
 use bivalent_wire::{ChallengeView, Command, RunView};
@@ -19,7 +18,7 @@ use yew::prelude::*;
 const MOVES: &str = ".stage-button, .takes-clicks .token [tabindex=\"0\"]";
 
 #[component]
-pub(super) fn GuidedBar(LayoutProps { state }: &LayoutProps) -> Html {
+pub(super) fn GuidedBar(StateProps { state }: &StateProps) -> Html {
     let session = &use_page_context().session;
 
     // A button on the picture disappears with its move, and the keyboard would lose its place.

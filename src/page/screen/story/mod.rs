@@ -16,6 +16,7 @@ use super::chapters::chapter_row;
 use super::play::action_row;
 use super::sentence::sentence;
 use super::track::{Track, play_toggle, run_track};
+use crate::components::StateProps;
 use crate::components::fitted::look;
 use crate::components::sentence::Sentence;
 use crate::context::use_page_context;
@@ -29,7 +30,6 @@ use crate::figure::verdict_chip;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::shell::header::use_tab_title;
-use crate::shell::workbench_layout::LayoutProps;
 use crate::state::narration::{Buttons, Place};
 use crate::state::remark::Mark;
 use crate::state::{Document, PageState};
@@ -42,7 +42,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[component]
-pub fn StoryPage(LayoutProps { state }: &LayoutProps) -> Html {
+pub fn StoryPage(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let (session, language) = (&page.session, page.language);
     let original = use_original_story(page, state);

@@ -7,7 +7,7 @@ mod tools;
 
 pub use self::place::{Place, heading};
 
-use crate::components::{HomeLink, Popover, icons, labelled, session_button};
+use crate::components::{Popover, home_link, icons, labelled, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::stars::ladder_stars;
 use crate::platform::browser;
@@ -95,7 +95,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     html! {
         <header class="top">
             <>{ skip_button(page, props) }</>
-            <HomeLink />
+            { home_link(&page.session) }
             { session_button(&page.session, "top-place", title, open_switcher) }
             if has_room {
                 <nav class="top-tabs" aria-label={SECTIONS.say(page.language)}>
