@@ -23,6 +23,7 @@ mod panes;
 mod popover;
 mod props;
 mod quiz;
+mod request;
 pub mod routing;
 pub mod sentence;
 mod stop;
@@ -59,6 +60,7 @@ pub use quiz::{
     answer_choices, correction, done_label, render_goal, render_success_status,
     use_condition_results,
 };
+pub use request::{use_answer, use_drawing};
 pub use stop::stop_class;
 pub use strip::verdict_strip;
 pub use tabs::Tabs;

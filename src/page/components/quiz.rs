@@ -1,7 +1,6 @@
 //! Multiple-choice answers and task goals, for lessons and for questions in shared URLs.
 
-use super::icons;
-use crate::context::use_page_context;
+use super::{icons, use_answer};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
@@ -62,23 +61,13 @@ pub fn use_condition_results(
     conditions: Vec<String>,
     link: Option<AttrValue>,
 ) -> Vec<ConditionResult> {
-    let page = use_page_context();
-    let judged = use_state_eq(Vec::<ConditionResult>::new);
-    use_effect_with((link, conditions), {
-        let session = page.session;
-        let judged = judged.setter();
-        move |(link, conditions)| {
-            if link.is_some() && !conditions.is_empty() {
-                let conditions = conditions.clone();
-                session.send_request_then(Command::Judge { conditions }, move |answer| {
-                    if let Answer::Judged(judgements) = answer {
-                        judged.set(judgements.clone());
-                    }
-                });
-            }
-        }
+    let is_due = link.is_some() && !conditions.is_empty();
+    let judge = is_due.then(|| Command::Judge { conditions: conditions.clone() });
+    let results = use_answer((link, conditions), judge, |answer| match answer {
+        Answer::Judged(results) => Some(results.clone()),
+        _ => None,
     });
-    (*judged).clone()
+    results.unwrap_or_default()
 }
 
 /// A list item that shows a goal and the progress towards it.

@@ -13,29 +13,38 @@ pub fn use_attempt_result(
     task: Option<String>,
     language: Language,
 ) -> Option<Result<TaskWorlds, String>> {
-    let judged = use_state_eq(|| None::<Result<TaskWorlds, String>>);
-    let work = use_mut_ref(|| None::<WorkerConnection>);
-    use_effect_with((program.zip(task), language), {
-        let judged = judged.setter();
-        move |(asked, language)| {
-            judged.set(None);
-            let engine = asked.clone().and_then(|(link, task)| {
-                let commands = vec![Command::Open { link }, Command::GradeTask { task }];
-                WorkerConnection::for_commands(*language, commands, move |answer| {
-                    judged.set(match answer {
-                        Ok(Answer::TaskGraded(TaskAttempt { solved: true, worlds, .. })) => {
-                            Some(Ok(worlds))
-                        }
-                        Ok(Answer::TaskGraded(attempt)) => {
-                            Some(Err(attempt.refused.unwrap_or_default()))
-                        }
-                        Ok(_) => None,
-                        Err(why) => Some(Err(why)),
-                    });
-                })
-            });
-            work.replace(engine);
-        }
+    let commands = program
+        .clone()
+        .zip(task.clone())
+        .map(|(link, task)| vec![Command::Open { link }, Command::GradeTask { task }]);
+    use_worker_result(program.zip(task), commands, language, |answer, _| match answer {
+        Answer::TaskGraded(TaskAttempt { solved: true, worlds, .. }) => Some(Ok(worlds)),
+        Answer::TaskGraded(attempt) => Some(Err(attempt.refused.unwrap_or_default())),
+        _ => None,
+    })
+}
+
+/// Runs `commands` in a worker of their own whenever `inputs` or the language change. Returns what
+/// `read` makes of the last answer, or the worker's error, and `None` until then.
+#[hook]
+pub fn use_worker_result<I: PartialEq + 'static, T: Clone + PartialEq + 'static>(
+    inputs: I,
+    commands: Option<Vec<Command>>,
+    language: Language,
+    read: fn(Answer, Language) -> Option<Result<T, String>>,
+) -> Option<Result<T, String>> {
+    let result = use_state_eq(|| None);
+
+    let set_result = result.setter();
+    use_effect_with((inputs, language), move |_| {
+        set_result.set(None);
+        let receive = move |answer| match answer {
+            Ok(answer) => set_result.set(read(answer, language)),
+            Err(why) => set_result.set(Some(Err(why))),
+        };
+        let worker = commands
+            .and_then(|commands| WorkerConnection::for_commands(language, commands, receive));
+        move || drop(worker)
     });
-    (*judged).clone()
+    (*result).clone()
 }

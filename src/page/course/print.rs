@@ -1,13 +1,12 @@
 //! The printable version of a worksheet: each task with its diagram, its answers and a QR code.
 
-use crate::components::text_button;
+use crate::components::{text_button, use_drawing};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::{browser, files};
+use crate::platform::browser;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{
-    Answer, AnswerOption, Command, ExerciseList, FigureOptions, Question, QuestionKind, Worksheet,
-    without_question,
+    AnswerOption, ExerciseList, FigureOptions, Question, QuestionKind, Worksheet, without_question,
 };
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
@@ -138,22 +137,9 @@ struct TaskDiagramProps {
 /// The diagram of the run at the start of the task.
 #[component]
 fn TaskDiagram(props: &TaskDiagramProps) -> Html {
-    let page = use_page_context();
-    let source = use_state_eq(|| None::<AttrValue>);
-    use_effect_with(props.link.clone(), {
-        let session = page.session;
-        let source = source.setter();
-        move |link| {
-            // The full drawing of a history lists its verdicts, which may give away the answer.
-            let small = link.starts_with(HISTORY_PREFIX);
-            let figure = FigureOptions { small, ..FigureOptions::default() };
-            let command = Command::Draw { link: Some(link.clone()), step: None, figure };
-            session.send_request_then(command, move |answer| {
-                if let Answer::Drawing(picture) = answer {
-                    source.set(Some(files::svg_data_url(picture).into()));
-                }
-            });
-        }
-    });
-    html! { if let Some(source) = &*source { <img src={source.clone()} alt="" /> } }
+    // The full drawing of a history lists its verdicts, which may give away the answer.
+    let figure =
+        FigureOptions { small: props.link.starts_with(HISTORY_PREFIX), ..FigureOptions::default() };
+    let source = use_drawing(Some(props.link.clone()), figure);
+    html! { if let Some(src) = source { <img {src} alt="" /> } }
 }

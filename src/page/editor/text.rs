@@ -92,7 +92,7 @@ pub fn TextPane(EditorPaneProps { editor, check, position }: &EditorPaneProps) -
 }
 
 fn field() -> Option<HtmlTextAreaElement> {
-    browser::document()?.query_selector(FIELD).ok()??.dyn_into().ok()
+    browser::find(FIELD)?.dyn_into().ok()
 }
 
 /// Selects bytes of the text, and moves the focus there.

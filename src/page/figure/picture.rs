@@ -1,8 +1,7 @@
 //! The views of a run that an embed can show.
 
-use crate::components::{Tabs, ViewProps, render_svg_element};
+use crate::components::{Tabs, ViewProps, render_svg_element, use_drawing};
 use crate::context::use_page_context;
-use crate::platform::files;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use crate::run::curve::TimeSeriesChart;
@@ -18,7 +17,7 @@ use bivalent_draw::{DiagramPicture, Look, routing_node, shapes_element};
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, Command, FigureOptions, ProgramView, RunView, say};
+use bivalent_wire::{FigureOptions, ProgramView, RunView, say};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -170,20 +169,8 @@ struct HistoryPictureProps {
 fn HistoryPicture(props: &HistoryPictureProps) -> Html {
     let page = use_page_context();
     let alt = ViewKind::History.title().say(page.language);
-    let source = use_state_eq(|| None::<String>);
-    let shade = use_resolved_theme(props.theme);
-    let set_source = source.setter();
-    use_effect_with((props.link.clone(), shade), move |(link, shade)| {
-        let figure = FigureOptions { shade: *shade, ..FigureOptions::default() };
-        if link.is_some() {
-            let draw = Command::Draw { link: link.clone(), step: None, figure };
-            page.session.send_request_then(draw, move |answer| {
-                if let Answer::Drawing(svg) = answer {
-                    set_source.set(Some(files::svg_data_url(svg)));
-                }
-            });
-        }
-    });
-    let source = (*source).clone().filter(|_| props.link.is_some());
+    let figure =
+        FigureOptions { shade: use_resolved_theme(props.theme), ..FigureOptions::default() };
+    let source = use_drawing(props.link.clone(), figure).filter(|_| props.link.is_some());
     source.map(|src| html! { <img class="embed-history" {src} {alt} /> }).unwrap_or_default()
 }

@@ -2,6 +2,7 @@
 
 use bivalent_wire::link::fragment::unseal;
 use std::cell::OnceCell;
+use std::rc::Rc;
 use wasm_bindgen::convert::FromWasmAbi;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -153,15 +154,10 @@ pub fn dispatch_window_event(event: &str) {
 
 /// Adds a window event listener for the lifetime of the page.
 pub fn add_permanent_listener<E: FromWasmAbi + 'static>(
-    name: &str,
+    name: &'static str,
     listener: impl Fn(E) + 'static,
 ) {
-    let listener = Closure::<dyn Fn(E)>::new(listener);
-    if let Some(window) = window() {
-        // Adding a function as a listener cannot fail.
-        let _ = window.add_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
-        listener.forget();
-    }
+    std::mem::forget(listen(name, Closure::<dyn Fn(E)>::new(listener), false));
 }
 
 /// Listens to a window event until the returned function is called.
@@ -169,16 +165,7 @@ pub fn add_removable_listener(
     name: &'static str,
     listener: impl Fn(Event) + 'static,
 ) -> impl FnOnce() {
-    let listener = Closure::<dyn Fn(Event)>::new(listener);
-    if let Some(window) = window() {
-        let _ = window.add_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
-    }
-    move || {
-        if let Some(window) = window() {
-            let _ =
-                window.remove_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
-        }
-    }
+    listen(name, Closure::<dyn Fn(Event)>::new(listener), false)
 }
 
 /// Adds a window event listener that runs before those of any element, for the lifetime of the page.
@@ -194,15 +181,20 @@ pub fn add_removable_capturing_listener<E: FromWasmAbi + 'static>(
     name: &'static str,
     listener: impl Fn(E) + 'static,
 ) -> impl FnOnce() {
-    let listener = Closure::<dyn Fn(E)>::new(listener);
+    listen(name, Closure::<dyn Fn(E)>::new(listener), true)
+}
+
+/// Adds a window event listener, and returns a function that removes it.
+fn listen(name: &'static str, listener: impl AsRef<JsValue>, captures: bool) -> impl FnOnce() {
+    // Adding or removing a function as a listener cannot fail.
     if let Some(window) = window() {
         let listener = listener.as_ref().unchecked_ref();
-        let _ = window.add_event_listener_with_callback_and_bool(name, listener, true);
+        let _ = window.add_event_listener_with_callback_and_bool(name, listener, captures);
     }
     move || {
         if let Some(window) = window() {
             let listener = listener.as_ref().unchecked_ref();
-            let _ = window.remove_event_listener_with_callback_and_bool(name, listener, true);
+            let _ = window.remove_event_listener_with_callback_and_bool(name, listener, captures);
         }
     }
 }
@@ -216,6 +208,19 @@ pub fn set_timeout(milliseconds: i32, then: impl FnOnce() + 'static) {
             milliseconds,
         );
     }
+}
+
+/// Calls `then` after a delay, unless the returned guard has been dropped by then.
+#[must_use]
+pub fn set_cancellable_timeout(milliseconds: i32, then: impl FnOnce() + 'static) -> Rc<()> {
+    let guard = Rc::new(());
+    let watched = Rc::downgrade(&guard);
+    set_timeout(milliseconds, move || {
+        if watched.strong_count() > 0 {
+            then();
+        }
+    });
+    guard
 }
 
 /// Returns the time since the page was loaded, in milliseconds.
@@ -481,8 +486,17 @@ pub fn reload() {
 
 /// Returns true if an element matches `selector`.
 pub fn has_element(selector: &str) -> bool {
-    document()
-        .is_some_and(|document| document.query_selector(selector).is_ok_and(|it| it.is_some()))
+    find(selector).is_some()
+}
+
+/// Returns the first element of the page that matches `selector`.
+pub fn find(selector: &str) -> Option<Element> {
+    document()?.query_selector(selector).ok()?
+}
+
+/// Returns the element that has the focus.
+pub fn focused_element() -> Option<Element> {
+    document()?.active_element()
 }
 
 /// Returns the distance in pixels by which `holder` must scroll down to show the elements from
@@ -514,8 +528,7 @@ pub fn scroll_into_view(first: &Element, last: &Element, holder: &str) {
 
 /// Scrolls the ancestor that matches `holder` up or down to the first element that matches `part`.
 pub fn scroll_to_selector(part: &str, holder: &str) {
-    let found = document().and_then(|document| document.query_selector(part).ok().flatten());
-    let Some(part) = found else { return };
+    let Some(part) = find(part) else { return };
     let Ok(Some(holder)) = part.closest(holder) else { return };
     holder.set_scroll_top(holder.scroll_top() + scroll_distance(&part, &part, &holder));
 }
@@ -524,16 +537,14 @@ pub fn scroll_to_selector(part: &str, holder: &str) {
 /// open out of view.
 pub fn scroll_to_opened_section(event: &Event, holder: &str) {
     let part = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let part = part.filter(|part| part.has_attribute("open"));
-    if let Some(part) = part {
+    if let Some(part) = part.filter(|part| part.has_attribute("open")) {
         scroll_into_view(&part, &part, holder);
     }
 }
 
 /// Focuses the first element that matches `selector`.
 pub fn focus(selector: &str) {
-    let found = document().and_then(|document| document.query_selector(selector).ok().flatten());
-    if let Some(element) = found {
+    if let Some(element) = find(selector) {
         focus_on(&element);
     }
 }
@@ -553,8 +564,9 @@ pub fn focus_when_rendered(selector: &'static str) {
 /// Closes the open dialog, if any, after a run was selected in it. The focus moves to the run's
 /// title instead of the button that opened the dialog, so that the space bar plays the run.
 pub fn close_open_dialog() {
-    let dialog = document().and_then(|page| page.query_selector("dialog[open]").ok().flatten());
-    if let Some(dialog) = dialog.and_then(|it| it.dyn_into::<HtmlDialogElement>().ok()) {
+    if let Some(dialog) =
+        find("dialog[open]").and_then(|it| it.dyn_into::<HtmlDialogElement>().ok())
+    {
         dialog.close();
         focus("h1");
     }
@@ -562,13 +574,12 @@ pub fn close_open_dialog() {
 
 /// Returns true if no element has the focus, as happens when the focused element is removed.
 pub fn is_focus_lost() -> bool {
-    let focused = document().and_then(|document| document.active_element());
-    focused.is_none_or(|element| element.tag_name().eq_ignore_ascii_case("body"))
+    focused_element().is_none_or(|element| element.tag_name().eq_ignore_ascii_case("body"))
 }
 
 /// Takes the focus from the element that has it. The Tab key continues from there.
 pub fn blur_focused() {
-    let Some(element) = document().and_then(|document| document.active_element()) else { return };
+    let Some(element) = focused_element() else { return };
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.blur();
     } else if let Some(element) = element.dyn_ref::<SvgElement>() {

@@ -69,7 +69,7 @@ pub fn pass_to(selector: &str) {
     let was_pressed = PRESSED.take().is_some();
     browser::focus(selector);
     if was_pressed {
-        PRESSED.set(browser::document().and_then(|document| document.active_element()));
+        PRESSED.set(browser::focused_element());
     }
 }
 

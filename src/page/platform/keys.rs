@@ -1,7 +1,7 @@
 //! Decides whether the focused element consumes a key.
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
+use super::press::is_target_within;
+use web_sys::KeyboardEvent;
 
 /// The elements that use key presses for text or to change a value.
 const FIELD_SELECTOR: &str = "input:not([type=range]), select, textarea, [contenteditable]";
@@ -17,8 +17,3 @@ pub fn is_handled_by_target(event: &KeyboardEvent) -> bool {
 
 /// The elements that the space bar activates.
 pub const BUTTON_SELECTOR: &str = "button, a, summary, [role=button]";
-
-pub fn is_target_within(event: &KeyboardEvent, selector: &str) -> bool {
-    let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    element.and_then(|element| element.closest(selector).ok().flatten()).is_some()
-}

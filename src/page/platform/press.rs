@@ -190,6 +190,11 @@ pub fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target_dyn_into::<Element>()?.closest(selector).ok()?
 }
 
+/// True if the event's target is, or is inside, an element that matches `selector`.
+pub fn is_target_within(event: &Event, selector: &str) -> bool {
+    closest(event, selector).is_some()
+}
+
 /// Calls `cancel` when the user presses Escape. If it returns true, it has ended a drag, and the key
 /// closes nothing else.
 #[hook]

@@ -2,8 +2,8 @@
 
 use crate::components::{ValueBadge, icons, on_text, select_option};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
 use crate::platform::viewport::use_after_layout;
+use crate::platform::{browser, press};
 use crate::session::SessionHandle;
 use crate::state::event_log::{EventConsumer, MAX_REQUESTED_STEPS, causal_cone};
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
@@ -15,8 +15,7 @@ use bivalent_wire::{phrase, say};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The height of a row in pixels: two lines of text, or more on touch screens.
@@ -464,8 +463,7 @@ fn filters(
 
 /// Returns the `data-step` of a DOM event's target or its nearest ancestor.
 pub fn step_of_event_target(event: &Event) -> Option<u32> {
-    let element = event.target()?.dyn_into::<Element>().ok()?;
-    element.closest("[data-step]").ok()??.get_attribute("data-step")?.parse().ok()
+    press::closest(event, "[data-step]")?.get_attribute("data-step")?.parse().ok()
 }
 
 fn on_row_click(session: &SessionHandle) -> Callback<MouseEvent> {

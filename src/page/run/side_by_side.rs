@@ -1,13 +1,13 @@
 //! Compares the same scenario under two protocols, showing their logs side by side, scene by scene.
 
 use super::replicated_log::{Grid, GridContent};
-use crate::components::{Tabs, state_setter};
+use crate::components::{Tabs, state_setter, use_answer};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::LayoutAction;
 use bivalent_draw::{Look, Surface};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Answer, Command, SceneView, SideBySideRun};
+use bivalent_wire::{Answer, Command, SceneView};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
@@ -21,20 +21,14 @@ const OPEN: Phrase = phrase!("Continue from here", "从这里继续");
 pub fn ProtocolComparison() -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let variants = use_state_eq(Vec::<SideBySideRun>::new);
     let open = use_state_eq(|| 0);
-    use_effect_with(language, {
-        let session = page.session.clone();
-        let variants = variants.setter();
-        move |_| {
-            session.pause();
-            session.send_request_then(Command::SideBySide, move |answer| {
-                if let Answer::SideBySide(both) = answer {
-                    variants.set(both.clone());
-                }
-            });
-        }
+    let session = page.session.clone();
+    use_effect_with(language, move |_| session.pause());
+    let variants = use_answer(language, Some(Command::SideBySide), |answer| match answer {
+        Answer::SideBySide(both) => Some(both.clone()),
+        _ => None,
     });
+    let variants = variants.unwrap_or_default();
     let count = variants.first().map_or(0, |variant| variant.scenes.len());
     let word = |nth| AttrValue::from(say!(language, "Scene {nth}", "场景 {nth}"));
     let words: Vec<AttrValue> = (1..=count).map(word).collect();

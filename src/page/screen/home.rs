@@ -12,7 +12,7 @@ use crate::figure::playback::use_figure_playback;
 use crate::gallery::stars::ladder_progress;
 use crate::glossary;
 use crate::platform::press::intercept_click;
-use crate::platform::{browser, focus};
+use crate::platform::{browser, focus, press};
 use crate::run::stage::render_network_view;
 use crate::session::SessionHandle;
 use crate::session::course::{Course, continue_course};
@@ -24,7 +24,6 @@ use bivalent_wire::link::figure::Figure;
 use bivalent_wire::navigation::catalog::Catalog;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Ladder, say};
-use web_sys::Element;
 use yew::prelude::*;
 
 #[component]
@@ -155,16 +154,14 @@ impl TileProgress {
 
 /// Follows a click on an algorithm's tile, or on the link to the course.
 fn open_tile(session: &SessionHandle, event: &MouseEvent) {
-    let target = event.target_dyn_into::<Element>();
-    let course = target.as_ref().and_then(|target| target.closest("[data-course]").ok()?);
-    if course.is_some() {
+    if press::is_target_within(event, "[data-course]") {
         if intercept_click(event) {
             continue_course(session);
         }
         return;
     }
 
-    let tile = target.and_then(|target| target.closest("[data-algorithm]").ok()?);
+    let tile = press::closest(event, "[data-algorithm]");
     let Some(name) = tile.and_then(|tile| tile.get_attribute("data-algorithm")) else { return };
     if name.is_empty() {
         session.dispatch(LayoutAction::OpenDialog(Dialog::Gallery));

@@ -3,15 +3,16 @@
 use super::SessionHandle;
 use crate::platform::browser::{self, HistoryEntry};
 use crate::platform::files::read_text;
+use crate::platform::press;
 use crate::state::address::{Address, EXERCISE, LESSON, TAB};
 use crate::state::{Dialog, LayoutAction, PageAction, Screen};
 use bivalent_wire as wire;
 use bivalent_wire::link::fragment::query_value;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{notation, phrase};
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{ClipboardEvent, DragEvent, Element, File, FileList, UrlSearchParams};
+use web_sys::{ClipboardEvent, DragEvent, File, FileList, UrlSearchParams};
 
 /// The maximum size of a file to open, in bytes. The worker has the same limit.
 const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
@@ -168,9 +169,7 @@ pub fn listen_for_drop_and_paste(session: &SessionHandle) {
     });
     let pasting = session.clone();
     browser::add_permanent_listener("paste", move |event: ClipboardEvent| {
-        let field = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let in_field =
-            field.is_some_and(|it| it.closest("input, textarea").is_ok_and(|it| it.is_some()));
+        let in_field = press::is_target_within(&event, "input, textarea");
         let text = event.clipboard_data().and_then(|data| data.get_data("text/plain").ok());
         let text = text.filter(|text| !in_field && looks_importable(text));
         if let Some(text) = text {

@@ -5,8 +5,6 @@ use bivalent_wire::StepNote;
 use bivalent_wire::link::block::Block;
 use bivalent_wire::link::figure::{FigureViews, MAX_TITLE_CHARS};
 use bivalent_wire::words::Language;
-use std::cell::Cell;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The pause in the typing after which a figure is recorded with its new title, in milliseconds.
@@ -65,14 +63,10 @@ pub fn use_is_settled(title: Option<String>) -> bool {
 
     let set_settled = settled.setter();
     use_effect_with(title, move |title| {
-        let (title, is_current) = (title.clone(), Rc::new(Cell::new(true)));
-        let is_still_current = is_current.clone();
-        browser::set_timeout(TYPING_PAUSE_MS, move || {
-            if is_still_current.get() {
-                set_settled.set(title);
-            }
-        });
-        move || is_current.set(false)
+        let title = title.clone();
+        let timer =
+            browser::set_cancellable_timeout(TYPING_PAUSE_MS, move || set_settled.set(title));
+        move || drop(timer)
     });
     is_settled
 }

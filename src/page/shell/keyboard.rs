@@ -3,7 +3,8 @@
 //! Keys with Alt, Ctrl or Meta belong to the browser, except for undo and redo. They are stopped
 //! here, so no other handler of the page has to check for them.
 
-use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_within};
+use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target};
+use crate::platform::press::is_target_within;
 use crate::platform::{browser, focus};
 use crate::search::find_counterexample;
 use crate::session::layout::{handle_escape, set_presentation_mode};

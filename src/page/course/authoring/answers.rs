@@ -5,7 +5,7 @@ use super::fields::{
     OPTIONAL_PLACEHOLDER, checkbox, on_input_value, render_question_url, signature_option,
     text_field, update_draft_callback as change,
 };
-use crate::components::text_button;
+use crate::components::{text_button, use_answer};
 use crate::context::{PageContext, use_page_context};
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -116,19 +116,11 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let AnswersFormProps { given, draft } = props;
-    let outcome = use_state_eq(|| None::<RunOutcomeView>);
-    use_effect_with((given.link.clone(), draft.until, given.run.is_some()), {
-        let session = page.session.clone();
-        let outcome = outcome.setter();
-        move |(_, until, is_run)| {
-            if *is_run {
-                session.send_request_then(Command::Outcome { until: *until }, move |answer| {
-                    if let Answer::Outcome(description) = answer {
-                        outcome.set(Some(description.clone()));
-                    }
-                });
-            }
-        }
+    let ask = given.run.is_some().then_some(Command::Outcome { until: draft.until });
+    let inputs = (given.link.clone(), draft.until, given.run.is_some());
+    let outcome = use_answer(inputs, ask, |answer| match answer {
+        Answer::Outcome(outcome) => Some(outcome.clone()),
+        _ => None,
     });
     let doubt = outcome.as_ref().and_then(|outcome| draft.outcome_warning(outcome, language));
     let ontext = change(draft, |draft, text| draft.text = text);
@@ -159,7 +151,7 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
             } else if is_overlay {
                 { checkbox(LOOKUPS.say(language), draft.has_lookups, onlookups) }
             }
-            if let Some(RunOutcomeView { step, description, .. }) = &*outcome {
+            if let Some(RunOutcomeView { step, description, .. }) = &outcome {
                 <p class="quiet">{ say!(language, "Step {step} of the run: {description}", "运行的第 {step} 步：{description}") }</p>
             }
             { signature_option(language, draft.signed.as_ref(), onsign) }

@@ -4,8 +4,7 @@
 use super::fields::{checkbox, on_input_value, render_question_url, update_draft_callback};
 use super::task::{TaskDraft, TaskFormProps};
 use crate::context::use_page_context;
-use crate::course::attempt::use_attempt_result;
-use crate::platform::client::WorkerConnection;
+use crate::course::attempt::{use_attempt_result, use_worker_result};
 use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{
@@ -158,25 +157,13 @@ fn status_line(text: &'static str) -> Html {
 /// not hold.
 #[hook]
 fn use_goal(solution: Option<String>, language: Language) -> Option<Result<String, String>> {
-    let goal = use_state_eq(|| None::<Result<String, String>>);
-    let work = use_mut_ref(|| None::<WorkerConnection>);
-    use_effect_with((solution, language), {
-        let goal = goal.setter();
-        move |&(ref solution, language)| {
-            goal.set(None);
-            let engine = solution.clone().and_then(|link| {
-                let commands =
-                    vec![Command::Open { link }, Command::Seek { step: ORDINARY_RUN_STEPS }];
-                WorkerConnection::for_commands(language, commands, move |answer| match answer {
-                    Ok(Answer::View(view)) => goal.set(Some(all_hold_condition(&view, language))),
-                    Ok(_) => {}
-                    Err(why) => goal.set(Some(Err(why))),
-                })
-            });
-            work.replace(engine);
-        }
-    });
-    (*goal).clone()
+    let commands = solution
+        .clone()
+        .map(|link| vec![Command::Open { link }, Command::Seek { step: ORDINARY_RUN_STEPS }]);
+    use_worker_result(solution, commands, language, |answer, language| match answer {
+        Answer::View(view) => Some(all_hold_condition(&view, language)),
+        _ => None,
+    })
 }
 
 #[cfg(test)]

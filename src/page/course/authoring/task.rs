@@ -6,7 +6,7 @@ use super::fields::{
     text_field, update_draft_callback,
 };
 use super::program::{self, ProgramDraft, ProgramForm};
-use crate::components::{event_value, select_option};
+use crate::components::{event_value, select_option, use_answer};
 use crate::context::use_page_context;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -108,10 +108,15 @@ pub struct TaskFormProps {
 #[component]
 pub fn TaskForm(TaskFormProps { given, draft }: &TaskFormProps) -> Html {
     let language = use_page_context().language;
-    let posed = use_task_options(&given.link, draft.from);
+    let suggest = Some(Command::SuggestTasks { from: draft.from });
+    let posed =
+        use_answer((given.link.clone(), draft.from, language), suggest, |answer| match answer {
+            Answer::TaskSuggestions(posed) => Some((**posed).clone()),
+            _ => None,
+        });
     let about = |text: Phrase| html! { <p class="quiet">{ text.say(language) }</p> };
 
-    let form = match (draft.original.as_ref().filter(|_| draft.keeps_original), &*posed) {
+    let form = match (draft.original.as_ref().filter(|_| draft.keeps_original), &posed) {
         (Some((task, start)), _) => {
             let question = draft.question(task.condition.clone(), task.means);
             html! {
@@ -199,29 +204,6 @@ fn run_fields(
             { render_question_url(given, question, &posed.start, missing.say(language)) }
         </>
     }
-}
-
-/// Asks the engine for the goals that the document at URL `link` reaches, for a task that starts at
-/// `from`.
-#[hook]
-fn use_task_options(
-    link: &AttrValue,
-    from: Option<u32>,
-) -> UseStateHandle<Option<TaskSuggestions>> {
-    let page = &use_page_context();
-    let posed = use_state_eq(|| None::<TaskSuggestions>);
-    use_effect_with((link.clone(), from, page.language), {
-        let session = page.session.clone();
-        let posed = posed.setter();
-        move |(_, from, _)| {
-            session.send_request_then(Command::SuggestTasks { from: *from }, move |answer| {
-                if let Answer::TaskSuggestions(now) = answer {
-                    posed.set(Some((**now).clone()));
-                }
-            });
-        }
-    });
-    posed
 }
 
 /// The checkboxes for the conditions that complete the task.

@@ -56,16 +56,10 @@ pub fn GraphSearch(GameProps { view, game }: &GameProps) -> Html {
     let graph = game.current_graph(view).filter(|_| game.is_proof_playing);
     let planned = graph.and_then(|graph| graph.moves.iter().find(|it| it.is_planned));
     use_effect_with(planned.map(|it| (view.digest.clone(), it.act.clone())), move |planned| {
-        let is_wanted = Rc::new(Cell::new(true));
-        if let Some((_, act)) = planned.clone() {
-            let is_wanted = is_wanted.clone();
-            browser::set_timeout(PROOF_PAUSE_MS, move || {
-                if is_wanted.get() {
-                    make_move(&page.session, act);
-                }
-            });
-        }
-        move || is_wanted.set(false)
+        let timer = planned.clone().map(|(_, act)| {
+            browser::set_cancellable_timeout(PROOF_PAUSE_MS, move || make_move(&page.session, act))
+        });
+        move || drop(timer)
     });
     Html::default()
 }

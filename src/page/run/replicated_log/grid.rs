@@ -14,7 +14,6 @@ use bivalent_draw::{
     unfolded_grid_width, unfolded_log_width,
 };
 use bivalent_wire::{GridView, LogRowView, ReplicatedLogView};
-use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -49,8 +48,7 @@ pub struct GridProps {
 }
 
 fn clicked_replica(event: &MouseEvent) -> Option<u32> {
-    let replica = event.target()?.dyn_into::<Element>().ok()?.closest("[data-replica]").ok()??;
-    replica.get_attribute("data-replica")?.parse().ok()
+    press::closest(event, "[data-replica]")?.get_attribute("data-replica")?.parse().ok()
 }
 
 /// Returns the action of the cell at which an event happened, if a click on it is a move.

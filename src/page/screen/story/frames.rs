@@ -3,8 +3,6 @@
 
 use crate::platform::browser;
 use crate::state::Document;
-use std::cell::Cell;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The time for which a frame is shown, in milliseconds.
@@ -45,16 +43,11 @@ pub fn use_frames(link: Option<String>, last: u32) -> UseStateHandle<Frames> {
     let (reset, advance) = (frames.setter(), frames.setter());
     use_effect_with(link, move |_| reset.set(Frames::default()));
     use_effect_with(*frames, move |now| {
-        let is_current = Rc::new(Cell::new(true));
-        if let Some(frame) = now.current.filter(|_| now.is_playing) {
-            let is_current = is_current.clone();
-            browser::set_timeout(FRAME_MS, move || {
-                if is_current.get() {
-                    advance.set(Frames::at(frame + 1, last, true));
-                }
-            });
-        }
-        move || is_current.set(false)
+        let timer = now.current.filter(|_| now.is_playing).map(|frame| {
+            let next = Frames::at(frame + 1, last, true);
+            browser::set_cancellable_timeout(FRAME_MS, move || advance.set(next))
+        });
+        move || drop(timer)
     });
     frames
 }
