@@ -249,114 +249,80 @@ impl FromStr for Action {
 
 fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
     let parts: Vec<&str> = if rest.is_empty() { Vec::new() } else { rest.split('.').collect() };
-    let only = || if parts.len() == 1 { Some(parts[0]) } else { None };
-    Some(match verb {
-        "crash" => Action::Crash(process(only()?)?),
-        "pause" => Action::Pause(process(only()?)?),
-        "resume" => Action::Resume(process(only()?)?),
-        "crashduring" => match parts[..] {
-            [p, after] => Action::CrashDuring(process(p)?, after.parse().ok()?),
-            _ => return None,
-        },
-        "recover" => match parts[..] {
-            [p] => Action::Recover(process(p)?, None),
-            [p, "stable"] => Action::Recover(process(p)?, Some(RecoveredState::Stable)),
-            [p, "nothing"] => Action::Recover(process(p)?, Some(RecoveredState::Nothing)),
-            _ => return None,
-        },
-        "drop" => Action::Drop(MessageId::parse(rest)?),
-        "dup" => Action::Duplicate(MessageId::parse(rest)?),
-        "next" => Action::Deliver(MessageId::parse(rest)?),
-        "hold" => Action::Hold(MessageId::parse(rest)?),
-        "release" => Action::Release(MessageId::parse(rest)?),
-        "delay" | "hurry" => {
+    Some(match (verb, &parts[..]) {
+        ("crash", [p]) => Action::Crash(process(p)?),
+        ("pause", [p]) => Action::Pause(process(p)?),
+        ("resume", [p]) => Action::Resume(process(p)?),
+        ("crashduring", [p, after]) => Action::CrashDuring(process(p)?, after.parse().ok()?),
+        ("recover", [p]) => Action::Recover(process(p)?, None),
+        ("recover", [p, "stable"]) => Action::Recover(process(p)?, Some(RecoveredState::Stable)),
+        ("recover", [p, "nothing"]) => Action::Recover(process(p)?, Some(RecoveredState::Nothing)),
+        ("drop", _) => Action::Drop(MessageId::parse(rest)?),
+        ("dup", _) => Action::Duplicate(MessageId::parse(rest)?),
+        ("next", _) => Action::Deliver(MessageId::parse(rest)?),
+        ("hold", _) => Action::Hold(MessageId::parse(rest)?),
+        ("release", _) => Action::Release(MessageId::parse(rest)?),
+        ("delay" | "hurry", _) => {
             let (id, by) = rest.rsplit_once('.')?;
             let (id, by) = (MessageId::parse(id)?, duration(by)?);
             if verb == "delay" { Action::Delay(id, by) } else { Action::Hurry(id, by) }
         }
-        "fire" => Action::Fire(TimerId::parse(only()?)?),
-        "choose" => match parts[..] {
-            [p, option] => Action::Choose(process(p)?, option.parse().ok()?),
-            _ => return None,
-        },
-        "ask" => {
+        ("fire", [timer]) => Action::Fire(TimerId::parse(timer)?),
+        ("choose", [p, option]) => Action::Choose(process(p)?, option.parse().ok()?),
+        ("ask", _) => {
             let (p, input) = rest.split_once('.')?;
             let input = percent_decode_str(input).decode_utf8().ok()?;
             let plain = |c: char| c.is_alphanumeric() || "._-".contains(c);
             let fits = (1..=MAX_REQUEST_BYTES).contains(&input.len()) && input.chars().all(plain);
             Action::Input(process(p)?, fits.then(|| input.into_owned())?)
         }
-        "move" => match parts[..] {
-            [p, x, y] => {
-                Action::Move(process(p)?, CanvasPosition { x: x.parse().ok()?, y: y.parse().ok()? })
-            }
-            _ => return None,
-        },
-        "clock" => match parts[..] {
-            [p, offset, drift] => {
-                let offset = i64::from(offset.parse::<i32>().ok()?) * 1000;
-                Action::SetClock(process(p)?, LocalClock { offset, drift: drift.parse().ok()? })
-            }
-            _ => return None,
-        },
-        "cut" => {
-            let (from, to) = pair(only()?)?;
+        ("move", [p, x, y]) => {
+            Action::Move(process(p)?, CanvasPosition { x: x.parse().ok()?, y: y.parse().ok()? })
+        }
+        ("clock", [p, offset, drift]) => {
+            let offset = i64::from(offset.parse::<i32>().ok()?) * 1000;
+            Action::SetClock(process(p)?, LocalClock { offset, drift: drift.parse().ok()? })
+        }
+        ("cut", [link]) => {
+            let (from, to) = pair(link)?;
             Action::Cut(from, ProcessId(to))
         }
-        "heal" => {
-            let (from, to) = pair(only()?)?;
+        ("heal", [link]) => {
+            let (from, to) = pair(link)?;
             Action::Heal(from, ProcessId(to))
         }
-        "split" => Action::Partition(processes(only()?)?),
-        "join" => match parts[..] {
-            [] => Action::HealAll,
-            _ => return None,
-        },
-        "link" => match parts[..] {
-            [link, loss, duplicate, reorder] => {
-                let loss = loss.parse().ok()?;
-                let duplicate = duplicate.parse().ok()?;
-                let reorder = reorder.parse().ok()?;
-                Action::SetLink(links(link)?, LinkQuality { loss, duplicate, reorder })
-            }
-            _ => return None,
-        },
-        "slow" => match parts[..] {
-            [link, by] => Action::Slow(links(link)?, duration(by)?),
-            _ => return None,
-        },
-        "lag" => match parts[..] {
-            [p, by] => Action::Lag(process(p)?, duration(by)?),
-            _ => return None,
-        },
-        "schedule" => Action::SetSchedule(parse_schedule(rest)?),
-        "crashes" => Action::SetCrashSemantics(parse_crash_semantics(rest)?),
-        "turn" => match parts[..] {
-            [group, behaviour] => Action::SetBehaviour(processes(group)?, word(behaviour)?),
-            _ => return None,
-        },
-        "forge" => {
+        ("split", [group]) => Action::Partition(processes(group)?),
+        ("join", []) => Action::HealAll,
+        ("link", [link, loss, duplicate, reorder]) => {
+            let loss = loss.parse().ok()?;
+            let duplicate = duplicate.parse().ok()?;
+            let reorder = reorder.parse().ok()?;
+            Action::SetLink(links(link)?, LinkQuality { loss, duplicate, reorder })
+        }
+        ("slow", [link, by]) => Action::Slow(links(link)?, duration(by)?),
+        ("lag", [p, by]) => Action::Lag(process(p)?, duration(by)?),
+        ("schedule", _) => Action::SetSchedule(parse_schedule(rest)?),
+        ("crashes", _) => Action::SetCrashSemantics(parse_crash_semantics(rest)?),
+        ("turn", [group, behaviour]) => Action::SetBehaviour(processes(group)?, word(behaviour)?),
+        ("forge", _) => {
             let (rest, value) = rest.rsplit_once('.')?;
             let (id, field) = rest.rsplit_once('.')?;
             Action::Forge(MessageId::parse(id)?, word(field)?, value.parse().ok()?)
         }
-        "fails" => match parts[..] {
-            [p, model] => {
-                let model = FailureModel::ALL.into_iter().find(|it| it.name() == model)?;
-                Action::SetFailures(process(p)?, model)
-            }
-            _ => return None,
-        },
-        "mute" => Action::Mute(process(only()?)?),
-        "deafen" => Action::Deafen(process(only()?)?),
-        "send" => {
+        ("fails", [p, model]) => {
+            let model = FailureModel::ALL.into_iter().find(|it| it.name() == *model)?;
+            Action::SetFailures(process(p)?, model)
+        }
+        ("mute", [p]) => Action::Mute(process(p)?),
+        ("deafen", [p]) => Action::Deafen(process(p)?),
+        ("send", _) => {
             let (link, message) = rest.split_once('.')?;
             let (from, to) = pair(link)?;
             let plain = |c: char| c.is_ascii_alphanumeric() || ".-_".contains(c);
             let fits = (1..=400).contains(&message.len()) && message.chars().all(plain);
             Action::Send(from, ProcessId(to), fits.then(|| message.to_owned())?)
         }
-        "replay" => {
+        ("replay", _) => {
             let (id, to) = rest.rsplit_once('.')?;
             Action::Replay(MessageId::parse(id)?, process(to)?)
         }
