@@ -3,10 +3,7 @@
 use crate::platform::browser;
 use crate::state::{Document, IdentityRc, PageState, Pane};
 use bivalent_wire::link::figure::{Figure, FigureViews};
-use bivalent_wire::overlays::overlay::OverlayPropertyStatus;
-use bivalent_wire::{
-    ConsistencyVerdictView, Counterexample, PropertyStatus, RunView, VerdictStatus,
-};
+use bivalent_wire::{Counterexample, RunView};
 use yew::prelude::*;
 
 /// The run, overlay network or operation history that is being shared.
@@ -15,8 +12,6 @@ pub struct ShareTarget {
     pub title: AttrValue,
     /// The URL fragment that encodes the current state, including `#`.
     pub link: AttrValue,
-    /// Each property's identifier, title and verdict.
-    pub properties: Vec<(String, String, VerdictStatus)>,
     /// The run, or `None` for an overlay network or an operation history.
     pub run: Option<IdentityRc<RunView>>,
     /// The last step of the run's timeline, if it comes after the current step and no open question
@@ -43,31 +38,14 @@ impl ShareTarget {
     /// Returns the data for sharing whatever is open, or `None` if nothing is.
     pub fn from_page_state(state: &PageState) -> Option<Self> {
         let document = state.document.as_ref()?;
-        let (properties, has_history) = match document {
-            Document::Run(view) => {
-                let property = |property: &PropertyStatus| {
-                    (property.name.clone(), property.title.clone(), property.verdict)
-                };
-                let has_history = view.properties.iter().any(|property| property.history.is_some());
-                (view.properties.iter().map(property).collect(), has_history)
-            }
-            Document::Overlay(overlay) => {
-                let property = |property: &OverlayPropertyStatus| {
-                    (property.name.clone(), property.title.clone(), property.status)
-                };
-                (overlay.view.properties.iter().map(property).collect(), false)
-            }
-            Document::History(view) => {
-                let property = |property: &ConsistencyVerdictView| {
-                    (property.name.clone(), property.title.clone(), property.status)
-                };
-                (view.properties.iter().map(property).collect(), true)
-            }
+        let has_history = match document {
+            Document::Run(view) => view.properties.iter().any(|it| it.history.is_some()),
+            Document::Overlay(_) => false,
+            Document::History(_) => true,
         };
         Some(Self {
             title: document.title().to_owned().into(),
             link: document.scenario_url().clone().into(),
-            properties,
             run: state.run_view().cloned(),
             later_end: state
                 .run_view()
