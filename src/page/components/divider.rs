@@ -26,10 +26,7 @@ pub struct DividerProps {
 /// A divider that is moved with the pointer or the arrow keys. A double click or Enter resets it.
 #[component]
 pub fn Divider(props: &DividerProps) -> Html {
-    let name = props.name;
-    let usual = props.usual;
-    let low = props.low;
-    let high = props.high;
+    let DividerProps { name, usual, low, high, .. } = *props;
     let position = use_state_eq(|| saved_position(name).unwrap_or(usual).clamp(low, high));
     let is_dragging = use_mut_ref(|| false);
     use_effect_with((props.room.clone(), *position), move |(room, position)| {
@@ -85,12 +82,9 @@ pub fn Divider(props: &DividerProps) -> Html {
             }
         })
     };
-    let ondblclick = {
-        let put = put.clone();
-        Callback::from(move |_: MouseEvent| put(usual, true))
-    };
+    let reset = put.clone();
+    let ondblclick = move |_: MouseEvent| reset(usual, true);
     let at = *position;
-    let onkeydown = put;
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let distance = if event.shift_key() { 10 * KEY_STEP_PERCENT } else { KEY_STEP_PERCENT };
         let to = match event.key().as_str() {
@@ -102,7 +96,7 @@ pub fn Divider(props: &DividerProps) -> Html {
             _ => return,
         };
         event.prevent_default();
-        onkeydown(to, true);
+        put(to, true);
     });
     html! {
         <div class="divider" role="separator"

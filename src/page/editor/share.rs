@@ -4,15 +4,12 @@ use super::check::{Check, Phase};
 use super::drafts::{text_file, title};
 use crate::components::Dialog;
 use crate::context::use_page_context;
-use crate::gallery::results::case_address;
 use crate::platform::browser;
 use crate::platform::client::WORKER_NOT_LOADED;
-use crate::session::catalog::fetch_data;
-use crate::share::preview::{address_at, use_preview_page};
+use crate::share::preview::{address_at, find_case_page, use_preview_page};
 use crate::share::{FilePanel, OfferedLink, Recorded, SharePanel, SharedFigure, link_choice};
 use crate::state::{EditorState, IdentityRc, LayoutAction};
 use crate::texts;
-use bivalent_wire::navigation::catalog::CaseBlock;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::worker::check::CheckedFigure;
 use bivalent_wire::{phrase, say};
@@ -157,14 +154,7 @@ fn use_case_page(text: Option<AttrValue>, language: Language) -> Option<String> 
     let set_page = page.setter();
     use_effect_with((text, language), move |(text, _)| {
         let Some(text) = text.clone() else { return };
-        fetch_data(
-            "case-blocks",
-            texts::language_tag(language),
-            move |cases: Option<Vec<CaseBlock>>| {
-                let case = cases.into_iter().flatten().find(|case| *case.text == *text);
-                set_page.set(case.map(|case| case_address(&case.name, language)));
-            },
-        );
+        find_case_page(language, move |case| *case.text == *text, set_page);
     });
     (*page).clone()
 }

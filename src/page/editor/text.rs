@@ -4,7 +4,7 @@ use super::check::Check;
 use super::figure::Position;
 use crate::context::use_page_context;
 use crate::platform::browser;
-use crate::run::program::{KEYS, encode_diagnostics};
+use crate::run::program::{KEYS, encode_diagnostics, use_code_editor};
 use crate::state::{Edit, EditorState};
 use bivalent_wire::link::block::{Subject, starts_with_settings};
 use bivalent_wire::words::Phrase;
@@ -44,11 +44,7 @@ pub fn TextPane(EditorPaneProps { editor, check, position }: &EditorPaneProps) -
             select(selection);
         }
     });
-    use_effect_with(field.clone(), |field| {
-        if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-            browser::call_boot_script("edit", &[field.into()]);
-        }
-    });
+    use_code_editor(&field);
     let oninput = move |event: InputEvent| {
         let field = event.target_unchecked_into::<HtmlTextAreaElement>();
         let text = field.value();

@@ -56,7 +56,7 @@ pub struct BreakingRun<'a> {
 impl<'a> BreakingRun<'a> {
     /// Returns a run that breaks a property of the open run, unless the open run does so itself.
     pub fn find(gallery: &'a Gallery, view: &RunView, property: &PropertyStatus) -> Option<Self> {
-        if is_failure(property.icon()) {
+        if property.icon().is_failure() {
             return None;
         }
 
@@ -89,11 +89,7 @@ impl<'a> BreakingRun<'a> {
 }
 
 fn breaks(scenario: &ScenarioView, property: &str) -> bool {
-    scenario.expect.iter().any(|it| is_named(&it.property, property) && is_failure(it.verdict))
-}
-
-fn is_failure(verdict: VerdictStatus) -> bool {
-    matches!(verdict, VerdictStatus::Violated | VerdictStatus::Impossible)
+    scenario.expect.iter().any(|it| is_named(&it.property, property) && it.verdict.is_failure())
 }
 
 /// Says what it takes to break a property of the open run, with a button that opens such a run.

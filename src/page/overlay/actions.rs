@@ -78,19 +78,18 @@ pub fn ActionsPanel(props: &OverlayViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
-    let supports = |verb: &str| view.verbs.iter().any(|known| known == verb);
-    let all_back = view.live < view.nodes && supports("revive");
+    let all_back = view.live < view.nodes && view.supports("revive");
     let plain = |word: Phrase, act: &str| {
         text_button("chip", word.say(language), page.session.on_action_text(act.to_owned()))
     };
     let busy = view.work.is_some();
     html! {
         <section class="overlay-actions">
-            { for SLIDER_ACTIONS.iter().enumerate().filter(|(_, action)| supports(action.verb)).map(|(nth, _)| html! {
+            { for SLIDER_ACTIONS.iter().enumerate().filter(|(_, action)| view.supports(action.verb)).map(|(nth, _)| html! {
                 <Slider {nth} {busy} key={nth} />
             }) }
             <p class="jumps">
-                if supports("repair") { { plain(REPAIR, "repair") } }
+                if view.supports("repair") { { plain(REPAIR, "repair") } }
                 if all_back { { plain(REVIVE, "revive") } }
             </p>
         </section>

@@ -34,7 +34,7 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
     let language = page.language;
     let event = props.view.event.as_ref();
     let (first, last) = event.map_or((0, 0), |event| (event.at, event.until));
-    let playing = use_memo((), |()| Rc::new(Cell::new(0_u32)));
+    let playing = use_memo((), |()| Cell::new(0_u32));
     let now = props.moment.unwrap_or(last).clamp(first, last);
     let oninput = {
         let onmoment = props.onmoment.clone();
@@ -46,13 +46,13 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
     };
     let onclick = {
         let onmoment = props.onmoment.clone();
-        let playing = (*playing).clone();
+        let playing = playing.clone();
         Callback::from(move |()| {
             playing.set(playing.get() + 1);
             if browser::prefers_reduced_motion() {
                 return onmoment.emit(Some(last));
             }
-            play(onmoment.clone(), playing.clone(), (first, last));
+            play(onmoment.clone(), playing.clone(), browser::now_ms(), (first, last));
         })
     };
     // The slider appears when the event has been simulated, and then plays once.
@@ -81,27 +81,18 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
 }
 
 /// Animates the time from the event to the last arrival.
-fn play(onmoment: Callback<Option<u64>>, playing: Rc<Cell<u32>>, (first, last): (u64, u64)) {
+fn play(onmoment: Callback<Option<u64>>, playing: Rc<Cell<u32>>, begun: f64, span: (u64, u64)) {
     let turn = playing.get();
-    let begun = browser::now_ms();
-    fn go(
-        onmoment: Callback<Option<u64>>,
-        playing: Rc<Cell<u32>>,
-        turn: u32,
-        begun: f64,
-        span: (u64, u64),
-    ) {
-        browser::next_frame(move |_| {
-            if playing.get() != turn {
-                return;
-            }
-            let part = ((browser::now_ms() - begun) / REPLAY_MS).min(1.0);
-            let moment = span.0 + ((span.1 - span.0) as f64 * part) as u64;
-            onmoment.emit(Some(moment));
-            if part < 1.0 {
-                go(onmoment, playing, turn, begun, span);
-            }
-        });
-    }
-    go(onmoment, playing, turn, begun, (first, last));
+    browser::next_frame(move |_| {
+        if playing.get() != turn {
+            return;
+        }
+
+        let part = ((browser::now_ms() - begun) / REPLAY_MS).min(1.0);
+        let moment = span.0 + ((span.1 - span.0) as f64 * part) as u64;
+        onmoment.emit(Some(moment));
+        if part < 1.0 && playing.get() == turn {
+            play(onmoment, playing, begun, span);
+        }
+    });
 }

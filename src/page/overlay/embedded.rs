@@ -9,7 +9,6 @@ use super::status_bar::{describe_live_nodes, progress_bar};
 use super::{LOADING, hex, id_prefix};
 use crate::components::{icons, text_button};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use crate::state::overlay::OverlayState;
@@ -153,10 +152,10 @@ pub fn render_embed_controls(page: &PageContext, overlay: &OverlayState, readonl
     if readonly {
         return html! {};
     }
-    let overlay = overlay.clone();
+    let from = overlay.source(None);
     let onclick = page.session.callback(move |session| {
-        if let (Some(from), Some(key)) = (overlay.source(None), browser::random_seed()) {
-            session.apply_action_text(format!("route.{from}.{}", hex(key)));
+        if let Some(from) = from {
+            super::look_up_random_key(session, from);
         }
     });
     text_button("chip", ANOTHER.say(page.language), onclick)

@@ -244,18 +244,8 @@ fn active_panel(
     };
     // Selecting a hop's node keeps the route tab open.
     let look_at = state_setter(selected).reform(Some);
-    let onpass = {
-        let session = session.clone();
-        Callback::from(move |node: u32| session.apply_action_text(format!("pass.{node}")))
-    };
-    let onrandom = {
-        let session = session.clone();
-        Callback::from(move |node: u32| {
-            if let Some(key) = browser::random_seed() {
-                session.apply_action_text(format!("route.{node}.{}", hex(key)));
-            }
-        })
-    };
+    let passing = session.clone();
+    let onpass = move |node: u32| passing.apply_action_text(format!("pass.{node}"));
     match (**tab, &view.hand, &view.route) {
         (ROUTE_TAB, Some(hand), Some(route)) => html! {
             <ManualRoutePanel hand={hand.clone()} route={route.clone()} overlay={overlay.clone()}
@@ -271,7 +261,7 @@ fn active_panel(
         (NODE_TAB, ..) => html! {
             <NodePanel overlay={overlay.clone()}
                 node={overlay.node.clone().filter(|node| Some(node.node) == **selected)}
-                onnode={choose} {onrandom} />
+                onnode={choose} />
         },
         (MEASUREMENTS_TAB, ..) => html! { <MeasurementsPanel view={view.clone()} /> },
         (COMPARE_TAB, ..) => html! {
@@ -285,7 +275,6 @@ fn active_panel(
 fn actions(page: &PageContext, overlay: &OverlayState, selection: &OverlaySelection) -> Html {
     let language = page.language;
     let view = &overlay.view;
-    let supports = |verb: &str| view.verbs.iter().any(|known| known == verb);
     let node = overlay.source(*selection.selected);
     let onaim = {
         let selection = selection.clone();
@@ -298,7 +287,7 @@ fn actions(page: &PageContext, overlay: &OverlayState, selection: &OverlaySelect
         action_button(icon, label, page.session.on_action_text(act))
     };
     let repair = if view.name == "chord" { STABILIZE } else { MAINTAIN };
-    let crash = node.filter(|_| supports("kill")).map(|node| {
+    let crash = node.filter(|_| view.supports("kill")).map(|node| {
         let name = overlay.names().name(node);
         let label = say!(language, "Crash {name}", "使 {name} 崩溃");
         let spread =
@@ -312,7 +301,7 @@ fn actions(page: &PageContext, overlay: &OverlayState, selection: &OverlaySelect
                 { icons::key() }<span>{ PICK_KEY.say(language) }</span>
             </button>
             { crash }
-            if supports("repair") {
+            if view.supports("repair") {
                 { act(icons::redo(), repair.say(language).to_owned(), "repair".to_owned()) }
             }
         </>
@@ -477,4 +466,11 @@ fn property_row(
 
 fn titles(tabs: &[Phrase], language: Language) -> Vec<String> {
     tabs.iter().map(|tab| tab.say(language).to_owned()).collect()
+}
+
+/// Starts a lookup of a random key at a node.
+fn look_up_random_key(session: &SessionHandle, from: u32) {
+    if let Some(key) = browser::random_seed() {
+        session.apply_action_text(format!("route.{from}.{}", hex(key)));
+    }
 }

@@ -33,8 +33,6 @@ pub struct NodeProps {
     pub node: Option<IdentityRc<NodeView>>,
     /// Called to select a node.
     pub onnode: Callback<u32>,
-    /// Called to look up a random key from a node.
-    pub onrandom: Callback<u32>,
 }
 
 #[component]
@@ -64,7 +62,6 @@ pub fn NodePanel(props: &NodeProps) -> Html {
 fn action_buttons(page: &PageContext, props: &NodeProps, node: &NodeView) -> Html {
     let language = page.language;
     let view = &props.overlay.view;
-    let knows = |verb: &str| view.verbs.iter().any(|known| known == verb);
     let number = node.node;
     let action_button = |word: Phrase, act: String| {
         text_button("chip", word.say(language), page.session.on_action_text(act))
@@ -72,23 +69,23 @@ fn action_buttons(page: &PageContext, props: &NodeProps, node: &NodeView) -> Htm
     let drops = view.droppers.binary_search(&number).is_ok();
     // The proposed arc leaves at least half of the live nodes.
     let usual = view.breaking.unwrap_or(8).min(view.live / 2).max(1);
-    let random = props.onrandom.reform(move |_| number);
+    let random = page.session.callback(move |session| super::look_up_random_key(session, number));
     html! {
         <div class="node-buttons">
             if node.up {
                 { text_button("chip", RANDOM.say(language), random) }
-                if knows("kill") { { action_button(KILL, format!("kill.{number}")) } }
-            } else if knows("revive") {
+                if view.supports("kill") { { action_button(KILL, format!("kill.{number}")) } }
+            } else if view.supports("revive") {
                 { action_button(REVIVE, format!("revive.{number}")) }
             }
-            if knows("turn") {
+            if view.supports("turn") {
                 if drops {
                     { action_button(CORRECT, format!("turn.{number}.correct")) }
                 } else {
                     { action_button(DROP, format!("turn.{number}.drop")) }
                 }
             }
-            if knows("kill") { <KillArcForm node={number} {usual} /> }
+            if view.supports("kill") { <KillArcForm node={number} {usual} /> }
         </div>
     }
 }

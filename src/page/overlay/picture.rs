@@ -403,9 +403,7 @@ impl PictureController {
                 || state.camera.zoom > 8.0
         };
         self.kind == PictureKind::Plane
-            && state.scene.as_ref().is_some_and(|scene| {
-                few(scene) && scene.view.verbs.iter().any(|verb| verb == "move")
-            })
+            && state.scene.as_ref().is_some_and(|scene| few(scene) && scene.view.supports("move"))
     }
 
     /// Returns the camera after a pinch movement, if two pointers are down.

@@ -2,6 +2,7 @@
 
 use super::menu::identifiers::current_node;
 use super::node_tables::{node_select, node_tables};
+use super::note::step_row;
 use crate::components::{
     ValueBadge, icons, on_form_submit, state_fields, text_button, use_field_value,
 };
@@ -59,7 +60,7 @@ pub struct InspectorProps {
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let page = &use_page_context();
-    let scene = InspectorSections { page, props, log: &props.log };
+    let scene = InspectorSections { page, props };
     let is_node = !matches!(props.selected, Some(Selection::Message(_) | Selection::Event(_)));
     let space = draw::id_space_of(&props.view).filter(|_| is_node);
     let node =
@@ -103,7 +104,6 @@ pub fn Inspector(props: &InspectorProps) -> Html {
 struct InspectorSections<'a> {
     page: &'a PageContext,
     props: &'a InspectorProps,
-    log: &'a draw::EventCache,
 }
 
 /// The records of one message, where known: its in-flight state, its sending and its delivery.
@@ -137,7 +137,7 @@ impl InspectorSections<'_> {
                 self.view().message(id).map(|message| message.sent_step).into_iter().collect()
             }
             Some(Selection::Event(step)) => {
-                let causes = self.log.get(step).map(|event| event.causes.clone());
+                let causes = self.props.log.get(step).map(|event| event.causes.clone());
                 causes.into_iter().flatten().chain([*step]).collect()
             }
             _ => Vec::new(),
@@ -210,38 +210,52 @@ impl InspectorSections<'_> {
     }
 
     fn message_row(&self, message: &MessageView) -> Html {
-        let from = self.name(message.from);
-        let to = self.name(message.to);
+        let MessageView { id, from, to, mark, title, text, forged, .. } = message;
+        let label = html! { <>{ texts::message_kind_label(self.language(), title, *forged) }{ " " }{ text }</> };
+        html! { <li key={id.clone()}>{ self.message_button(id, *mark, label, (*from, *to)) }</li> }
+    }
+
+    /// Renders a button that selects a message, and shows its value, a label and its route.
+    fn message_button(
+        &self,
+        id: &str,
+        mark: Option<u32>,
+        label: Html,
+        (from, to): (u32, u32),
+    ) -> Html {
         html! {
-                    <li key={message.id.clone()}>
-                        <button type="button" class="row" onclick={self.on_select(Selection::Message(message.id.clone()))}>
-                            if let Some(value) = message.mark { <ValueBadge {value} /> }
-                            <span>
-        { texts::message_kind_label(self.language(), &message.title, message.forged) }{ " " }{ &message.text }
-        </span>
-                            <span class="quiet">{ format!("{from} → {to}") }</span>
-                        </button>
-                    </li>
+            <button type="button" class="row" onclick={self.on_select(Selection::Message(id.to_owned()))}>
+                if let Some(value) = mark { <ValueBadge {value} /> }
+                <span>{ label }</span>
+                <span class="quiet">{ format!("{} → {}", self.name(from), self.name(to)) }</span>
+            </button>
+        }
+    }
+
+    /// Renders the messages that are on their way to a process, and its timers.
+    fn pending_events(&self, process: &ProcessView) -> Html {
+        let inbox = self.view().messages.iter().filter(|message| message.to == process.id);
+        html! {
+            <>
+                <h3>{ self.say(INBOX) }</h3>
+                { self.message_list(inbox, EMPTY_INBOX) }
+                if !process.timers.is_empty() {
+                    <h3>{ self.say(texts::TIMERS_TITLE) }</h3>
+                    <ul class="plain">{ for process.timers.iter().map(|timer| self.timer(timer)) }</ul>
                 }
+            </>
+        }
     }
 
     /// A button that seeks to a step. It shows the event's text once that is fetched.
     fn step_row(&self, step: u32) -> Html {
         let onclick = self.page.session.callback(move |session| session.go_to_event(step));
-        let text = self.log.get(&step).map(|event| event.text.clone());
-        html! {
-            <li key={step}>
-                <button type="button" class="row told" {onclick}>
-                    <span class="event-step">{ texts::format_step_number(self.language(), step) }</span>
-                    <span>{ text }</span>
-                </button>
-            </li>
-        }
+        let text = self.props.log.get(&step).map(|event| event.text.clone());
+        step_row(self.language(), step, text, onclick)
     }
 
     fn process_details(&self, process: &ProcessView) -> Html {
         let id = process.id;
-        let inbox = self.view().messages.iter().filter(|message| message.to == id);
         html! {
             <>
                 { self.status(process) }
@@ -258,14 +272,7 @@ impl InspectorSections<'_> {
                 if !process.state.iter().chain(&process.stable).any(|field| field.changed) {
                     <p class="quiet aside">{ self.say(UNCHANGED) }</p>
                 }
-                <h3>{ self.say(INBOX) }</h3>
-                { self.message_list(inbox, EMPTY_INBOX) }
-                if !process.timers.is_empty() {
-                    <h3>{ self.say(texts::TIMERS_TITLE) }</h3>
-                    <ul class="plain">
-                        { for process.timers.iter().map(|timer| self.timer(timer)) }
-                    </ul>
-                }
+                { self.pending_events(process) }
                 if let Some(step) = self.last_step_of(id) {
                     <h3>{ self.say(RECENT_ACTIVITY) }</h3>
                     <ul class="plain">{ self.step_row(step) }</ul>
@@ -278,19 +285,13 @@ impl InspectorSections<'_> {
 
     fn node_details(&self, space: &IdSpaceView, p: u32) -> Html {
         let Some(process) = self.view().process(p) else { return Html::default() };
-        let inbox = self.view().messages.iter().filter(|message| message.to == p);
         html! {
             <>
                 if process.status.is_down() || process.is_byzantine { { self.status(process) } }
                 { node_tables(self.view(), space, p, self.language()) }
                 <h3>{ self.say(texts::VOLATILE_STATE_TITLE) }</h3>
                 { state_fields(&process.state, self.language()) }
-                <h3>{ self.say(INBOX) }</h3>
-                { self.message_list(inbox, EMPTY_INBOX) }
-                if !process.timers.is_empty() {
-                    <h3>{ self.say(texts::TIMERS_TITLE) }</h3>
-                    <ul class="plain">{ for process.timers.iter().map(|timer| self.timer(timer)) }</ul>
-                }
+                { self.pending_events(process) }
             </>
         }
     }
@@ -334,12 +335,12 @@ impl InspectorSections<'_> {
 
     /// Returns the latest step, up to the current one, that has an event at process `id`.
     fn last_step_of(&self, id: u32) -> Option<u32> {
-        let mut until_now = self.log.range(..=self.view().step).rev();
+        let mut until_now = self.props.log.range(..=self.view().step).rev();
         until_now.find(|(_, event)| event.process == Some(id)).map(|(step, _)| step)
     }
 
     fn lifecycle(&self, id: &str) -> MessageLifecycle<'_> {
-        let events = || self.log.values().map(|event| &**event);
+        let events = || self.props.log.values().map(|event| &**event);
         let sends = |event: &'_ EventView| event.sends.iter().any(|sent| sent.id == id);
         let sending = events().find(|event| sends(event));
         MessageLifecycle {
@@ -448,14 +449,14 @@ impl InspectorSections<'_> {
         let Some(why) = &event.ignored else { return html! {} };
         html! {
             <p class="ignored">
-                { self.say(WAS_IGNORED) }{ if self.language() == Language::English { " " } else { "" } }{ why }
+                { self.say(WAS_IGNORED) }{ self.language().gap() }{ why }
             </p>
         }
     }
 
     fn event_details(&self, step: u32) -> Html {
         let language = self.language();
-        let Some(event) = self.log.get(&step) else {
+        let Some(event) = self.props.log.get(&step) else {
             let description =
                 if step > self.view().steps { NO_SUCH_STEP } else { texts::LOADING_RUN_TEXT };
             return html! { <p class="quiet">{ self.say(description) }</p> };
@@ -500,22 +501,16 @@ impl InspectorSections<'_> {
     }
 
     fn sent(&self, sent: &EventMessage) -> Html {
-        let from = self.name(sent.from);
-        let to = self.name(sent.to);
-        html! {
-            <li key={format!("{}-{}", sent.id, sent.lost.is_some())}>
-                <button type="button" class="row" onclick={self.on_select(Selection::Message(sent.id.clone()))}>
-                    if let Some(value) = sent.mark { <ValueBadge {value} /> }
-                    <span>
-                        { texts::message_kind_label(self.language(), &self.kind_title(&sent.kind), sent.forged) }{ " " }{ &sent.text }
-                        if let Some(lost) = &sent.lost {
-                            <span class="quiet">{ format!(" {} {lost}", self.say(WAS_LOST)) }</span>
-                        }
-                    </span>
-                    <span class="quiet">{ format!("{from} → {to}") }</span>
-                </button>
-            </li>
-        }
+        let label = html! {
+            <>
+                { texts::message_kind_label(self.language(), &self.kind_title(&sent.kind), sent.forged) }{ " " }{ &sent.text }
+                if let Some(lost) = &sent.lost {
+                    <span class="quiet">{ format!(" {} {lost}", self.say(WAS_LOST)) }</span>
+                }
+            </>
+        };
+        let button = self.message_button(&sent.id, sent.mark, label, (sent.from, sent.to));
+        html! { <li key={format!("{}-{}", sent.id, sent.lost.is_some())}>{ button }</li> }
     }
 }
 

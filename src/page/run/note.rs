@@ -6,7 +6,7 @@ use crate::state::LayoutAction;
 use crate::texts;
 use bivalent_wire::StepNote;
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
 /// The maximum length of a note, in characters.
@@ -61,11 +61,21 @@ fn row(page: &PageContext, note: &StepNote) -> Html {
         session.dispatch(LayoutAction::Close);
         session.seek(step);
     });
+    step_row(page.language, step, Some(note.text.clone()), onclick)
+}
+
+/// Renders a step as an item of a list: its number and a text.
+pub(super) fn step_row(
+    language: Language,
+    step: u32,
+    text: Option<String>,
+    onclick: Callback<MouseEvent>,
+) -> Html {
     html! {
         <li key={step}>
             <button type="button" class="row told" {onclick}>
-                <span class="event-step">{ texts::format_step_number(page.language, step) }</span>
-                <span>{ &note.text }</span>
+                <span class="event-step">{ texts::format_step_number(language, step) }</span>
+                <span>{ text }</span>
             </button>
         </li>
     }

@@ -106,8 +106,7 @@ pub fn PendingEventList(props: &PendingEventListProps) -> Html {
         }
     });
     let all = pending_events(view);
-    let is_timed = view.timed;
-    let intro = match (all.is_empty(), is_timed) {
+    let intro = match (all.is_empty(), view.timed) {
         (true, _) => NOTHING_PENDING,
         (false, true) => IN_ORDER,
         (false, false) => IN_ANY_ORDER,
@@ -117,7 +116,7 @@ pub fn PendingEventList(props: &PendingEventListProps) -> Html {
         <section class="panel pending" aria-label={texts::NEXT_EVENTS_TITLE.say(language)}>
             <p class="quiet">{ intro.say(language) }</p>
             <ol class="plain">
-                { for all.iter().take(MAX_LISTED).map(|event| row(page, props, event, is_timed)) }
+                { for all.iter().take(MAX_LISTED).map(|event| row(page, props, event)) }
             </ol>
             if more > 0 { <p class="quiet">{ more_label(language, more) }</p> }
         </section>
@@ -128,14 +127,9 @@ fn more_label(language: Language, more: usize) -> String {
     say!(language, "and {more} more", "以及另外 {more} 个")
 }
 
-fn row(
-    page: &PageContext,
-    props: &PendingEventListProps,
-    event: &PendingEvent<'_>,
-    is_timed: bool,
-) -> Html {
+fn row(page: &PageContext, props: &PendingEventListProps, event: &PendingEvent<'_>) -> Html {
     let language = page.language;
-    let is_next = is_timed && event.is_next(&props.view);
+    let is_next = props.view.timed && event.is_next(&props.view);
     let (key, what, location) = match event {
         PendingEvent::Message(message) => {
             (message.id.clone(), message_row(page, message), route_label(props, message))
@@ -150,7 +144,7 @@ fn row(
                 { what }
                 <span class="quiet">{ location }</span>
                 <span class="quiet when">
-                    { due_label(page, props, event, is_timed) }
+                    { due_label(page, props, event) }
                     if is_next { { " · " }{ NEXT_BY_TIME.say(language) } }
                 </span>
             </div>
@@ -184,13 +178,12 @@ fn due_label(
     page: &PageContext,
     props: &PendingEventListProps,
     event: &PendingEvent<'_>,
-    is_timed: bool,
 ) -> String {
     let language = page.language;
     if event.is_held() {
         return texts::MESSAGE_HELD_LABEL.say(language).to_owned();
     }
-    if !is_timed {
+    if !props.view.timed {
         return texts::ARRIVES_ANY_TIME_LABEL.say(language).to_owned();
     }
     let wait = texts::format_virtual_time(language, event.due().saturating_sub(props.view.now));

@@ -145,9 +145,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
 
 /// Counts the properties that are not named: those that have failed by verdict, then the rest.
 fn counts(properties: &[&PropertyStatus], language: Language) -> Vec<Html> {
-    let has_failed = |it: &&PropertyStatus| {
-        matches!(it.verdict, VerdictStatus::Violated | VerdictStatus::Impossible)
-    };
+    let has_failed = |it: &&PropertyStatus| it.verdict.is_failure();
     let (mut failed, rest): (Vec<_>, Vec<_>) = properties.iter().copied().partition(has_failed);
     let mut counts = Vec::new();
     // The verdict's title tells broken assumptions from guarantees that are impossible.

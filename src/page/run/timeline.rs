@@ -59,10 +59,10 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             <div class="history">
                 { command(page, "", icons::undo(), texts::UNDO_LABEL, "Ctrl+Z", Command::Undo, !view.can_undo) }
                 { command(page, "more", icons::redo(), texts::REDO_LABEL, "Ctrl+Y", Command::Redo, !view.can_redo) }
-                { dialog_button(page, "more", icons::run_until(), texts::RUN_UNTIL_LABEL.say(language).into(), "U", Dialog::RunUntil) }
-                { dialog_button(page, "more", icons::branches(), branch_count_label(language, view.branches.len()).into(), "B",
+                { dialog_button(page, icons::run_until(), texts::RUN_UNTIL_LABEL.say(language).into(), "U", Dialog::RunUntil) }
+                { dialog_button(page, icons::branches(), branch_count_label(language, view.branches.len()).into(), "B",
                     Dialog::Branches) }
-                { dialog_button(page, "more", icons::note(), texts::NOTE_LABEL.say(language).into(), "N", Dialog::Note) }
+                { dialog_button(page, icons::note(), texts::NOTE_LABEL.say(language).into(), "N", Dialog::Note) }
             </div>
         </footer>
     }
@@ -84,7 +84,6 @@ fn command(
 /// A button that opens a dialog.
 fn dialog_button(
     page: &PageContext,
-    class: &'static str,
     icon: Html,
     label: AttrValue,
     key: &'static str,
@@ -94,7 +93,7 @@ fn dialog_button(
         session.pause();
         session.dispatch(LayoutAction::OpenDialog(dialog));
     });
-    html! { <IconButton {class} {icon} {label} worded=true key_hint={key} {onclick} /> }
+    html! { <IconButton class="more" {icon} {label} worded=true key_hint={key} {onclick} /> }
 }
 
 /// The progress of "Run until", with a button that cancels it.

@@ -23,9 +23,7 @@ use crate::state::{Document, IdentityRc, LayoutAction, OpenLesson, PageState, ta
 use crate::texts;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{
-    Command, Focus, LessonSection, PropertyStatus, RunView, VerdictStatus, phrase,
-};
+use bivalent_wire::{Command, Focus, LessonSection, PropertyStatus, RunView, phrase};
 use yew::prelude::*;
 
 const FIGURE: Phrase = phrase!("Figure", "示意图");
@@ -153,8 +151,7 @@ fn property_names(view: &RunView, section: &LessonSection, language: Language) -
     let usual = view.card_properties(None, false, language);
     let usual: Vec<String> = usual.into_iter().map(|property| property.name).collect();
     let is_needed = |property: &&PropertyStatus| {
-        let has_failed =
-            matches!(property.verdict, VerdictStatus::Violated | VerdictStatus::Impossible);
+        let has_failed = property.verdict.is_failure();
         section.properties.contains(&property.name)
             || (has_failed && usual.contains(&property.name))
     };

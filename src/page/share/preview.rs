@@ -37,13 +37,9 @@ pub fn use_preview_page(
         let (Some(title), language) = (title.clone(), *language) else {
             return set_page.set(None);
         };
-        let find = move |cases: Option<Vec<CaseBlock>>| {
-            let heading = format!("title: {title}");
-            let has_title = |case: &CaseBlock| case.text.lines().any(|line| line == heading);
-            let case = cases.into_iter().flatten().find(has_title);
-            set_page.set(case.map(|case| case_address(&case.name, language)));
-        };
-        fetch_data("case-blocks", texts::language_tag(language), find);
+        let heading = format!("title: {title}");
+        let has_title = move |case: &CaseBlock| case.text.lines().any(|line| line == heading);
+        find_case_page(language, has_title, set_page);
     });
     (*case_page).clone().or_else(|| Some(preview_page(&algorithm?, language)))
 }
@@ -55,4 +51,17 @@ pub fn address_at(page: Option<String>, address: String) -> String {
         Some((page, rest)) => format!("{}{page}{rest}", browser::base_url()),
         None => address,
     }
+}
+
+/// Sets `page` to the address of the first case that `is_wanted`, once the cases are loaded.
+pub fn find_case_page(
+    language: Language,
+    is_wanted: impl Fn(&CaseBlock) -> bool + 'static,
+    page: UseStateSetter<Option<String>>,
+) {
+    let find = move |cases: Option<Vec<CaseBlock>>| {
+        let case = cases.into_iter().flatten().find(is_wanted);
+        page.set(case.map(|case| case_address(&case.name, language)));
+    };
+    fetch_data("case-blocks", texts::language_tag(language), find);
 }

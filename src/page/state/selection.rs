@@ -2,7 +2,7 @@
 
 use bivalent_draw::{LieChoice, Point, Selection};
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
-use bivalent_wire::{ProcessStatus, PropertyStatus, RunView, VerdictStatus};
+use bivalent_wire::{ProcessStatus, PropertyStatus, RunView};
 use std::collections::BTreeMap;
 
 /// A highlighted property, with the steps that prove its verdict. The highlight persists while the
@@ -23,10 +23,7 @@ impl PropertyHighlight {
         Self {
             property: property.name.clone(),
             witness: property.witness.clone(),
-            is_failure: matches!(
-                property.verdict,
-                VerdictStatus::Violated | VerdictStatus::Impossible
-            ),
+            is_failure: property.verdict.is_failure(),
             is_expanded,
         }
     }

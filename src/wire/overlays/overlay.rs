@@ -139,6 +139,11 @@ pub struct OverlayView {
 }
 
 impl OverlayView {
+    /// True if the overlay accepts the actions with this verb.
+    pub fn supports(&self, verb: &str) -> bool {
+        self.verbs.iter().any(|known| known == verb)
+    }
+
     /// The number of frames that show how a membership event spreads.
     const WAVE_FRAMES: u32 = 12;
 

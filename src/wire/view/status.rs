@@ -36,6 +36,11 @@ impl VerdictStatus {
         Self::ALL.into_iter().find(|status| status.name() == name)
     }
 
+    /// True if the property is violated or can no longer be satisfied.
+    pub fn is_failure(self) -> bool {
+        matches!(self, Self::Violated | Self::Impossible)
+    }
+
     /// Returns the name used in scripts and JSON.
     pub const fn name(self) -> &'static str {
         match self {

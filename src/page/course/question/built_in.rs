@@ -7,6 +7,7 @@ use crate::platform::browser;
 use crate::session::lesson::{fetch_exercise_list, open_exercise};
 use crate::state::OpenQuestion;
 use crate::state::progress::{is_exercise_done, load_program_draft, program_in};
+use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExerciseList, ExerciseView, Question, phrase, say};
 use yew::prelude::*;
@@ -54,11 +55,7 @@ fn look_up(link: String, language: Language, found: UseStateSetter<BuiltInExerci
             _ => {}
         }
 
-        let other = match language {
-            Language::English => Language::Chinese,
-            Language::Chinese => Language::English,
-        };
-        fetch_exercise_list(other, move |others| {
+        fetch_exercise_list(texts::other_language(language), move |others| {
             let original = others.as_ref().and_then(|others| others.with_link(&link));
             let exercise = list.with_link(&link).or_else(|| list.named(&original?.name));
             let Some(exercise) = exercise else { return };

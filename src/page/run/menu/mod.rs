@@ -257,10 +257,9 @@ fn content(page: &PageContext, props: &MenuProps) -> Option<(String, Html)> {
 fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
     let acts = |items: Vec<MenuItem>| items.into_iter().map(|item| item.intervention).collect();
     match thing {
-        Selection::Process(id) => match view.process(*id) {
-            Some(process) => process::actions_to_validate(view, process),
-            None => Vec::new(),
-        },
+        Selection::Process(id) => {
+            view.process(*id).map_or_else(Vec::new, |it| process::actions_to_validate(view, it))
+        }
         Selection::Message(id) => {
             view.message(id).map_or_else(Vec::new, |m| acts(message::menu_items(m)))
         }

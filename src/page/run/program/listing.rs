@@ -4,11 +4,9 @@ use super::{encode_diagnostics, reference_button};
 use crate::components::data_flow::LineNotes;
 use crate::components::session_button;
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::texts;
 use bivalent_wire::ProgramView;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -22,11 +20,7 @@ pub fn ProgramListing(ProgramListingProps { program, notes }: &ProgramListingPro
     let page = &use_page_context();
     let title = texts::PROGRAM_EDITOR_TITLE.say(page.language);
     let field = use_node_ref();
-    use_effect_with(field.clone(), |field| {
-        if let Some(field) = field.cast::<HtmlElement>() {
-            browser::call_boot_script("edit", &[field.into()]);
-        }
-    });
+    super::use_code_editor(&field);
 
     let ran = program.ran.map(|(first, last)| format!("{first}-{last}"));
     let edit = texts::EDIT_LABEL.say(page.language).into();

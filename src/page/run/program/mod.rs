@@ -22,8 +22,7 @@ use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{DiagnosticView, ProgramView};
-use wasm_bindgen::JsValue;
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const TITLE: Phrase = phrase!("Program of each process", "每个进程的程序");
@@ -96,14 +95,7 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
         let editor = editor.clone();
         move |()| browser::add_removable_listener("storage", move |_| editor.reload_draft())
     });
-    {
-        let field = field.clone();
-        use_effect_with((), move |()| {
-            if let Some(field) = field.cast::<HtmlElement>() {
-                browser::call_boot_script("edit", &[JsValue::from(field)]);
-            }
-        });
-    }
+    use_code_editor(&field);
     let errors = diagnostics.as_ref().unwrap_or(&program.diagnostics);
     let ran = program.ran.filter(|_| errors.is_empty());
     let ran = ran.map(|(first, last)| format!("{first}-{last}"));
@@ -250,4 +242,14 @@ fn diagnostic_list(errors: &[DiagnosticView], is_typed: bool, language: Language
 fn warning(DiagnosticView { line, text, .. }: &DiagnosticView, language: Language) -> Html {
     let label = say!(language, "Warning, line {line}: ", "警告，第 {line} 行：");
     html! { <p><b>{ label }</b>{ with_code(text) }</p> }
+}
+
+/// Turns a text area into a code editor, once it is rendered.
+#[hook]
+pub fn use_code_editor(field: &NodeRef) {
+    use_effect_with(field.clone(), |field| {
+        if let Some(field) = field.get() {
+            browser::call_boot_script("edit", &[field.into()]);
+        }
+    });
 }

@@ -9,16 +9,13 @@ use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction, PageAction};
 use crate::texts;
 use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
 const DOWNLOAD: Phrase = phrase!("Download for offline use", "下载离线版");
 
 pub fn language_button(page: &PageContext) -> Html {
-    let other = match page.language {
-        Language::English => Language::Chinese,
-        Language::Chinese => Language::English,
-    };
+    let other = texts::other_language(page.language);
     html! {
         <button type="button" class="top-tool" lang={texts::language_tag(other)} onclick={page.session.callback(move |session| session.set_language(other))}>
             { texts::SWITCH_LANGUAGE_LABEL.say(page.language) }
