@@ -12,7 +12,7 @@ import { lower } from "./css.mjs";
 import { pageStyle } from "../site/header.mjs";
 import { openingImages } from "../site/opening.mjs";
 import { titlesBlock } from "../site/titles.mjs";
-import { withoutCustomSections } from "./wasm.mjs";
+import { shrink } from "./wasm.mjs";
 
 const folder = resolve(process.env.TRUNK_STAGING_DIR);
 const lessons = join(folder, "lessons");
@@ -73,7 +73,7 @@ async function program(name, source, define, format = "esm") {
   const left = readdirSync(folder);
   const find = (end) => join(folder, left.find((file) => new RegExp(`^${name}(-[0-9a-f]+)?${end}$`).test(file)));
   const [glue, linked] = [find("\\.js"), find("_bg\\.wasm")];
-  const module = isRelease ? withoutCustomSections(readFileSync(linked)) : readFileSync(linked);
+  const module = isRelease ? await shrink(readFileSync(linked)) : readFileSync(linked);
   const bytes = module.length;
   const stem = name.replace("_", "-");
   const wasm = `${stem}-${digest(module).digest("hex").slice(0, 8).toUpperCase()}.wasm`;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the PNG and GIF renderer, src/raster/, as a separate program. It is larger than the page, so it is
-# downloaded only for an export. wasm-opt makes it neither faster nor smaller when compressed.
+# downloaded only for an export.
 #
 # For tools/build/staged.sh it leaves the program to tools/build/bundle.mjs. With --play it bundles it into target/raster/.
 set -euo pipefail
@@ -9,7 +9,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 # write_glue FOLDER
 write_glue() {
-    wasm-bindgen --target=web --no-typescript --remove-name-section --out-name=raster \
+    wasm-bindgen --target=web --no-typescript --out-name=raster \
         --out-dir="$1" "$(cargo_output page wasm32-unknown-unknown)/raster.wasm"
 }
 

@@ -1,25 +1,28 @@
 // @ts-check
-// Removes what a browser does not need from a WebAssembly module.
-
-const HEADER_BYTES = 8;
-const CUSTOM_SECTION = 0;
+// Prepares a WebAssembly module for download.
 
 /**
- * Returns a module without its custom sections, such as the names of its functions.
- * @param {Buffer} module
+ * Functions with similar names have similar code, which compresses better side by side. Binaryen's other passes take
+ * minutes, and make the programs neither smaller when compressed nor faster overall.
  */
-export function withoutCustomSections(module) {
-  const kept = [module.subarray(0, HEADER_BYTES)];
-  for (let start = HEADER_BYTES; start < module.length; ) {
-    // A section is its id, its size as a LEB128 number, and its contents.
-    let [end, size, shift] = [start + 1, 0, 0];
-    do {
-      size += (module[end] & 127) * 2 ** shift;
-      shift += 7;
-    } while (module[end++] & 128);
-    end += size;
-    if (module[start] !== CUSTOM_SECTION) kept.push(module.subarray(start, end));
-    start = end;
-  }
-  return Buffer.concat(kept);
+const PASSES = [
+  "duplicate-function-elimination",
+  "reorder-functions-by-name",
+  "reorder-locals",
+  "strip-producers",
+  "strip-target-features",
+];
+
+/**
+ * Returns an equivalent module that compresses better, without the names of its functions.
+ * @param {Uint8Array} bytes
+ */
+export async function shrink(bytes) {
+  // Loading it takes a second, which a development build does not spend.
+  const { default: binaryen } = await import("binaryen");
+  const module = binaryen.readBinary(bytes);
+  module.runPasses(PASSES);
+  const shrunk = module.emitBinary();
+  module.dispose();
+  return shrunk;
 }

@@ -22,7 +22,6 @@ fn main() -> Result<(), Box<dyn Error>> {
             }
             ("--target", "web") => _ = bindgen.web(true)?,
             ("--no-typescript", "") => _ = bindgen.typescript(false),
-            ("--remove-name-section", "") => _ = bindgen.remove_name_section(true),
             ("--out-dir", path) => out_dir = Some(PathBuf::from(path)),
             ("--out-name", name) => out_name = Some(name.to_owned()),
             _ if argument.starts_with('-') => {
