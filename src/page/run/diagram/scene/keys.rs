@@ -16,7 +16,7 @@ const PAN_STEP: f64 = 120.0;
 impl DiagramCanvas {
     /// Handles a `keydown` event.
     pub fn handle_keydown(&self, event: &KeyboardEvent) {
-        if self.handle_key(event.key(), event.shift_key()) {
+        if self.handle_key(&event.key(), event.shift_key()) {
             event.prevent_default();
         }
     }
