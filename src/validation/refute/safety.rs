@@ -5,7 +5,7 @@ use super::FalseClaim;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{
-    Action, CrashSemantics, Event, MessageId, Process, ProcessId, RecoveredState, Recovery,
+    Action, Event, MessageId, Process, ProcessId, RecoveredState, Recovery,
 };
 use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS, TERMINATION, VALIDITY, is_assumption};
 use bivalent_wire::words::{Language, VALUE_MARK};
@@ -18,6 +18,7 @@ const NON_SAFETY_PROPERTIES: [&str; 6] =
 
 /// An independent checker of safety properties, which records the proposals, decisions and commits
 /// of a run.
+#[derive(Default)]
 pub struct SafetyOracle {
     /// True if the algorithm is as published, without an injected bug.
     is_correct: bool,
@@ -36,16 +37,7 @@ pub struct SafetyOracle {
 
 impl SafetyOracle {
     pub fn new(is_correct: bool) -> Self {
-        Self {
-            is_correct,
-            assumptions_held: true,
-            proposed: BTreeSet::new(),
-            has_unproposed_decision: false,
-            decided: BTreeSet::new(),
-            committed: BTreeMap::new(),
-            lost_disk: BTreeSet::new(),
-            last_delivered: BTreeMap::new(),
-        }
+        Self { is_correct, assumptions_held: true, ..Self::default() }
     }
 
     /// Records the current step and compares the oracle's verdicts with the monitors'.
@@ -132,8 +124,8 @@ impl SafetyOracle {
         if lost.peek().is_some() && !has_log() {
             self.decided.extend(lost);
         }
-        if step == 0 {
-            self.record_crash_semantics(machine, machine.engine().crash_semantics());
+        if step == 0 && machine.engine().crash_semantics().recovery == Recovery::Amnesia {
+            self.record_lost_disk(machine);
         }
         let Some(record) = log.step_record(step) else { return Ok(()) };
         match &record.event {
@@ -154,8 +146,8 @@ impl SafetyOracle {
                     let number = number.trim_start_matches(VALUE_MARK).parse().ok();
                     self.proposed.extend(number.map(Value));
                 }
-                Action::SetCrashSemantics(semantics) => {
-                    self.record_crash_semantics(machine, *semantics)
+                Action::SetCrashSemantics(semantics) if semantics.recovery == Recovery::Amnesia => {
+                    self.record_lost_disk(machine)
                 }
                 Action::Recover(p, monitor_state) => {
                     let usual =
@@ -172,16 +164,6 @@ impl SafetyOracle {
             _ => {}
         }
         Ok(())
-    }
-
-    fn record_crash_semantics<P: Protocol>(
-        &mut self,
-        machine: &TimeMachine<P>,
-        semantics: CrashSemantics,
-    ) {
-        if semantics.recovery == Recovery::Amnesia {
-            self.record_lost_disk(machine);
-        }
     }
 
     /// Records a lost disk. This voids the guarantees, unless the protocol monitors its assumptions
