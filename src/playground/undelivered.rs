@@ -30,16 +30,6 @@ pub fn undelivered(view: &RunView, interventions: &[Intervention]) -> Vec<String
     view.messages.iter().map(|it| it.id.clone()).filter(|id| !touched.contains(id)).collect()
 }
 
-fn message_of(action: &Action<String>) -> Option<&MessageId> {
-    match action {
-        Action::Deliver(id)
-        | Action::Drop(id)
-        | Action::Duplicate(id)
-        | Action::Delay(id, _)
-        | Action::Hurry(id, _)
-        | Action::Hold(id)
-        | Action::Release(id)
-        | Action::Forge(id, ..) => Some(id),
-        _ => None,
-    }
+fn message_of(action: &Action<String>) -> Option<MessageId> {
+    if let Action::Forge(id, ..) = action { Some(*id) } else { action.affected_message() }
 }

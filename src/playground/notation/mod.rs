@@ -21,11 +21,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 
-/// A reader of one notation. It returns `None` for a text in another notation.
-type Reader = fn(&str) -> Option<Result<String, NotationError>>;
-
-const READERS: &[Reader] = &[paxos_table];
-
+/// Reads a Paxos table. Returns `None` for a text in another notation.
 fn paxos_table(text: &str) -> Option<Result<String, NotationError>> {
     let explain = |error: table::TableError| {
         NotationError::new(Some(error.line as u32), |language| error.reason(language))
@@ -66,7 +62,7 @@ pub fn recognize(
         let link = parts.and_then(|parts| link_to_part(parts, part));
         return Some(link.map_err(|error| NotationError::new(error.line, |it| error.reason(it))));
     }
-    let link = READERS.iter().find_map(|read| read(text))?;
+    let link = paxos_table(text)?;
     Some(link.map(|link| Recognized { link, parts: Vec::new() }))
 }
 
