@@ -7,26 +7,18 @@ mod stats;
 pub use builder::{Builder, NodeByNode};
 pub use stats::{End, Lookup, Stats};
 
+pub use crate::network::{Turns, Workload};
+
 use crate::churn::half;
 use crate::id::Id;
 use crate::measure::LookupResult;
-use crate::network::{Contact, Network, NetworkSettings, Schedule, ScheduleSettings, Tick};
+use crate::network::{Contact, Network, NetworkSettings, Schedule, Tick};
 use crate::peer::{Event, LookupTrace, Peer};
 use crate::population::{NodeSet, Population};
 use crate::queue::Payload;
 use crate::{Node, Progress};
 use bivalent_engine::sim::Time;
 use std::fmt::Debug;
-
-/// The order in which nodes take turns at a periodic task.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Turns {
-    AroundTheRing,
-    /// A fixed random order.
-    Shuffled,
-    /// A random node each time, so that a node's intervals are exponential.
-    Random,
-}
 
 /// The global view of a peer's overlay that measurements need.
 pub trait DhtPeer: Peer<Message: Payload> {
@@ -84,30 +76,6 @@ pub trait DhtPeer: Peer<Message: Payload> {
 /// Returns the size of a node with its identifier and its table entries.
 pub fn node_bytes<P>(entries: usize) -> u64 {
     (size_of::<P>() + size_of::<Id>() + entries * size_of::<Node>()) as u64
-}
-
-/// The churn and the lookups that take place while time passes.
-#[derive(Clone, Copy, Debug)]
-pub struct Workload {
-    /// The mean time that a node is up, or [`Time::NEVER`] for no churn.
-    pub session: Time,
-    /// The mean time that a node is down.
-    pub absence: Time,
-    /// The mean time between two lookups in the whole overlay, or [`Time::NEVER`] for none.
-    pub lookup_interval: Time,
-}
-
-impl Workload {
-    pub const NONE: Self = Self::churn(Time::NEVER);
-
-    /// Returns churn in which nodes are down as long as they are up, without lookups.
-    pub const fn churn(session: Time) -> Self {
-        Self { session, absence: session, lookup_interval: Time::NEVER }
-    }
-
-    pub const fn with_lookups(self, lookup_interval: Time) -> Self {
-        Self { lookup_interval, ..self }
-    }
 }
 
 #[derive(Clone, Debug)]
@@ -254,12 +222,9 @@ impl<P: DhtPeer> Dht<P> {
     /// Processes the next message, periodic task, lookup or change of membership before `until`.
     /// Returns false if there is none.
     pub fn step(&mut self, until: Time) -> bool {
-        let schedule = self.schedule.get_or_insert_with(|| {
-            let Workload { session, absence, lookup_interval } = self.workload;
-            let shuffles_tasks = P::TURNS != Turns::AroundTheRing;
-            let settings = ScheduleSettings { session, absence, lookup_interval, shuffles_tasks };
-            Schedule::new(&self.network, settings).with_random_turns(P::TURNS == Turns::Random)
-        });
+        let schedule = self
+            .schedule
+            .get_or_insert_with(|| Schedule::new(&self.network, self.workload, P::TURNS));
         match schedule.step(&mut self.network, until) {
             None => return false,
             Some(Tick::Event) => {}

@@ -6,7 +6,7 @@
 
 mod schedule;
 
-pub use schedule::{Schedule, ScheduleSettings, Tick};
+pub use schedule::{Schedule, Tick, Turns, Workload};
 
 use crate::Node;
 use crate::id::Id;

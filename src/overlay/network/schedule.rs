@@ -13,16 +13,38 @@ use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 const LOOKUP: u64 = 0x6c69 << 40;
 const TASK_ORDER: u64 = 0x746f;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ScheduleSettings {
+/// The churn and the lookups that take place while time passes.
+#[derive(Clone, Copy, Debug)]
+pub struct Workload {
     /// The mean time that a node is up, or [`Time::NEVER`] for no churn.
     pub session: Time,
     /// The mean time that a node is down.
     pub absence: Time,
     /// The mean time between two lookups in the whole overlay, or [`Time::NEVER`] for none.
     pub lookup_interval: Time,
-    /// True if nodes run their periodic tasks in a random order, and not in ring order.
-    pub shuffles_tasks: bool,
+}
+
+impl Workload {
+    pub const NONE: Self = Self::churn(Time::NEVER);
+
+    /// Returns churn in which nodes are down as long as they are up, without lookups.
+    pub const fn churn(session: Time) -> Self {
+        Self { session, absence: session, lookup_interval: Time::NEVER }
+    }
+
+    pub const fn with_lookups(self, lookup_interval: Time) -> Self {
+        Self { lookup_interval, ..self }
+    }
+}
+
+/// The order in which nodes take turns at a periodic task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Turns {
+    AroundTheRing,
+    /// A fixed random order.
+    Shuffled,
+    /// A random node each time, so that a node's intervals are exponential.
+    Random,
 }
 
 /// The result of [`Schedule::step`].
@@ -58,13 +80,14 @@ pub struct Schedule {
 impl Schedule {
     pub fn new<P: Peer<Message: Payload>>(
         network: &Network<P>,
-        settings: ScheduleSettings,
+        workload: Workload,
+        turns: Turns,
     ) -> Self {
-        let ScheduleSettings { session, absence, lookup_interval, shuffles_tasks } = settings;
+        let Workload { session, absence, lookup_interval } = workload;
         let seed = network.settings().seed;
         let mut order: Vec<Node> = (0..network.population().len()).collect();
         let up: Vec<bool> = order.iter().map(|node| network.up().contains(*node)).collect();
-        if shuffles_tasks {
+        if turns != Turns::AroundTheRing {
             shuffle(&mut order, &mut KeyedRng::keyed(seed, RngStream::Workload, 0, TASK_ORDER));
         }
         let tasks = if order.is_empty() { 0 } else { P::tasks(network.config()).len() };
@@ -80,14 +103,8 @@ impl Schedule {
             lookups: 0,
             turns: vec![(Time(0), 0); tasks],
             order,
-            has_random_turns: false,
+            has_random_turns: turns == Turns::Random,
         }
-    }
-
-    /// Gives each turn to a random node, which makes the intervals between a node's turns nearly
-    /// exponential. Tasks with the same period still run together.
-    pub fn with_random_turns(self, has_random_turns: bool) -> Self {
-        Self { has_random_turns, ..self }
     }
 
     /// Processes the next event before `until`, a time of the network. Returns `None` once the

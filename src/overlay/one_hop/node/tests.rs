@@ -2,7 +2,7 @@
 
 use super::{Config, Message, OneHopNode};
 use crate::Node;
-use crate::network::{Contact, Network, NetworkSettings, Schedule, ScheduleSettings};
+use crate::network::{Contact, Network, NetworkSettings, Schedule, Turns, Workload};
 use crate::one_hop::{OneHop, Settings};
 use crate::population::Population;
 use crate::queue::Payload;
@@ -44,16 +44,7 @@ fn aggregate_model_agrees_with_200_real_nodes() {
         Settings { session: Time::NEVER, lookups: 0, attempts: 2, ..Settings::for_nodes(200) };
     let mut model = OneHop::new(settings);
     let mut real = real_nodes(&model);
-    let never = Time::NEVER;
-    let mut schedule = Schedule::new(
-        &real,
-        ScheduleSettings {
-            session: never,
-            absence: never,
-            lookup_interval: never,
-            shuffles_tasks: true,
-        },
-    );
+    let mut schedule = Schedule::new(&real, Workload::NONE, Turns::Shuffled);
     let mut now = Time(0);
     // The number of samples in which a member had not heard of the latest event: (model, real).
     let mut stale = (0_u64, 0_u64);

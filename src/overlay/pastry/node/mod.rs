@@ -16,9 +16,9 @@
 //! | 2.5 | Locality: the nearest of `k` replicas | `routing.rs` | `route_to_replica` |
 //! | 2.6 | Arbitrary failures: randomized routing | `routing.rs` | `route_randomized` |
 //!
-//! The callbacks for applications (section 2.3) and the multicast that reunites a partitioned overlay
-//! (section 2.6) are not implemented. `probe.rs` has
-//! the joins of later papers, and `bugs.rs` the injected bugs of routing.
+//! The callbacks for applications (section 2.3) and the multicast that reunites a partitioned
+//! overlay (section 2.6) are not implemented. `probe.rs` has the joins of later papers, and
+//! `bugs.rs` the injected bugs of routing.
 
 mod admission;
 mod announce;
