@@ -4,7 +4,7 @@ use super::super::{CommandResult, OutputFormat, Report, text};
 use super::{format_fixed_point, run_with_progress, seconds};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::Work;
-use bivalent_overlay::compare::{ChurnPlan, Comparison, Plan, Summary};
+use bivalent_overlay::compare::{ChurnPlan, Plan, Summary};
 use bivalent_overlay::measure::ratio;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -38,7 +38,7 @@ pub struct Arguments {
 pub fn compare_overlays(arguments: &Arguments, language: Language) -> CommandResult {
     let &Arguments { nodes, dead, lookups, session, time, seed, .. } = arguments;
     let churn = session.map(|session| ChurnPlan { session, time });
-    let mut comparison = Comparison::new(Plan { nodes, dead, lookups, churn, seed });
+    let mut comparison = Plan { nodes, dead, lookups, churn, seed }.start();
     let took = run_with_progress("compare", |budget| comparison.advance(budget));
     let summaries = comparison.summaries();
     let text = match arguments.format.json {

@@ -1,5 +1,6 @@
 //! Overlays under churn, which repair their tables by messages.
 
+use super::Compared;
 use crate::chord::{self, Chord};
 use crate::dht::{Dht, DhtPeer, Workload};
 use crate::id::Id;
@@ -13,19 +14,9 @@ use bivalent_engine::sim::Time;
 /// An overlay under churn.
 ///
 /// The nodes and their sessions depend only on the seed, so they are the same in all overlays.
-pub(super) trait Churning {
-    fn name(&self) -> &'static str;
-
-    /// Builds the initial tables of about `budget` more nodes.
-    fn build(&mut self, _budget: u64) -> Progress {
-        Progress::default()
-    }
-
+pub(super) trait Churning: Compared {
     /// Processes up to `budget` of the events that are due by `until`.
     fn run_until(&mut self, until: Time, budget: u64) -> Progress;
-
-    /// Crashes a node before the end of its session.
-    fn crash(&mut self, node: Node);
 
     /// True if a node is up and has joined.
     fn is_member(&self, node: Node) -> bool;
@@ -40,9 +31,6 @@ pub(super) trait Churning {
     fn sent(&self) -> [u64; 2];
 
     fn reset_stats(&mut self);
-
-    /// Returns the number of other nodes in a node's tables.
-    fn known(&self, node: Node) -> u32;
 }
 
 /// Creates the four overlays with the parameters of their papers, and `nodes` members on average.
@@ -69,17 +57,23 @@ impl ChurningOneHop {
     }
 }
 
-impl Churning for ChurningOneHop {
+impl Compared for ChurningOneHop {
     fn name(&self) -> &'static str {
         "one-hop"
     }
 
-    fn run_until(&mut self, until: Time, budget: u64) -> Progress {
-        self.system.run_until(until, budget)
-    }
-
     fn crash(&mut self, node: Node) {
         self.system.ask(self.system.now(), node, false);
+    }
+
+    fn known(&self, _node: Node) -> u32 {
+        self.system.live().saturating_sub(1)
+    }
+}
+
+impl Churning for ChurningOneHop {
+    fn run_until(&mut self, until: Time, budget: u64) -> Progress {
+        self.system.run_until(until, budget)
     }
 
     fn is_member(&self, node: Node) -> bool {
@@ -113,27 +107,11 @@ impl Churning for ChurningOneHop {
         self.system.reset_statistics();
         self.found = LookupStats::default();
     }
-
-    fn known(&self, _node: Node) -> u32 {
-        self.system.live().saturating_sub(1)
-    }
 }
 
 impl<P: DhtPeer> Churning for Dht<P> {
-    fn name(&self) -> &'static str {
-        P::NAME
-    }
-
-    fn build(&mut self, budget: u64) -> Progress {
-        Dht::build(self, budget)
-    }
-
     fn run_until(&mut self, until: Time, budget: u64) -> Progress {
         Dht::run_until(self, until, budget)
-    }
-
-    fn crash(&mut self, node: Node) {
-        self.network.crash(node);
     }
 
     fn is_member(&self, node: Node) -> bool {
@@ -154,9 +132,5 @@ impl<P: DhtPeer> Churning for Dht<P> {
 
     fn reset_stats(&mut self) {
         Dht::reset_stats(self);
-    }
-
-    fn known(&self, node: Node) -> u32 {
-        Dht::known(self, node)
     }
 }

@@ -1,58 +1,33 @@
 //! Overlays with converged tables that nobody repairs.
 
+use super::Compared;
+use crate::Node;
 use crate::dht::{Dht, DhtPeer};
 use crate::id::Id;
 use crate::peer::LookupTrace;
-use crate::{Node, Progress};
 
 /// An overlay with converged tables, in which nodes can crash.
 ///
 /// All overlays number their nodes in the order of the identifiers, so that they can share a
 /// population and its failures.
-pub trait Converged {
-    fn name(&self) -> &'static str;
-
-    /// Builds the tables of about `budget` more nodes.
-    fn build(&mut self, budget: u64) -> Progress;
-
-    fn crash(&mut self, node: Node);
-
+pub trait Converged: Compared {
     /// Returns the live node that owns a key, by this overlay's metric.
     fn owner(&self, key: Id) -> Option<Node>;
 
     /// Looks up a key from a live node. The path ends with the last node that was reached.
     fn look_up(&mut self, from: Node, key: Id) -> LookupTrace;
 
-    /// Returns the number of other nodes in a node's tables.
-    fn known(&self, node: Node) -> u32;
-
     /// Returns the size of all tables in the simulator, in bytes.
     fn bytes(&self) -> u64;
 }
 
 impl<P: DhtPeer> Converged for Dht<P> {
-    fn name(&self) -> &'static str {
-        P::NAME
-    }
-
-    fn build(&mut self, budget: u64) -> Progress {
-        Dht::build(self, budget)
-    }
-
-    fn crash(&mut self, node: Node) {
-        self.network.crash(node);
-    }
-
     fn owner(&self, key: Id) -> Option<Node> {
         Dht::owner(self, key)
     }
 
     fn look_up(&mut self, from: Node, key: Id) -> LookupTrace {
         self.trace(from, key)
-    }
-
-    fn known(&self, node: Node) -> u32 {
-        Dht::known(self, node)
     }
 
     fn bytes(&self) -> u64 {
@@ -81,19 +56,21 @@ impl ConvergedOneHop {
     }
 }
 
-impl Converged for ConvergedOneHop {
+impl Compared for ConvergedOneHop {
     fn name(&self) -> &'static str {
         "one-hop"
-    }
-
-    fn build(&mut self, _budget: u64) -> Progress {
-        Progress::default()
     }
 
     fn crash(&mut self, node: Node) {
         self.live[node as usize] = false;
     }
 
+    fn known(&self, _node: Node) -> u32 {
+        self.ids.len() as u32 - 1
+    }
+}
+
+impl Converged for ConvergedOneHop {
     fn owner(&self, key: Id) -> Option<Node> {
         self.successors(key).find(|&node| self.live[node as usize])
     }
@@ -111,10 +88,6 @@ impl Converged for ConvergedOneHop {
             found.timeouts += 1;
         }
         found
-    }
-
-    fn known(&self, _node: Node) -> u32 {
-        self.ids.len() as u32 - 1
     }
 
     fn bytes(&self) -> u64 {

@@ -12,6 +12,7 @@ mod without_churn;
 
 pub use converged::Converged;
 
+use super::dht::{Dht, DhtPeer};
 use super::id::Id;
 use super::measure::{Histogram, LookupStats};
 use super::peer::LookupTrace;
@@ -56,53 +57,59 @@ pub struct Plan {
     pub seed: u64,
 }
 
-pub struct Comparison(Kind);
-
-enum Kind {
-    WithoutChurn(WithoutChurn),
-    WithChurn(WithChurn),
-}
-
-impl Comparison {
+impl Plan {
     /// Creates the four overlays with the parameters of their papers.
-    pub fn new(plan: Plan) -> Self {
-        Self(match plan.churn {
-            None => Kind::WithoutChurn(WithoutChurn::new(plan)),
-            Some(churn) => Kind::WithChurn(WithChurn::new(plan, churn)),
-        })
-    }
-
-    /// Returns the measurements so far.
-    pub fn summaries(&self) -> &[Summary] {
-        match &self.0 {
-            Kind::WithoutChurn(comparison) => comparison.summaries(),
-            Kind::WithChurn(comparison) => comparison.summaries(),
+    pub fn start(self) -> Box<dyn Comparison> {
+        match self.churn {
+            None => Box::new(WithoutChurn::new(self)),
+            Some(churn) => Box::new(WithChurn::new(self, churn)),
         }
     }
+}
+
+pub trait Comparison: Work {
+    /// Returns the measurements so far.
+    fn summaries(&self) -> &[Summary];
 
     /// Returns the nodes that are up.
-    pub fn live(&self) -> &NodeSet {
-        match &self.0 {
-            Kind::WithoutChurn(comparison) => comparison.live(),
-            Kind::WithChurn(comparison) => comparison.live(),
-        }
-    }
+    fn live(&self) -> &NodeSet;
 
     /// Makes one lookup in each overlay. Returns none under churn, where lookups take time.
-    pub fn look_up(&mut self, from: Node, key: Id) -> Vec<LookupTrace> {
-        match &mut self.0 {
-            Kind::WithoutChurn(comparison) => comparison.look_up(from, key),
-            Kind::WithChurn(_) => Vec::new(),
-        }
+    fn look_up(&mut self, _from: Node, _key: Id) -> Vec<LookupTrace> {
+        Vec::new()
     }
 }
 
-impl Work for Comparison {
-    fn advance(&mut self, budget: u64) -> Progress {
-        match &mut self.0 {
-            Kind::WithoutChurn(comparison) => comparison.advance(budget),
-            Kind::WithChurn(comparison) => comparison.advance(budget),
-        }
+/// An overlay that takes part in a comparison.
+pub trait Compared {
+    fn name(&self) -> &'static str;
+
+    /// Builds the initial tables of about `budget` more nodes.
+    fn build(&mut self, _budget: u64) -> Progress {
+        Progress::default()
+    }
+
+    fn crash(&mut self, node: Node);
+
+    /// Returns the number of other nodes in a node's tables.
+    fn known(&self, node: Node) -> u32;
+}
+
+impl<P: DhtPeer> Compared for Dht<P> {
+    fn name(&self) -> &'static str {
+        P::NAME
+    }
+
+    fn build(&mut self, budget: u64) -> Progress {
+        Dht::build(self, budget)
+    }
+
+    fn crash(&mut self, node: Node) {
+        self.network.crash(node);
+    }
+
+    fn known(&self, node: Node) -> u32 {
+        Dht::known(self, node)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The comparison of overlays under churn. They advance in lockstep.
 
 use super::churning::{Churning, all};
-use super::{ChurnPlan, Plan, SAMPLE, SHARE, Summary};
+use super::{ChurnPlan, Comparison, Plan, SAMPLE, SHARE, Summary};
 use crate::churn::{Churn, half};
 use crate::id::Id;
 use crate::measure::{ratio, table_sizes};
@@ -59,14 +59,6 @@ impl WithChurn {
             plan,
             churn_plan,
         }
-    }
-
-    pub(super) fn live(&self) -> &NodeSet {
-        &self.up
-    }
-
-    pub(super) fn summaries(&self) -> &[Summary] {
-        &self.summaries
     }
 
     /// Returns the end of an interval.
@@ -132,6 +124,16 @@ impl WithChurn {
                 summary.state = table_sizes(&joined, SAMPLE, |node| overlay.known(node));
             }
         }
+    }
+}
+
+impl Comparison for WithChurn {
+    fn summaries(&self) -> &[Summary] {
+        &self.summaries
+    }
+
+    fn live(&self) -> &NodeSet {
+        &self.up
     }
 }
 

@@ -1,7 +1,7 @@
 //! The comparison of overlays with converged tables and no repair.
 
 use super::converged::{Converged, ConvergedOneHop};
-use super::{Plan, SAMPLE, SHARE, Summary};
+use super::{Comparison, Plan, SAMPLE, SHARE, Summary};
 use crate::chord::{self, Chord};
 use crate::dht::Workload;
 use crate::id::Id;
@@ -67,18 +67,6 @@ impl WithoutChurn {
         summary.state = table_sizes(&self.live, SAMPLE, |node| overlay.known(node));
     }
 
-    pub(super) fn live(&self) -> &NodeSet {
-        &self.live
-    }
-
-    pub(super) fn summaries(&self) -> &[Summary] {
-        &self.summaries
-    }
-
-    pub(super) fn look_up(&mut self, from: Node, key: Id) -> Vec<LookupTrace> {
-        self.overlays.iter_mut().map(|overlay| overlay.look_up(from, key)).collect()
-    }
-
     fn ask(&mut self) {
         let mut rng = KeyedRng::keyed(self.plan.seed, RngStream::Choice, 0, self.asked);
         let Some(from) = self.live.choose(&mut rng) else { return };
@@ -87,6 +75,20 @@ impl WithoutChurn {
             let found = overlay.look_up(from, key);
             summary.found.add(&LookupResult::of(&found, &self.population, overlay.owner(key)));
         }
+    }
+}
+
+impl Comparison for WithoutChurn {
+    fn summaries(&self) -> &[Summary] {
+        &self.summaries
+    }
+
+    fn live(&self) -> &NodeSet {
+        &self.live
+    }
+
+    fn look_up(&mut self, from: Node, key: Id) -> Vec<LookupTrace> {
+        self.overlays.iter_mut().map(|overlay| overlay.look_up(from, key)).collect()
     }
 }
 

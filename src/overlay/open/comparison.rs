@@ -11,7 +11,7 @@ use bivalent_wire::words::Language;
 
 pub struct ComparisonJob {
     plan: Plan,
-    comparison: Comparison,
+    comparison: Box<dyn Comparison>,
     progress: Progress,
     /// True if the user has stopped it.
     is_stopped: bool,
@@ -53,7 +53,7 @@ pub fn plan(
 impl ComparisonJob {
     pub fn new(plan: Plan) -> Self {
         Self {
-            comparison: Comparison::new(plan),
+            comparison: plan.start(),
             plan,
             progress: Progress { done: 0, total: 1 },
             is_stopped: false,

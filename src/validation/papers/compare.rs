@@ -7,7 +7,7 @@ use super::{
 };
 use bivalent_engine::sim::Time;
 use bivalent_overlay::Work;
-use bivalent_overlay::compare::{ChurnPlan, Comparison, Plan, Summary};
+use bivalent_overlay::compare::{ChurnPlan, Plan, Summary};
 use bivalent_wire::phrase;
 
 const SOURCE: &str = "Bivalent: no paper has this figure";
@@ -86,7 +86,7 @@ const CHURN: &[Heading] = &[
 ];
 
 fn compare(plan: Plan, meter: ProgressMeter) -> Vec<Summary> {
-    let mut comparison = Comparison::new(plan);
+    let mut comparison = plan.start();
     meter.complete(|budget| comparison.advance(budget));
     comparison.summaries().to_vec()
 }
