@@ -2,9 +2,9 @@
 
 use super::digest::digest_of;
 use super::envelope::Envelope;
-use super::process::{Context, Effects, Process, ProcessSet};
+use super::process::{Context, Process, ProcessSet};
 use super::process_state::{PendingTimer, ProcessState};
-use super::{MessageId, ProcessId, RecoveredState, Time};
+use super::{MessageId, ProcessId};
 use std::sync::Arc;
 
 /// The messages in transit: a slab whose keys stay valid until the message is removed.
@@ -143,17 +143,6 @@ impl<P: Process> Configuration<P> {
         Context::new(p, self.process_count())
     }
 
-    /// Runs an event handler of process `p` and collects its effects in `fx`.
-    pub(super) fn run_handler(
-        &mut self,
-        p: ProcessId,
-        fx: &mut Effects<P>,
-        stimulus: impl FnOnce(&mut P, Context, &mut Effects<P>),
-    ) {
-        let cx = self.context(p);
-        stimulus(&mut self.state_mut(p).process, cx, fx);
-    }
-
     /// Removes a pending timer.
     pub(super) fn remove_timer(
         &mut self,
@@ -162,31 +151,6 @@ impl<P: Process> Configuration<P> {
     ) -> Option<PendingTimer<P::Timer>> {
         let is_pending = self.state_of(p).timers.iter().any(|t| t.timer == timer);
         is_pending.then(|| self.state_mut(p).remove_timer(timer)).flatten()
-    }
-
-    /// Recovers a process, with or without its stable storage.
-    pub(super) fn recover(
-        &mut self,
-        p: ProcessId,
-        clock: Time,
-        memory: RecoveredState,
-        fx: &mut Effects<P>,
-    ) {
-        let cx = self.context(p).with_clock(clock);
-        self.state_mut(p).recover(cx, memory, fx);
-    }
-
-    /// Gives `p` a Byzantine behaviour, or with `None` lets it follow its protocol again. Either
-    /// way it counts as faulty.
-    pub(super) fn set_behaviour(
-        &mut self,
-        p: ProcessId,
-        behaviour: Option<u8>,
-        accomplices: ProcessSet,
-        fx: &mut Effects<P>,
-    ) {
-        let cx = self.context(p);
-        self.state_mut(p).set_behaviour(cx, behaviour, accomplices, fx);
     }
 
     /// Returns the first Byzantine process that has recorded the message `id` for replay, and the

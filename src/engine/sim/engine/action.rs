@@ -371,8 +371,8 @@ impl<P: Process> Engine<P> {
                 self.env.byzantine_onsets.push((self.env.step, p));
             }
             let accomplices = all.without([p].into_iter().collect());
-            self.apply_state_change(p, observer, |configuration, fx| {
-                configuration.set_behaviour(p, behaviour, accomplices, fx);
+            self.apply_state_change(p, observer, |state, cx, fx| {
+                state.set_behaviour(cx, behaviour, accomplices, fx);
             });
         }
     }
@@ -451,8 +451,8 @@ impl<P: Process> Engine<P> {
         // The digests of overlays depend on a clock that reads 0 in this step.
         let reads_clock = self.configuration.state_of(p).process.system_model().reads_clocks;
         let clock = if reads_clock { self.clock(p).reading(self.env.now) } else { Time(0) };
-        self.apply_state_change(p, observer, |configuration, fx| {
-            configuration.recover(p, clock, memory, fx)
+        self.apply_state_change(p, observer, |state, cx, fx| {
+            state.recover(cx.with_clock(clock), memory, fx)
         });
         self.requeue_events_of(p);
     }

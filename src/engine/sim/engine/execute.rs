@@ -4,8 +4,8 @@ use super::queue::PendingEvent;
 use super::{DeliveryState, Engine};
 use crate::sim::footprint::size_of_payload;
 use crate::sim::{
-    Configuration, Context, Effect, Effects, Envelope, Event, KeyedRng, LossReason, MessageId,
-    ObservedEffect, Observer, PendingTimer, Process, ProcessId, ProcessStatus, RngStream,
+    Context, Effect, Effects, Envelope, Event, KeyedRng, LossReason, MessageId, ObservedEffect,
+    Observer, PendingTimer, Process, ProcessId, ProcessState, ProcessStatus, RngStream,
     SendOutcome, Time, TimerId,
 };
 use std::hash::{Hash, Hasher};
@@ -104,9 +104,8 @@ impl<P: Process> Engine<P> {
     ) {
         let now = self.env.now;
         let clock = if self.env.clocks.is_empty() { now } else { self.clock(p).reading(now) };
-        self.apply_state_change(p, observer, |configuration, fx| {
-            configuration
-                .run_handler(p, fx, |process, cx, fx| handler(process, cx.with_clock(clock), fx));
+        self.apply_state_change(p, observer, |state, cx, fx| {
+            handler(&mut state.process, cx.with_clock(clock), fx)
         });
     }
 
@@ -115,14 +114,15 @@ impl<P: Process> Engine<P> {
         &mut self,
         p: ProcessId,
         observer: &mut dyn Observer<P>,
-        change: impl FnOnce(&mut Configuration<P>, &mut Effects<P>),
+        change: impl FnOnce(&mut ProcessState<P>, Context, &mut Effects<P>),
     ) {
         let crash_after = self.planned_crash(p);
         let before =
             crash_after.map(|after| (after, self.configuration.state_of(p).process.clone()));
         let mut effects = std::mem::take(&mut self.effects);
         let size = self.configuration.state_of(p).process.size();
-        change(&mut self.configuration, &mut effects);
+        let cx = self.configuration.context(p);
+        change(self.configuration.state_mut(p), cx, &mut effects);
         self.add_to_footprint(&effects);
         self.perform(p, &mut effects, observer);
         self.effects = effects;
