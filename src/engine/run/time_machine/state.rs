@@ -11,6 +11,7 @@ type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
 
 /// The state of a run at one step, without its log. A clone is independent, so it can be stepped
 /// without affecting the run.
+#[derive(Clone)]
 pub struct RunState<P: Protocol> {
     pub(super) protocol: P,
     pub(super) engine: Engine<P::Process>,
@@ -131,15 +132,5 @@ impl<P: Protocol> RunState<P> {
             monitor.on_step_end(&self.engine);
         }
         touched
-    }
-}
-
-impl<P: Protocol> Clone for RunState<P> {
-    fn clone(&self) -> Self {
-        Self {
-            protocol: self.protocol.clone(),
-            engine: self.engine.clone(),
-            monitors: self.monitors.clone(),
-        }
     }
 }
