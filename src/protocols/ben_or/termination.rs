@@ -3,12 +3,11 @@
 use super::messages::{Disk, Message, Phase, RoundPhase};
 use super::process::{BenOrProcess, Bug, max_faults, quorum};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
+    Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait, Value,
+    WaitingFor, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::phrase;
-use bivalent_wire::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn state_of(configuration: &dyn GlobalState<BenOrProcess>, p: ProcessId) -> &Disk {
@@ -269,13 +268,5 @@ impl Consensus for BenOrProcess {
     fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         let is_sound = |bug| matches!(bug, Bug::None | Bug::NoCoin);
         configuration.ids().all(|p| is_sound(configuration.state_of(p).process.config.bug))
-    }
-
-    fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
-        _: ProcessId,
-        language: Language,
-    ) -> ProgressObstacle {
-        explain_too_few_survivors(configuration, quorum(configuration.processes()), language)
     }
 }

@@ -3,12 +3,11 @@
 use super::messages::{Disk, Message, RoundState};
 use super::process::{Bug, ChandraTouegProcess, coordinator, majority};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
+    Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait, Value,
+    WaitingFor, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::phrase;
-use bivalent_wire::words::Language;
 
 fn state_of(configuration: &dyn GlobalState<ChandraTouegProcess>, p: ProcessId) -> &Disk {
     configuration.state_of(p).persistent_state(|process| &process.state)
@@ -242,13 +241,5 @@ impl Consensus for ChandraTouegProcess {
 
     fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
-    }
-
-    fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
-        _: ProcessId,
-        language: Language,
-    ) -> ProgressObstacle {
-        explain_too_few_survivors(configuration, majority(configuration.processes()), language)
     }
 }

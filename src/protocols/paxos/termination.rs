@@ -4,8 +4,8 @@ use super::bugs::BugSelection;
 use super::messages::{Message, Timer};
 use super::process::{PaxosProcess, ProposerState, quorums};
 use bivalent_engine::check::{
-    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, link_works, senders_in_transit,
+    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait, Value,
+    WaitingFor, link_works, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, Phrase, agreeing, list};
@@ -272,14 +272,6 @@ impl Consensus for PaxosProcess {
         quorums(configuration).are_majorities(configuration.processes())
             && Self::guarantees_agreement(configuration)
             && voters.iter().all(is_written)
-    }
-
-    fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
-        _: ProcessId,
-        language: Language,
-    ) -> ProgressObstacle {
-        explain_too_few_survivors(configuration, Self::quorum_size(configuration), language)
     }
 }
 

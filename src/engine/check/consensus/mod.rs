@@ -217,12 +217,14 @@ pub trait Consensus: Process {
         false
     }
 
-    /// Explains why `p` can no longer decide.
+    /// Explains why `p` can no longer decide. By default, no quorum survives.
     fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
-        p: ProcessId,
+        _p: ProcessId,
         language: Language,
-    ) -> ProgressObstacle;
+    ) -> ProgressObstacle {
+        explain_too_few_survivors(configuration, Self::quorum_size(configuration), language)
+    }
 }
 
 /// Returns the senders of the messages in transit to a process that match a predicate.
