@@ -3,7 +3,6 @@
 use super::super::{CommandResult, OutputFormat, Report, text};
 use super::{format_fixed_point, run_with_progress, seconds};
 use bivalent_engine::sim::Time;
-use bivalent_overlay::Work;
 use bivalent_overlay::compare::{ChurnPlan, Plan, Summary};
 use bivalent_overlay::measure::ratio;
 use bivalent_wire::words::{Language, Phrase};

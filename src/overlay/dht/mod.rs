@@ -4,10 +4,9 @@
 mod builder;
 mod stats;
 
+pub use crate::network::{Turns, Workload};
 pub use builder::{Builder, NodeByNode};
 pub use stats::{End, Lookup, Stats};
-
-pub use crate::network::{Turns, Workload};
 
 use crate::churn::half;
 use crate::id::Id;

@@ -3,7 +3,7 @@
 use crate::compare::{ChurnPlan, Comparison, Plan, Summary};
 use crate::id::Id;
 use crate::open::OverlayKind;
-use crate::{Node, Progress, Work};
+use crate::{Node, Progress};
 use bivalent_engine::sim::Time;
 use bivalent_wire::overlays::overlay::{JobProgressView, OverlayAnswer, OverlayStatsView};
 use bivalent_wire::phrase;

@@ -6,7 +6,6 @@ use super::{
     ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultCell, ResultRow, ResultTable, XAxis,
 };
 use bivalent_engine::sim::Time;
-use bivalent_overlay::Work;
 use bivalent_overlay::compare::{ChurnPlan, Plan, Summary};
 use bivalent_wire::phrase;
 
