@@ -227,6 +227,13 @@ pub enum Output {
     CheckpointStable(SequenceNumber),
 }
 
+impl Output {
+    /// Returns the event, if the property monitors observe this output.
+    pub fn event(&self) -> Option<ReplicationEvent> {
+        if let Self::Event(event) = self { Some(*event) } else { None }
+    }
+}
+
 /// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {

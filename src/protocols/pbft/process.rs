@@ -5,20 +5,15 @@ use super::client::{Client, ClientState};
 use super::config::Config;
 use super::forgery;
 use super::messages::{Input, Message, Output, Reason, Timer};
-use super::monitors::{
-    FaultTolerance, Replication, ReplicationEvent, RequestId, RequestedOperation,
-    describe_faulty_replicas,
-};
+use super::monitors::{ReplicationEvent, RequestedOperation, describe_faulty_replicas};
 use super::replica::{Replica, ReplicaStep};
 use super::state::ReplicaState;
-use super::termination;
-use bivalent_engine::check::{MessageWait, RegisterEvent, RegisterProtocol, StoreKey};
+use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey};
 use bivalent_engine::sim::{
-    Context, Effects, ForgeError, GlobalState, LocalState, MessageField, Process, ProcessId,
-    ProcessSet, Time,
+    Context, Effects, ForgeError, GlobalState, MessageField, Process, ProcessId, ProcessSet,
 };
+use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
-use bivalent_wire::{phrase, say};
 use std::sync::Arc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -312,70 +307,5 @@ impl RegisterProtocol for PbftProcess {
             }
             _ => None,
         }
-    }
-}
-
-impl Replication for PbftProcess {
-    fn replication_event(output: &Output) -> Option<ReplicationEvent> {
-        match output {
-            Output::Event(event) => Some(*event),
-            _ => None,
-        }
-    }
-
-    fn fault_tolerance(&self) -> FaultTolerance {
-        let config = self.config();
-        let Config { replicas, faults, quorum, timeout, .. } = *config;
-        let matching_replies = config.reply_quorum();
-        let view_timeout = Time::millis(timeout.into());
-        FaultTolerance {
-            replicas,
-            faults,
-            quorum,
-            matching_replies,
-            suspicion_timeout: view_timeout,
-        }
-    }
-
-    fn pending_request(local_state: LocalState<'_, Self>) -> Option<RequestId> {
-        match (&local_state.process, &local_state.stable) {
-            (PbftProcess::Client(_), Disk::Client(state)) => state.pending_id(),
-            _ => None,
-        }
-    }
-
-    fn can_request_complete(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool {
-        termination::can_complete_request(configuration, request)
-    }
-
-    fn wait_chain(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<MessageWait> {
-        let Some(PbftProcess::Client(client)) =
-            configuration.get(request.client).map(|local_state| local_state.process)
-        else {
-            return Vec::new();
-        };
-        let Some((need, from)) = client.missing_replies() else { return Vec::new() };
-        let kind = phrase!("matching reply", "个一致的应答");
-        let wait = MessageWait::new(request.client, kind, need, from);
-        let behind = client.config.replica_ids().find_map(|p| {
-            let local_state = configuration.state_of(p);
-            // There is no telling what a Byzantine replica waits for.
-            let is_sound = !local_state.status.is_down() && !local_state.is_byzantine;
-            let replica =
-                local_state.process.as_replica().filter(|_| is_sound && from.contains(p))?;
-            replica.awaited_messages(p)
-        });
-        // From a permanently crashed replica, only in-flight messages can still arrive.
-        let left = termination::surviving_replicas(configuration, &client.config);
-        let sent = |to: ProcessId| -> ProcessSet {
-            let under_way = configuration.messages().filter(|(_, sent)| sent.to == to);
-            under_way.map(|(_, sent)| sent.id.from).collect()
-        };
-        let can_come = |wait: MessageWait| {
-            let sent = sent(wait.who).intersection(wait.from);
-            MessageWait { from: wait.from.intersection(left).union(sent), sent, ..wait }
-        };
-        let waits = [wait].into_iter().chain(behind).map(can_come);
-        waits.filter(|wait| wait.from.len() >= wait.need).collect()
     }
 }

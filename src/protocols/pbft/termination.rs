@@ -9,13 +9,12 @@ use super::monitors::{RequestId, SequenceNumber};
 use super::process::{Disk, PbftProcess};
 use super::replica::signers;
 use super::state::{ReplicaState, ServiceState};
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Signed};
+use bivalent_engine::check::MessageWait;
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Signed};
+use bivalent_wire::phrase;
 
 /// Returns the replicas that have not crashed permanently.
-pub fn surviving_replicas(
-    configuration: &dyn GlobalState<PbftProcess>,
-    config: &Config,
-) -> ProcessSet {
+fn surviving_replicas(configuration: &dyn GlobalState<PbftProcess>, config: &Config) -> ProcessSet {
     let stays = |p: &ProcessId| configuration.state_of(*p).status != ProcessStatus::Stopped;
     config.replica_ids().filter(stays).collect()
 }
@@ -213,4 +212,47 @@ fn may_occupy(replica: &ReplicaState, sequence: SequenceNumber, request: Request
     let digest = entry.and_then(|it| it.committed.or(it.pre_prepare.map(|vote| vote.digest)));
     let known = digest.and_then(|digest| replica.bodies.get(&digest));
     known.is_none_or(|it| it.signer() == request.client && it.timestamp >= request.timestamp)
+}
+
+/// Returns a client's unanswered request. For a client that is down, returns the request that it
+/// will resend after recovery.
+pub fn pending_request(local_state: LocalState<'_, PbftProcess>) -> Option<RequestId> {
+    match (&local_state.process, &local_state.stable) {
+        (PbftProcess::Client(_), Disk::Client(state)) => state.pending_id(),
+        _ => None,
+    }
+}
+
+/// Returns the messages that a request waits for, at its client and at the replicas.
+pub fn wait_chain(
+    configuration: &dyn GlobalState<PbftProcess>,
+    request: RequestId,
+) -> Vec<MessageWait> {
+    let Some(PbftProcess::Client(client)) =
+        configuration.get(request.client).map(|local_state| local_state.process)
+    else {
+        return Vec::new();
+    };
+    let Some((need, from)) = client.missing_replies() else { return Vec::new() };
+    let kind = phrase!("matching reply", "个一致的应答");
+    let wait = MessageWait::new(request.client, kind, need, from);
+    let behind = client.config.replica_ids().find_map(|p| {
+        let local_state = configuration.state_of(p);
+        // There is no telling what a Byzantine replica waits for.
+        let is_sound = !local_state.status.is_down() && !local_state.is_byzantine;
+        let replica = local_state.process.as_replica().filter(|_| is_sound && from.contains(p))?;
+        replica.awaited_messages(p)
+    });
+    // From a permanently crashed replica, only in-flight messages can still arrive.
+    let left = surviving_replicas(configuration, &client.config);
+    let sent = |to: ProcessId| -> ProcessSet {
+        let under_way = configuration.messages().filter(|(_, sent)| sent.to == to);
+        under_way.map(|(_, sent)| sent.id.from).collect()
+    };
+    let can_come = |wait: MessageWait| {
+        let sent = sent(wait.who).intersection(wait.from);
+        MessageWait { from: wait.from.intersection(left).union(sent), sent, ..wait }
+    };
+    let waits = [wait].into_iter().chain(behind).map(can_come);
+    waits.filter(|wait| wait.from.len() >= wait.need).collect()
 }

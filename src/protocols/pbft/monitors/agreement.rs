@@ -1,7 +1,9 @@
 //! Agreement: one request per sequence number.
 
 use super::executions::{self, Executions};
-use super::{Replication, ReplicationEvent, replication_digest, with_faulty_replicas};
+use super::{ReplicationEvent, replication_digest, with_faulty_replicas};
+use crate::pbft::messages::Output;
+use crate::pbft::process::PbftProcess;
 use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
@@ -65,13 +67,13 @@ impl CommitAgreement {
     }
 }
 
-impl<P: Replication> Monitor<P> for CommitAgreement {
+impl Monitor<PbftProcess> for CommitAgreement {
     fn property(&self) -> (&'static str, Phrase) {
         (AGREEMENT, phrase!("agreement", "一致性"))
     }
 
-    fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
-        let Some(event) = P::replication_event(output) else { return };
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {
+        let Some(event) = output.event() else { return };
         executions::record(&mut self.executions, step, p, event);
         match event {
             ReplicationEvent::Committed { sequence, view, digest } => {
@@ -87,8 +89,8 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
         self.executions.exclude_faulty(p);
     }
 
-    fn input_digest(&self, outputs: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
-        replication_digest::<P>(outputs)
+    fn input_digest(&self, outputs: &[Output], _: LocalState<'_, PbftProcess>) -> Option<u128> {
+        replication_digest(outputs)
     }
 
     fn conflicting_processes(&self) -> ProcessSet {
@@ -101,8 +103,12 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
         Some(self.commits.divergence().is_some() || self.executions.divergence().is_some())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        let status = Monitor::<P>::status(self, engine);
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
         let (why, witness) = self
             .describe_violation(language)
             .unwrap_or_else(|| (self.describe_commits(language), Vec::new()));

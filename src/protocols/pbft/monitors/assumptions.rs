@@ -1,7 +1,10 @@
 //! Monitors the assumptions of Byzantine replication: n, f, the number of faulty replicas, and
 //! synchrony.
 
-use super::{FaultTolerance, Replication, ReplicationEvent, tolerance};
+use super::{FaultTolerance, ReplicationEvent, tolerance};
+use crate::pbft::messages::Output;
+use crate::pbft::process::PbftProcess;
+use crate::pbft::termination::pending_request;
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
     GlobalState, ProcessId, ProcessSet, ProcessStatus, Schedule, Time, digest_of,
@@ -109,7 +112,7 @@ impl AssumptionMonitor {
     }
 
     /// Updates the faulty replicas. The links are examined only after a change.
-    fn update_faulty<P: Replication>(&mut self, engine: &dyn GlobalState<P>) {
+    fn update_faulty(&mut self, engine: &dyn GlobalState<PbftProcess>) {
         let tolerance = tolerance(engine);
         let replicas = ProcessSet::from_count(tolerance.replicas);
         let untrusted = self.byzantine.union(self.lost_storage).intersection(replicas);
@@ -135,7 +138,7 @@ impl AssumptionMonitor {
     }
 
     /// True if enough replicas would take part with longer timeouts.
-    fn is_only_slow<P: Replication>(&self, engine: &dyn GlobalState<P>) -> bool {
+    fn is_only_slow(&self, engine: &dyn GlobalState<PbftProcess>) -> bool {
         let FaultTolerance { replicas, faults, matching_replies, .. } = tolerance(engine);
         let failed = self.faulty.failed();
         let sound = ProcessSet::from_count(replicas).without(failed);
@@ -147,9 +150,9 @@ impl AssumptionMonitor {
     }
 
     /// The most severe violated assumption.
-    fn worst_violation<P: Replication>(
+    fn worst_violation(
         &self,
-        engine: &dyn GlobalState<P>,
+        engine: &dyn GlobalState<PbftProcess>,
     ) -> Option<AssumptionViolation> {
         let faulty = &self.faulty;
         let tolerance = tolerance(engine);
@@ -194,7 +197,7 @@ impl AssumptionMonitor {
                     (reached() <= faults).then_some(AssumptionViolation::ClientIsolated(client))
                 }
                 ProcessStatus::Stopped => None,
-                _ => P::pending_request(state).map(|_| AssumptionViolation::ClientDown(client)),
+                _ => pending_request(state).map(|_| AssumptionViolation::ClientDown(client)),
             }
         })
     }
@@ -217,13 +220,13 @@ fn vertex_cover(sound: ProcessSet, late: &Links) -> ProcessSet {
     apart
 }
 
-impl<P: Replication> Monitor<P> for AssumptionMonitor {
+impl Monitor<PbftProcess> for AssumptionMonitor {
     fn property(&self) -> (&'static str, Phrase) {
         (ASSUMPTIONS, phrase!("assumptions", "前提"))
     }
 
-    fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
-        if P::replication_event(output) == Some(ReplicationEvent::LostStorage) {
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {
+        if output.event() == Some(ReplicationEvent::LostStorage) {
             self.record_fault_step(step, p);
             self.lost_storage.insert(p);
         }
@@ -234,11 +237,11 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         self.byzantine.insert(p);
     }
 
-    fn on_step_end(&mut self, engine: &dyn GlobalState<P>) {
+    fn on_step_end(&mut self, engine: &dyn GlobalState<PbftProcess>) {
         self.update_faulty(engine);
     }
 
-    fn status(&self, engine: &dyn GlobalState<P>) -> VerdictStatus {
+    fn status(&self, engine: &dyn GlobalState<PbftProcess>) -> VerdictStatus {
         match self.worst_violation(engine) {
             None => VerdictStatus::Holds,
             Some(
@@ -251,7 +254,11 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
         let FaultTolerance { replicas: n, faults: f, .. } = tolerance(engine);
         let faulty = &self.faulty;
         let named = |set: ProcessSet| match set.is_empty() {
@@ -295,11 +302,15 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
             faulty.untrusted,
             language,
         );
-        let status = Monitor::<P>::status(self, engine);
+        let status = self.status(engine);
         PropertyVerdict { status, why: why + &about, witness: self.steps.clone() }
     }
 
-    fn broken_assumption(&self, engine: &dyn GlobalState<P>, language: Language) -> Option<Clause> {
+    fn broken_assumption(
+        &self,
+        engine: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> Option<Clause> {
         let FaultTolerance { replicas, faults, .. } = tolerance(engine);
         let [n, f] = [replicas, faults].map(|count| spell_count(count, language));
         if replicas <= 3 * faults {
@@ -337,8 +348,8 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
 }
 
 /// Describes which links are timely, while no assumption is violated.
-fn timeliness<P: Replication>(
-    engine: &dyn GlobalState<P>,
+fn timeliness(
+    engine: &dyn GlobalState<PbftProcess>,
     faulty: &FaultyReplicas,
     language: Language,
 ) -> String {

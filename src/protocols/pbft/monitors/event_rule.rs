@@ -1,6 +1,8 @@
 //! A generic monitor for properties that a single event can violate.
 
-use super::{Replication, ReplicationEvent, replication_digest, with_faulty_replicas};
+use super::{ReplicationEvent, replication_digest, with_faulty_replicas};
+use crate::pbft::messages::Output;
+use crate::pbft::process::PbftProcess;
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::words::{Language, Phrase};
@@ -50,13 +52,13 @@ impl<R: EventRule> RuleMonitor<R> {
     }
 }
 
-impl<P: Replication, R: EventRule> Monitor<P> for RuleMonitor<R> {
+impl<R: EventRule> Monitor<PbftProcess> for RuleMonitor<R> {
     fn property(&self) -> (&'static str, Phrase) {
         (R::NAME, R::TITLE)
     }
 
-    fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
-        match P::replication_event(output) {
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {
+        match output.event() {
             Some(ReplicationEvent::LostStorage) => {
                 self.faulty.insert(p);
             }
@@ -74,16 +76,20 @@ impl<P: Replication, R: EventRule> Monitor<P> for RuleMonitor<R> {
         self.faulty.insert(p);
     }
 
-    fn input_digest(&self, outputs: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
-        replication_digest::<P>(outputs)
+    fn input_digest(&self, outputs: &[Output], _: LocalState<'_, PbftProcess>) -> Option<u128> {
+        replication_digest(outputs)
     }
 
     fn is_violated(&self) -> Option<bool> {
         Some(self.first.is_some())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        let status = Monitor::<P>::status(self, engine);
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
         let (why, witness) = match self.first {
             Some((step, p, violation)) => {
                 (R::describe_violation(p, violation, language), vec![step])

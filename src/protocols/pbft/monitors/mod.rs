@@ -24,10 +24,11 @@ pub use termination::RequestTermination;
 pub use total_order::TotalOrder;
 pub use validity::RequestValidity;
 
-use bivalent_engine::check::{KeyValueOperation, MessageWait, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{
-    GlobalState, LocalState, Process, ProcessId, ProcessSet, Time, digest_of,
-};
+use crate::pbft::config::Config;
+use crate::pbft::messages::Output;
+use crate::pbft::process::PbftProcess;
+use bivalent_engine::check::{KeyValueOperation, PropertyVerdict, VerdictStatus};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time, digest_of};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 use std::fmt;
@@ -122,38 +123,20 @@ pub struct FaultTolerance {
     pub suspicion_timeout: Time,
 }
 
-/// The interface through which monitors check state machine replication: replicas, some of which
-/// may be Byzantine, execute client requests as a single correct server would.
-pub trait Replication: Process {
-    /// The replication event in an output.
-    fn replication_event(output: &Self::Output) -> Option<ReplicationEvent>;
-
-    /// Returns the replica count, fault bound and quorum sizes, which are the same for all
-    /// processes.
-    fn fault_tolerance(&self) -> FaultTolerance;
-
-    /// Returns a client's unanswered request. For a client that is down, returns the request that
-    /// it will resend after recovery.
-    fn pending_request(state: LocalState<'_, Self>) -> Option<RequestId>;
-
-    /// True if the client can still get replies to a request without the replicas that crashed
-    /// permanently.
-    fn can_request_complete(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool;
-
-    /// Returns the messages that a request waits for, at its client and at the replicas.
-    fn wait_chain(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<MessageWait>;
-}
-
 /// The tolerance that the processes of a run are configured for.
-fn tolerance<P: Replication>(engine: &dyn GlobalState<P>) -> FaultTolerance {
-    engine.state_of(ProcessId(0)).process.fault_tolerance()
+fn tolerance(engine: &dyn GlobalState<PbftProcess>) -> FaultTolerance {
+    let config = engine.state_of(ProcessId(0)).process.config();
+    let Config { replicas, faults, quorum, timeout, .. } = *config;
+    let matching_replies = config.reply_quorum();
+    let suspicion_timeout = Time::millis(timeout.into());
+    FaultTolerance { replicas, faults, quorum, matching_replies, suspicion_timeout }
 }
 
 /// Describes the replicas that were Byzantine or had lost their storage by `step`, and notes if
 /// they exceed the tolerated number. Also returns the steps at which they became faulty. `None` if
 /// there are none.
-pub fn describe_faulty_replicas<P: Replication>(
-    engine: &dyn GlobalState<P>,
+pub fn describe_faulty_replicas(
+    engine: &dyn GlobalState<PbftProcess>,
     step: u32,
     language: Language,
 ) -> Option<(String, Vec<u32>)> {
@@ -191,8 +174,8 @@ pub fn describe_faulty_replicas<P: Replication>(
 }
 
 /// If `verdict` is a violation, adds the replicas that were faulty by then to its explanation.
-fn with_faulty_replicas<P: Replication>(
-    engine: &dyn GlobalState<P>,
+fn with_faulty_replicas(
+    engine: &dyn GlobalState<PbftProcess>,
     verdict: PropertyVerdict,
     language: Language,
 ) -> PropertyVerdict {
@@ -205,8 +188,7 @@ fn with_faulty_replicas<P: Replication>(
 }
 
 /// Digest of the part of a step that matters for replication, as in [`bivalent_engine::check::Monitor::input_digest`].
-fn replication_digest<P: Replication>(outputs: &[P::Output]) -> Option<u128> {
-    let events: Vec<&P::Output> =
-        outputs.iter().filter(|output| P::replication_event(output).is_some()).collect();
+fn replication_digest(outputs: &[Output]) -> Option<u128> {
+    let events: Vec<&Output> = outputs.iter().filter(|output| output.event().is_some()).collect();
     (!events.is_empty()).then(|| digest_of(&events))
 }

@@ -1,9 +1,10 @@
 //! Replies: clients' results match one sequential execution.
 
 use super::{
-    Replication, ReplicationEvent, RequestId, SequenceNumber, replication_digest,
-    with_faulty_replicas,
+    ReplicationEvent, RequestId, SequenceNumber, replication_digest, with_faulty_replicas,
 };
+use crate::pbft::messages::Output;
+use crate::pbft::process::PbftProcess;
 use bivalent_engine::check::{
     KeyValueOperation, KeyValueStore, Monitor, PropertyVerdict, VerdictStatus,
 };
@@ -129,16 +130,16 @@ impl ReplyConsistency {
     }
 }
 
-impl<P: Replication> Monitor<P> for ReplyConsistency {
+impl Monitor<PbftProcess> for ReplyConsistency {
     fn property(&self) -> (&'static str, Phrase) {
         ("replies", phrase!("replies", "应答"))
     }
 
-    fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {
         if self.faulty.contains(p) {
             return;
         }
-        match P::replication_event(output) {
+        match output.event() {
             Some(ReplicationEvent::Executed { sequence, request, operation: done, .. }) => {
                 if sequence as usize >= self.stores.len() {
                     self.ahead.entry(sequence).or_insert((request, done));
@@ -168,15 +169,15 @@ impl<P: Replication> Monitor<P> for ReplyConsistency {
         self.faulty.insert(p);
     }
 
-    fn input_digest(&self, outputs: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
-        replication_digest::<P>(outputs)
+    fn input_digest(&self, outputs: &[Output], _: LocalState<'_, PbftProcess>) -> Option<u128> {
+        replication_digest(outputs)
     }
 
     fn is_violated(&self) -> Option<bool> {
         Some(self.wrong.is_some())
     }
 
-    fn status(&self, _: &dyn GlobalState<P>) -> VerdictStatus {
+    fn status(&self, _: &dyn GlobalState<PbftProcess>) -> VerdictStatus {
         match (&self.wrong, self.unchecked.is_empty()) {
             (Some(_), _) => VerdictStatus::Violated,
             (None, true) => VerdictStatus::Holds,
@@ -184,8 +185,12 @@ impl<P: Replication> Monitor<P> for ReplyConsistency {
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        let status = Monitor::<P>::status(self, engine);
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
         if let Some((AcceptedResult { step, request, operation, result, .. }, right)) = self.wrong {
             let client = request.client;
             let why = match right {

@@ -1,6 +1,9 @@
 //! Termination: every request is answered eventually.
 
-use super::{FaultTolerance, Replication, ReplicationEvent, RequestId, tolerance};
+use super::{FaultTolerance, ReplicationEvent, RequestId, tolerance};
+use crate::pbft::messages::Output;
+use crate::pbft::process::PbftProcess;
+use crate::pbft::termination::{can_complete_request, pending_request, wait_chain};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of,
@@ -28,20 +31,17 @@ pub struct RequestTermination {
 
 impl RequestTermination {
     /// The pending requests of correct clients, including clients that may still recover.
-    fn waiting<P: Replication>(
-        &self,
-        engine: &dyn GlobalState<P>,
-    ) -> impl Iterator<Item = RequestId> {
+    fn waiting(&self, engine: &dyn GlobalState<PbftProcess>) -> impl Iterator<Item = RequestId> {
         engine.ids().filter(|p| !self.faulty.contains(*p)).filter_map(|p| {
             let state = engine.state_of(p);
-            P::pending_request(state).filter(|_| state.status != ProcessStatus::Stopped)
+            pending_request(state).filter(|_| state.status != ProcessStatus::Stopped)
         })
     }
 
     /// Explains that too few replicas survive. Also returns the steps at which the others crashed.
-    fn impossible<P: Replication>(
+    fn impossible(
         &self,
-        engine: &dyn GlobalState<P>,
+        engine: &dyn GlobalState<PbftProcess>,
         language: Language,
     ) -> (String, Vec<u32>) {
         let FaultTolerance { replicas, quorum, .. } = tolerance(engine);
@@ -66,8 +66,8 @@ impl RequestTermination {
 }
 
 /// Describes the messages that a request is waiting for.
-fn describe_wait<P: Replication>(
-    engine: &dyn GlobalState<P>,
+fn describe_wait(
+    engine: &dyn GlobalState<PbftProcess>,
     request: RequestId,
     language: Language,
 ) -> String {
@@ -79,7 +79,7 @@ fn describe_wait<P: Replication>(
             "{request}：{client} 已崩溃，如果重启，会重发请求",
         );
     }
-    let waits = P::wait_chain(engine, request);
+    let waits = wait_chain(engine, request);
     let waits: Vec<String> = waits.iter().map(|one| one.describe(engine, language)).collect();
     if waits.is_empty() {
         return say!(language, "{request}: no reply yet", "{request}：尚无应答");
@@ -88,13 +88,13 @@ fn describe_wait<P: Replication>(
     say!(language, "{request}: {waits}", "{request}：{waits}")
 }
 
-impl<P: Replication> Monitor<P> for RequestTermination {
+impl Monitor<PbftProcess> for RequestTermination {
     fn property(&self) -> (&'static str, Phrase) {
         (TERMINATION, phrase!("termination", "可终止性"))
     }
 
-    fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
-        match P::replication_event(output) {
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {
+        match output.event() {
             Some(ReplicationEvent::Issued { request, .. }) => {
                 self.issued.entry(request).or_insert(step);
             }
@@ -124,25 +124,29 @@ impl<P: Replication> Monitor<P> for RequestTermination {
         self.faulty.insert(p);
     }
 
-    fn on_state(&mut self, step: u32, p: ProcessId, state: LocalState<'_, P>) {
+    fn on_state(&mut self, step: u32, p: ProcessId, state: LocalState<'_, PbftProcess>) {
         if state.status == ProcessStatus::Stopped {
             self.stopped.entry(p).or_insert(step);
         }
     }
 
-    fn status(&self, engine: &dyn GlobalState<P>) -> VerdictStatus {
+    fn status(&self, engine: &dyn GlobalState<PbftProcess>) -> VerdictStatus {
         let mut waiting = self.waiting(engine).peekable();
         if waiting.peek().is_none() {
             return VerdictStatus::Holds;
         }
-        match waiting.all(|request| P::can_request_complete(engine, request)) {
+        match waiting.all(|request| can_complete_request(engine, request)) {
             true => VerdictStatus::Pending,
             false => VerdictStatus::Impossible,
         }
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        let status = Monitor::<P>::status(self, engine);
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
         let waiting: Vec<RequestId> = self.waiting(engine).collect();
         if status == VerdictStatus::Impossible {
             let (why, witness) = self.impossible(engine, language);
@@ -171,12 +175,12 @@ impl<P: Replication> Monitor<P> for RequestTermination {
         PropertyVerdict { status, why, witness: steps.into_iter().collect() }
     }
 
-    fn claims(&self, engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {
-        if Monitor::<P>::status(self, engine) != VerdictStatus::Pending {
+    fn claims(&self, engine: &dyn GlobalState<PbftProcess>) -> Vec<VerdictClaim> {
+        if self.status(engine) != VerdictStatus::Pending {
             return Vec::new();
         }
         let is_up = |it: &RequestId| engine.state_of(it.client).status == ProcessStatus::Up;
-        let waits = self.waiting(engine).filter(is_up).flat_map(|it| P::wait_chain(engine, it));
+        let waits = self.waiting(engine).filter(is_up).flat_map(|it| wait_chain(engine, it));
         waits.map(|wait| wait.claim()).collect()
     }
 

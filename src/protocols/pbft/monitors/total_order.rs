@@ -1,9 +1,10 @@
 //! Total order: all replicas execute the same sequence.
 
 use super::{
-    Replication, ReplicationEvent, RequestId, SequenceNumber, replication_digest,
-    with_faulty_replicas,
+    ReplicationEvent, RequestId, SequenceNumber, replication_digest, with_faulty_replicas,
 };
+use crate::pbft::messages::Output;
+use crate::pbft::process::PbftProcess;
 use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
@@ -21,13 +22,13 @@ pub struct TotalOrder {
     out_of_order: Option<(u32, ProcessId, SequenceNumber, SequenceNumber)>,
 }
 
-impl<P: Replication> Monitor<P> for TotalOrder {
+impl Monitor<PbftProcess> for TotalOrder {
     fn property(&self) -> (&'static str, Phrase) {
         ("order", phrase!("total order", "全序"))
     }
 
-    fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
-        match P::replication_event(output) {
+    fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {
+        match output.event() {
             Some(ReplicationEvent::Executed { sequence, request, state, .. }) => {
                 self.states.record(sequence, (p, step), state, request);
                 let last = self.last.insert(p, sequence).unwrap_or(0);
@@ -47,16 +48,20 @@ impl<P: Replication> Monitor<P> for TotalOrder {
         self.states.exclude_faulty(p);
     }
 
-    fn input_digest(&self, outputs: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
-        replication_digest::<P>(outputs)
+    fn input_digest(&self, outputs: &[Output], _: LocalState<'_, PbftProcess>) -> Option<u128> {
+        replication_digest(outputs)
     }
 
     fn is_violated(&self) -> Option<bool> {
         Some(self.out_of_order.is_some() || self.states.divergence().is_some())
     }
 
-    fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        let status = Monitor::<P>::status(self, engine);
+    fn verdict(
+        &self,
+        engine: &dyn GlobalState<PbftProcess>,
+        language: Language,
+    ) -> PropertyVerdict {
+        let status = self.status(engine);
         if let Some((step, p, last, sequence)) = self.out_of_order {
             let why = say!(
                 language,
