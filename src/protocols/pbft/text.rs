@@ -11,12 +11,12 @@ use super::messages::{
 };
 use super::moments;
 use super::monitors::{ReplicationEvent, RequestId, RequestedOperation};
-use super::picture;
 use super::process::{Disk, PbftProcess};
 use super::replica::Replica;
 use super::rules;
 use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
+use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{KEY_COUNT, Value};
 use bivalent_engine::run::{
     self, LazyTrace, MessageComplexity, ProcessSummary, ProtocolText, StateEntry,
@@ -25,7 +25,6 @@ use bivalent_engine::run::{Cause, Explanation, Moment};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
-use bivalent_wire::{ArrowLabel, EventLabel};
 use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
 use bivalent_wire::{phrase, say};
 use std::sync::Arc;
@@ -313,13 +312,7 @@ impl ProtocolText for Pbft {
         ProcessSummary { stable: disk_entries(stable), ..summary }
     }
 
-    fn labels(&self, step: &Step<'_, PbftProcess>, language: Language) -> Vec<EventLabel> {
-        picture::labels(step, language)
-    }
-
-    fn arrow_label(&self, message: &Message, language: Language) -> ArrowLabel {
-        picture::arrow_label(message, language)
-    }
+    picture_hooks!(labels, arrow_label);
 
     fn lie(&self, sender: &PbftProcess, message: &Message) -> Option<(&'static str, u32)> {
         lies::lie(sender, message)

@@ -1,9 +1,7 @@
 //! Agreement: one request per sequence number.
 
 use super::executions::{self, Executions};
-use super::{ReplicationEvent, replication_digest, with_faulty_replicas};
-use crate::pbft::messages::Output;
-use crate::pbft::process::PbftProcess;
+use super::{Output, PbftProcess, ReplicationEvent, replication_digest, with_faulty_replicas};
 use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};

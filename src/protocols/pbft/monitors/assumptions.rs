@@ -1,9 +1,7 @@
 //! Monitors the assumptions of Byzantine replication: n, f, the number of faulty replicas, and
 //! synchrony.
 
-use super::{FaultTolerance, ReplicationEvent, tolerance};
-use crate::pbft::messages::Output;
-use crate::pbft::process::PbftProcess;
+use super::{FaultTolerance, Output, PbftProcess, ReplicationEvent, tolerance};
 use crate::pbft::termination::pending_request;
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{

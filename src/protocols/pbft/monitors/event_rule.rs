@@ -1,8 +1,6 @@
 //! A generic monitor for properties that a single event can violate.
 
-use super::{ReplicationEvent, replication_digest, with_faulty_replicas};
-use crate::pbft::messages::Output;
-use crate::pbft::process::PbftProcess;
+use super::{Output, PbftProcess, ReplicationEvent, replication_digest, with_faulty_replicas};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::words::{Language, Phrase};

@@ -1,10 +1,9 @@
 //! Replies: clients' results match one sequential execution.
 
 use super::{
-    ReplicationEvent, RequestId, SequenceNumber, replication_digest, with_faulty_replicas,
+    Output, PbftProcess, ReplicationEvent, RequestId, SequenceNumber, replication_digest,
+    with_faulty_replicas,
 };
-use crate::pbft::messages::Output;
-use crate::pbft::process::PbftProcess;
 use bivalent_engine::check::{
     KeyValueOperation, KeyValueStore, Monitor, PropertyVerdict, VerdictStatus,
 };

@@ -1,8 +1,6 @@
 //! Termination: every request is answered eventually.
 
-use super::{FaultTolerance, ReplicationEvent, RequestId, tolerance};
-use crate::pbft::messages::Output;
-use crate::pbft::process::PbftProcess;
+use super::{FaultTolerance, Output, PbftProcess, ReplicationEvent, RequestId, tolerance};
 use crate::pbft::termination::{can_complete_request, pending_request, wait_chain};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use bivalent_engine::sim::{

@@ -1,10 +1,9 @@
 //! Total order: all replicas execute the same sequence.
 
 use super::{
-    ReplicationEvent, RequestId, SequenceNumber, replication_digest, with_faulty_replicas,
+    Output, PbftProcess, ReplicationEvent, RequestId, SequenceNumber, replication_digest,
+    with_faulty_replicas,
 };
-use crate::pbft::messages::Output;
-use crate::pbft::process::PbftProcess;
 use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
