@@ -80,12 +80,11 @@ impl OpenRun {
             }
         }
 
-        let first = FIRST_BESIDE_GENERATED;
         log.legend = (has_numbers && generates_commands).then(|| {
             say!(
                 language,
-                "Commands from {first} up are a client's, or test the cluster. The others are background load.",
-                "{first} 起的命令来自客户端，或用于测试集群；其余是自动生成的背景负载。"
+                "Numbers name commands: “cmd” is a client's, “auto” is background load, and “test” checks progress.",
+                "数字是命令的编号：“命令”来自客户端，“自动”是背景负载，“测试”用来检验能否继续提交。"
             )
         });
         log

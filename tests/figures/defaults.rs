@@ -214,7 +214,7 @@ fn a_figure_explains_the_numbers_that_the_app_gives_to_commands() {
     for (name, has_legend) in [("name=opening&", true), ("", false)] {
         let link = format!("#v1/raft?{name}do=8:ask.3.command.901&at=40&fig-view=stage,logs");
         let svg = Film::record(&link, English).expect("it plays").frame(40, ColourTheme::Light).svg;
-        assert_eq!(svg.contains("Commands from 901 up"), has_legend, "{link}");
+        assert_eq!(svg.contains("Numbers name commands"), has_legend, "{link}");
     }
 }
 

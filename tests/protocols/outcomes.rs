@@ -342,8 +342,8 @@ fn every_replica_must_execute_every_command() {
 #[test]
 fn a_partition_is_no_failure_if_a_quorum_goes_on() {
     for (link, progress, is_failure) in [
-        ("raft?do=split.3-4", "waits for p3 and p4", false),
-        ("paxos?proposers=1&do=4:split.3-4", "waits for p3 and p4", false),
+        ("raft?do=split.3-4", "for all but p3 and p4", false),
+        ("paxos?proposers=1&do=4:split.3-4", "for all but p3 and p4", false),
         ("commit?n=3&do=3:split.2", "stuck", true),
     ] {
         let outcome = open(link).outcome(English).expect(link);

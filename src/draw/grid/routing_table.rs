@@ -55,7 +55,10 @@ pub fn draw_routing_table(run: &RunView, width: f64, language: Language) -> Opti
     let used = tables.iter().find(|table| table.rows.iter().any(|row| is_used(row)));
     let table = used.or(tables.first())?;
     let mut painter = TablePainter::new(run, width);
-    painter.table_of(node, table, language);
+    // A new node copies all its tables.
+    for table in if space.join.is_some() { &tables[..] } else { std::slice::from_ref(table) } {
+        painter.table_of(node, table, language);
+    }
     Some(painter.finish())
 }
 

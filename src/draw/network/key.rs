@@ -6,14 +6,19 @@ use super::layout::StageLayout;
 use super::{
     StageScene, draw_drop_cross, draw_links, draw_process, draw_still_timers, lookup_class,
 };
-use crate::scene::element::{SvgElement, circle_element, group_element, mark_class, path_element};
+use crate::scene::element::{
+    SvgElement, circle_element, group_element, mark_class, path_element, text_element,
+};
+use crate::scene::geometry::Point;
 use crate::scene::key::KeyEntry;
 use crate::scene::ring_parts::DIAMOND;
 use bivalent_wire::overlays::identifiers::IdSpaceView;
+use bivalent_wire::overlays::routing::Transit;
 use bivalent_wire::say;
 
 const ARC: &str = "M-6 4A7 7 0 1 1 6 4";
 const ARROW: &str = "M-8 0H8M4-3L8 0L4 3";
+const CROSS: &str = "M-4-4l8 8m0-8l-8 8";
 const LINE: &str = "M-4 0h8";
 const SQUARE: &str = "M-7-5.5h14v11h-14z";
 
@@ -42,9 +47,15 @@ pub fn network_key(scene: &StageScene<'_>) -> Vec<KeyEntry> {
     }
     explain_marks(picture, &mut explain);
 
-    if let Some(token) = picture.drawn_tokens().next() {
-        let sample = picture.draw_marker(&picture.view.messages[token.message_index], 1);
-        key.push((Some(sample), say!(scene.language, "Message in flight", "传输中的消息")));
+    let language = scene.language;
+    let messages = || picture.drawn_tokens().map(|it| &picture.view.messages[it.message_index]);
+    if let Some(message) = messages().find(|message| message.label.accepts.is_none()) {
+        let text = say!(language, "Message in flight", "传输中的消息");
+        key.push((Some(picture.draw_marker(message, 1)), text));
+    }
+    if let Some(reply) = messages().find(|message| message.label.accepts.is_some()) {
+        let text = say!(language, "Reply in flight", "传输中的回复");
+        key.push((Some(picture.draw_marker(reply, 1)), text));
     }
     key
 }
@@ -71,12 +82,16 @@ fn explain_marks(picture: &StageLayout, explain: Explain<'_>) {
         explain("quorum-band", band, quorum.about.clone());
     }
     if byzantine_log(view).is_some() {
-        let text = say!(language, "#n: request executed as number n", "#n：按序号 n 执行的请求");
+        let text = say!(
+            language,
+            "#: executed requests, by their number in the order",
+            "#：已执行请求的序号"
+        );
         explain("strip-cell", path_element("key-filled", SQUARE), text);
     }
-    for mark in &picture.losses {
-        explain("loss-cross", draw_drop_cross(), mark.meaning(language));
-    }
+
+    let text = say!(language, "Lost messages, and their number", "丢失的消息及其数量");
+    explain("loss-cross", draw_drop_cross(), text);
 
     let outline = group_element("")
         .with_children([circle_element("region-edge", 7.0), circle_element("region-inside", 6.0)]);
@@ -102,6 +117,15 @@ fn explain_ring(picture: &StageLayout, space: &IdSpaceView, explain: Explain<'_>
     let hop = hop.with_attribute("fill", "none");
     let verdict = space.shown_lookup().map_or("lookup-running", lookup_class);
     explain("id-hop", within(verdict, hop), say!(language, "Hop of the route", "路由的一跳"));
+
+    let lost = within("id-pointer id-dead", path_element("id-cross", CROSS));
+    if space.shown_route().iter().any(|hop| hop.transit == Transit::Lost) {
+        explain("id-hop", lost, say!(language, "Hop that was not delivered", "未送达的一跳"));
+    }
+
+    let digits = text_element("id-digits id-matched", Point::new(0.0, 4.0), "##");
+    let text = say!(language, "Leading digits that match the destination", "与目标相同的前几位");
+    explain("id-matched", digits.with_attribute("text-decoration", "underline"), text);
 
     let text = match &space.join {
         Some(_) => say!(language, "Same prefix as the new node", "与新节点前缀相同的区间"),

@@ -109,21 +109,6 @@ impl LossMark {
         }
     }
 
-    /// Returns the meaning of the cross in a key.
-    pub(super) fn meaning(&self, language: Language) -> String {
-        match self.cause {
-            Cause::Crash(_) => {
-                say!(language, "Messages to a crashed process", "发给已崩溃进程的消息")
-            }
-            Cause::Partition(_) => {
-                say!(language, "Messages that a partition stops", "被分区阻断的消息")
-            }
-            Cause::Drop(..) | Cause::Network | Cause::Link(..) => {
-                say!(language, "Messages that did not arrive", "未送达的消息")
-            }
-        }
-    }
-
     fn text(&self, view: &RunView, language: Language) -> String {
         let (title, count, verb) = (&self.loss.title, self.loss.count, self.verb(language));
         if count > 1 {
@@ -223,11 +208,10 @@ fn cause_of(view: &RunView, groups: &[Vec<u32>], loss: &LossView) -> Cause {
     }
 }
 
-/// True if the route of an overlay already has a cross at the end of this link.
+/// True if the route of an overlay already has a cross at this receiver.
 fn is_lost_hop(view: &RunView, loss: &LossView) -> bool {
     let mut hops = view.overlay.iter().flat_map(|space| space.shown_route());
-    loss.is_at_receiver
-        && hops.any(|hop| (hop.from, hop.to, hop.transit) == (loss.from, loss.to, Transit::Lost))
+    loss.is_at_receiver && hops.any(|hop| (hop.to, hop.transit) == (loss.to, Transit::Lost))
 }
 
 impl StageLayout {

@@ -2,7 +2,7 @@
 
 use super::element::{SvgElement, group_element, text_element};
 use super::geometry::Point;
-use super::text::text_width;
+use super::text::bold_width;
 use super::wrap::wrap_text;
 
 const FONT_SIZE: f64 = 12.0;
@@ -12,7 +12,8 @@ const LINE_HEIGHT: f64 = 20.0;
 const SYMBOL_WIDTH: f64 = 24.0;
 const GAP: f64 = 16.0;
 
-/// A symbol around the origin, and its meaning. An entry without a symbol is a remark.
+/// A symbol around the origin, and its meaning. An entry without a symbol is a remark, which
+/// begins a row.
 pub type KeyEntry = (Option<SvgElement>, String);
 
 /// Draws entries from the origin downwards, in as many rows as they need. Also returns their height.
@@ -21,8 +22,8 @@ pub fn draw_key(entries: Vec<KeyEntry>, width: f64) -> (SvgElement, f64) {
     let (mut x, mut bottom) = (0.0, 0.0);
     for (symbol, text) in entries {
         let indent = if symbol.is_some() { SYMBOL_WIDTH } else { 0.0 };
-        let entry_width = indent + text_width(&text, FONT_SIZE);
-        if x == 0.0 || x + entry_width > width {
+        let entry_width = indent + bold_width(&text, FONT_SIZE);
+        if x == 0.0 || symbol.is_none() || x + entry_width > width {
             (x, bottom) = (0.0, bottom + LINE_HEIGHT);
         }
 

@@ -161,8 +161,8 @@ impl ProtocolText for LamportClocks {
         (received == own.max(sent) + 1).then(|| {
             say!(
                 language,
-                "{from} sent the message at {sent}. {to} had reached {own}, so it receives it at max({own}, {sent}) + 1 = {received}.",
-                "{from} 在时刻 {sent} 发出消息。{to} 的时钟已到 {own}，所以接收时刻是 max({own}, {sent}) + 1 = {received}。"
+                "{from} sent a message to {to} at {sent}. {to} had reached {own}, so it receives it at max({own}, {sent}) + 1 = {received}.",
+                "{from} 在时刻 {sent} 向 {to} 发出消息。{to} 的时钟已到 {own}，所以接收时刻是 max({own}, {sent}) + 1 = {received}。"
             )
         })
     }

@@ -44,11 +44,15 @@ impl Supply<'_> {
         self.state.tables.row(self.row).iter().any(|node| *node != NO_NODE)
     }
 
-    fn supplier(&self, language: Language) -> JoinSupplier {
+    fn supplier(&self, all: &[Self], language: Language) -> JoinSupplier {
         let row = self.row;
+        let is_first_of_row = all.iter().all(|other| other.row != row || other.hop >= self.hop);
         let part = match self.is_last {
-            true if self.has_row() => say!(language, "row {row}, leaf set", "第 {row} 行和叶集"),
+            true if self.has_row() && is_first_of_row => {
+                say!(language, "row {row}, leaf set", "第 {row} 行和叶集")
+            }
             true => say!(language, "leaf set", "叶集"),
+            false if !is_first_of_row => say!(language, "more of row {row}", "第 {row} 行的补充"),
             false => say!(language, "row {row}", "第 {row} 行"),
         };
         JoinSupplier { node: self.state.owner, part }
@@ -186,7 +190,11 @@ pub fn view(
     Some(JoinView {
         node: joiner.0,
         route: Vec::new(),
-        suppliers: new.supplies.iter().map(|supply| supply.supplier(language)).collect(),
+        suppliers: new
+            .supplies
+            .iter()
+            .map(|supply| supply.supplier(&new.supplies, language))
+            .collect(),
         tables: vec![new.routing_table(), new.leaf_set()],
     })
 }

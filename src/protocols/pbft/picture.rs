@@ -156,7 +156,7 @@ fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> O
         Output::Event(ReplicationEvent::Accepted { request, operation, result, .. }) => {
             let text = match operation {
                 KeyValueOperation::Put(key, _) => {
-                    say!(language, "ok, {key} was {result}", "成功，{key} 原为 {result}")
+                    say!(language, "ok, old {key} = {result}", "成功，{key} 原为 {result}")
                 }
                 _ => say!(language, "result {result}", "结果 {result}"),
             };

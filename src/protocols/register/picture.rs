@@ -9,7 +9,10 @@ use bivalent_engine::check::{ReadWriteEvent, StoreKey, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;
-use bivalent_wire::{ArrowLabel, BarTone, EventLabel, GridView, MessageLabel, say};
+use bivalent_wire::{
+    ArrowLabel, BarTone, EventLabel, GridCell, GridGroup, GridRemark, GridView, LabelTone,
+    MessageLabel, say,
+};
 use std::collections::BTreeMap;
 
 fn format_value(key: OptionalKey, value: Value) -> String {
@@ -101,8 +104,9 @@ pub fn grid<'a>(
     let mut versions: BTreeMap<(Version, u8), Vec<_>> = (0..keys)
         .map(|key| ((Version::default(), key), ids().map(|p| (p, None)).collect()))
         .collect();
-    for step in steps() {
-        if let Some((key, version)) = stored(&step).filter(|_| step.process.0 < replicas) {
+    let steps = steps();
+    for step in &steps {
+        if let Some((key, version)) = stored(step).filter(|_| step.process.0 < replicas) {
             let stored = versions.entry((version, key.key_or_default().0)).or_default();
             if stored.iter().all(|(p, _)| *p != step.process) {
                 stored.push((step.process, Some(step.number)));
@@ -129,5 +133,55 @@ pub fn grid<'a>(
             holders: ids().filter(|p| held(*p, key) == version).collect(),
         }
     });
-    versions_grid(versions, replicas, Some(first.majority()), language)
+    let mut grid = versions_grid(versions, replicas, Some(first.majority()), language);
+
+    // The operations of a workload overlap, so none of them is the one that the reader follows.
+    if first.config.workload.remaining(0).is_empty() {
+        let id = grid.groups.len() as u32;
+        grid.groups.extend(last_read(&steps, first, language).map(|read| GridGroup { id, ..read }));
+    }
+    grid
+}
+
+/// Returns a column with the replies to the last operation, if that is a read.
+fn last_read(
+    steps: &[Step<'_, AbdProcess>],
+    any: &AbdProcess,
+    language: Language,
+) -> Option<GridGroup> {
+    let events = |nth: usize| steps[nth].outputs.iter().map(|Output(_, event)| *event);
+    let is_invocation =
+        |it| matches!(it, ReadWriteEvent::InvokeRead | ReadWriteEvent::InvokeWrite(_));
+    let start = (0..steps.len()).rfind(|nth| events(*nth).any(is_invocation))?;
+    events(start).find(|event| *event == ReadWriteEvent::InvokeRead)?;
+
+    let reader = steps[start].process;
+    let subtitle = Some(GridRemark::new(say!(language, "by {reader}", "由 {reader} 发起"), None));
+    let mut read =
+        GridGroup { title: say!(language, "Read", "读取"), subtitle, ..GridGroup::default() };
+    let reply =
+        |p: ProcessId, text, note| GridCell { process: p.0, text, note, ..GridCell::default() };
+    if any.is_replica(reader) {
+        read.cells.push(reply(
+            reader,
+            say!(language, "own", "本地"),
+            say!(language, "copy", "副本"),
+        ));
+    }
+
+    for nth in (start..steps.len()).filter(|nth| steps[*nth].process == reader) {
+        if let Some((from, Message { body: Body::QueryReply(version), .. })) = steps[nth].received()
+        {
+            read.cells.push(reply(
+                from,
+                version.value.to_string(),
+                say!(language, "replied", "已回复"),
+            ));
+        }
+        if let Some(ReadWriteEvent::ReadReturned(value)) = events(nth).next_back() {
+            let result = GridRemark::new(say!(language, "returns {value}", "返回 {value}"), None);
+            read.footer.push(result.with_tone(LabelTone::Final));
+        }
+    }
+    Some(read)
 }

@@ -52,7 +52,7 @@ impl OpenRun {
         }
     }
 
-    /// Marks the goals that do not hold as stuck. If a quorum goes on, they say whom they wait for.
+    /// Marks the goals that do not hold as stuck. If a quorum goes on, they say whom it leaves out.
     pub(super) fn mark_stuck(&self, view: &mut RunView, language: Language) {
         let purpose = self.goal().purpose;
         let awaits_minority = self.analysis().is_some_and(|analysis| {
@@ -68,7 +68,7 @@ impl OpenRun {
                 property.is_stuck = true;
                 property.awaits_minority = awaits_minority;
                 property.progress = if awaits_minority {
-                    awaited_processes(monitor.as_ref(), language)
+                    exceptions(monitor.as_ref(), language)
                 } else {
                     Some(say!(language, "stuck", "受阻"))
                 };
@@ -155,6 +155,16 @@ impl OpenRun {
             (history.iter().filter(|operation| operation.end.is_some()).count(), history.len());
         (answered < all)
             .then(|| say!(language, "{answered} of {all} answered", "{answered}/{all} 已应答"))
+    }
+}
+
+/// Names the processes without which a quorum goes on. "Waits for" would suggest that it has stopped.
+fn exceptions(goal: &dyn Monitor<AnyProcess>, language: Language) -> Option<String> {
+    let waiting = goal.waiting_processes();
+    let who = list(language, waiting.iter());
+    match waiting.len() {
+        1..=MAX_NAMED => Some(say!(language, "for all but {who}", "除 {who} 外")),
+        _ => awaited_processes(goal, language),
     }
 }
 

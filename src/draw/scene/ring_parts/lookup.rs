@@ -9,8 +9,9 @@ use crate::scene::geometry::{Point, Rect, Size, vector_length};
 use bivalent_wire::overlays::routing::Transit;
 
 pub const DIAMOND: &str = "M0-6L6 0L0 6L-6 0z";
-/// A label would hide a shorter hop, so it stands beside it.
+/// A label or a number would hide a shorter hop, so it stands beside it.
 const MIN_LABELLED_HOP: f64 = 100.0;
+const MIN_NUMBERED_HOP: f64 = 50.0;
 /// The height of a row of [`RingPainter::ladder`], and the width of its headings.
 const LADDER_PITCH: f64 = 18.0;
 const LADDER_INDENT: f64 = 46.0;
@@ -36,12 +37,11 @@ impl RingPainter {
             let fate = if transit == Transit::Lost { " id-lost" } else { "" };
             if rule.is_empty() || !self.pill(&format!("id-rule{fate}"), &rule, on, line.middles[0])
             {
-                self.pill(
-                    &format!("id-hop-number{fate}"),
-                    &number.to_string(),
-                    &line.middles,
-                    line.middles[0],
-                );
+                let (class, number) = (format!("id-hop-number{fate}"), number.to_string());
+                let is_short = distance(from, to) < MIN_NUMBERED_HOP;
+                if !is_short || !self.pill(&class, &number, &[], line.middles[0]) {
+                    self.pill(&class, &number, &line.middles, line.middles[0]);
+                }
             }
             covered.extend(line.areas());
         }

@@ -5,6 +5,9 @@ use super::{Layout, WIDTHS};
 use bivalent_draw::{Point, draw_key};
 use bivalent_wire::words::Language;
 
+/// The distance from the key to the caption.
+const GAP: u32 = 8;
+
 /// The key at each width. It changes only where playback stops, so that it does not flicker.
 pub struct Key([Canvas; 2]);
 
@@ -25,7 +28,7 @@ impl Key {
             let entries = explained.flat_map(Canvas::key).collect();
             let width = canvas.size().width;
             let (key, height) = draw_key(entries, width - 2.0 * margin(width));
-            canvas.grow_to(height as u32);
+            canvas.grow_to(if height > 0.0 { height as u32 + GAP } else { 0 });
             canvas.named_still("key", key.translated_to(Point::new(margin(width), 0.0)));
         }
     }

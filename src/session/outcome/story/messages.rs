@@ -43,6 +43,8 @@ pub(super) fn describe(messages: &[&ToldMessage], fate: Fate, language: Language
         && others.iter().all(|other| other.is_like(first))
     {
         let ToldMessage { from, kind, .. } = first;
+        // Messages of one kind are the copies of a broadcast, but plain ones have nothing in common.
+        let are_distinct = kind.is_none() && !others.is_empty();
         let kind = match kind {
             Some(kind) => format!("“{kind}”"),
             None => say!(language, "message", "消息"),
@@ -55,6 +57,11 @@ pub(super) fn describe(messages: &[&ToldMessage], fate: Fate, language: Language
                 language,
                 "{from} sends a forged {kind} to {to}",
                 "{from} 向 {to} 发送伪造的{kind}"
+            ),
+            _ if are_distinct && !is_repeated => say!(
+                language,
+                "{from}'s messages to {to} are {done}",
+                "{from} 发给 {to} 的消息{done}"
             ),
             _ if is_repeated => say!(
                 language,

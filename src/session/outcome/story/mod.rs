@@ -28,7 +28,7 @@ use super::disruption::Disruption;
 use super::wording::{Scope, Sentence, Wording};
 use crate::{Link, LoadError, OpenRun, open_at_link_step};
 use actions::ToldAction;
-use bivalent_engine::run::{Goal, Scenario};
+use bivalent_engine::run::{Goal, Protocol, Scenario};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Clause, Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ScriptView, Stop, StopKind, Story, say};
@@ -291,10 +291,26 @@ impl<'a> Narrator<'a> {
         }
         if !self.omits_actions() {
             let setting = self.changed_setting().filter(|_| self.has_faults());
-            return setting.map(|clause| clause.sentence(self.language));
+            let clause = setting.or_else(|| self.earlier_takeover());
+            return clause.map(|clause| clause.sentence(self.language));
         }
         let disturbances: Vec<_> = self.actions.iter().filter(|told| self.is_move(told)).collect();
         Some(self.sentences(&disturbances)).filter(|text| !text.is_empty())
+    }
+
+    /// Says who has become the leader before the last move, since that move's result does not.
+    fn earlier_takeover(&self) -> Option<Clause> {
+        let (p, old) =
+            (self.turns.leader?.process, self.turns.old_leader.filter(|_| self.has_faults())?);
+        let is_earlier = self.analysis?.new_leader().is_none() && p != old;
+        let role = self.run.protocol().info().presentation.leader?.say(self.language);
+        is_earlier.then(|| {
+            Clause::new(say!(
+                self.language,
+                "in between, the others replaced {old} by {p} as the {role}",
+                "其间，{p} 接替 {old} 成为了{role}"
+            ))
+        })
     }
 
     /// Writes a sentence for each of the first actions, and counts the others. A repeated action has

@@ -36,7 +36,11 @@ impl Narrator<'_> {
         let (language, key) = (self.language, space.format.write(lookup.trace.key));
         Some(Clause::new(match (lookup.trace.status, lookup.trace.owner.map(ProcessId)) {
             (LookupStatus::Correct, Some(p)) => {
-                say!(language, "a lookup of key {key} finds {p}", "查找键 {key}，到达了 {p}")
+                say!(
+                    language,
+                    "a lookup of key {key} finds its owner {p}",
+                    "对键 {key} 的查找到达了负责节点 {p}"
+                )
             }
             (LookupStatus::Running, _) => {
                 say!(language, "a lookup of key {key} is in progress", "正在查找键 {key}")

@@ -45,15 +45,12 @@ impl Wording<'_> {
         }
     }
 
-    /// Returns the value of the write that completes in the step that is described.
+    /// Returns the value that the answered request has written.
     fn written_value(&self) -> Option<String> {
-        let answer = self.analysis.trial.answer.filter(|it| it.step == self.now.step())?;
-        let mut histories = self.now.state.monitors().iter().map(|monitor| monitor.history());
-        let history = histories.find(|history| !history.is_empty())?;
-
-        let own = history.iter().filter(|it| it.client == answer.at.process.0);
-        let latest = own.filter(|it| it.end.is_some()).max_by_key(|it| it.end)?;
-        (latest.kind == OperationKind::Write).then(|| latest.value.to_string())
+        let answer = self.analysis.trial.answer?;
+        let mut operations = self.now.state.monitors().iter().flat_map(|monitor| monitor.history());
+        let answered = operations.find(|it| it.end == Some(answer.step))?;
+        (answered.kind == OperationKind::Write).then(|| answered.value.to_string())
     }
 
     fn commit(&self, answer: &Answer, anyway: &str) -> Clause {

@@ -59,6 +59,7 @@ impl Wording<'_> {
             let achieved = achieved.filter(|_| !is_by_other);
 
             let reason = [
+                self.view_change().filter(|_| reason.is_none()),
                 reason.or(achieved),
                 self.lone_correct_replica(),
                 self.grown_timeouts(),
@@ -145,6 +146,20 @@ impl Wording<'_> {
         let p = self.analysis.new_leader()?.process;
         let leader = self.now.protocol().info().presentation.leader?.say(self.language);
         Some(Clause::about(p, say!(self.language, "is the new {leader}", "成为新的{leader}")))
+    }
+
+    /// Says how the replicas of a service with clients have come to their new leader.
+    fn view_change(&self) -> Option<String> {
+        let (old, new) = (self.analysis.old_leader?.process, self.analysis.new_leader()?);
+        let (view, number) = new.epoch?.tenure()?;
+        let view = view.say(self.language);
+        (self.now.goal.has_clients && old != new.process).then(|| {
+            say!(
+                self.language,
+                "The replicas gave up on {old}, and moved to {view} {number}.",
+                "副本们不再等待 {old}，进入了{view} {number}。"
+            )
+        })
     }
 
     /// Says that the new leader has lost nothing, if a property has checked that.
