@@ -11,6 +11,7 @@ use super::messages::{
 };
 use super::moments;
 use super::monitors::{ReplicationEvent, RequestId, RequestedOperation};
+use super::picture;
 use super::process::{Disk, PbftProcess};
 use super::replica::Replica;
 use super::rules;
