@@ -95,12 +95,7 @@ impl<P: Process> Engine<P> {
             return;
         }
         for p in self.configuration.process_ids() {
-            for i in 0..self.configuration.state_of(p).timers.len() {
-                let due = self.configuration.state_of(p).timers[i].due + pause;
-                let ticket = self.enqueue(due, PendingEvent::Timer(p.0));
-                let pending = &mut self.configuration.state_mut(p).timers[i];
-                (pending.due, pending.ticket) = (due, ticket);
-            }
+            self.reschedule_timers(p, |due| due + pause);
         }
     }
 
@@ -172,10 +167,7 @@ impl<P: Process> Engine<P> {
         let Some((key, _)) = same_link.min_by_key(|(_, other)| other.id) else { return };
         let flight = self.env.deliveries[key as usize];
         if flight.ticket == NOT_QUEUED && !flight.held {
-            let due = flight.due.max(self.env.now);
-            let ticket = self.enqueue(due, PendingEvent::Message(key));
-            let flight = &mut self.env.deliveries[key as usize];
-            (flight.due, flight.ticket) = (due, ticket);
+            self.requeue_message(key);
         }
     }
 
@@ -237,16 +229,12 @@ impl<P: Process> Engine<P> {
         Some(picked)
     }
 
-    fn ticket(&mut self) -> u64 {
-        self.env.next_ticket += 1;
-        self.env.next_ticket
-    }
-
     pub(super) fn enqueue(&mut self, due: Time, pending: PendingEvent) -> u64 {
         if self.env.queue.len() + self.env.copies.len() >= self.env.compact_at {
             self.compact_queue();
         }
-        let ticket = self.ticket();
+        self.env.next_ticket += 1;
+        let ticket = self.env.next_ticket;
         self.env.queue.push(Reverse((due, ticket, pending)));
         ticket
     }
@@ -259,26 +247,32 @@ impl<P: Process> Engine<P> {
     /// Reschedules all pending events of the processes for which `of` returns true.
     pub(super) fn requeue(&mut self, of: impl Fn(ProcessId) -> bool) {
         let now = self.env.now;
-        let keys: Vec<u32> = self
-            .configuration
-            .buffer
-            .iter()
-            .filter(|(key, e)| of(e.to) && !self.env.deliveries[*key as usize].held)
-            .map(|(key, _)| key)
-            .collect();
-        for key in keys {
-            let due = self.env.deliveries[key as usize].due.max(now);
-            self.env.deliveries[key as usize].ticket =
-                self.enqueue(due, PendingEvent::Message(key));
-            self.env.deliveries[key as usize].due = due;
+        let inbound = self.configuration.buffer.iter().filter(|(_, e)| of(e.to));
+        for key in inbound.map(|(key, _)| key).collect::<Vec<_>>() {
+            if !self.env.deliveries[key as usize].held {
+                self.requeue_message(key);
+            }
         }
         for p in self.configuration.process_ids().filter(|p| of(*p)) {
-            for i in 0..self.configuration.state_of(p).timers.len() {
-                let due = self.configuration.state_of(p).timers[i].due.max(now);
-                let ticket = self.enqueue(due, PendingEvent::Timer(p.0));
-                let pending = &mut self.configuration.state_mut(p).timers[i];
-                (pending.due, pending.ticket) = (due, ticket);
-            }
+            self.reschedule_timers(p, |due| due.max(now));
+        }
+    }
+
+    /// Queues a message again, for its due time or for now if that has passed.
+    fn requeue_message(&mut self, key: u32) {
+        let due = self.env.deliveries[key as usize].due.max(self.env.now);
+        let ticket = self.enqueue(due, PendingEvent::Message(key));
+        let flight = &mut self.env.deliveries[key as usize];
+        (flight.due, flight.ticket) = (due, ticket);
+    }
+
+    /// Queues all timers of `p` again, each for the time that `new_due` gives for its old one.
+    fn reschedule_timers(&mut self, p: ProcessId, new_due: impl Fn(Time) -> Time) {
+        for i in 0..self.configuration.state_of(p).timers.len() {
+            let due = new_due(self.configuration.state_of(p).timers[i].due);
+            let ticket = self.enqueue(due, PendingEvent::Timer(p.0));
+            let pending = &mut self.configuration.state_mut(p).timers[i];
+            (pending.due, pending.ticket) = (due, ticket);
         }
     }
 }
