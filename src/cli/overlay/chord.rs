@@ -76,22 +76,14 @@ fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> C
         Config { period: arguments.stabilize, retries: false, ..chord::config(arguments.list) };
     let workload = Workload::churn(session).with_lookups(Time::millis(1_000));
     let mut ring = Chord::half_up(usual.nodes, config, workload, usual.seed);
-    let (mut measurements, took) = usual.run_with_churn(&mut ring);
+    let (mut measurements, elapsed) = usual.run_with_churn(&mut ring, language);
     let counts = ring.stats();
-    measurements.add(
-        "changes",
-        phrase!("nodes that joined or failed", "加入与失效的节点"),
-        counts.changes,
-    );
+
     measurements.add(
         "wrong",
         phrase!("lookups that returned a wrong node", "给出错误节点的查找"),
         counts.wrong,
     );
     add_means(&mut measurements, counts.lookups.hops.mean());
-    measurements.report(
-        &usual.format,
-        language,
-        SharedArguments::format_elapsed_time(took, language),
-    )
+    measurements.report(&usual.format, language, elapsed)
 }

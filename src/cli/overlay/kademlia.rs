@@ -71,13 +71,9 @@ fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> C
     let usual = &arguments.usual;
     let workload = Workload::churn(session).with_lookups(Time::millis(100));
     let mut network = Kademlia::half_up(usual.nodes, arguments.config(), workload, usual.seed);
-    let (mut measurements, took) = usual.run_with_churn(&mut network);
+    let (mut measurements, elapsed) = usual.run_with_churn(&mut network, language);
     let stats = network.stats();
-    measurements.add(
-        "changes",
-        phrase!("nodes that joined or failed", "加入与失效的节点"),
-        stats.changes,
-    );
+
     measurements.add_thousandths(
         "mean_depth",
         phrase!("mean lookup depth", "平均查找深度"),
@@ -93,9 +89,5 @@ fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> C
         phrase!("unresponsive contacts dropped", "剔除的无响应联系人"),
         stats.counts.evicted_silent,
     );
-    measurements.report(
-        &usual.format,
-        language,
-        SharedArguments::format_elapsed_time(took, language),
-    )
+    measurements.report(&usual.format, language, elapsed)
 }

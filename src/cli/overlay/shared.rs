@@ -90,8 +90,12 @@ impl SharedArguments {
     }
 
     /// Simulates an overlay network under churn. Returns the measurements common to Chord and
-    /// Kademlia, and the elapsed seconds.
-    pub fn run_with_churn<P: DhtPeer>(&self, overlay: &mut Dht<P>) -> (Measurements, f64) {
+    /// Kademlia, and a notice of the elapsed time.
+    pub fn run_with_churn<P: DhtPeer>(
+        &self,
+        overlay: &mut Dht<P>,
+        language: Language,
+    ) -> (Measurements, Vec<String>) {
         let took = run_with_progress(P::NAME, |budget| overlay.run_until(self.time, budget));
         let found = &overlay.stats().lookups;
         let [upkeep, lookups] = overlay.sent();
@@ -117,12 +121,9 @@ impl SharedArguments {
             phrase!("lookups, B/s per node", "查找开销（每节点每秒字节数）"),
             rate(lookups),
         );
-        (measurements, took)
-    }
-
-    /// Formats the elapsed time of a run under churn.
-    pub fn format_elapsed_time(took: f64, language: Language) -> Vec<String> {
-        vec![say!(language, "in {took:.1} s", "用时 {took:.1} 秒")]
+        let changes = phrase!("nodes that joined or failed", "加入与失效的节点");
+        measurements.add("changes", changes, overlay.stats().changes);
+        (measurements, vec![say!(language, "in {took:.1} s", "用时 {took:.1} 秒")])
     }
 }
 
