@@ -98,18 +98,11 @@ impl Document {
     /// # Errors
     /// Returns an error if the text is none of these or is malformed.
     pub fn import(text: &str) -> Result<Self, OpenError> {
-        Self::import_part(text, 0)
+        Self::import_in(text, 0, Language::English)
     }
 
-    /// Like [`Self::import`], and chooses among several diagrams or executions by index.
-    ///
-    /// # Errors
-    /// Returns an error if the text is malformed or has no such part.
-    pub fn import_part(text: &str, part: usize) -> Result<Self, OpenError> {
-        Self::import_in(text, part, Language::English)
-    }
-
-    /// Like [`Self::import_part`]. A fenced block without `lang:` is in `language`.
+    /// Like [`Self::import`], and chooses among several diagrams or executions by index. A fenced
+    /// block without `lang:` is in `language`.
     ///
     /// # Errors
     /// Returns an error if the text is malformed or has no such part.

@@ -16,15 +16,10 @@ const MAX_STEPS_TO_DECISION: u32 = 500;
 type ActionOf<P> = Action<<P as Process>::Input>;
 
 /// A run from the current configuration that ends in a decision.
+#[derive(Clone)]
 struct DecidingRun<P: Process> {
     value: Value,
     trace: Vec<ActionOf<P>>,
-}
-
-impl<P: Process> Clone for DecidingRun<P> {
-    fn clone(&self) -> Self {
-        Self { value: self.value, trace: self.trace.clone() }
-    }
 }
 
 /// The result so far of the FLP adversary's attempt to keep a protocol from deciding.
