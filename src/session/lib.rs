@@ -42,7 +42,8 @@ pub use run::OpenRun;
 pub use saved::SavedTreeError;
 pub use script::chosen_steps;
 pub use trace::TracePart;
-pub use view::{describe, process_summaries};
+pub use view::describe::{event_view, message_text_from_id};
+pub use view::process_summaries;
 
 use bivalent_engine::run::{InputError, Scenario};
 use bivalent_protocols::AnyProtocol;

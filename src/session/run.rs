@@ -4,7 +4,7 @@ use super::link::{self, Link, MAX_NOTES};
 use super::saved::SavedTree;
 use super::script::Script;
 use super::view::matrix::count_messages;
-use super::{LoadError, TracePart, describe};
+use super::{LoadError, TracePart, event_view};
 use crate::outcome::{ChapterCache, OutcomeCache};
 use crate::route::ChoiceCache;
 use crate::switch::{Blame, Comparison};
@@ -389,7 +389,7 @@ impl OpenRun {
         let log = self.tree.current_run().log();
         let to = to.min(from.saturating_add(MAX_EVENTS));
         let mut events: Vec<EventView> =
-            (from..to).map_while(|step| describe::event_view(log, step, language)).collect();
+            (from..to).map_while(|step| event_view(log, step, language)).collect();
         self.name_arrows(&mut events);
         self.names().apply(&mut events);
         if let Some(trace) = self.trace() {

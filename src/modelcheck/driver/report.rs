@@ -11,7 +11,7 @@ use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{Action, Event, FailureModel, Process, Recovery};
 use bivalent_portfolio::{describe_omitted_runs, describe_unchecked_properties};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_session::{Link, OpenRun, describe};
+use bivalent_session::{Link, OpenRun, event_view};
 use bivalent_wire::describe_unreached_handlers;
 use bivalent_wire::property::{TERMINATION, is_assumption};
 use bivalent_wire::words::{
@@ -498,7 +498,7 @@ fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> 
             "The counterexample needs the clocks to stand still, so it first switches to the timed schedule.",
             "这个反例需要时钟保持不动，所以先把调度方式改为定时。"
         )),
-        _ => Some(run.with_names(describe::event_view(log, step, language)?.text)),
+        _ => Some(run.with_names(event_view(log, step, language)?.text)),
     };
     steps.into_iter().filter_map(describe).chain(rest).collect()
 }

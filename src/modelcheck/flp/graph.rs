@@ -6,7 +6,7 @@ use super::valency::{State, TIMEOUTS, Valencies, without_properties};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{ProtocolText, TimeMachine, Trigger};
 use bivalent_engine::sim::{Action, Event, ProcessId};
-use bivalent_session::{OpenRun, describe, fair_rounds, recent_events};
+use bivalent_session::{OpenRun, event_view, fair_rounds, recent_events};
 use bivalent_wire::words::Language;
 use bivalent_wire::{GraphMove, GraphNode, GraphView, Valency};
 use std::collections::{BTreeSet, VecDeque};
@@ -208,7 +208,7 @@ fn find_moves(run: &OpenRun, language: Language) -> (Timeline<String>, Timeline<
                 line(&delivery_label(protocol, message, step.process, language))
             }
             Some((step, Trigger::Timer(_))) => line(&timeout_label(step.process, language)),
-            _ => describe::event_view(log, number, language).unwrap_or_default().text,
+            _ => event_view(log, number, language).unwrap_or_default().text,
         };
         acting = reaction.map(|step| step.process);
         starts.push((number, label));

@@ -8,7 +8,7 @@ use crate::flp::LOOP_REPETITIONS;
 use bivalent_engine::run::{Protocol, ProtocolText, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};
 use bivalent_session::blocked_reason;
-use bivalent_session::describe::event_view;
+use bivalent_session::event_view;
 use bivalent_wire::intervention::format_continuation;
 use bivalent_wire::property::{AGREEMENT, TERMINATION, as_noun};
 use bivalent_wire::words::{
@@ -316,7 +316,7 @@ impl Simulation<'_> {
         let described = faults[earlier..].iter().filter_map(|it| {
             let action =
                 it.action.clone().try_map_input(|text| protocol.parse_input(&text)).ok()?;
-            let name = |id| bivalent_session::describe::message_text_from_id(id, language);
+            let name = |id| bivalent_session::message_text_from_id(id, language);
             let (step, text) = (it.step, describe_action(protocol, &action, &name, language));
             Some(self.open.with_names(say!(
                 language,

@@ -3,7 +3,7 @@
 use super::cursor::Cursor;
 use super::obstacle::groups_among;
 use crate::OpenRun;
-use crate::describe::message_text_from_id;
+use crate::view::describe::message_text_from_id;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Protocol, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};

@@ -1,6 +1,6 @@
 //! Lists the faults of a run, and derives stops from them.
 
-use crate::describe;
+use crate::view::describe;
 use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, describe_action};
 use bivalent_engine::sim::{Action, Event};
 use bivalent_protocols::AnyProtocol;
