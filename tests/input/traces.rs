@@ -18,7 +18,7 @@ const DESIGN: &str = include_str!("../samples/diagram-design.md");
 const LOG: &str = "c {\"a\":1, \"b\":1, \"c\":1}\njoin\na {\"a\":1}\nleft\na {\"a\":2, \"b\":1, \"c\":1}\ndone\nb {\"b\":1}\nright\n";
 
 fn part(text: &str, index: usize) -> Box<Session> {
-    match Document::import_in(text, index, Language::English)
+    match Document::import_in(text, index, English)
         .unwrap_or_else(|error| panic!("{error}\n{text}"))
     {
         Document::Run(run) => run,
