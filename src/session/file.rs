@@ -140,24 +140,23 @@ pub fn export_run_json(
     let RunView { title, about, broken_rules, link, step, now, digest, properties, .. } = &view;
     let title = session.scenario().figure.title.as_ref().unwrap_or(title);
     let stored = to_scenario_json(&session.link());
-    let line = |name: &str, value: &dyn Fn() -> String| format!("  \"{name}\": {}", value());
+    let events = events.iter().map(|event| to_json(&EventJson { event, vector: vector(event) }));
+    let line = |name: &str, value: String| format!("  \"{name}\": {value}");
     let fields = [
-        line("format", &|| to_json(FORMAT)),
-        line("version", &|| VERSION.to_string()),
-        line("engine", &|| to_json(env!("CARGO_PKG_VERSION"))),
-        line("language", &|| to_json(&language)),
-        line("title", &|| to_json(title)),
-        line("about", &|| to_json(about)),
-        line("broken_rules", &|| to_json(broken_rules)),
-        line("link", &|| to_json(link)),
-        line("scenario", &|| to_json(&stored)),
-        line("step", &|| step.to_string()),
-        line("time", &|| now.to_string()),
-        line("digest", &|| to_json(digest)),
-        line("verdicts", &|| list(properties.iter().map(to_json::<PropertyStatus>))),
-        line("events", &|| {
-            list(events.iter().map(|event| to_json(&EventJson { event, vector: vector(event) })))
-        }),
+        line("format", to_json(FORMAT)),
+        line("version", VERSION.to_string()),
+        line("engine", to_json(env!("CARGO_PKG_VERSION"))),
+        line("language", to_json(&language)),
+        line("title", to_json(title)),
+        line("about", to_json(about)),
+        line("broken_rules", to_json(broken_rules)),
+        line("link", to_json(link)),
+        line("scenario", to_json(&stored)),
+        line("step", step.to_string()),
+        line("time", now.to_string()),
+        line("digest", to_json(digest)),
+        line("verdicts", list(properties.iter().map(to_json::<PropertyStatus>))),
+        line("events", list(events)),
     ];
     format!("{{\n{}\n}}\n", fields.join(",\n"))
 }
