@@ -485,23 +485,6 @@ impl Program {
     pub fn settings(&self) -> impl Iterator<Item = (&Variable, Value)> {
         self.variables.iter().filter_map(|variable| Some((variable, variable.default.clone()?)))
     }
-
-    /// Evaluates a property in a global state.
-    ///
-    /// `views` has the [`Process::view_with_faults`] of each process. `process` is any of them, and
-    /// supplies `n` and the settings.
-    ///
-    /// # Errors
-    /// Returns the runtime error of the property function, if any.
-    pub fn property_holds(
-        &self,
-        property: &ProgramProperty,
-        process: &Process,
-        views: Vec<Value>,
-    ) -> Result<bool, Diagnostic> {
-        let value = process.evaluate_property(property, views)?.goals != 0;
-        Ok(value != (property.operator == TemporalOperator::Never))
-    }
 }
 
 /// Returns the temporal operator if `function` is a property. The prefixes `leads_to_` and

@@ -1,6 +1,6 @@
 //! Tests of declarations, fault attributes, client operations and keyed timers.
 
-use crate::harness::format_diagnostics;
+use crate::harness::{format_diagnostics, property_holds};
 use bivalent_python::{
     Count, CrashModel, Effect, Faults, Problem, Process, Stimulus, Value, compile,
 };
@@ -72,7 +72,7 @@ fn own_names_hide_fault_attributes_and_new_builtins() {
         let program = compile(&source).expect("a valid program");
         let (process, property) = (Process::new(&program, 0, 1, &[]), &program.properties[0]);
         let view = process.view_with_faults(property, Faults { crashed: true, byzantine: false });
-        program.property_holds(property, &process, vec![view])
+        property_holds(property, &process, vec![view])
     };
     assert_eq!(holds(""), Ok(false));
     assert_eq!(holds("crashed = False\n"), Ok(true));

@@ -1,7 +1,7 @@
 //! Fuzz tests: compiling and running any input terminates within its budget and without a panic.
 
 use crate::harness::{
-    EXAMPLES, body_diagnostics, example_source, format_diagnostics, library_names,
+    EXAMPLES, body_diagnostics, example_source, format_diagnostics, library_names, property_holds,
 };
 use bivalent_python::{
     Faults, FlowGraph, MAX_MEMORY, Message, Process, Program, Shown, Stimulus, Value, compile,
@@ -98,7 +98,7 @@ fn assert_survives(source: &str) {
             if let Some(finding) = graph.explain(property, &process, &[(0, view)]) {
                 graph.key_events(&finding.witnesses, 1);
             }
-            let _ = program.property_holds(
+            let _ = property_holds(
                 property,
                 &process,
                 vec![process.view_with_faults(property, Faults::default()); 3],

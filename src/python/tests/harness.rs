@@ -1,7 +1,8 @@
 //! Test helpers: a minimal simulator for programs, and formatted diagnostics.
 
 use bivalent_python::{
-    Diagnostic, Effect, Faults, Message, Process, Stimulus, Value, compile, in_language,
+    Diagnostic, Effect, Faults, Message, Process, ProgramProperty, Stimulus, TemporalOperator,
+    Value, compile, in_language,
 };
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
@@ -198,9 +199,7 @@ impl Simulator {
             .iter()
             .map(|one| one.view_with_faults(property, Faults::default()))
             .collect();
-        program
-            .property_holds(property, &self.processes[0], views)
-            .expect("a property without errors")
+        property_holds(property, &self.processes[0], views).expect("a property without errors")
     }
 
     /// True if each process's deliveries are a prefix of one common sequence.
@@ -217,4 +216,15 @@ impl Simulator {
     pub fn has_agreement(&self) -> bool {
         self.decisions.iter().all(|value| *value == self.decisions[0])
     }
+}
+
+/// Evaluates a property in a global state. `views` has a view of each process, and `process` is any
+/// of them.
+pub fn property_holds(
+    property: &ProgramProperty,
+    process: &Process,
+    views: Vec<Value>,
+) -> Result<bool, Diagnostic> {
+    let value = process.evaluate_property(property, views)?.goals != 0;
+    Ok(value != (property.operator == TemporalOperator::Never))
 }

@@ -1,6 +1,6 @@
 //! Tests the semantics that CPython cannot confirm: the differences, and the effects.
 
-use crate::harness::{Simulator, body_diagnostics, format_diagnostics};
+use crate::harness::{Simulator, body_diagnostics, format_diagnostics, property_holds};
 use bivalent_python::{Effect, Faults, Process, Stimulus, compile, operation_count};
 use std::path::Path;
 
@@ -87,7 +87,7 @@ fn repeated_property_gives_the_same_result_and_operation_count() {
         let (property, process) = (&program.properties[0], Process::new(&program, me, n, &[]));
         let views = vec![process.view_with_faults(property, Faults::default())];
         let before = operation_count();
-        (program.property_holds(property, &process, views), operation_count() - before)
+        (property_holds(property, &process, views), operation_count() - before)
     };
     let source = "x = me\ndef always_small(processes):\n    return processes[0].x + 2 < n\n";
     let first = evaluate(source, 0, 3);
