@@ -33,8 +33,8 @@ mod waits;
 pub use bivalent_wire::VerdictStatus;
 pub use clock_condition::{ClockCondition, ClockEventKind, LogicalClock, StampedEvent};
 pub use consensus::{
-    Agreement, Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect,
-    Integrity, ProgressObstacle, Termination, Validity, WaitingFor, consensus_monitors,
+    Agreement, Ballot, Consensus, ConsensusEvent, ConsensusTerminology, Integrity,
+    ProgressObstacle, Termination, Validity, WaitingFor, consensus_monitors,
     explain_too_few_survivors, senders_in_transit, waiting_for_crashed_senders,
 };
 pub use facts::{

@@ -3,8 +3,7 @@
 use super::messages::{Disk, Message};
 use super::process::{APPOINTED, COMMIT, NaiveProcess, Strategy, majority};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, DecisionProspect, MessageWait, ProgressObstacle, Value, WaitingFor,
-    senders_in_transit,
+    Consensus, ConsensusEvent, MessageWait, ProgressObstacle, Value, WaitingFor, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, list};
@@ -323,13 +322,8 @@ impl Consensus for NaiveProcess {
 
     /// Returns whether `p` can still decide. Only a permanent crash or an irrevocable vote can rule
     /// that out.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
-        let may = |may_forget| TerminationAnalysis::new(configuration, may_forget).may_decide(p);
-        match may(false) {
-            true => DecisionProspect::Possible,
-            false if may(true) => DecisionProspect::IfStorageLost,
-            false => DecisionProspect::Impossible,
-        }
+    fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, wiped: ProcessSet) -> bool {
+        TerminationAnalysis::new(configuration, !wiped.is_empty()).may_decide(p)
     }
 
     fn explain_obstacle(

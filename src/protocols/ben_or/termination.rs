@@ -3,8 +3,8 @@
 use super::messages::{Disk, Message, Phase, RoundPhase};
 use super::process::{BenOrProcess, Bug, max_faults, quorum};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait, Value,
-    WaitingFor, senders_in_transit,
+    Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, Value, WaitingFor,
+    senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::phrase;
@@ -244,25 +244,10 @@ impl Consensus for BenOrProcess {
 
     /// Returns whether `p` can still decide: always if a quorum survives, and otherwise only if
     /// in-flight messages suffice.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
-        let left = configuration.surviving();
-        let is_enough = left.len() >= quorum(configuration.processes());
-        if is_enough || may_any_decide(configuration, p, ProcessSet::default()) {
-            return DecisionProspect::Possible;
-        }
+    fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, wiped: ProcessSet) -> bool {
         // A process that loses its disk may use messages that it would otherwise ignore as stale.
-        match may_any_decide(configuration, p, left) {
-            true => DecisionProspect::IfStorageLost,
-            false => DecisionProspect::Impossible,
-        }
-    }
-
-    fn can_decide_after_storage_loss(
-        configuration: &dyn GlobalState<Self>,
-        p: ProcessId,
-        who: ProcessSet,
-    ) -> bool {
-        may_any_decide(configuration, p, who)
+        configuration.surviving().len() >= Self::quorum_size(configuration)
+            || may_any_decide(configuration, p, wiped)
     }
 
     fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {

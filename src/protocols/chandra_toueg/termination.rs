@@ -3,8 +3,8 @@
 use super::messages::{Disk, Message, RoundState};
 use super::process::{Bug, ChandraTouegProcess, coordinator, majority};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait, Value,
-    WaitingFor, senders_in_transit,
+    Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, Value, WaitingFor,
+    senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::phrase;
@@ -218,25 +218,10 @@ impl Consensus for ChandraTouegProcess {
 
     /// Returns whether a decision is still possible: always if a majority survives, and otherwise
     /// only if replies already received or in flight suffice.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
+    fn can_decide(configuration: &dyn GlobalState<Self>, _: ProcessId, wiped: ProcessSet) -> bool {
         let left = configuration.surviving();
-        let need = majority(configuration.processes());
-        let may_decide = |wiped| left.iter().any(|q| self::may_decide(configuration, q, wiped));
-        if left.len() >= need || may_decide(ProcessSet::default()) {
-            return DecisionProspect::Possible;
-        }
-        match may_decide(left) {
-            true => DecisionProspect::IfStorageLost,
-            false => DecisionProspect::Impossible,
-        }
-    }
-
-    fn can_decide_after_storage_loss(
-        configuration: &dyn GlobalState<Self>,
-        _: ProcessId,
-        who: ProcessSet,
-    ) -> bool {
-        configuration.surviving().iter().any(|q| may_decide(configuration, q, who))
+        left.len() >= Self::quorum_size(configuration)
+            || left.iter().any(|q| may_decide(configuration, q, wiped))
     }
 
     fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {

@@ -5,8 +5,7 @@ use super::messages::{CommitOutput, Message, Outcome, TransactionState};
 use super::process::{COORDINATOR, CommitProcess};
 use super::properties::{can_report_outcome, logged_outcome};
 use bivalent_engine::check::{
-    self, Consensus, DecisionProspect, MessageWait, ProgressObstacle, Value, WaitingFor,
-    senders_in_transit,
+    self, Consensus, MessageWait, ProgressObstacle, Value, WaitingFor, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Recovery};
 use bivalent_wire::words::{Language, list};
@@ -73,12 +72,9 @@ impl Consensus for CommitProcess {
 
     /// Returns whether `p` can still decide. An operator or a restart can always end the
     /// transaction, unless `p` has already announced a decision that it has not logged.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
-        let stays = configuration.crash_semantics_of(p).recovery == Recovery::Never;
-        match stays && !lost_acknowledgements(configuration, p).is_empty() {
-            true => DecisionProspect::Impossible,
-            false => DecisionProspect::Possible,
-        }
+    fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, _: ProcessSet) -> bool {
+        let can_restart = configuration.crash_semantics_of(p).recovery != Recovery::Never;
+        can_restart || lost_acknowledgements(configuration, p).is_empty()
     }
 
     fn explain_obstacle(

@@ -6,9 +6,8 @@ use super::process::{
     round_kind,
 };
 use bivalent_engine::check::{
-    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
-    waiting_for_crashed_senders,
+    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, ProgressObstacle, Value,
+    WaitingFor, explain_too_few_survivors, senders_in_transit, waiting_for_crashed_senders,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase};
@@ -163,18 +162,19 @@ impl Consensus for DlsProcess {
 
     /// Returns whether a decision is still possible: always if enough processes survive, and
     /// otherwise only with messages that the crashed processes have already sent.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
+    fn can_decide(configuration: &dyn GlobalState<Self>, _: ProcessId, wiped: ProcessSet) -> bool {
         let left = configuration.surviving();
         let n = configuration.processes();
         if left.len() >= processes_needed(configuration) {
-            return DecisionProspect::Possible;
+            return true;
         }
+        let may_lose_disk = !wiped.is_empty();
         let to_left = || {
             let all = configuration.messages().map(|(_, envelope)| envelope);
             all.filter(|one| left.contains(one.to))
         };
         // A process that is past the ack round acknowledges again only if it loses its disk.
-        let may_confirm = |p: ProcessId, of: u32, may_lose_disk: bool| {
+        let may_confirm = |p: ProcessId, of: u32| {
             let Disk { round, received, .. } = state_of(configuration, p);
             let count = (phase_of_round(of) - 1) * ROUNDS_PER_PHASE + 3;
             let received = received.keys().copied().filter(|_| *round == count).collect();
@@ -185,14 +185,14 @@ impl Consensus for DlsProcess {
             let all = able.union(received).union(in_flight(configuration, p, count));
             of <= count && all.len() >= acks_needed(configuration)
         };
-        let may_count = |p: ProcessId, may_lose_disk: bool| {
+        let may_count = |p: ProcessId| {
             let Disk { round, chosen, .. } = state_of(configuration, p);
-            coordinator(*round, n) == p && chosen.is_some() && may_confirm(p, *round, may_lose_disk)
+            coordinator(*round, n) == p && chosen.is_some() && may_confirm(p, *round)
         };
         let is_told = to_left().any(|one| matches!(one.message, Message::Decided(_)));
         let is_known = left.iter().any(|p| state_of(configuration, p).decided.is_some());
-        if is_told || is_known || left.iter().any(|p| may_count(p, false)) {
-            return DecisionProspect::Possible;
+        if is_told || is_known || left.iter().any(may_count) {
+            return true;
         }
         let rounds_of = |p: ProcessId| {
             let all =
@@ -203,21 +203,11 @@ impl Consensus for DlsProcess {
             all.chain([state_of(configuration, p).round])
         };
         // Looks for a round in which a coordinator could still get enough lists and acks.
-        let may_choose = |may_lose_disk: bool| {
-            left.iter().any(|p| {
-                rounds_of(p).any(|round| {
-                    can_choose(configuration, p, round, may_lose_disk)
-                        && may_confirm(p, round, may_lose_disk)
-                })
+        left.iter().any(|p| {
+            rounds_of(p).any(|round| {
+                can_choose(configuration, p, round, may_lose_disk) && may_confirm(p, round)
             })
-        };
-        if may_choose(false) {
-            return DecisionProspect::Possible;
-        }
-        match may_choose(true) || left.iter().any(|p| may_count(p, true)) {
-            true => DecisionProspect::IfStorageLost,
-            false => DecisionProspect::Impossible,
-        }
+        })
     }
 
     fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {

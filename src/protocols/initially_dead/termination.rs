@@ -3,8 +3,7 @@
 use super::messages::{Disk, Message};
 use super::process::{Bug, InitiallyDeadProcess, ancestors, majority};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, DecisionProspect, MessageWait, ProgressObstacle, Value, WaitingFor,
-    senders_in_transit,
+    Consensus, ConsensusEvent, MessageWait, ProgressObstacle, Value, WaitingFor, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, list};
@@ -155,24 +154,9 @@ impl Consensus for InitiallyDeadProcess {
 
     /// Returns whether `p` can still decide. A crash during the run can block it, because only the
     /// crashed process knew whom it had heard from.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
-        let left = configuration.surviving();
-        match left.len() == configuration.processes() {
-            true => DecisionProspect::Possible,
-            false if may_decide(configuration, p, ProcessSet::default()) => {
-                DecisionProspect::Possible
-            }
-            false if may_decide(configuration, p, left) => DecisionProspect::IfStorageLost,
-            false => DecisionProspect::Impossible,
-        }
-    }
-
-    fn can_decide_after_storage_loss(
-        configuration: &dyn GlobalState<Self>,
-        p: ProcessId,
-        who: ProcessSet,
-    ) -> bool {
-        may_decide(configuration, p, who)
+    fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, wiped: ProcessSet) -> bool {
+        configuration.surviving().len() == configuration.processes()
+            || may_decide(configuration, p, wiped)
     }
 
     fn explain_obstacle(

@@ -4,8 +4,8 @@ use super::bugs::BugSelection;
 use super::messages::{Message, Timer};
 use super::process::{PaxosProcess, ProposerState, quorums};
 use bivalent_engine::check::{
-    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait, Value,
-    WaitingFor, link_works, senders_in_transit,
+    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, Value, WaitingFor,
+    link_works, senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, Phrase, agreeing, list};
@@ -232,11 +232,11 @@ impl Consensus for PaxosProcess {
 
     /// Returns whether `p` can still decide. If both quorums survive, another ballot can succeed.
     /// Otherwise `p` can only be told the chosen value or collect votes that were already cast.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
+    fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, wiped: ProcessSet) -> bool {
         let left = configuration.surviving();
         let need = Self::quorum_size(configuration);
         if left.len() >= need {
-            return DecisionProspect::Possible;
+            return true;
         }
         let mut messages = configuration.messages().map(|(_, envelope)| envelope);
         let is_told =
@@ -244,13 +244,11 @@ impl Consensus for PaxosProcess {
         // If duplicates count, any process that is asked to start a ballot may decide it.
         let can_count = |q| configuration.state_of(q).process.config.bug.counts_duplicates();
         if is_told || left.iter().any(|q| can_count(q) || may_succeed(configuration, q)) {
-            return DecisionProspect::Possible;
+            return true;
         }
         // A process that loses its disk may reuse a ballot for which votes are in flight.
-        match left.iter().any(|q| votes_in_flight(configuration, q).union(left).len() >= need) {
-            true => DecisionProspect::IfStorageLost,
-            false => DecisionProspect::Impossible,
-        }
+        !wiped.is_empty()
+            && left.iter().any(|q| votes_in_flight(configuration, q).union(left).len() >= need)
     }
 
     fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {

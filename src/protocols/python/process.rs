@@ -5,9 +5,8 @@ use super::program::LoadedProgram;
 use super::task_inputs::Circumstances;
 use super::{LATE_START, assumptions, forgery, invention, message_syntax, task_inputs};
 use bivalent_engine::check::{
-    Ballot, ClockEventKind, Consensus, ConsensusEvent, DecisionProspect, LogicalClock,
-    ProgressObstacle, ReadWriteEvent, RegisterEvent, RegisterProtocol, StampedEvent, StoreKey,
-    Value, WaitingFor,
+    Ballot, ClockEventKind, Consensus, ConsensusEvent, LogicalClock, ProgressObstacle,
+    ReadWriteEvent, RegisterEvent, RegisterProtocol, StampedEvent, StoreKey, Value, WaitingFor,
 };
 use bivalent_engine::run::ProtocolSettings;
 use bivalent_engine::sim::{
@@ -464,8 +463,8 @@ impl Consensus for ScriptProcess {
         WaitingFor::Decision(ProcessSet::default())
     }
 
-    fn decision_prospect(_: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
-        DecisionProspect::Possible
+    fn can_decide(_: &dyn GlobalState<Self>, _: ProcessId, _: ProcessSet) -> bool {
+        true
     }
 
     fn guarantees_agreement(_: &dyn GlobalState<Self>) -> bool {

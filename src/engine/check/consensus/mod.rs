@@ -82,17 +82,6 @@ pub enum WaitingFor {
     Request(Phrase),
 }
 
-/// Classifies whether an undecided process can still decide.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DecisionProspect {
-    Possible,
-    /// The process can decide only if some process recovers without its stable storage and takes
-    /// part again.
-    IfStorageLost,
-    /// The process can never decide, regardless of what the surviving processes do.
-    Impossible,
-}
-
 /// The reason why a process can no longer decide, with the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgressObstacle {
@@ -184,24 +173,15 @@ pub trait Consensus: Process {
         configuration.processes() / 2 + 1
     }
 
-    /// True only if [`Self::decision_prospect`] is `Possible` for every process. This shortcut
+    /// True only if [`Self::can_decide`] holds for every process. This shortcut
     /// saves asking about each of them after every step.
     fn all_can_decide(_: &dyn GlobalState<Self>) -> bool {
         false
     }
 
-    /// Classifies whether an undecided process can still decide.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect;
-
-    /// True if process `p`, classified as [`DecisionProspect::IfStorageLost`], can decide once the
-    /// processes in `who` lose their stable storage.
-    fn can_decide_after_storage_loss(
-        _: &dyn GlobalState<Self>,
-        _p: ProcessId,
-        _who: ProcessSet,
-    ) -> bool {
-        true
-    }
+    /// True if the undecided process `p` can still decide, given that the processes in `wiped` may
+    /// recover without their stable storage and take part again.
+    fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, wiped: ProcessSet) -> bool;
 
     /// True if agreement holds as long as no process loses its stable storage.
     fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool;

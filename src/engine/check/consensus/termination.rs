@@ -1,6 +1,6 @@
 //! Termination: every correct process decides eventually.
 
-use super::{Consensus, ConsensusEvent, DecisionProspect, ProgressObstacle, Value, WaitingFor};
+use super::{Consensus, ConsensusEvent, ProgressObstacle, Value, WaitingFor};
 use crate::check::waits::{append_blocking_faults, can_hear_from};
 use crate::check::{MessageWait, Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of};
@@ -49,14 +49,8 @@ impl Termination {
 
     /// True if a process can never decide in the failure model in force.
     fn can_never_decide<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
-        match P::decision_prospect(engine, p) {
-            DecisionProspect::Possible => false,
-            DecisionProspect::IfStorageLost => {
-                let who = engine.may_lose_storage();
-                who.is_empty() || !P::can_decide_after_storage_loss(engine, p, who)
-            }
-            DecisionProspect::Impossible => true,
-        }
+        !P::can_decide(engine, p, ProcessSet::default())
+            && !P::can_decide(engine, p, engine.may_lose_storage())
     }
 
     fn describe_all_decided<P: Consensus>(
@@ -117,7 +111,7 @@ impl Termination {
         // Processes that are up but blocked unless another loses its stable storage are named together.
         let is_blocked = |p: &ProcessId| {
             !engine.state_of(*p).status.is_down()
-                && P::decision_prospect(engine, *p) != DecisionProspect::Possible
+                && !P::can_decide(engine, *p, ProcessSet::default())
         };
         let (blocked_ones, owing): (Vec<ProcessId>, Vec<ProcessId>) =
             self.must_still_decide(engine).partition(is_blocked);
@@ -368,7 +362,7 @@ impl<P: Consensus> Monitor<P> for Termination {
         let owing = || self.must_still_decide(engine);
         match Monitor::<P>::status(self, engine) {
             VerdictStatus::Pending => owing()
-                .filter(|p| P::decision_prospect(engine, *p) == DecisionProspect::Possible)
+                .filter(|p| P::can_decide(engine, *p, ProcessSet::default()))
                 .filter_map(|p| claim(engine, p))
                 .collect(),
             _ => Vec::new(),
