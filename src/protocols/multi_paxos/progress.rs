@@ -55,30 +55,30 @@ impl LogReplica for Server {
             false => stuck_below(targets().max().unwrap_or(least)),
         }
     }
+
+    /// True if no server can apply another entry as leader.
+    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool {
+        let Some(minority) = Minority::new(all) else { return false };
+        let is_powerless = |p: ProcessId| {
+            let server = all.state_of(p).process;
+            minority.leading_ballot(p).is_none()
+                || !minority.may_apply(p, Memory::Kept, server.applied + 1)
+        };
+        all.surviving().iter().all(is_powerless)
+    }
+
+    /// True if `p` can still apply its log up to `index`.
+    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool {
+        Minority::new(all).is_none_or(|it| {
+            it.may_apply(p, Memory::Kept, index)
+                || all.may_lose_storage().contains(p) && it.may_apply(p, Memory::Lost, index)
+        })
+    }
 }
 
 /// Returns the highest ballot whose leader does not supersede the entry.
 fn rank(entry: Entry) -> Ballot {
     if entry.is_chosen { Ballot::MAX } else { entry.ballot }
-}
-
-/// True if no server can apply another entry as leader.
-pub fn lacks_quorum(all: &dyn GlobalState<Server>) -> bool {
-    let Some(minority) = Minority::new(all) else { return false };
-    let is_powerless = |p: ProcessId| {
-        let server = all.state_of(p).process;
-        minority.leading_ballot(p).is_none()
-            || !minority.may_apply(p, Memory::Kept, server.applied + 1)
-    };
-    all.surviving().iter().all(is_powerless)
-}
-
-/// True if `p` can still apply its log up to `index`.
-pub fn may_catch_up(all: &dyn GlobalState<Server>, p: ProcessId, index: u32) -> bool {
-    Minority::new(all).is_none_or(|it| {
-        it.may_apply(p, Memory::Kept, index)
-            || all.may_lose_storage().contains(p) && it.may_apply(p, Memory::Lost, index)
-    })
 }
 
 /// The fate of a server's log and promise.

@@ -7,7 +7,7 @@ use crate::shared::broadcast::AtomicBroadcast;
 use crate::shared::chosen::{Acceptor, AcceptorStep, Proposal};
 use crate::shared::service::{Client, Request, StateMachine};
 use bivalent_engine::check::Invariant;
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
+use bivalent_engine::sim::{LocalState, ProcessId, digest_of};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -38,14 +38,6 @@ impl AtomicBroadcast for Server {
             }
             _ => false,
         }
-    }
-
-    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool {
-        super::progress::lacks_quorum(all)
-    }
-
-    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool {
-        super::progress::may_catch_up(all, p, index)
     }
 
     fn is_reply(message: &Message) -> bool {

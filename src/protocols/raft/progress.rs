@@ -62,32 +62,47 @@ impl LogReplica for Server {
         };
         waiting.without(completed).iter().filter(|p| !is_helped(*p)).collect()
     }
-}
 
-/// True if no server can be elected, advance its commit index as leader, or confirm a read.
-pub fn lacks_quorum(all: &dyn GlobalState<Server>) -> bool {
-    let left = all.surviving();
-    let is_powerless = |p: ProcessId| {
-        let server = all.state_of(p).process;
-        let members = server.members(all.processes());
-        let to_it = all.messages().filter(|(_, it)| it.to == p && is_supporting(it.message));
-        let supporters = left.union(to_it.map(|(_, it)| it.id.from).collect());
-        let is_quorum = |others: ProcessSet| members.is_quorum(others.union(supporters));
-        match &server.role {
-            _ if !server.has_bug(Bug::None) => false,
-            Role::Follower | Role::PreCandidate { .. } => true,
-            Role::Candidate { votes, .. } => !is_quorum(*votes),
-            Role::Leader { match_index, .. } => {
-                let ahead = all.ids().filter(|q| match_index[q.0 as usize] > server.commit_index);
-                let may_change =
-                    2 * members.current.intersection(left).len() >= members.current.len();
-                !may_change
-                    && !is_quorum(ahead.collect())
-                    && !is_quorum(server.leader_state.reads.confirming_servers())
+    /// True if no server can be elected, advance its commit index as leader, or confirm a read.
+    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool {
+        let left = all.surviving();
+        let is_powerless = |p: ProcessId| {
+            let server = all.state_of(p).process;
+            let members = server.members(all.processes());
+            let to_it = all.messages().filter(|(_, it)| it.to == p && is_supporting(it.message));
+            let supporters = left.union(to_it.map(|(_, it)| it.id.from).collect());
+            let is_quorum = |others: ProcessSet| members.is_quorum(others.union(supporters));
+            match &server.role {
+                _ if !server.has_bug(Bug::None) => false,
+                Role::Follower | Role::PreCandidate { .. } => true,
+                Role::Candidate { votes, .. } => !is_quorum(*votes),
+                Role::Leader { match_index, .. } => {
+                    let ahead =
+                        all.ids().filter(|q| match_index[q.0 as usize] > server.commit_index);
+                    let may_change =
+                        2 * members.current.intersection(left).len() >= members.current.len();
+                    !may_change
+                        && !is_quorum(ahead.collect())
+                        && !is_quorum(server.leader_state.reads.confirming_servers())
+                }
             }
-        }
-    };
-    left.iter().all(is_powerless) && !may_have_quorum(all, left)
+        };
+        left.iter().all(is_powerless) && !may_have_quorum(all, left)
+    }
+
+    /// True if `p` can still learn that the entry at `index` is committed: from its snapshot, a leader,
+    /// or a message in flight.
+    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool {
+        let tells = |server: &Server| server.is_leader() && server.commit_index >= index;
+        let informs = |message: &Message| match message {
+            Message::AppendEntries { leader_commit, .. } => *leader_commit >= index,
+            Message::InstallSnapshot { last_included, .. } => last_included.index >= index,
+            _ => false,
+        };
+        all.state_of(p).stable.log.snapshot_position().index >= index
+            || all.surviving().iter().any(|q| tells(all.state_of(q).process))
+            || all.messages().any(|(_, one)| one.to == p && informs(one.message))
+    }
 }
 
 /// True if the message can count towards a quorum of its receiver.
@@ -98,20 +113,6 @@ fn is_supporting(message: &Message) -> bool {
             | Message::AppendEntriesReply { result: AppendResult::Success(_), .. }
             | Message::ConfirmLeaderReply { .. }
     )
-}
-
-/// True if `p` can still learn that the entry at `index` is committed: from its snapshot, a leader,
-/// or a message in flight.
-pub fn may_catch_up(all: &dyn GlobalState<Server>, p: ProcessId, index: u32) -> bool {
-    let tells = |server: &Server| server.is_leader() && server.commit_index >= index;
-    let informs = |message: &Message| match message {
-        Message::AppendEntries { leader_commit, .. } => *leader_commit >= index,
-        Message::InstallSnapshot { last_included, .. } => last_included.index >= index,
-        _ => false,
-    };
-    all.state_of(p).stable.log.snapshot_position().index >= index
-        || all.surviving().iter().any(|q| tells(all.state_of(q).process))
-        || all.messages().any(|(_, one)| one.to == p && informs(one.message))
 }
 
 /// True if the message may leave its receiver with a fully committed log.

@@ -9,7 +9,7 @@ use crate::shared::broadcast::AtomicBroadcast;
 use crate::shared::service::{Client, Request, StateMachine};
 use bivalent_engine::check::Invariant;
 use bivalent_engine::run::MAX_PROCESSES;
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_engine::sim::{LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::property::LEADER_COMPLETENESS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -48,14 +48,6 @@ impl AtomicBroadcast for Server {
             Self::Message::InstallSnapshot { last_included, .. } => last_included.index >= index,
             _ => false,
         }
-    }
-
-    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool {
-        super::progress::lacks_quorum(all)
-    }
-
-    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool {
-        super::progress::may_catch_up(all, p, index)
     }
 
     fn is_reply(message: &Self::Message) -> bool {

@@ -18,7 +18,7 @@ use bivalent_engine::check::{
     invariant_monitor, with_blocking_faults,
 };
 use bivalent_engine::sim::{
-    GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Recovery, digest_of,
+    GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Recovery, digest_of,
 };
 use bivalent_wire::property::{AGREEMENT, VALIDITY};
 use bivalent_wire::words::{Language, Phrase, list};
@@ -28,7 +28,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 /// A server that executes the entries of a replicated log in order.
-pub trait AtomicBroadcast: Process {
+pub trait AtomicBroadcast: LogReplica {
     type Entry: Copy + Debug + Eq + Hash + Send + Sync + 'static;
 
     /// The protocol's own name for the total order property: (identifier in URLs, display title).
@@ -45,13 +45,6 @@ pub trait AtomicBroadcast: Process {
 
     /// True if `message` may give its receiver a log entry at `index`.
     fn carries(message: &Self::Message, index: u32) -> bool;
-
-    /// True if too few servers are left for any leader to execute another entry or to answer a
-    /// client, even with the replies that crashed servers have already sent.
-    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool;
-
-    /// True if server `p` may still execute the log entry at `index` although no quorum is left.
-    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool;
 
     /// True if `message` is the reply that completes a client's operation.
     fn is_reply(message: &Self::Message) -> bool;
@@ -80,7 +73,7 @@ pub const NO_QUORUM: Phrase = phrase!(
 );
 
 /// Returns the monitors for validity, agreement and integrity. They require servers with clients.
-pub(crate) fn broadcast_monitors<P: AtomicBroadcast + LogReplica>() -> [Box<dyn Monitor<P>>; 3] {
+pub(crate) fn broadcast_monitors<P: AtomicBroadcast>() -> [Box<dyn Monitor<P>>; 3] {
     let is_answered = |it: LocalState<'_, P>| it.process.client().operation.is_none();
     [
         always_eventually_monitor(Liveness {
@@ -95,7 +88,7 @@ pub(crate) fn broadcast_monitors<P: AtomicBroadcast + LogReplica>() -> [Box<dyn 
     ]
 }
 
-fn describe_missing_reply<P: AtomicBroadcast + LogReplica>(
+fn describe_missing_reply<P: AtomicBroadcast>(
     all: &dyn GlobalState<P>,
     _: ProcessSet,
     language: Language,

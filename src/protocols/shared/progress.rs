@@ -40,6 +40,13 @@ pub trait LogReplica: Process {
     /// Returns the servers in `waiting` that can never commit their own entries and all entries up
     /// to index `target`, because no quorum is left.
     fn stuck(all: &dyn GlobalState<Self>, waiting: ProcessSet, target: u32) -> ProcessSet;
+
+    /// True if too few servers are left for any leader to execute another entry or to answer a
+    /// client, even with the replies that crashed servers have already sent.
+    fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool;
+
+    /// True if server `p` may still execute the log entry at `index` although no quorum is left.
+    fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool;
 }
 
 /// Returns the monitor that checks that every member eventually commits its whole log.
