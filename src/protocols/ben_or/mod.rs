@@ -22,7 +22,6 @@
 //! Each injected bug omits one rule. `no-coin` is a deterministic protocol, to which the FLP theorem
 //! applies.
 
-mod causes;
 #[cfg(test)]
 pub(crate) mod lemmas;
 pub mod messages;
@@ -270,12 +269,25 @@ impl ProtocolText for BenOr {
         Goal::new(Purpose::Decision).with_quorum(Consensus::quorum_size(all), all.processes())
     }
 
+    /// Names two running processes that keep different values, if no process flips a coin.
     fn explain_stall(
         &self,
         all: &dyn GlobalState<Self::Process>,
         language: Language,
     ) -> Option<String> {
-        causes::explain_stall(all, language)
+        if all.state_of(ProcessId(0)).process.config.bug != Bug::NoCoin {
+            return None;
+        }
+
+        let running = all.ids().filter(|p| !all.state_of(*p).status.is_down());
+        let mut values = running.filter_map(|p| Some((p, all.state_of(p).process.state.value?)));
+        let (p, x) = values.next()?;
+        let (q, y) = values.find(|(_, value)| *value != x)?;
+        Some(say!(
+            language,
+            "Round after round, {p} keeps {x} and {q} keeps {y}, so neither value gets enough votes.",
+            "一轮又一轮，{p} 坚持 {x}，{q} 坚持 {y}，哪个值都得不到足够的票。"
+        ))
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

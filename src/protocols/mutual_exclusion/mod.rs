@@ -352,13 +352,18 @@ impl ProtocolText for MutualExclusion {
         &outcome::Lock
     }
 
+    /// Says whom a silent run lacks. A central scheduler does not need every process.
     fn explain_blocking(
         &self,
         all: &dyn GlobalState<Self::Process>,
         waiting: ProcessSet,
         language: Language,
     ) -> Option<String> {
-        process::explain_blocking(all, waiting, language)
+        let is_central = all.state_of(ProcessId(0)).process.config.bug == Bug::CentralScheduler;
+        let needs = |p, q| all.state_of(p).process.needs(p, q);
+        let fate = phrase!("can never get the resource", "再也无法获得资源");
+        crate::shared::ordering::explain_blocking(all, waiting, fate, language, needs)
+            .filter(|_| !is_central)
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -266,7 +266,7 @@ impl MutexProcess {
     }
 
     /// True if this process's waiting request cannot be granted without another message from `q`.
-    fn needs(&self, me: ProcessId, q: ProcessId) -> bool {
+    pub(super) fn needs(&self, me: ProcessId, q: ProcessId) -> bool {
         let Some(&Request { stamp, .. }) = self.waiting_request() else { return false };
         let blocks = |other: &Timestamp| other.process == q && self.is_before(*other, stamp);
         match self.config.bug {
@@ -338,19 +338,6 @@ impl FifoProcess for MutexProcess {
     fn peer(&self) -> &Peer<Body> {
         &self.peer
     }
-}
-
-/// Says whom a silent run lacks. A central scheduler does not need every process.
-pub fn explain_blocking(
-    all: &dyn GlobalState<MutexProcess>,
-    waiting: ProcessSet,
-    language: Language,
-) -> Option<String> {
-    let is_central = all.state_of(ProcessId(0)).process.config.bug == Bug::CentralScheduler;
-    let needs = |p, q| all.state_of(p).process.needs(p, q);
-    let fate = phrase!("can never get the resource", "再也无法获得资源");
-    crate::shared::ordering::explain_blocking(all, waiting, fate, language, needs)
-        .filter(|_| !is_central)
 }
 
 /// True if a process is running, has not lost its state, and is not waiting for the resource.

@@ -20,7 +20,7 @@ use super::views::{self, PHASE_LABELS};
 use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{KEY_COUNT, Value};
 use bivalent_engine::run::{
-    self, LazyTrace, MessageComplexity, ProcessSummary, ProtocolText, StateEntry,
+    self, LazyTrace, MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry,
 };
 use bivalent_engine::run::{Cause, Explanation, Moment};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
@@ -518,11 +518,24 @@ impl ProtocolText for Pbft {
         views::explain_view_change(configuration, language)
     }
 
+    /// Returns the number of messages that one request costs on n replicas without faults: 2n² - n + 1,
+    /// broken down by kind.
     fn message_complexity(
         &self,
         configuration: &dyn GlobalState<PbftProcess>,
     ) -> Option<MessageComplexity> {
-        views::message_complexity(configuration)
+        let n = views::replicas(configuration).first()?.1.config.replicas;
+        let price = |kind, formula, count| MessageCount { kind, formula, count };
+        Some(MessageComplexity {
+            counts: vec![
+                price(0, "1", 1),
+                price(1, "n − 1", n - 1),
+                price(2, "(n − 1)²", (n - 1) * (n - 1)),
+                price(3, "n(n − 1)", n * (n - 1)),
+                price(4, "n", n),
+            ],
+            formula: "2n² − n + 1",
+        })
     }
 
     fn starts_request(&self, output: &Output) -> bool {
@@ -530,7 +543,7 @@ impl ProtocolText for Pbft {
     }
 
     fn tolerated_faults(&self, configuration: &dyn GlobalState<PbftProcess>) -> Option<u32> {
-        views::max_faults(configuration)
+        views::replicas(configuration).first().map(|(_, replica)| replica.config.faults)
     }
 
     fn behaviour_title(&self, name: &str) -> Option<Phrase> {

@@ -11,7 +11,7 @@ use super::replica::{Replica, signers};
 use super::state::{LogEntry, ReplicaState};
 use super::text::request_name;
 use super::view_change::compute_view_start;
-use bivalent_engine::run::{MessageComplexity, MessageCount, quorum_progress};
+use bivalent_engine::run::quorum_progress;
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list};
 use bivalent_wire::{
@@ -53,7 +53,7 @@ pub fn completed_phases(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
 }
 
 /// Returns the processes that are replicas, leaving out the clients.
-fn replicas(configuration: &dyn GlobalState<PbftProcess>) -> Vec<(ProcessId, &Replica)> {
+pub(super) fn replicas(configuration: &dyn GlobalState<PbftProcess>) -> Vec<(ProcessId, &Replica)> {
     let all = configuration.ids();
     all.filter_map(|p| Some((p, configuration.state_of(p).process.as_replica()?))).collect()
 }
@@ -513,27 +513,4 @@ fn describe_justification(justification: &Justification, language: Language) -> 
             )
         }
     }
-}
-
-/// Returns the number of messages that one request costs on n replicas without faults: 2n² - n + 1,
-/// broken down by kind.
-pub fn message_complexity(
-    configuration: &dyn GlobalState<PbftProcess>,
-) -> Option<MessageComplexity> {
-    let n = replicas(configuration).first()?.1.config.replicas;
-    let price = |kind, formula, count| MessageCount { kind, formula, count };
-    Some(MessageComplexity {
-        counts: vec![
-            price(0, "1", 1),
-            price(1, "n − 1", n - 1),
-            price(2, "(n − 1)²", (n - 1) * (n - 1)),
-            price(3, "n(n − 1)", n * (n - 1)),
-            price(4, "n", n),
-        ],
-        formula: "2n² − n + 1",
-    })
-}
-
-pub fn max_faults(configuration: &dyn GlobalState<PbftProcess>) -> Option<u32> {
-    replicas(configuration).first().map(|(_, replica)| replica.config.faults)
 }
