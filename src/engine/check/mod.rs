@@ -35,7 +35,7 @@ pub use clock_condition::{ClockCondition, ClockEventKind, LogicalClock, StampedE
 pub use consensus::{
     Agreement, Ballot, Consensus, ConsensusEvent, ConsensusTerminology, Integrity,
     ProgressObstacle, Termination, Validity, WaitingFor, consensus_monitors,
-    explain_too_few_survivors, senders_in_transit, waiting_for_crashed_senders,
+    explain_too_few_survivors, majority, senders_in_transit, waiting_for_crashed_senders,
 };
 pub use facts::{
     Invariant, Liveness, always_eventually_monitor, always_monitor, describe_obstacles,

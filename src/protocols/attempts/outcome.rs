@@ -1,7 +1,7 @@
 //! Explains why a naive algorithm is blocked or disagrees.
 
-use super::process::{APPOINTED, NaiveProcess, Strategy, majority};
-use bivalent_engine::check::Value;
+use super::process::{APPOINTED, NaiveProcess, Strategy};
+use bivalent_engine::check::{Value, majority};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};

@@ -1,7 +1,7 @@
 //! A process that runs one of the naive consensus algorithms.
 
 use super::messages::{Disk, Input, Message, Output, Reason, Timer};
-use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value, majority};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet};
 
 /// A naive consensus algorithm.
@@ -72,11 +72,6 @@ pub struct NaiveProcess {
     pub config: Config,
     /// The in-memory copy of the persistent state.
     pub state: Disk,
-}
-
-/// Returns the size of a majority of `n` processes.
-pub fn majority(n: u32) -> u32 {
-    n / 2 + 1
 }
 
 impl Strategy {

@@ -1,9 +1,10 @@
 //! Termination analysis: whether a process can still decide in some possible future of the run.
 
 use super::messages::{Disk, Message};
-use super::process::{APPOINTED, COMMIT, NaiveProcess, Strategy, majority};
+use super::process::{APPOINTED, COMMIT, NaiveProcess, Strategy};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, MessageWait, ProgressObstacle, Value, WaitingFor, senders_in_transit,
+    Consensus, ConsensusEvent, MessageWait, ProgressObstacle, Value, WaitingFor, majority,
+    senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, list};

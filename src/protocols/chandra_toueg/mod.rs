@@ -38,7 +38,7 @@ use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Pr
 use crate::shared::reasons;
 use crate::shared::roles;
 use crate::shared::{content, labels};
-use bivalent_engine::check::{Consensus, Monitor, Value, consensus_monitors};
+use bivalent_engine::check::{Consensus, Monitor, Value, consensus_monitors, majority};
 use bivalent_engine::run::{
     self, EnumOption, Goal, Guarantee, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec,
@@ -52,7 +52,7 @@ use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Estimate, Input, Message, Reason, RoundState, Timer};
-use process::{Bug, ChandraTouegProcess, Config, coordinator, majority};
+use process::{Bug, ChandraTouegProcess, Config, coordinator};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ChandraToueg;

@@ -1,12 +1,12 @@
 //! The labels of Chandra-Toueg consensus in the diagram, and its grid of estimates and acks.
 
 use super::messages::{Estimate, Input, Message, Timer};
-use super::process::{Bug, ChandraTouegProcess, coordinator, majority};
+use super::process::{Bug, ChandraTouegProcess, coordinator};
 use crate::shared::picture::{decided, decision_label, proposed};
 use crate::shared::rounds::{
     Decision, Rounds, coordinator_remark, proposal_remark, round_title, text_cell, value_cell,
 };
-use bivalent_engine::check::Value;
+use bivalent_engine::check::{Value, majority};
 use bivalent_engine::run::{Epoch, Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::words::Language;

@@ -2,7 +2,7 @@
 //! can still decide.
 
 use super::messages::{Disk, Estimate, Input, Message, Reason, RoundState, Timer};
-use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value, majority};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 
 /// The interval between retransmissions of unanswered messages.
@@ -36,10 +36,6 @@ pub struct ChandraTouegProcess {
     pub suspects: ProcessSet,
     /// The number of false suspicions so far. Each one increases the timeout.
     pub false_suspicions: u32,
-}
-
-pub fn majority(n: u32) -> u32 {
-    n / 2 + 1
 }
 
 /// Returns the process that coordinates `round`. The role rotates among the `n` processes.

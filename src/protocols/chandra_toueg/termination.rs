@@ -1,9 +1,9 @@
 //! Termination of Chandra-Toueg: whether a process can still decide, and what it waits for.
 
 use super::messages::{Disk, Message, RoundState};
-use super::process::{Bug, ChandraTouegProcess, coordinator, majority};
+use super::process::{Bug, ChandraTouegProcess, coordinator};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, Value, WaitingFor,
+    Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, Value, WaitingFor, majority,
     senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};

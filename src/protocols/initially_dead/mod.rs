@@ -28,7 +28,7 @@ use crate::shared::picture::picture_hooks;
 use crate::shared::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::shared::reasons;
 use crate::shared::{content, labels};
-use bivalent_engine::check::{Monitor, Value, consensus_monitors};
+use bivalent_engine::check::{Monitor, Value, consensus_monitors, majority};
 use bivalent_engine::run::{
     self, EnumOption, Goal, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry,
@@ -40,7 +40,7 @@ use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Message, Reason, Report, RetryTimer};
-use process::{Bug, Config, InitiallyDeadProcess, majority};
+use process::{Bug, Config, InitiallyDeadProcess};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct InitiallyDead;

@@ -2,7 +2,7 @@
 //! decide.
 
 use super::messages::{Disk, Input, Message, Reason, Report, RetryTimer};
-use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value, majority};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;
 
@@ -30,11 +30,6 @@ pub struct Config {
 pub struct InitiallyDeadProcess {
     pub(super) config: Config,
     pub state: Disk,
-}
-
-/// Returns the number of processes that must be alive: more than half.
-pub fn majority(n: u32) -> u32 {
-    n / 2 + 1
 }
 
 /// Returns `of` and its known ancestors: the transitive closure of the `heard` relation.

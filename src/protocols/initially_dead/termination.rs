@@ -1,9 +1,10 @@
 //! Termination of consensus with initially dead processes: whether a process can still decide, and what it waits for.
 
 use super::messages::{Disk, Message};
-use super::process::{Bug, InitiallyDeadProcess, ancestors, majority};
+use super::process::{Bug, InitiallyDeadProcess, ancestors};
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, MessageWait, ProgressObstacle, Value, WaitingFor, senders_in_transit,
+    Consensus, ConsensusEvent, MessageWait, ProgressObstacle, Value, WaitingFor, majority,
+    senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, list};

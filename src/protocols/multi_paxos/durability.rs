@@ -7,7 +7,8 @@
 //! majority includes it. In between, no new leader could miss the entry, but it is not chosen yet.
 
 use super::messages::{Ballot, Disk, Entry, SlotValue};
-use super::process::{Server, majority};
+use super::process::Server;
+use bivalent_engine::check::majority;
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,8 +2,8 @@
 //! may have gaps.
 
 use super::messages::{Ballot, Disk, Entry, SlotValue};
-use super::process::majority;
 use crate::shared::initial_logs;
+use bivalent_engine::check::majority;
 use bivalent_engine::run::TextSyntax;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;

@@ -6,7 +6,7 @@ use super::messages::{
 use crate::shared::access::{Output, Workload};
 use crate::shared::backoff::backoff_factor;
 use crate::shared::service::{Client, ClientHost, ClientIgnoreReason, Request, StateMachine};
-use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey, Value};
+use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey, Value, majority};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -74,10 +74,6 @@ pub struct Server {
     pub highest_seen: Ballot,
     pub store: StateMachine,
     pub client: Client,
-}
-
-pub fn majority(n: u32) -> u32 {
-    n / 2 + 1
 }
 
 impl Server {

@@ -1,8 +1,9 @@
 //! Progress analysis for Multi-Paxos: what servers can still learn once no majority survives.
 
 use super::messages::{Ballot, Entry, Log, Message};
-use super::process::{Bug, Role, Server, majority};
+use super::process::{Bug, Role, Server};
 use crate::shared::progress::{LogReplica, ReplicationState};
+use bivalent_engine::check::majority;
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 
 impl LogReplica for Server {

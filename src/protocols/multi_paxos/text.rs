@@ -4,7 +4,7 @@ use super::MultiPaxos;
 use super::durability::{ClusterLogs, Durability};
 use super::messages::{Disk, Input, Log, Message, Reason, ServerOutput, SlotValue, Timer};
 use super::picture;
-use super::process::{Role, Server, majority};
+use super::process::{Role, Server};
 use super::settings::INITIAL_LOGS;
 use crate::shared::access;
 use crate::shared::initial_logs;
@@ -12,7 +12,7 @@ use crate::shared::labels;
 use crate::shared::logs::{self, LogCell};
 use crate::shared::picture::picture_hooks;
 use crate::shared::service;
-use bivalent_engine::check::Value;
+use bivalent_engine::check::{Value, majority};
 use bivalent_engine::run::Cause;
 use bivalent_engine::run::{
     self, Goal, LazyTrace, ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario,

@@ -2,8 +2,8 @@
 //! chosen one.
 
 use super::messages::{Message, Vote};
-use super::process::{PaxosProcess, ProposerState, majority, quorums};
-use bivalent_engine::check::{Ballot, Consensus, Value};
+use super::process::{PaxosProcess, ProposerState, quorums};
+use bivalent_engine::check::{Ballot, Consensus, Value, majority};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Clause, Language, list, one_of};

@@ -481,10 +481,6 @@ pub(super) fn quorums(all: &dyn GlobalState<PaxosProcess>) -> PhaseQuorums {
     all.state_of(ProcessId(0)).process.config.quorums
 }
 
-pub(super) fn majority(n: u32) -> u32 {
-    n / 2 + 1
-}
-
 impl Process for PaxosProcess {
     type Message = Message;
     type Timer = Timer;

@@ -1,10 +1,10 @@
 //! The parameters of Paxos, and the configuration of a process derived from them.
 
 use super::bugs::BUGS;
-use super::process::{Config, majority};
+use super::process::Config;
 use crate::shared::phase_quorums::PhaseQuorums;
 use crate::shared::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
-use bivalent_engine::check::Value;
+use bivalent_engine::check::{Value, majority};
 use bivalent_engine::run::{EnumOption, Parameter, ProtocolSettings, option_names};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::{ParameterGroup, phrase};

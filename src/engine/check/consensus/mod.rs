@@ -170,7 +170,7 @@ pub trait Consensus: Process {
 
     /// Returns the quorum size of a new attempt.
     fn quorum_size(configuration: &dyn GlobalState<Self>) -> u32 {
-        configuration.processes() / 2 + 1
+        majority(configuration.processes())
     }
 
     /// True only if [`Self::can_decide`] holds for every process. This shortcut
@@ -205,6 +205,11 @@ pub trait Consensus: Process {
     ) -> ProgressObstacle {
         explain_too_few_survivors(configuration, Self::quorum_size(configuration), language)
     }
+}
+
+/// Returns the size of a majority of `n` processes.
+pub fn majority(n: u32) -> u32 {
+    n / 2 + 1
 }
 
 /// Returns the senders of the messages in transit to a process that match a predicate.

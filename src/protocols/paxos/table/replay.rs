@@ -8,9 +8,9 @@
 use super::super::Paxos;
 use super::super::bugs::{BUGS, BugSelection};
 use super::super::messages::{Disk, Input, Message, Vote};
-use super::super::process::{PaxosProcess, ProposerState, majority};
+use super::super::process::{PaxosProcess, ProposerState};
 use super::{Entry, Event, Table};
-use bivalent_engine::check::{Ballot, Value};
+use bivalent_engine::check::{Ballot, Value, majority};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Action, Engine, Envelope, MessageId, NullObserver, ProcessId};
 use std::collections::{BTreeMap, BTreeSet};
