@@ -2623,8 +2623,6 @@ export interface ReplicatedLogView {
   is_list: boolean;
   /** The lost command that the outcome or a chapter tells of. */
   overwritten: OverwrittenEntry | null;
-  /** The line with which a figure explains the commands' names, if the app has chosen them. */
-  legend: string | null;
 }
 
 /**
@@ -3379,7 +3377,7 @@ export interface StoredKey {
  * interventions and their outcome.
  */
 export interface Story {
-  /** What was done and what came of it: `Raft: the leader crashes, and p2 takes over`. */
+  /** What was done and what came of it: `Raft: leader p3 crashes, and p2 takes over`. */
   title: string;
   /** The details that the title leaves out. */
   about: string | null;

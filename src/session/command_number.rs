@@ -65,28 +65,19 @@ impl OpenRun {
         let tests = &tests - &opening.collect();
         let generates_commands = generates_commands(self.scenario());
 
-        let mut has_numbers = false;
         for entry in log.rows.iter_mut().flat_map(|row| &mut row.cells) {
             // A client's operation has a label of its own.
             let is_number = |command: &u32| entry.what == Some(Value(*command).to_string());
             let Some(command) = entry.mark.filter(is_number) else { continue };
 
-            has_numbers = true;
             let name = Value(command);
             if tests.contains(&command) {
                 entry.what = Some(say!(language, "test {name}", "测试 {name}"));
             } else if generates_commands && !submitted.contains(&command) {
-                entry.what = Some(say!(language, "auto {name}", "自动 {name}"));
+                // No sentence names it, so its number would tell the reader nothing.
+                entry.what = Some("…".to_owned());
             }
         }
-
-        log.legend = (has_numbers && generates_commands).then(|| {
-            say!(
-                language,
-                "Numbers name commands: “cmd” is a client's, “auto” is background load, and “test” checks progress.",
-                "数字是命令的编号：“命令”来自客户端，“自动”是背景负载，“测试”用来检验能否继续提交。"
-            )
-        });
         log
     }
 }

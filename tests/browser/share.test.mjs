@@ -126,7 +126,7 @@ test("a pasted link opens as in the address bar, and a damaged one shows no othe
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/commit?n=3&at=6", { reducedMotion: "reduce" });
   await paste(page.locator("body"), "https://bivalent.example/#v1/commit?n=3&do=3:crash.0&at=3");
-  await page.locator(".story h1", { hasText: "the coordinator crashes" }).waitFor();
+  await page.locator(".story h1", { hasText: "coordinator p0 crashes" }).waitFor();
 
   const damaged = "#v1/write?text=K04tLE3NS051yUxML0rM5VIIzsgv";
   await paste(page.locator("body"), `https://bivalent.example/${damaged}`);
@@ -233,7 +233,7 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   assert.equal(unsealed(hash).replace("&fig-view=stage,diagram", ""), link);
   assert.equal(new URL(address).search, "");
   const reader = await open(hash, { ...options, simple: true });
-  await reader.locator(".story h1", { hasText: /the coordinator crashes, and .* blocked/ }).waitFor();
+  await reader.locator(".story h1", { hasText: /coordinator p0 crashes, and .* blocked/ }).waitFor();
   const { y, height } = await reader.locator(".sentence.is-stuck").boundingBox();
   assert.ok(y + height <= options.viewport.height);
   await reader.locator(".story-picture > .diagram").waitFor();

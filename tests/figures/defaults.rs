@@ -36,14 +36,14 @@ fn a_story_that_stops_before_its_outcome_has_a_forecast() {
         (
             "commit?n=3&do=5:drop.0-4;7:crash.0",
             7,
-            ": p0's “commit” to p2 is lost, the coordinator crashes, and p0 and p1 committed so far",
+            ": p0's “commit” to p2 is lost, coordinator p0 crashes, and p0 and p1 committed so far",
             Some("If the run goes on, every running process learns that the transaction commits."),
         ),
         // The participants are blocked only once they have voted.
         (
             "commit?n=3&do=crash.0",
             1,
-            ": the coordinator crashes",
+            ": coordinator p0 crashes",
             Some("If the run goes on, p1 and p2 are blocked."),
         ),
         ("commit?n=3&do=3:crash.0", 3, ", and p1 and p2 are blocked", None),
@@ -56,7 +56,7 @@ fn a_story_that_stops_before_its_outcome_has_a_forecast() {
         (
             "raft?name=opening&do=31:crash.3",
             31,
-            ": the leader crashes",
+            ": leader p3 crashes",
             Some("If the run goes on, p0 takes over."),
         ),
     ] {
@@ -81,8 +81,8 @@ fn a_title_of_several_actions_names_them_and_does_not_judge_by_the_last() {
 #[test]
 fn a_title_says_what_was_done_and_what_came_of_it() {
     for (link, ending) in [
-        (PARTITION, "Raft: the leader is cut off, and its entry is overwritten"),
-        ("commit?n=3&do=3:crash.0", ": the coordinator crashes, and p1 and p2 are blocked"),
+        (PARTITION, "Raft: leader p3 is cut off, and its entry is overwritten"),
+        ("commit?n=3&do=3:crash.0", ": coordinator p0 crashes, and p1 and p2 are blocked"),
         ("pbft?do=5:crash.4", ": p4 crashes, and no process is left to make a request"),
         (
             "pbft?do=crash.1;crash.2;crash.4",
@@ -94,13 +94,13 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         ),
         (
             "paxos?n=3&do=crash.1;recover.1;crash.2",
-            ": the proposer crashes and restarts, p2 crashes, and Y is chosen",
+            ": proposer p0 crashes and restarts, p2 crashes, and Y is chosen",
         ),
         (
             "paxos?do=lag.1.900;lag.1.0;lag.2.900",
-            ": the proposer is slow for a while, p2 is slow, and Y is chosen",
+            ": proposer p0 is slow for a while, p2 is slow, and Y is chosen",
         ),
-        ("pbft?do=crash.0", ": the primary crashes, and p1 is the new primary"),
+        ("pbft?do=crash.0", ": primary p0 crashes, and p1 is the new primary"),
         (
             "paxos?proposers=1&learn=off&do=3:crash.0",
             "crashes, and no process has a value to propose",
@@ -163,12 +163,12 @@ fn a_run_whose_steps_were_all_chosen_has_no_forecast() {
 #[test]
 fn a_title_names_a_proposal_only_if_it_loses() {
     for (actions, title) in [
-        ("3:crash.0;13:ask.1.propose.Y", "the proposer crashes, and Y is chosen"),
-        ("3:crash.0;ask.1.propose.Y", "the proposer crashes, and Y is chosen"),
+        ("3:crash.0;13:ask.1.propose.Y", "proposer p0 crashes, and Y is chosen"),
+        ("3:crash.0;ask.1.propose.Y", "proposer p0 crashes, and Y is chosen"),
         ("ask.1.propose.1;5:crash.0", "p0 crashes, and X is chosen"),
         (
             "3:crash.0;13:ask.1.propose.Y;28:ask.4.propose.Z",
-            "the proposer crashes, and Y is chosen, although p4 wanted Z",
+            "proposer p0 crashes, and Y is chosen, although p4 wanted Z",
         ),
     ] {
         let link = format!("paxos?proposers=1&backoff=on&name=opening&do={actions}");
@@ -210,18 +210,43 @@ fn a_repeated_action_has_one_sentence() {
 }
 
 #[test]
-fn a_figure_explains_the_numbers_that_the_app_gives_to_commands() {
-    for (name, has_legend) in [("name=opening&", true), ("", false)] {
-        let link = format!("#v1/raft?{name}do=8:ask.3.command.901&at=40&fig-view=stage,logs");
-        let svg = Film::record(&link, English).expect("it plays").frame(40, ColourTheme::Light).svg;
-        assert_eq!(svg.contains("Numbers name commands"), has_legend, "{link}");
+fn key_explains_the_marks_that_the_poster_has_and_no_others() {
+    let entries =
+        ["Cut off by a partition", "Dashed: not known", "A majority voted", "First majority"];
+    for (link, explained) in [
+        (
+            "raft?name=opening&do=32:split.3;ask.3.command.901&at=50&fig-view=network,log",
+            [true, true, false, false],
+        ),
+        (
+            "paxos?proposers=1&name=opening&do=3:crash.4&fig-view=network,grid",
+            [false, false, true, false],
+        ),
+        (
+            "register?n=3&operations=0&do=ask.0.write&at=9&fig-view=grid",
+            [false, false, false, true],
+        ),
+    ] {
+        let film = Film::record(&format!("#v1/{link}"), English).expect("it plays");
+        let svg = film.frame(film.poster, ColourTheme::Light).svg;
+        assert_eq!(entries.map(|entry| svg.contains(entry)), explained, "{link}");
     }
+}
+
+#[test]
+fn grid_of_the_register_shows_the_replies_to_a_read() {
+    let link = "#v1/register?n=3&operations=0&do=ask.0.write;9:ask.2.read&at=19";
+    let grid = bivalent::session::open(link).expect("it opens").view(English).grid.expect("a grid");
+    let read = grid.groups.last().expect("a column");
+    let cells: Vec<_> = read.cells.iter().map(|cell| cell.text.as_str()).collect();
+    assert_eq!((read.title.as_str(), &cells[..]), ("Read", &["own", "1"][..]));
+    assert_eq!(read.footer[0].text, "returns 1");
 }
 
 #[test]
 fn two_actions_without_a_result_make_a_sentence() {
     let title = story("commit?n=3&do=drop.0-1;crash.0", Some(2)).title;
-    assert!(title.ends_with("is lost, and the coordinator crashes"), "{title}");
+    assert!(title.ends_with("is lost, and coordinator p0 crashes"), "{title}");
 }
 
 #[test]
@@ -288,7 +313,7 @@ fn a_figure_has_its_story_and_shows_its_last_step() {
 #[test]
 fn a_story_tells_nothing_that_comes_after_its_end() {
     assert_eq!(story(PARTITION, Some(30)).title, "Raft");
-    assert_eq!(story(PARTITION, Some(64)).title, "Raft: the leader is cut off");
+    assert_eq!(story(PARTITION, Some(64)).title, "Raft: leader p3 is cut off");
     assert!(story(PARTITION, Some(140)).title.contains("p2 commits a new command"));
 }
 

@@ -327,7 +327,7 @@ fn log_tells_the_visitors_commands_from_the_others() {
     let log = session.view(English).log.expect("a log");
     let labels: Vec<_> = log.rows.iter().filter_map(|row| row.cells[3].what.as_deref()).collect();
     assert!(labels.ends_with(&["901", "test 902"]), "{labels:?}");
-    assert!(labels.iter().any(|label| label.starts_with("auto ")), "{labels:?}");
+    assert!(labels.contains(&"…"), "{labels:?}");
     assert_eq!(log.focus, Some(labels.len() as u32));
 }
 

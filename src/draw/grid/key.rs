@@ -38,9 +38,8 @@ pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
 impl GridPainter<'_> {
     /// Returns the entries of the grid's key for the symbols that it shows.
     pub(super) fn key(&self) -> Vec<KeyEntry> {
-        let entry = |(symbol, text): &(GridSymbol, String)| {
-            Some((Some(self.sample(*symbol)?), text.clone()))
-        };
+        let entry =
+            |(symbol, text): &(GridSymbol, String)| Some((self.sample(*symbol)?, text.clone()));
         self.grid.key.iter().filter_map(entry).collect()
     }
 

@@ -26,7 +26,8 @@ use crate::scene::wrap::wrap_text;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone, OverwrittenEntry, say,
+    CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone,
+    OverwrittenEntry, say,
 };
 
 const FONT_SIZE: f64 = 12.0;
@@ -403,7 +404,19 @@ impl<'a> GridPainter<'a> {
     /// Outlines each run of adjacent members, and joins the outlines on the left.
     fn quorum(&self, placed: &Placed<'_>, quorum: &GridQuorum) -> SvgElement {
         let mut rows: Vec<usize> = quorum.members.iter().filter_map(|p| self.row_of(*p)).collect();
+        // A further vote between two members joins their outlines, which would look like two minorities.
+        let span = *rows.iter().min().unwrap_or(&0)..*rows.iter().max().unwrap_or(&0);
+        let is_vote =
+            |cell: &&GridCell| cell.column == quorum.column && cell.form == CellForm::Final;
+        let votes = placed.group.cells.iter().filter(is_vote).filter(|it| it.mark == quorum.mark);
+        if quorum.outcome.is_some() {
+            rows.extend(
+                votes.filter_map(|it| self.row_of(it.process)).filter(|it| span.contains(it)),
+            );
+        }
         rows.compact_sort();
+        rows.dedup();
+
         let margin = (self.gap.height / 2.0 - 1.0).min(self.gap.width / 2.0);
         let around = |run: &[usize]| {
             let [first, last] =

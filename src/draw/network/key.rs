@@ -20,6 +20,7 @@ const ARC: &str = "M-6 4A7 7 0 1 1 6 4";
 const ARROW: &str = "M-8 0H8M4-3L8 0L4 3";
 const CROSS: &str = "M-4-4l8 8m0-8l-8 8";
 const LINE: &str = "M-4 0h8";
+const SECTOR: &str = "M-7 7V-7A14 14 0 0 1 7 7z";
 const SQUARE: &str = "M-7-5.5h14v11h-14z";
 
 /// Explains a CSS class by a sample and a text.
@@ -37,9 +38,8 @@ pub fn network_key(scene: &StageScene<'_>) -> Vec<KeyEntry> {
 
     let mut key: Vec<KeyEntry> = Vec::new();
     let mut explain = |class: &str, sample: SvgElement, text: String| {
-        let is_shown = drawing.iter().any(|element| shows(element, class));
-        if is_shown && key.iter().all(|(_, known)| *known != text) {
-            key.push((Some(sample), text));
+        if drawing.iter().any(|element| shows(element, class)) {
+            key.push((sample, text));
         }
     };
     if let Some(space) = &picture.view.overlay {
@@ -51,11 +51,11 @@ pub fn network_key(scene: &StageScene<'_>) -> Vec<KeyEntry> {
     let messages = || picture.drawn_tokens().map(|it| &picture.view.messages[it.message_index]);
     if let Some(message) = messages().find(|message| message.label.accepts.is_none()) {
         let text = say!(language, "Message in flight", "传输中的消息");
-        key.push((Some(picture.draw_marker(message, 1)), text));
+        key.push((picture.draw_marker(message, 1), text));
     }
     if let Some(reply) = messages().find(|message| message.label.accepts.is_some()) {
         let text = say!(language, "Reply in flight", "传输中的回复");
-        key.push((Some(picture.draw_marker(reply, 1)), text));
+        key.push((picture.draw_marker(reply, 1), text));
     }
     key
 }
@@ -90,8 +90,9 @@ fn explain_marks(picture: &StageLayout, explain: Explain<'_>) {
         explain("strip-cell", path_element("key-filled", SQUARE), text);
     }
 
-    let text = say!(language, "Lost messages, and their number", "丢失的消息及其数量");
-    explain("loss-cross", draw_drop_cross(), text);
+    if !picture.losses.iter().all(|mark| mark.explains_itself) {
+        explain("loss-cross", draw_drop_cross(), say!(language, "Lost messages", "丢失的消息"));
+    }
 
     let outline = group_element("")
         .with_children([circle_element("region-edge", 7.0), circle_element("region-inside", 6.0)]);
@@ -111,7 +112,13 @@ fn explain_ring(picture: &StageLayout, space: &IdSpaceView, explain: Explain<'_>
     let language = picture.language;
 
     let diamond = path_element("id-key id-sought", DIAMOND);
-    explain("id-sought", diamond, say!(language, "Key that is looked up", "要查找的键"));
+    let text = match space.format.radix {
+        10 => say!(language, "Key that is looked up", "要查找的键"),
+        base => {
+            say!(language, "Key that is looked up (in base {base})", "要查找的键（{base} 进制）")
+        }
+    };
+    explain("id-sought", diamond, text);
 
     let hop = within("id-pointer id-hop", path_element("id-line", ARROW));
     let hop = hop.with_attribute("fill", "none");
@@ -131,12 +138,14 @@ fn explain_ring(picture: &StageLayout, space: &IdSpaceView, explain: Explain<'_>
         Some(_) => say!(language, "Same prefix as the new node", "与新节点前缀相同的区间"),
         None => say!(language, "Same prefix as the key", "与键前缀相同的区间"),
     };
-    let sector = path_element("id-sector", SQUARE);
+    let sector = path_element("id-sector", SECTOR);
     explain("id-sector", group_element("").with_children([sector.clone(), sector]), text);
 
     if let Some(hop) = space.shown_route().last() {
         let name = picture.view.name(hop.from);
-        let range = path_element("id-band id-claim", "M-8 0H8").with_attribute("stroke-width", 10);
+        let range = path_element("id-band id-claim", ARC)
+            .with_attribute("stroke-width", 5)
+            .with_attribute("fill", "none");
         let text = say!(language, "Range of {name}'s leaf set", "{name} 的叶集覆盖的范围");
         explain("id-claim", range, text);
     }

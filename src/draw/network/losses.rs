@@ -13,7 +13,7 @@ use crate::scene::geometry::{Point, Rect, point_at_turn};
 use crate::scene::path::line_path;
 use crate::scene::text::bold_width;
 use bivalent_wire::overlays::routing::Transit;
-use bivalent_wire::words::{Language, capitalize};
+use bivalent_wire::words::{Language, agreeing, capitalize};
 use bivalent_wire::{LossView, RunView, say};
 
 const FONT_SIZE: f64 = 12.0;
@@ -73,6 +73,8 @@ pub(super) struct LossMark {
     /// The value that is drawn faded before the cross.
     value: Option<u32>,
     label: Option<LossLabel>,
+    /// True if the label says that the cross stands for messages.
+    pub(super) explains_itself: bool,
 }
 
 #[derive(Clone, PartialEq)]
@@ -109,11 +111,23 @@ impl LossMark {
         }
     }
 
+    fn count(&self, view: &RunView) -> String {
+        let count = self.loss.count;
+        let is_partial = count > MAX_COUNT || view.losses.len() >= LossView::MAX_LINKS;
+        format!("{}{}", count.min(MAX_COUNT), if is_partial { "+" } else { "" })
+    }
+
+    /// Returns the label for a result, whose reader may not have seen the messages on their way.
+    fn long_text(&self, view: &RunView, language: Language) -> String {
+        let (count, verb) = (self.count(view), self.verb(language));
+        let messages = agreeing(self.loss.count, "message", "messages");
+        say!(language, "{count} {messages} {verb}", "{verb} {count} 条消息")
+    }
+
     fn text(&self, view: &RunView, language: Language) -> String {
-        let (title, count, verb) = (&self.loss.title, self.loss.count, self.verb(language));
-        if count > 1 {
-            let is_partial = count > MAX_COUNT || view.losses.len() >= LossView::MAX_LINKS;
-            let count = format!("{}{}", count.min(MAX_COUNT), if is_partial { "+" } else { "" });
+        let (title, verb) = (&self.loss.title, self.verb(language));
+        if self.loss.count > 1 {
+            let count = self.count(view);
             say!(language, "{count} {verb}", "{verb} {count} 条")
         } else if self.value.is_none() && bold_width(title, FONT_SIZE) <= MAX_NAME_WIDTH {
             let name = capitalize(title);
@@ -229,14 +243,20 @@ impl StageLayout {
                 continue;
             };
 
+            let is_covered =
+                |it: &LossMark| self.taken.iter().any(|other| other.intersects(&it.area()));
             // Messages that a partition stops are never seen, so its cross need not jump to each.
             let rank = |it: &LossMark| {
-                let is_covered = self.taken.iter().any(|other| other.intersects(&it.area()));
                 let LossView { from, to, .. } = it.loss;
-                (is_covered, it.track.length() as u32, from, to)
+                (is_covered(it), it.track.length() as u32, from, to)
             };
             let count = kept.loss.count + loss.count;
-            if matches!(mark.cause, Cause::Partition(_)) && rank(&mark) < rank(kept) {
+            let is_better = match mark.cause {
+                Cause::Partition(_) => rank(&mark) < rank(kept),
+                Cause::Crash(_) => is_covered(kept) && !is_covered(&mark),
+                _ => false,
+            };
+            if is_better {
                 *kept = mark;
             }
             (kept.loss.count, kept.value) = (count, None);
@@ -250,8 +270,16 @@ impl StageLayout {
             has_room && !self.omissions.fades_loss(&mark.loss)
         };
         for mark in marks.iter_mut().filter(is_labelled).take(MAX_LABELS) {
-            let texts = [mark.text(&view, self.language), mark.verb(self.language)];
-            mark.label = texts.into_iter().find_map(|text| self.loss_label(mark, text, &crosses));
+            // The name of a dropped message says more.
+            if self.shows_result() && !mark.loss.is_dropped {
+                mark.label = self.loss_label(mark, mark.long_text(&view, self.language), &crosses);
+                mark.explains_itself = mark.label.is_some();
+            }
+            if mark.label.is_none() {
+                let texts = [mark.text(&view, self.language), mark.verb(self.language)];
+                mark.label =
+                    texts.into_iter().find_map(|text| self.loss_label(mark, text, &crosses));
+            }
             self.taken.extend(mark.label.as_ref().map(|label| label.area));
         }
         self.losses = marks;
@@ -287,7 +315,15 @@ impl StageLayout {
         let value = loss
             .mark
             .filter(|value| shows_value && !is_named_after_value(view, &loss.title, *value));
-        Some(LossMark { cause, loss: loss.clone(), track, part, value, label: None })
+        Some(LossMark {
+            cause,
+            loss: loss.clone(),
+            track,
+            part,
+            value,
+            label: None,
+            explains_itself: false,
+        })
     }
 
     /// Returns the fraction of a track that is nearest to its end, and where a cross covers no label.

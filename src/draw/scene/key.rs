@@ -12,30 +12,28 @@ const LINE_HEIGHT: f64 = 20.0;
 const SYMBOL_WIDTH: f64 = 24.0;
 const GAP: f64 = 16.0;
 
-/// A symbol around the origin, and its meaning. An entry without a symbol is a remark, which
-/// begins a row.
-pub type KeyEntry = (Option<SvgElement>, String);
+/// A symbol around the origin, and its meaning.
+pub type KeyEntry = (SvgElement, String);
 
 /// Draws entries from the origin downwards, in as many rows as they need. Also returns their height.
 pub fn draw_key(entries: Vec<KeyEntry>, width: f64) -> (SvgElement, f64) {
     let mut key = group_element("log-legend").aria_hidden();
     let (mut x, mut bottom) = (0.0, 0.0);
     for (symbol, text) in entries {
-        let indent = if symbol.is_some() { SYMBOL_WIDTH } else { 0.0 };
-        let entry_width = indent + bold_width(&text, FONT_SIZE);
-        if x == 0.0 || symbol.is_none() || x + entry_width > width {
+        let entry_width = SYMBOL_WIDTH + bold_width(&text, FONT_SIZE);
+        if x == 0.0 || x + entry_width > width {
             (x, bottom) = (0.0, bottom + LINE_HEIGHT);
         }
 
         let centre = Point::new(x + 10.0, bottom - LINE_HEIGHT / 2.0);
-        let symbol = symbol.map(|symbol| group_element("").with_children([symbol]));
-        key.children.extend(symbol.map(|symbol| symbol.translated_to(centre)));
+        key.children.push(group_element("").with_children([symbol]).translated_to(centre));
 
-        for (nth, line) in wrap_text(&text, FONT_SIZE, width - indent).into_iter().enumerate() {
+        for (nth, line) in wrap_text(&text, FONT_SIZE, width - SYMBOL_WIDTH).into_iter().enumerate()
+        {
             if nth > 0 {
                 bottom += LINE_HEIGHT;
             }
-            let baseline = Point::new(x + indent, bottom - LINE_HEIGHT / 2.0 + 4.2);
+            let baseline = Point::new(x + SYMBOL_WIDTH, bottom - LINE_HEIGHT / 2.0 + 4.2);
             key.children.push(text_element("key-text", baseline, line));
         }
         x += entry_width + GAP;

@@ -148,7 +148,7 @@ pub fn grid(
         ),
         (
             GridSymbol::Faint,
-            say!(language, "Promise sent, but not counted", "已发出但未计入的承诺"),
+            say!(language, "Faint: sent, but not counted", "浅色：已发出，但未计入"),
         ),
         (
             GridSymbol::Quorum,

@@ -124,6 +124,5 @@ pub fn log_table_view(
         is_list: false,
         commit_title: commit.say(language).to_owned(),
         overwritten: None,
-        legend: None,
     }
 }

@@ -324,7 +324,6 @@ impl ProtocolText for TotalOrder {
             is_list: false,
             commit_title: say!(language, "last executed", "已执行到"),
             overwritten: None,
-            legend: None,
         })
     }
 

@@ -140,7 +140,7 @@ texts! {
     LossView [title mark] from to count is_dropped is_at_receiver id;
     BranchView [title] id parent at steps current;
     OverwrittenEntry [command] process index;
-    ReplicatedLogView [holders rows overwritten] title stages focus parts number index_title commit_title is_list legend;
+    ReplicatedLogView [holders rows overwritten] title stages focus parts number index_title commit_title is_list;
     ReplicaView [name part] process leads room role status byzantine commit_index progress;
     LogRowView [cells] index;
     LogEntryView [what note mark votes] term stage;

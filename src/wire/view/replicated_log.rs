@@ -35,9 +35,6 @@ pub struct ReplicatedLogView {
     /// The lost command that the outcome or a chapter tells of.
     #[serde(default)]
     pub overwritten: Option<OverwrittenEntry>,
-    /// The line with which a figure explains the commands' names, if the app has chosen them.
-    #[serde(default)]
-    pub legend: Option<String>,
 }
 
 /// A command whose place in the log of a replica another entry has taken.

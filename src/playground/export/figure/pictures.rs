@@ -209,18 +209,16 @@ pub fn draw_step(
                 let margin = margin(size.width);
                 let width = size.width - 2.0 * margin;
                 let options = GridOptions { width, look, values: &run.values, focus, language };
-                let log = run.log.as_ref().filter(|_| view == ViewKind::Log);
                 let grid = match view {
-                    ViewKind::Log => log.map(|log| draw_log_grid(log, options)),
+                    ViewKind::Log => run.log.as_ref().map(|log| draw_log_grid(log, options)),
                     ViewKind::Inspector => draw_routing_table(run, width, language),
                     ViewKind::Route => draw_route(run, width, language),
                     _ => run.grid.as_ref().map(|grid| draw_grid(grid, options)),
                 };
                 let mut picture = group(None).translated_to(Point::new(margin, 4.0));
-                if let Some(mut grid) = grid {
+                if let Some(grid) = grid {
                     canvas.grow_to(grid.size.height as u32 + 12);
                     picture.children.push(grid.element);
-                    grid.key.extend(log.and_then(|log| Some((None, log.legend.clone()?))));
                     canvas.grid_key = grid.key;
                 }
                 canvas.still(picture);

@@ -9,6 +9,7 @@ use crate::outcome::request::is_usual;
 use crate::outcome::wording::{Sentence, Wording, takeover};
 use crate::view::roles::role;
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_wire::overlays::routing::Transit;
 use bivalent_wire::property::{AGREEMENT, NO_FAULT};
 use bivalent_wire::words::{Clause, Language, agreeing, list, verbatim};
 use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, RoleKind, Story, ViolationView, say};
@@ -355,7 +356,7 @@ impl Narrator<'_> {
         let mut groups: Vec<Group<'_>> = Vec::new();
         let disturbances = self.actions_before_result().iter().filter(|told| self.is_move(told));
         for new in disturbances.filter_map(|told| self.group_of(told)) {
-            if self.is_past_join(&new) {
+            if self.is_past_join(&new) || self.is_crash_off_route(&new) {
                 continue;
             }
 
@@ -388,6 +389,16 @@ impl Narrator<'_> {
         let is_well = matches!(self.kind(), None | Some(OutcomeKind::Survived));
         let is_followed = self.actions.iter().any(|it| !it.is_added && it.step > group.first.step);
         group.verb == Verb::Join && is_well && is_followed && group.processes.iter().all(is_past)
+    }
+
+    /// True for a crash that the user's later lookup has not met.
+    fn is_crash_off_route(&self, group: &Group<'_>) -> bool {
+        let Some(space) = self.view.overlay.as_ref() else { return false };
+        let last = self.actions.last().filter(|last| self.is_workload(last) && !last.is_added);
+        let is_direct = space.shown_route().iter().all(|hop| hop.transit == Transit::Delivered);
+        let has_succeeded =
+            self.kind() == Some(OutcomeKind::Survived) && self.lookup_with_key().is_some();
+        group.verb == Verb::Crash && last.is_some() && is_direct && has_succeeded
     }
 
     /// True if the picture or the rule above it shows the value of a parameter.

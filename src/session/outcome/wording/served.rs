@@ -50,7 +50,8 @@ impl Wording<'_> {
         if let Some(headline) = self.takeover() {
             let reason = (self.mistaken_for_crashed())
                 .or_else(|| self.later_term())
-                .or_else(|| self.kept_entries());
+                .or_else(|| self.kept_entries())
+                .or_else(|| self.view_change());
 
             // A commit by the leader before it would seem to contradict the headline.
             let answerer = self.analysis.trial.answer.map(|answer| answer.at.process);
@@ -59,7 +60,6 @@ impl Wording<'_> {
             let achieved = achieved.filter(|_| !is_by_other);
 
             let reason = [
-                self.view_change().filter(|_| reason.is_none()),
                 reason.or(achieved),
                 self.lone_correct_replica(),
                 self.grown_timeouts(),
