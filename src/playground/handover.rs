@@ -92,7 +92,7 @@ impl SmallWorker {
             "The rest of the simulator could not be downloaded. Check your connection and try again. If it still fails, reload the page.",
             "模拟器的其余部分下载失败。请检查网络连接后重试；如果仍然失败，请刷新页面。"
         );
-        Response { id, answer: Answer::Error { message }, news: None }
+        Response { id, answer: Answer::Error { message }, log_update: None }
     }
 
     fn record(&mut self, command: Command) {
@@ -143,7 +143,7 @@ mod tests {
     fn after(commands: Vec<Command>) -> SmallWorker {
         let mut small = SmallWorker::default();
         for command in commands {
-            assert!(small.handle(Request { id: 0, command, lacks: None }).is_ok());
+            assert!(small.handle(Request { id: 0, command, events_from: None }).is_ok());
         }
         small
     }
@@ -176,7 +176,7 @@ mod tests {
     fn another_small_engine_keeps_the_language_and_passes_on_the_run_after_an_invalid_link() {
         let speak = Command::SetLanguage { language: Language::Chinese };
         let mut first = after(vec![open("#v1/paxos"), speak, act("crash.1")]);
-        let request = |link| Request { id: 0, command: open(link), lacks: None };
+        let request = |link| Request { id: 0, command: open(link), events_from: None };
 
         let mut second = first.hand_over(open("#v1/raft?n=x")).resume_small();
         let Err(handover) = second.handle(request("#v1/raft?n=x")) else { panic!("it is invalid") };
@@ -206,7 +206,7 @@ mod tests {
     #[test]
     fn invalid_link_leaves_the_run_open() {
         let mut small = after(vec![open("#v1/paxos"), act("crash.1")]);
-        let request = Request { id: 0, command: open("#v1/unknown"), lacks: None };
+        let request = Request { id: 0, command: open("#v1/unknown"), events_from: None };
         let Err(handover) = small.handle(request) else { panic!("the link is unknown") };
         assert_eq!(handover.resume().execute(Command::View), small.worker.execute(Command::View));
     }

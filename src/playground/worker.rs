@@ -46,7 +46,7 @@ pub struct Worker {
 
 impl Worker {
     /// Provides the rasterizer for PNG exports.
-    pub fn lend(&mut self, raster: Rc<Rasterizer>) {
+    pub fn set_rasterizer(&mut self, raster: Rc<Rasterizer>) {
         self.raster = Some(raster);
     }
 
@@ -66,8 +66,8 @@ impl Worker {
         request: Request,
         execute: fn(&mut Self, Command) -> Result<Answer, String>,
     ) -> Response {
-        let Request { id, command, lacks } = request;
-        let before = lacks.and_then(|_| self.log_identity());
+        let Request { id, command, events_from } = request;
+        let before = events_from.and_then(|_| self.log_identity());
         let answer = match self.breaks_challenge(&command) {
             true => Err(NOT_ALLOWED.say(self.language).to_owned()),
             false => execute(self, command),
@@ -82,8 +82,10 @@ impl Worker {
         }
 
         let shows_run = matches!(answer, Answer::View(_) | Answer::Ran { .. });
-        let news = lacks.filter(|_| shows_run).and_then(|lacks| self.log_update(before, lacks));
-        Response { id, answer, news }
+        let log_update = events_from
+            .filter(|_| shows_run)
+            .and_then(|events_from| self.log_update(before, events_from));
+        Response { id, answer, log_update }
     }
 
     /// True if a command is an edit that the open challenge does not offer. It would end the attempt,

@@ -42,7 +42,7 @@ pub(crate) struct PreviousState {
 /// An open run with its tree of branches. The page, the CLI and the tests all work through it.
 pub struct OpenRun {
     pub(crate) tree: RunTree<AnyProtocol>,
-    pub(crate) target: u32,
+    pub(crate) link_step: u32,
     pub(crate) previous: Option<PreviousState>,
     /// The parse or load error, if the scenario URL was damaged and only part of it was opened.
     pub(crate) damage: Option<LoadError>,
@@ -69,12 +69,12 @@ impl OpenRun {
         damage: Option<LoadError>,
     ) -> Result<Self, InputError> {
         let checks: Vec<(u32, u16)> = link.checked_steps().collect();
-        let target = link.scenario.at;
+        let link_step = link.scenario.at;
         let undo_steps = undoable_steps(&protocol, &link.scenario);
         let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
         let opened = tree.current_branch();
         let script = Script::new(&protocol, &opened.scenario, Some(opened.id));
-        Ok(Self { damage, ..Self::of_tree(tree, target, script) }.with_whole_trace())
+        Ok(Self { damage, ..Self::of_tree(tree, link_step, script) }.with_whole_trace())
     }
 
     pub(super) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
@@ -83,16 +83,16 @@ impl OpenRun {
         let mut tree = RunTree::from_branches(protocol, kept.branches, current)?;
         tree.set_authoring(kept.is_authoring);
         tree.current_run_mut().seek(step);
-        let target = tree.current_branch().scenario.at;
+        let link_step = tree.current_branch().scenario.at;
         let first = tree.branches().first().unwrap_or(tree.current_branch());
         let script = Script::new(&protocol, &first.scenario, None);
-        Ok(Self::of_tree(tree, target, script))
+        Ok(Self::of_tree(tree, link_step, script))
     }
 
-    fn of_tree(tree: RunTree<AnyProtocol>, target: u32, script: Script) -> Self {
+    fn of_tree(tree: RunTree<AnyProtocol>, link_step: u32, script: Script) -> Self {
         Self {
             tree,
-            target,
+            link_step,
             previous: None,
             damage: None,
             script,

@@ -126,7 +126,7 @@ fn export_png(worker: Rc<RefCell<Worker>>, request: Request, scope: DedicatedWor
         let raster = load_rasterizer(&scope).await;
         let mut worker = worker.borrow_mut();
         if let Ok(raster) = raster {
-            worker.lend(Rc::new(move |svg, scale| {
+            worker.set_rasterizer(Rc::new(move |svg, scale| {
                 let drawn = raster.call2(&JsValue::NULL, &svg.into(), &scale.into());
                 picture_from_js(&drawn.map_err(js_error_message)?).map_err(js_error_message)
             }));

@@ -682,7 +682,7 @@ fn draw_output_is_identical_to_the_pages_drawing() {
             figure: wire::FigureOptions { shade: wire::ColourTheme::Dark, ..Default::default() },
         },
     ] {
-        let request = wire::Request { id: 0, command, lacks: None };
+        let request = wire::Request { id: 0, command, events_from: None };
         worker.handle(request, &mut |response| drawing = Some(response.answer));
     }
     let Some(wire::Answer::Drawing(page)) = drawing else { panic!("{drawing:?}") };

@@ -65,7 +65,7 @@ impl Player {
 
     fn ask(&mut self, command: Command) -> Answer {
         let mut answer = Answer::Nothing;
-        let request = Request { id: 0, command, lacks: None };
+        let request = Request { id: 0, command, events_from: None };
         self.worker.handle(request, &mut |response| answer = response.answer);
         answer
     }

@@ -28,7 +28,7 @@ impl Player {
     /// Sends a command, and returns false if the worker refuses it.
     fn send(&mut self, command: Command) -> bool {
         let mut answer = Answer::Nothing;
-        let request = Request { id: 0, command, lacks: None };
+        let request = Request { id: 0, command, events_from: None };
         self.worker.handle(request, &mut |response| answer = response.answer);
 
         let Answer::History(view) = answer else { return false };

@@ -39,7 +39,7 @@ fn prepared_run(algorithm: &str, switch: &Switch) -> &'static ScenarioView {
 
 fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answer = Answer::Nothing;
-    worker.handle(Request { id: 0, command, lacks: None }, &mut |it| answer = it.answer);
+    worker.handle(Request { id: 0, command, events_from: None }, &mut |it| answer = it.answer);
     answer
 }
 

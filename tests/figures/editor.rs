@@ -21,7 +21,7 @@ const DIAGRAM: &str = "sequenceDiagram\n  A->>B: ping\n  B-->>A: pong\n";
 
 fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answer = Answer::Nothing;
-    worker.handle(Request { id: 0, command, lacks: None }, &mut |it| answer = it.answer);
+    worker.handle(Request { id: 0, command, events_from: None }, &mut |it| answer = it.answer);
     answer
 }
 

@@ -13,7 +13,7 @@ const FIELDS: &str = "fig-view=diagram&fig-names=Alice,%E5%8C%97%E4%BA%AC&fig-fr
 
 pub fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answer = Answer::Nothing;
-    worker.handle(Request { id: 0, command, lacks: None }, &mut |it| answer = it.answer);
+    worker.handle(Request { id: 0, command, events_from: None }, &mut |it| answer = it.answer);
     answer
 }
 

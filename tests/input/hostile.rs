@@ -16,7 +16,7 @@ use miniz_oxide::deflate::compress_to_vec;
 fn answer(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
     worker.handle(
-        Request { id: 7, command, lacks: None },
+        Request { id: 7, command, events_from: None },
         &mut |Response { id, answer, .. }| {
             assert_eq!(id, 7);
             answers.push(answer);

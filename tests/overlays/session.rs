@@ -610,7 +610,7 @@ fn link_errors_say_what_is_expected() {
 /// Sends a command to the worker and returns its answer.
 fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
-    worker.handle(Request { id: 1, command, lacks: None }, &mut |response| {
+    worker.handle(Request { id: 1, command, events_from: None }, &mut |response| {
         answers.push(response.answer)
     });
     answers.remove(0)

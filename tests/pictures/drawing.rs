@@ -297,7 +297,7 @@ fn worker_draws_the_open_run_or_a_given_link() {
     let mut worker = Worker::default();
     let mut ask = |command| {
         let mut answers = Vec::new();
-        worker.handle(Request { id: 1, command, lacks: None }, &mut |response| {
+        worker.handle(Request { id: 1, command, events_from: None }, &mut |response| {
             answers.push(response.answer)
         });
         answers.remove(0)

@@ -35,7 +35,7 @@ fn editor_mark(source: &str) -> Option<VerdictStatus> {
     let mut worker = Worker::default();
     let mut ask = |command| {
         let mut answer = Answer::Nothing;
-        worker.handle(Request { id: 0, command, lacks: None }, &mut |it| answer = it.answer);
+        worker.handle(Request { id: 0, command, events_from: None }, &mut |it| answer = it.answer);
         match answer {
             Answer::Checked(check) => check,
             other => panic!("{other:?}"),

@@ -171,7 +171,8 @@ fn record(scenario: &Scenario) -> (Vec<String>, Vec<(u64, u128)>) {
     let mut engine: Engine<AnyProcess> =
         Engine::new(scenario.surroundings(), processes, &mut recorder);
     let faults =
-        random_faults(scenario.seed, n, scenario.storm, scenario.crashes.recovery).into_iter();
+        random_faults(scenario.seed, n, scenario.random_fault_count, scenario.crashes.recovery)
+            .into_iter();
     let mut faults: BTreeMap<u32, _> = faults.map(|one| (one.step, one.action)).collect();
     let mut steps = Vec::new();
     for step in 1..=STEPS {

@@ -73,7 +73,7 @@ struct RandomUser {
 /// Sends a command to the worker and returns its answer.
 fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
-    worker.handle(Request { id: 1, command, lacks: None }, &mut |response| {
+    worker.handle(Request { id: 1, command, events_from: None }, &mut |response| {
         answers.push(response.answer)
     });
     assert_eq!(answers.len(), 1, "a request has one answer");

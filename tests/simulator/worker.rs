@@ -10,7 +10,9 @@ use std::collections::BTreeSet;
 
 fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
-    worker.handle(Request { id: 7, command, lacks: None }, &mut |response| answers.push(response));
+    worker.handle(Request { id: 7, command, events_from: None }, &mut |response| {
+        answers.push(response)
+    });
     assert_eq!(answers.len(), 1, "one request has one answer");
     assert_eq!(answers[0].id, 7, "and the answer bears its number");
     answers.remove(0).answer
@@ -342,12 +344,12 @@ fn import_replaces_the_open_run_only_if_the_file_is_valid() {
 
 /// Returns a response's log update (first changed step, steps sent) for a page that has the events
 /// before step `lacks`.
-fn log_update(worker: &mut Worker, command: Command, lacks: u32) -> (Option<u32>, Vec<u32>) {
-    let mut news = None;
-    let request = Request { id: 1, command, lacks: Some(lacks) };
-    worker.handle(request, &mut |response| news = response.news);
-    let news = news.expect("a run is shown");
-    (news.changed, news.events.events.iter().map(|event| event.step).collect())
+fn log_update(worker: &mut Worker, command: Command, events_from: u32) -> (Option<u32>, Vec<u32>) {
+    let mut update = None;
+    let request = Request { id: 1, command, events_from: Some(events_from) };
+    worker.handle(request, &mut |response| update = response.log_update);
+    let update = update.expect("a run is shown");
+    (update.changed, update.events.events.iter().map(|event| event.step).collect())
 }
 
 #[test]

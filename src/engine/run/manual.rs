@@ -95,7 +95,7 @@ impl ManualRun {
     ) -> Option<Self> {
         let has_faults = !is_faultless(scenario);
         let fits = |done: &Intervention| ManualEvent::of_action(&done.action, Vec::new()).is_some();
-        let is_planned = scenario.storm == 0
+        let is_planned = scenario.random_fault_count == 0
             && (!has_faults
                 || sends_on_request(machine.protocol()) && scenario.interventions.iter().all(fits));
         // An idle overlay looks like an empty diagram, but its requests cause further events.

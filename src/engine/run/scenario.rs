@@ -41,7 +41,7 @@ pub struct Scenario {
     /// The initial crash semantics.
     pub crashes: CrashSemantics,
     /// The number of random faults to inject.
-    pub storm: u32,
+    pub random_fault_count: u32,
     /// The injected faults and other user actions, ordered by step, at most one per step.
     pub interventions: Vec<Intervention>,
     pub notes: BTreeMap<u32, String>,
@@ -122,7 +122,7 @@ impl Scenario {
             fifo: false,
             schedule: Schedule::default(),
             crashes: CrashSemantics::default(),
-            storm: 0,
+            random_fault_count: 0,
             interventions: Vec::new(),
             notes: BTreeMap::new(),
             clocks: ShownClocks::default(),
@@ -167,7 +167,9 @@ impl Scenario {
             "reorder" => self.quality.reorder = number(name, text, 0, chance)? as u16,
             "jitter" => self.jitter = number(name, text, 0, MAX_JITTER.into())? as u32,
             "fifo" => self.fifo = number(name, text, 0, 1)? == 1,
-            "storm" => self.storm = number(name, text, 0, MAX_RANDOM_FAULTS.into())? as u32,
+            "storm" => {
+                self.random_fault_count = number(name, text, 0, MAX_RANDOM_FAULTS.into())? as u32
+            }
             ShownClocks::FIELD => {
                 let bad = || ScenarioError::Clocks(clip(text));
                 self.clocks = ShownClocks::read(text).ok_or_else(bad)?;
@@ -202,7 +204,7 @@ impl Scenario {
             "reorder" => self.quality.reorder.to_string(),
             "jitter" => self.jitter.to_string(),
             "fifo" => u32::from(self.fifo).to_string(),
-            "storm" => self.storm.to_string(),
+            "storm" => self.random_fault_count.to_string(),
             ShownClocks::FIELD => self.clocks.to_string(),
             _ => String::new(),
         }

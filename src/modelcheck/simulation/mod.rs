@@ -88,8 +88,8 @@ impl<'a> Simulation<'a> {
         limits: FaultBudget,
     ) -> Option<Self> {
         // The scenario's random faults occur in every continuation, so the search starts after them.
-        let Scenario { seed, processes, storm, crashes, at, .. } = *scenario;
-        let last_fault = random_faults(seed, processes, storm, crashes.recovery).pop();
+        let Scenario { seed, processes, random_fault_count, crashes, at, .. } = *scenario;
+        let last_fault = random_faults(seed, processes, random_fault_count, crashes.recovery).pop();
         let later = last_fault.filter(|it| it.step > at);
         let later = later.and_then(|it| replay(*open.protocol(), scenario, it.step));
         let machine = later.as_ref().unwrap_or(open.tree().current_run());

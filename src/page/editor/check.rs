@@ -225,7 +225,7 @@ impl Checker {
         self.request.set(id);
         self.is_busy.set(true);
         if let Some(worker) = &*self.worker.borrow() {
-            worker.send(&Request { id, command, lacks: None });
+            worker.send(&Request { id, command, events_from: None });
         }
         self.restart_watchdog();
     }

@@ -72,7 +72,12 @@ impl EngineClient {
 
     /// Sends a command to the engine and returns its request id. `lacks` is the first step whose
     /// event the page does not have yet.
-    pub fn send(&mut self, command: Command, lacks: u32, listener: Option<AnswerCallback>) -> u32 {
+    pub fn send(
+        &mut self,
+        command: Command,
+        events_from: u32,
+        listener: Option<AnswerCallback>,
+    ) -> u32 {
         let id = self.next_id;
         self.next_id = id.wrapping_add(1);
         let opens = command.opens();
@@ -83,7 +88,7 @@ impl EngineClient {
         self.pending
             .insert(id, PendingRequest { listener, opens, edits, is_stale, is_from_script, help });
         if let Some(connection) = &self.connection {
-            connection.send(&Request { id, command, lacks: Some(lacks) });
+            connection.send(&Request { id, command, events_from: Some(events_from) });
         }
         id
     }
@@ -185,7 +190,7 @@ impl WorkerConnection {
         let engine = Self::open(language, on_response, move |message| failing(Err(message)))?;
         let commands = [Command::SetLanguage { language }].into_iter().chain(commands);
         for (id, command) in (0..).zip(commands) {
-            engine.send(&Request { id, command, lacks: None });
+            engine.send(&Request { id, command, events_from: None });
         }
         Some(engine)
     }

@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::playback::{Destination, Mode, Sequel};
+use crate::state::playback::{AfterAnswer, Destination, Mode};
 use crate::state::{LayoutAction, PageAction, SelectionAction, direct_action};
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::link::fragment::LinkFragment;
@@ -57,10 +57,10 @@ impl SessionHandle {
             self.dispatch(LayoutAction::RulesTab(false));
         }
         let (command, then) = if stays_paused {
-            (Command::Edit { action }, Sequel::Resume)
+            (Command::Edit { action }, AfterAnswer::Resume)
         } else {
             let rewinds = self.state().uses_free_play_rules();
-            (Command::Perform { action, rewinds }, Sequel::PlayToOutcome)
+            (Command::Perform { action, rewinds }, AfterAnswer::PlayToOutcome)
         };
 
         let session = self.clone();

@@ -4,7 +4,7 @@ use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::address::Address;
 use crate::state::outcome::{challenge_in, verdict};
-use crate::state::playback::Sequel;
+use crate::state::playback::AfterAnswer;
 use crate::state::{ChallengeAction, ChallengeStage, CourseAction, Screen};
 use bivalent_wire::{
     Answer, ChallengeView, Command, HOME_LADDER, Ladder, Move, RunView, has_graph,
@@ -138,7 +138,7 @@ impl SessionHandle {
     /// Ends the moment at which the open challenge waits, and plays on to the verdict.
     pub fn let_time_pass(&self) {
         let session = self.clone();
-        self.send_and_wait(Command::Step { steps: 1 }, Sequel::PlayToOutcome, move |answer| {
+        self.send_and_wait(Command::Step { steps: 1 }, AfterAnswer::PlayToOutcome, move |answer| {
             session.count_miss(answer);
         });
     }

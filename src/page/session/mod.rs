@@ -237,8 +237,8 @@ impl SessionHandle {
         if command.moves() && !matches!(command, Command::Overlay(_)) {
             self.driver.is_outline_stale.set(true);
         }
-        let lacks = self.state().first_missing_step(&command);
-        let id = self.client.borrow_mut().send(command, lacks, listener);
+        let events_from = self.state().first_missing_step(&command);
+        let id = self.client.borrow_mut().send(command, events_from, listener);
         self.start_watchdog();
         id
     }
@@ -300,7 +300,7 @@ impl SessionHandle {
         }
     }
 
-    fn handle(&self, Response { id, answer, news }: Response, request: PendingRequest) {
+    fn handle(&self, Response { id, answer, log_update }: Response, request: PendingRequest) {
         let is_of_playback = self.player.borrow_mut().complete_request(id);
         let is_error = matches!(answer, Answer::Error { .. });
         let has_opened = request.opens && !is_error;
@@ -313,11 +313,11 @@ impl SessionHandle {
             listener(&answer);
         }
         match answer {
-            Answer::View(view) => self.show_view(view, news),
+            Answer::View(view) => self.show_view(view, log_update),
             Answer::Ran { view, met } if is_of_playback => {
-                self.show_playback_result(view, news, met)
+                self.show_playback_result(view, log_update, met)
             }
-            Answer::Ran { view, met } => self.continue_run_until(view, news, met),
+            Answer::Ran { view, met } => self.continue_run_until(view, log_update, met),
             Answer::Events(events) => self.dispatch(PageAction::Events(events)),
             Answer::Matrix(matrix) => self.dispatch(PageAction::Matrix(matrix)),
             Answer::Overlay(answer) => self.handle_overlay_response(answer),
@@ -384,7 +384,7 @@ impl SessionHandle {
         }
     }
 
-    fn show_view(&self, mut view: Box<RunView>, news: Option<LogUpdate>) {
+    fn show_view(&self, mut view: Box<RunView>, log_update: Option<LogUpdate>) {
         // A lesson or a task stays asynchronous when the reader acts, so a drag slows nothing.
         if !view.timed && self.state().is_reading() {
             view.edge_lag = 0;
@@ -393,13 +393,13 @@ impl SessionHandle {
 
         let before = self.state().run_view().cloned();
         let view = IdentityRc::new(*view);
-        if news.as_ref().is_some_and(|news| news.changed.is_some()) {
+        if log_update.as_ref().is_some_and(|log_update| log_update.changed.is_some()) {
             self.fetcher.borrow_mut().reset();
         }
         let is_playing = self.state().playback.is_advancing();
         self.player.borrow_mut().show(&view, is_playing);
         self.schedule_url_update(view.link.clone());
-        self.dispatch(PageAction::View(view.clone(), news));
+        self.dispatch(PageAction::View(view.clone(), log_update));
         // Logical timestamps are drawn in the diagram, so open it when they are turned on.
         let had_clocks = |before: &RunView| before.clocks.any() && before.protocol == view.protocol;
         let is_reading = self.state().course.open_lesson.is_some();

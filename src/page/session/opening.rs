@@ -5,7 +5,7 @@ use super::screen::has_written_story;
 use super::{SessionHandle, api, lesson};
 use crate::platform::browser;
 use crate::state::address::{Address, EXERCISE, LESSON, Subject, bare_name};
-use crate::state::playback::Sequel;
+use crate::state::playback::AfterAnswer;
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{
     CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, PlaybackAction,
@@ -332,7 +332,7 @@ impl SessionHandle {
             Command::OpenLeniently { link: link.clone() }
         };
         let plays = autoplay && !browser::prefers_reduced_motion();
-        let then = if plays { Sequel::Autoplay } else { Sequel::Resume };
+        let then = if plays { AfterAnswer::Autoplay } else { AfterAnswer::Resume };
         self.send_and_wait(open, then, move |answer| {
             enter(answer);
             match answer {

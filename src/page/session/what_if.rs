@@ -3,7 +3,7 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::state::address::Address;
-use crate::state::playback::Sequel;
+use crate::state::playback::AfterAnswer;
 use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen, Selection, direct_action};
 use bivalent_wire::link::what_if::{Alternatives, Offer, WhatIfCommand};
 use bivalent_wire::{Answer, Command};
@@ -96,6 +96,6 @@ impl SessionHandle {
     pub fn accept_offer(&self, offer: &Offer) {
         self.execute_command(Command::WhatIf(WhatIfCommand::Rewind { step: offer.step }));
         let intervene = Command::Intervene { act: offer.act.clone() };
-        self.send_and_wait(intervene, Sequel::PlayToOutcome, |_| {});
+        self.send_and_wait(intervene, AfterAnswer::PlayToOutcome, |_| {});
     }
 }

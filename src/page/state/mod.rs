@@ -389,7 +389,7 @@ impl Reducible for PageState {
                 state.playback.apply(action, self.run_view().map_or(0, |view| view.step));
             }
             PageAction::Course(action) => state.apply_course_action(action),
-            PageAction::View(view, news) => {
+            PageAction::View(view, log_update) => {
                 state.remember_failure(&view);
                 state.dismiss_stale_toast(&view.link);
                 if self.run_view().is_some_and(|before| before.protocol != view.protocol) {
@@ -401,7 +401,7 @@ impl Reducible for PageState {
                 {
                     state.layout.chosen.retain(|panel| *panel != ViewKind::Inspector);
                 }
-                news.into_iter().for_each(|news| state.apply_log_update(news));
+                log_update.into_iter().for_each(|log_update| state.apply_log_update(log_update));
                 if state.is_story() && view.step == view.steps {
                     state.figure.whole = Some(view.clone());
                 }

@@ -32,13 +32,13 @@ pub struct Wait {
     pub request: u32,
     /// True if the controls show a playing run meanwhile.
     pub is_playing: bool,
-    pub on_answer: Sequel,
-    pub on_error: Sequel,
+    pub on_answer: AfterAnswer,
+    pub on_error: AfterAnswer,
 }
 
 /// What playback does after a [`Wait`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sequel {
+pub enum AfterAnswer {
     Pause,
     /// Plays if the controls say so.
     Resume,
@@ -106,7 +106,7 @@ pub enum PlaybackAction {
     EndChoice(Chooser),
     Await {
         request: u32,
-        then: Sequel,
+        then: AfterAnswer,
     },
     /// Reports the answer to a request, or its error.
     Answer(u32),
@@ -156,7 +156,7 @@ impl PlaybackState {
 
     /// True until a replay has gone back to its first step.
     pub fn is_rewinding(&self) -> bool {
-        matches!(self.mode, Mode::Awaiting(Wait { on_answer: Sequel::PlayTo(_), .. }))
+        matches!(self.mode, Mode::Awaiting(Wait { on_answer: AfterAnswer::PlayTo(_), .. }))
     }
 
     /// True if a replay will rewind the view with which `request` is answered.
@@ -203,7 +203,7 @@ impl PlaybackState {
             (Await { request, then }, mode) => {
                 // If the second of two quick actions is refused, the first still has its outcome.
                 let on_error =
-                    if let Mode::Awaiting(it) = mode { it.on_answer } else { Sequel::Resume };
+                    if let Mode::Awaiting(it) = mode { it.on_answer } else { AfterAnswer::Resume };
                 let is_playing = !self.is_paused();
                 self.mode = Mode::Awaiting(Wait { request, is_playing, on_answer: then, on_error });
             }

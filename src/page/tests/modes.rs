@@ -2,9 +2,9 @@
 
 use crate::state::PlaybackAction::{self, *};
 use crate::state::PlaybackState;
-use crate::state::playback::{Chooser, Destination, Mode, Position, Sequel};
+use crate::state::playback::{AfterAnswer, Chooser, Destination, Mode, Position};
 
-const ACTION: PlaybackAction = Await { request: 1, then: Sequel::PlayToOutcome };
+const ACTION: PlaybackAction = Await { request: 1, then: AfterAnswer::PlayToOutcome };
 
 fn after(events: &[PlaybackAction]) -> PlaybackState {
     let mut playback = PlaybackState::default();
@@ -39,9 +39,9 @@ fn a_stop_survives_a_pause_but_not_another_branch() {
 
 #[test]
 fn a_refused_second_action_keeps_the_outcome_of_the_first() {
-    let second = Await { request: 2, then: Sequel::PlayToOutcome };
+    let second = Await { request: 2, then: AfterAnswer::PlayToOutcome };
     let mode = after(&[ACTION, second, Answer(1)]).mode();
-    assert!(matches!(mode, Mode::Awaiting(wait) if wait.on_error == Sequel::PlayToOutcome));
+    assert!(matches!(mode, Mode::Awaiting(wait) if wait.on_error == AfterAnswer::PlayToOutcome));
 }
 
 /// A linear congruential generator.
@@ -67,7 +67,7 @@ impl Dice {
             7 => EndHold,
             8 => Choose(chooser),
             9 => EndChoice(chooser),
-            10 => Await { request: number, then: Sequel::PlayToOutcome },
+            10 => Await { request: number, then: AfterAnswer::PlayToOutcome },
             11 => Answer(number),
             _ => Show(Position {
                 branch: self.below(2),

@@ -3,7 +3,7 @@
 use super::playback::{ask, open};
 use crate::state::narration::{Buttons, Place, narrate};
 use crate::state::outcome::allows_emphasis;
-use crate::state::playback::Sequel;
+use crate::state::playback::AfterAnswer;
 use crate::state::remark::{latest_remark, stop_captions};
 use crate::state::{
     Document, IdentityRc, PageState, PlaybackAction, Screen, SearchGoal, SearchRequest,
@@ -88,9 +88,8 @@ impl Card {
                 .send(Command::Perform { action: Move::Gesture(act.to_owned()), rewinds: false }),
             AtOutcome => self.apply(At(view.outcome.as_ref().unwrap().step)),
             Playing => playback.apply(PlaybackAction::Play, 0),
-            AwaitingAction => {
-                playback.apply(PlaybackAction::Await { request: 1, then: Sequel::PlayToOutcome }, 0)
-            }
+            AwaitingAction => playback
+                .apply(PlaybackAction::Await { request: 1, then: AfterAnswer::PlayToOutcome }, 0),
             ReadingRemark => playback.remark = latest_remark(&view, &[], true),
             Searching => self.state.search = search(SearchStatus::Running { percent: 0 }),
             Found => {

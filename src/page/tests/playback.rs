@@ -30,7 +30,7 @@ struct PlayedRun {
 
 pub fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answers = Vec::new();
-    worker.handle(Request { id: 0, command, lacks: None }, &mut |response| {
+    worker.handle(Request { id: 0, command, events_from: None }, &mut |response| {
         answers.push(response.answer)
     });
     answers.remove(0)

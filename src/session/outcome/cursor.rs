@@ -71,8 +71,9 @@ impl Cursor {
     /// Copies a run at a step, without its later interventions.
     pub fn at(run: &OpenRun, step: u32) -> Self {
         let mut scenario = run.scenario().clone();
-        let Scenario { seed, processes, storm, crashes, .. } = scenario;
-        let faults = random_faults(seed, processes, storm, crashes.recovery).into_iter();
+        let Scenario { seed, processes, random_fault_count, crashes, .. } = scenario;
+        let faults =
+            random_faults(seed, processes, random_fault_count, crashes.recovery).into_iter();
         let mut cursor = Self {
             state: run.tree.current_run().nearest_state(step).clone(),
             scenario: Arc::new(scenario.clone()),

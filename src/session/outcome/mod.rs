@@ -321,7 +321,7 @@ impl OpenRun {
 
     /// True at the step of the link or the table that was opened.
     fn is_where_author_stopped(&self) -> bool {
-        self.target > 0 && self.current_step() == self.target && !self.has_acted()
+        self.link_step > 0 && self.current_step() == self.link_step && !self.has_acted()
     }
 
     fn views_have_outcome(&self) -> bool {

@@ -32,7 +32,7 @@ impl OpenRun {
     /// what is chosen, but nothing about progress.
     pub(crate) fn is_table(&self) -> bool {
         table::is_replay(self.scenario())
-            && self.target <= self.last_intervention_step()
+            && self.link_step <= self.last_intervention_step()
             && !self.is_changed()
     }
 }

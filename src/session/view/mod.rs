@@ -108,7 +108,7 @@ impl OpenRun {
             scenario: self.scenario().name.clone(),
             program: self.protocol().program(&self.scenario().settings, engine, acted, language),
             steps: machine.log().last_step(),
-            target: self.target,
+            target: self.link_step,
             quiescent: machine.is_over(),
             digest: format!("{:016x}", engine.digest()),
             properties: property_statuses(machine, language),
@@ -489,7 +489,7 @@ fn digest_mismatch_warning(
 
 /// Returns the warning for a scenario URL that could be read only in part.
 fn damaged_link_warning(damage: &LoadError, run: &OpenRun, language: Language) -> String {
-    let at = run.target;
+    let at = run.link_step;
     let explained =
         || fragment::invalid_field_warning(&verbatim(damage.explain(language)), language);
     match damage {

@@ -19,7 +19,7 @@ pub struct Response {
     pub id: u32,
     pub answer: Answer,
     /// The events of the run's log that the requester does not have yet.
-    pub news: Option<LogUpdate>,
+    pub log_update: Option<LogUpdate>,
 }
 
 /// An incremental update of the page's copy of the event log.

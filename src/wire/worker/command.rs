@@ -569,5 +569,5 @@ pub struct Request {
     pub command: Command,
     /// The first step whose event the sender does not have. If the command returns a view of a run,
     /// the response includes the missing events. `None` requests no events.
-    pub lacks: Option<u32>,
+    pub events_from: Option<u32>,
 }

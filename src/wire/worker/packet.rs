@@ -30,18 +30,19 @@ mod tests {
     #[test]
     fn packets_round_trip() {
         for answer in [Answer::View(Box::new(view())), Answer::Error { message: "!".to_owned() }] {
-            let response = Response { id: u32::MAX, answer, news: None };
+            let response = Response { id: u32::MAX, answer, log_update: None };
             assert_eq!(unpack(&pack(&response)), Some(response));
         }
         let until = StopCondition::Field { process: 3, field: "ballot".to_owned(), value: None };
         let request =
-            Request { id: 0, command: Command::Until { until, steps: 7 }, lacks: Some(3) };
+            Request { id: 0, command: Command::Until { until, steps: 7 }, events_from: Some(3) };
         assert_eq!(unpack(&pack(&request)), Some(request));
     }
 
     #[test]
     fn malformed_packets_are_rejected() {
-        let bytes = pack(&Response { id: 1, answer: Answer::View(Box::new(view())), news: None });
+        let bytes =
+            pack(&Response { id: 1, answer: Answer::View(Box::new(view())), log_update: None });
         for length in 0..bytes.len() {
             assert_eq!(unpack::<Response>(&bytes[..length]), None, "cut after {length}");
         }

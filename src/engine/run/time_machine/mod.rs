@@ -121,9 +121,10 @@ impl<P: Protocol> TimeMachine<P> {
     pub fn new(protocol: P, scenario: &Scenario) -> Result<Self, InputError> {
         let recorded = protocol.recorded_steps(&scenario.settings);
         let is_recorded = recorded.is_some();
-        let Scenario { seed, processes, storm, crashes, .. } = *scenario;
-        let derived =
-            recorded.unwrap_or_else(|| random_faults(seed, processes, storm, crashes.recovery));
+        let Scenario { seed, processes, random_fault_count, crashes, .. } = *scenario;
+        let derived = recorded.unwrap_or_else(|| {
+            random_faults(seed, processes, random_fault_count, crashes.recovery)
+        });
         let plan = InterventionPlan {
             interventions: parse_inputs(&protocol, &scenario.interventions)?,
             derived: parse_inputs(&protocol, &derived)?,

@@ -9,7 +9,7 @@ use crate::state::demonstration::DemonstrationKind;
 use crate::state::narrator::Narrator;
 use crate::state::outcome::{deadline, halting_step, keeps_running, result_step};
 use crate::state::pacing::{OUTCOME_MS, Pacer, PacingDecision};
-use crate::state::playback::{Chooser, Destination, Mode, Position, Sequel};
+use crate::state::playback::{AfterAnswer, Chooser, Destination, Mode, Position};
 use crate::state::{
     PageAction, PageState, PlaybackAction, PropertyHighlight, Selection, SelectionAction,
     current_branch_id,
@@ -212,7 +212,7 @@ impl SessionHandle {
     pub(super) fn send_and_wait(
         &self,
         command: Command,
-        then: Sequel,
+        then: AfterAnswer,
         listener: impl FnOnce(&Answer) + 'static,
     ) -> u32 {
         let request = self.send(command, Some(Box::new(listener)));
@@ -231,14 +231,14 @@ impl SessionHandle {
 
         let Some(view) = state.run_view() else { return };
         match if is_error { wait.on_error } else { wait.on_answer } {
-            Sequel::Autoplay if view.step == 0 => self.play(),
-            Sequel::Autoplay | Sequel::Resume if wait.is_playing => self.play(),
-            Sequel::Autoplay | Sequel::Resume | Sequel::Pause => {}
-            Sequel::PlayTo(end) => {
+            AfterAnswer::Autoplay if view.step == 0 => self.play(),
+            AfterAnswer::Autoplay | AfterAnswer::Resume if wait.is_playing => self.play(),
+            AfterAnswer::Autoplay | AfterAnswer::Resume | AfterAnswer::Pause => {}
+            AfterAnswer::PlayTo(end) => {
                 self.aim(view, Destination::Step(end));
                 self.play_from(None);
             }
-            Sequel::PlayToOutcome => self.play_to_outcome(view),
+            AfterAnswer::PlayToOutcome => self.play_to_outcome(view),
         }
     }
 
@@ -248,7 +248,7 @@ impl SessionHandle {
         let Some((step, view)) = result_step(&state).zip(state.run_view()) else { return };
 
         self.player.borrow_mut().narrator.skip(view);
-        self.send_and_wait(Command::Seek { step }, Sequel::Pause, |_| {});
+        self.send_and_wait(Command::Seek { step }, AfterAnswer::Pause, |_| {});
     }
 
     /// Plays a run that has just started again on the simple screen, once the worker has answered.
@@ -279,7 +279,7 @@ impl SessionHandle {
     pub fn replay(&self, start: u32, end: u32) {
         self.pause();
         self.dispatch(SelectionAction::SetHighlight(None));
-        self.send_and_wait(Command::Seek { step: start }, Sequel::PlayTo(end), |_| {});
+        self.send_and_wait(Command::Seek { step: start }, AfterAnswer::PlayTo(end), |_| {});
         self.dispatch(PlaybackAction::Play);
     }
 
@@ -462,11 +462,11 @@ impl SessionHandle {
     pub(super) fn continue_run_until(
         &self,
         view: Box<RunView>,
-        news: Option<LogUpdate>,
+        log_update: Option<LogUpdate>,
         met: bool,
     ) {
         let is_over = view.quiescent;
-        self.show_view(view, news);
+        self.show_view(view, log_update);
         let state = self.state();
         let Some((until, _)) = state.playback.running_until.clone() else { return };
         if !met && !is_over {
@@ -485,12 +485,12 @@ impl SessionHandle {
     pub(super) fn show_playback_result(
         &self,
         view: Box<RunView>,
-        news: Option<LogUpdate>,
+        log_update: Option<LogUpdate>,
         is_violated: bool,
     ) {
         let is_playing = self.state().playback.is_advancing();
         let is_at_pause = self.next_pause() == Some(view.step);
-        self.show_view(view, news);
+        self.show_view(view, log_update);
         if is_at_pause {
             self.stop(PlaybackAction::Halt);
         }

@@ -65,7 +65,7 @@ struct Worker {
 
 impl Worker {
     fn send(&self, command: Command) {
-        self.connection.send(&Request { id: 0, command, lacks: None });
+        self.connection.send(&Request { id: 0, command, events_from: None });
     }
 
     fn open(&self, system: &SearchSystem, request: &SearchRequest) {

@@ -132,7 +132,7 @@ impl OpenRun {
 
     /// True if the run is that of a link or a figure whose author has ended it before `step`.
     fn ends_before(&self, step: u32) -> bool {
-        let end = self.scenario().figure.to.unwrap_or(self.target);
+        let end = self.scenario().figure.to.unwrap_or(self.link_step);
         end > 0 && (self.current_step()..step).contains(&end) && !self.has_acted()
     }
 
