@@ -150,7 +150,7 @@ impl<M: Payload> MessageQueue<M> {
         self.sequence += 1;
     }
 
-    /// Advances the clock to the next event for a node that is up, if one is due by `until`.
+    /// Removes and returns the next event at a node that is up, if one is due by `until`.
     pub fn next_until(&mut self, until: Time, is_up: impl Fn(Node) -> bool) -> Option<Arrival<M>> {
         loop {
             self.due().filter(|due| *due <= until)?;

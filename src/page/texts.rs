@@ -188,7 +188,7 @@ pub const SOLVED: Phrase = phrase!("Solved.", "挑战成功。");
 pub const NOT_YET: Phrase = phrase!("Not yet.", "还没成功。");
 pub const EDIT_LABEL: Phrase = phrase!("Edit", "编辑");
 
-/// Returns the language that `language` is not.
+/// Returns the other of the two languages.
 pub fn other_language(language: Language) -> Language {
     match language {
         Language::English => Language::Chinese,

@@ -343,7 +343,7 @@ fn import_replaces_the_open_run_only_if_the_file_is_valid() {
 }
 
 /// Returns a response's log update (first changed step, steps sent) for a page that has the events
-/// before step `lacks`.
+/// before step `events_from`.
 fn log_update(worker: &mut Worker, command: Command, events_from: u32) -> (Option<u32>, Vec<u32>) {
     let mut update = None;
     let request = Request { id: 1, command, events_from: Some(events_from) };

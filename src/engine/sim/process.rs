@@ -33,7 +33,11 @@ impl ProcessSet {
 
     /// Inserts or removes `p`.
     pub fn set(&mut self, p: ProcessId, is_member: bool) {
-        self.0 = self.0 & !(1 << p.0) | u128::from(is_member) << p.0;
+        if is_member {
+            self.insert(p);
+        } else {
+            self.remove(p);
+        }
     }
 
     /// True if the set contains `p`.

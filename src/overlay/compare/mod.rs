@@ -67,6 +67,7 @@ impl Plan {
     }
 }
 
+/// A running comparison of the four overlays.
 pub trait Comparison: Work {
     /// Returns the measurements so far.
     fn summaries(&self) -> &[Summary];

@@ -43,7 +43,8 @@ pub enum Turns {
     AroundTheRing,
     /// A fixed random order.
     Shuffled,
-    /// A random node each time, so that a node's intervals are exponential.
+    /// A random node each time, so that a node's intervals are nearly exponential. Tasks with the
+    /// same period still run together.
     Random,
 }
 

@@ -67,13 +67,18 @@ pub fn on_text<E: AsRef<Event>>(then: impl Fn(String) + 'static) -> Callback<E> 
     Callback::from(move |event: E| then(event_value(event.as_ref())))
 }
 
-/// Like [`on_text`], but parses the value, and ignores one that is not a number.
+/// Returns a handler that passes the field's number to `then`, and ignores other text.
 pub fn on_number<E: AsRef<Event>, T: FromStr>(then: impl Fn(T) + 'static) -> Callback<E> {
     on_text(move |text| {
         if let Ok(number) = text.parse() {
             then(number);
         }
     })
+}
+
+/// Returns a form's handler, which calls `then` and loads no page.
+pub fn on_submit(then: impl Fn() + 'static) -> Callback<SubmitEvent> {
+    on_form_submit([], move |_| then())
 }
 
 /// Returns a form's handler, which passes the values of `fields` to `then` and loads no page.

@@ -42,8 +42,8 @@ pub use copy_field::{CopyField, use_copy_field};
 pub use dialog::Dialog;
 pub use drawing::{Drawing, format_tenths, render_svg_element};
 pub use entry::{
-    event_value, field_value, name_option, on_form_submit, on_number, on_text, select_option,
-    set_field_value, use_field_value,
+    event_value, field_value, name_option, on_form_submit, on_number, on_submit, on_text,
+    select_option, set_field_value, use_field_value,
 };
 pub use fields::state_fields;
 pub use fold::Collapsible;

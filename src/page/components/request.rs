@@ -1,4 +1,4 @@
-//! A hook that asks the engine about the open document.
+//! Hooks that send requests to the engine.
 
 use crate::context::use_page_context;
 use crate::platform::files;

@@ -7,7 +7,7 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::client::WORKER_NOT_LOADED;
 use crate::share::preview::{address_at, find_case_page, use_preview_page};
-use crate::share::{FilePanel, OfferedLink, Recorded, SharePanel, SharedFigure, link_choice};
+use crate::share::{FilePanel, OfferedLink, Recorded, SharePanel, SharedFigure, state_checkbox};
 use crate::state::{EditorState, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
@@ -80,7 +80,7 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
     let link = OfferedLink { title, address: address.into(), about };
     let has_choice = !*is_case && !figure.link.is_empty();
     let choice =
-        html! { if has_choice { { link_choice(ONLY_FIGURE.say(language), &omits_editor) } } };
+        html! { if has_choice { { state_checkbox(ONLY_FIGURE.say(language), &omits_editor) } } };
 
     let data = html! {
         <FilePanel result={Some(Ok(text_file(editor.text.to_string())))}>

@@ -2,7 +2,7 @@
 //! advancing time.
 
 use super::metrics::OverlayViewProps;
-use crate::components::{on_form_submit, on_number, text_button};
+use crate::components::{on_number, on_submit, text_button};
 use crate::context::use_page_context;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -115,7 +115,7 @@ fn Slider(props: &SliderProps) -> Html {
     let oninput = on_number(move |number| set_value.set(number));
     let (session, act) =
         (page.session.clone(), format!("{}.{}", action.verb, (*value).clamp(low, high)));
-    let onsubmit = on_form_submit([], move |[]| session.apply_action_text(&act));
+    let onsubmit = on_submit(move || session.apply_action_text(&act));
     // The slider moves in coarse steps, but a typed number is used exactly.
     let field = |kind: &'static str, step: u32| {
         html! {

@@ -70,8 +70,8 @@ impl EngineClient {
         }
     }
 
-    /// Sends a command to the engine and returns its request id. `lacks` is the first step whose
-    /// event the page does not have yet.
+    /// Sends a command to the engine and returns its request id. `events_from` is the first step
+    /// whose event the page does not have yet.
     pub fn send(
         &mut self,
         command: Command,

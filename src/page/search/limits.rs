@@ -1,6 +1,6 @@
 //! The form for the bounds of a search.
 
-use crate::components::{on_form_submit, on_number};
+use crate::components::{on_number, on_submit};
 use crate::context::use_page_context;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{FaultBudget, phrase};
@@ -49,7 +49,7 @@ pub fn FaultLimits(props: &FaultLimitsProps) -> Html {
         }
     };
     let (budget, onset) = (chosen.clone(), props.onset.clone());
-    let onsubmit = on_form_submit([], move |[]| onset.emit(*budget.borrow()));
+    let onsubmit = on_submit(move || onset.emit(*budget.borrow()));
     html! {
         <form {onsubmit}>
             <p>{ AT_MOST.say(language) }</p>

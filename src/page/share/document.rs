@@ -5,7 +5,7 @@ use super::assignment::{Assignment, addressed_challenge, captions_of_win, headin
 use super::content::{OpenViews, ShareTarget};
 use super::data::DataTab;
 use super::figure::{SharedFigure, Shot, use_recorded};
-use super::link::{OfferedLink, link_choice};
+use super::link::{OfferedLink, state_checkbox};
 use super::poster::{picture_choice, title_field};
 use super::presentation::{Presentation, use_is_settled};
 use super::preview::{address_at, preview_page, use_preview_page};
@@ -90,7 +90,7 @@ pub fn DocumentShare(
 
     let assignment = Assignment::of(state);
     let choice = match &assignment {
-        Some(it) if it.has_moves => link_choice(it.choice.say(language), &omits_moves),
+        Some(it) if it.has_moves => state_checkbox(it.choice.say(language), &omits_moves),
         _ => Html::default(),
     };
     let assignment = assignment.filter(|it| !it.has_moves || *omits_moves);

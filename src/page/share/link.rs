@@ -44,8 +44,8 @@ pub fn local_notice(language: Language) -> Html {
     html! { if is_app_local() { <p class="share-local">{ LOCAL.say(language) }</p> } }
 }
 
-/// Renders the checkbox that chooses another link.
-pub fn link_choice(label: &str, is_checked: &UseStateHandle<bool>) -> Html {
+/// Renders a checkbox that toggles `is_checked`.
+pub fn state_checkbox(label: &str, is_checked: &UseStateHandle<bool>) -> Html {
     let checked = **is_checked;
     html! {
         <label class="tick">

@@ -26,7 +26,7 @@ pub use self::content::ShareTarget;
 pub use self::document::DocumentShare;
 pub use self::download::FilePanel;
 pub use self::figure::{Recorded, SharedFigure};
-pub use self::link::{OfferedLink, is_app_local, link_choice};
+pub use self::link::{OfferedLink, is_app_local, state_checkbox};
 
 use self::embed::{EmbedTab, Task};
 use self::link::LinkTab;

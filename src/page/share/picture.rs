@@ -3,7 +3,7 @@
 use super::animation::{AnimationFormat, use_animation};
 use super::download::{FilePanel, kind_chips, theme_chips};
 use super::figure::SharedFigure;
-use super::link::link_choice;
+use super::link::state_checkbox;
 use super::renderer::renderer_notice;
 use super::still::{Still, use_still};
 use crate::components::{text_button, use_copy_field};
@@ -131,11 +131,12 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
         set_cancelled.set(is_animating.then_some(kind));
         attempt.set(*attempt + 1);
     };
+    let label = if is_animating { CANCEL } else { RETRY };
     let actions = html! {
         if has_markdown {
             { copy.button("button") }
         } else if is_animating || is_cancelled || has_failed {
-            { text_button("button", if is_animating { CANCEL } else { RETRY }.say(language), Callback::from(toggle)) }
+            { text_button("button", label.say(language), Callback::from(toggle)) }
         }
     };
 
@@ -144,7 +145,7 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
             { kind_chips(kinds.iter().map(|kind| kind.1), &chosen, language) }
             <p>{ about.say(language) }</p>
             { theme_chips(&shade, language) }
-            if kind == GIF { { link_choice(NARROW.say(language), &is_narrow) } }
+            if kind == GIF { { state_checkbox(NARROW.say(language), &is_narrow) } }
             if kind == GIF && is_animating { { renderer_notice(language) } }
             if has_markdown { { copy.field }{ copy.status } }
         </FilePanel>

@@ -50,7 +50,6 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).inputs(settings),)* }
             }
 
-
             fn settle(&self, scenario: &mut Scenario, given: &[&str]) -> Result<(), bivalent_engine::run::SettingError> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).settle(scenario, given),)* }
             }

@@ -1,7 +1,7 @@
 //! Small overlays on the common engine.
 //!
-//! An overlay implements [`Overlay`] and [`OverlayText`] for its [`Peer`], and registers
-//! [`OverlayProtocol`]:
+//! An overlay implements [`Overlay`], [`OverlayText`], `OverlayTables`, `OverlayRouting` and
+//! `OverlaySteps` for its [`Peer`], and registers [`OverlayProtocol`]:
 //!
 //! ```text
 //! pub type Chord = OverlayProtocol<ChordNode>;
@@ -169,7 +169,7 @@ pub fn add_joining_nodes(
     Ok(())
 }
 
-/// The settings, properties, views and texts that make a [`Peer`] a protocol.
+/// The settings, properties and search hooks that make a [`Peer`] a protocol.
 pub trait Overlay: Peer {
     /// The parameters must include those of [`IdSpace`], [`UPKEEP`], [`TIMEOUT`] and [`ATTEMPTS`].
     /// The inputs can include [`LOOKUP`], [`PUT`], [`GET`], [`JOIN`], [`JOIN_VIA`], [`LEAVE`],

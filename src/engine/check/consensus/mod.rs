@@ -180,7 +180,8 @@ pub trait Consensus: Process {
     }
 
     /// True if the undecided process `p` can still decide, given that the processes in `wiped` may
-    /// recover without their stable storage and take part again.
+    /// recover without their stable storage and take part again. It may overestimate, by assuming
+    /// that all survivors do.
     fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, wiped: ProcessSet) -> bool;
 
     /// True if agreement holds as long as no process loses its stable storage.

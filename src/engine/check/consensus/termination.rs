@@ -49,8 +49,12 @@ impl Termination {
 
     /// True if a process can never decide in the failure model in force.
     fn can_never_decide<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
-        !P::can_decide(engine, p, ProcessSet::default())
-            && !P::can_decide(engine, p, engine.may_lose_storage())
+        if P::can_decide(engine, p, ProcessSet::default()) {
+            return false;
+        }
+
+        let wiped = engine.may_lose_storage();
+        wiped.is_empty() || !P::can_decide(engine, p, wiped)
     }
 
     fn describe_all_decided<P: Consensus>(

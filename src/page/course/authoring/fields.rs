@@ -45,7 +45,7 @@ pub fn update_draft_callback<D: Clone + 'static, T>(
     })
 }
 
-/// Wraps `then` in an input event handler that passes it the value of the `<input>`.
+/// Wraps `then` in an input event handler that passes it the field's value.
 pub fn on_input_value(then: Callback<String>) -> Callback<InputEvent> {
     on_text(move |text| then.emit(text))
 }

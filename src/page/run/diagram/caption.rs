@@ -71,7 +71,10 @@ pub fn Caption(props: &CaptionProps) -> Html {
         return html! {
             <div class="diagram-caption">
                 <p id="diagram-caption" aria-live="polite">{ description }</p>
-                { props.bend.clone().map(|(word, onclick)| text_button("chip", word.say(language), onclick)) }
+                // An empty `if` keeps its place, so the live region is updated and not replaced.
+                if let Some((word, onclick)) = props.bend.clone() {
+                    { text_button("chip", word.say(language), onclick) }
+                }
             </div>
         };
     }

@@ -377,7 +377,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         onclose={scene.on(|scene, ()| scene.close_menu())} />
                 }
             </div>
-            <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings} has_phases={props.has_phases} cut={told} {bend} carry={scene.on(DiagramCanvas::select_delivery)} />
+            <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings} has_phases={props.has_phases}
+                cut={told} {bend} carry={scene.on(DiagramCanvas::select_delivery)} />
             if props.view.trace.is_some() && !props.is_figure && !state.is_simple() {
                 <div class="trace-filters">{ filters(&props.view, &figure, &set_figure, language) }</div>
             }

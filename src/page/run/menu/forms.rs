@@ -1,7 +1,7 @@
 //! The forms in which a menu asks for the argument of an action.
 
 use crate::components::{
-    name_option, on_form_submit, on_text, select_option, text_button, use_field_value,
+    name_option, on_form_submit, on_submit, on_text, select_option, text_button, use_field_value,
 };
 use crate::state::IdentityRc;
 use bivalent_wire::RunView;
@@ -39,7 +39,7 @@ pub fn NumberForm(props: &NumberFormProps) -> Html {
         }
     };
     let first = props.buttons.first().map(|(_, on_submit)| press(on_submit));
-    let onsubmit = on_form_submit([], move |[]| {
+    let onsubmit = on_submit(move || {
         if let Some(first) = &first {
             first();
         }

@@ -1,7 +1,7 @@
 //! The context menu of the network link between two processes, for both directions.
 
 use super::{MenuProps, close_menu, refusable_button};
-use crate::components::{on_form_submit, use_field_value};
+use crate::components::{on_submit, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::Selection;
 use bivalent_draw::describe_link_quality;
@@ -104,7 +104,7 @@ pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
     ];
     let (session, thing, typed) = (page.session.clone(), props.thing.clone(), fields.clone());
     let LinkQualityFormProps { link, quality, .. } = *props;
-    let onsubmit = on_form_submit([], move |[]| {
+    let onsubmit = on_submit(move || {
         let acts = quality_interventions(link, quality, read(&typed));
         if !acts.is_empty() {
             session.apply_actions(&acts);

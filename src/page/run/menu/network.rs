@@ -4,8 +4,8 @@
 use super::link::LinkQualityForm;
 use super::refusable_button;
 use crate::components::{
-    CheckedProcesses, ViewProps, on_form_submit, on_text, process_checkbox, select_option,
-    use_field_value,
+    CheckedProcesses, ViewProps, on_form_submit, on_submit, on_text, process_checkbox,
+    select_option, use_field_value,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::platform::focus;
@@ -176,7 +176,7 @@ fn ScheduleForm(props: &ChoiceProps) -> Html {
     let set_kind = kind.setter();
     let onchange = on_text(move |value| set_kind.set(value));
     let (doing, field, chosen) = (props.doing.clone(), moment.clone(), (*kind).clone());
-    let onsubmit = on_form_submit([], move |[]| {
+    let onsubmit = on_submit(move || {
         let moment = field.cast::<HtmlInputElement>().map(|field| field.value_as_number());
         doing.emit(Action::SetSchedule(match (chosen.as_str(), moment) {
             ("gst", Some(moment)) => {

@@ -1,8 +1,8 @@
 //! Records a figure step by step, so that it can be shown without the engine.
 //!
-//! `record` replays the link, `pictures` draws each view, `key` explains their marks, `still` renders one frame as a standalone
-//! SVG, and `page` writes the web page that plays all frames. `report` builds the HTML export of a
-//! run around that player.
+//! `record` replays the link, `pictures` draws each view, and `key` explains their marks. `still`
+//! renders one frame as a standalone SVG, and `page` writes the web page that plays all frames.
+//! `report` builds the HTML export of a run around that player.
 
 mod cascade;
 mod code;

@@ -263,8 +263,13 @@ impl PointerController {
         }
     }
 
-    /// Completes a click or a drag. A browser's own `click`
-    /// would come too late for a moving message, and not at all after a finger has slipped.
+    /// Ends a drag when the browser takes the pointer over, as it does to scroll.
+    pub fn handle_pointer_cancel(&self, _: &PointerEvent) {
+        self.cancel_drag();
+    }
+
+    /// Completes a click or a drag. A browser's own `click` would come too late for a moving
+    /// message, and not at all after a finger has slipped.
     pub fn handle_pointer_up(&self, event: &PointerEvent) {
         let own = self.drag.borrow_mut().take_if(|it| it.pointer == event.pointer_id());
         self.let_go();

@@ -61,8 +61,8 @@ impl PointerController {
         self.aimed.set(None);
     }
 
-    /// Handles every press on the page. The picture has no visible upper edge, so a
-    /// line for a partition may also begin in the row of hints above it.
+    /// Handles every press on the page. The picture has no visible upper edge, so a line for a
+    /// partition may also begin in the row of hints above it.
     pub fn handle_press_anywhere(&self, event: &PointerEvent) {
         let card = press::closest(event, ".card-head").and_then(|it| it.parent_element());
         let is_above = card.is_some_and(|it| it.contains(self.drawing.get().as_ref()));
