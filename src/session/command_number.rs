@@ -75,7 +75,7 @@ impl OpenRun {
                 entry.what = Some(say!(language, "test {name}", "测试 {name}"));
             } else if generates_commands && !submitted.contains(&command) {
                 // No sentence names it, so its number would tell the reader nothing.
-                entry.what = Some("…".to_owned());
+                entry.what = Some(say!(language, "filler", "填充"));
             }
         }
         log

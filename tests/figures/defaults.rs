@@ -94,11 +94,11 @@ fn a_title_says_what_was_done_and_what_came_of_it() {
         ),
         (
             "paxos?n=3&do=crash.1;recover.1;crash.2",
-            ": proposer p0 crashes and restarts, p2 crashes, and Y is chosen",
+            ": proposer p1 crashes and restarts, p2 crashes, and Y is chosen",
         ),
         (
             "paxos?do=lag.1.900;lag.1.0;lag.2.900",
-            ": proposer p0 is slow for a while, p2 is slow, and Y is chosen",
+            ": proposer p1 is slow for a while, p2 is slow, and Y is chosen",
         ),
         ("pbft?do=crash.0", ": primary p0 crashes, and p1 is the new primary"),
         (
@@ -236,7 +236,9 @@ fn key_explains_the_marks_that_the_poster_has_and_no_others() {
 #[test]
 fn grid_of_the_register_shows_the_replies_to_a_read() {
     let link = "#v1/register?n=3&operations=0&do=ask.0.write;9:ask.2.read&at=19";
-    let grid = bivalent::session::open(link).expect("it opens").view(English).grid.expect("a grid");
+    let mut session = bivalent::session::open(link).expect("it opens");
+    session.seek(19);
+    let grid = session.view(English).grid.expect("a grid");
     let read = grid.groups.last().expect("a column");
     let cells: Vec<_> = read.cells.iter().map(|cell| cell.text.as_str()).collect();
     assert_eq!((read.title.as_str(), &cells[..]), ("Read", &["own", "1"][..]));
@@ -258,7 +260,7 @@ fn an_overlay_ends_with_what_its_picture_shows() {
     for (link, end, title) in [
         (ONE_HOP, 74, "One-Hop: N2 crashes, and every node learns that N2 is gone"),
         (ONE_HOP, 20, "One-Hop: N2 crashes"),
-        (CHORD, 8, "Chord: a lookup of key 54 finds N54"),
+        (CHORD, 8, "Chord: a lookup of key 54 finds its owner N54"),
         (CHORD, 2, "Chord: a lookup of key 54 is in progress"),
         ("chord?n=24&do=ask.1.lookup.54;9:crash.5", 9, "Chord: N14 crashes"),
         (PASTRY, 2, "Pastry: node 2333 is asked to join"),

@@ -118,7 +118,10 @@ fn crash_leaves_one_cross_and_one_for_each_message_that_it_destroys() {
     let picture = &lay_out(&mut run_at(link, 8), DESK);
     let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
     assert_eq!(picture.view.losses.len(), 4);
-    assert_eq!(texts(&draw_links(&scene).labels), ["2 lost", "Z", "lost", "Z", "lost"]);
+    assert_eq!(
+        texts(&draw_links(&scene).labels),
+        ["2 messages lost", "Z", "1 message lost", "Z", "1 message lost"]
+    );
 }
 
 #[test]
@@ -128,7 +131,7 @@ fn faded_cross_has_no_label() {
     view.script.faded = Some(Vec::new());
     let picture = &lay_out_view(view, DESK);
     let scene = StageScene { picture, language: English, highlights: &StageHighlights::default() };
-    assert_eq!(texts(&draw_links(&scene).labels), ["Z", "lost", "Z", "lost"]);
+    assert_eq!(texts(&draw_links(&scene).labels), ["Z", "1 message lost", "Z", "1 message lost"]);
 }
 
 #[test]

@@ -355,7 +355,7 @@ fn poster_of_an_outcome_counts_the_messages_in_flight() {
     let link = "#v1/pbft?n=6&clients=2&do=turn.0.equivocate;turn.0-1.collude&fig-view=network";
     let has_count = |step: u32| {
         let film = Film::record(&format!("{link}&at={step}"), English).expect("a figure");
-        poster(&film).contains(" in flight<")
+        poster(&film).contains(" messages in flight<")
     };
     let outcome = load(&format!("{link}&at=3"), English).0.outcome.expect("a violation").step;
     assert_eq!([outcome - 1, outcome].map(has_count), [false, true]);

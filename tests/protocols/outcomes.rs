@@ -209,7 +209,7 @@ fn a_request_after_a_violation_gets_its_answer_and_no_guarantee() {
         (
             "primary-backup?n=3&operations=0&bug=own-copy\
              &do=ask.0.write-a;drop.0-1;ask.1.read-a;ask.2.write-a",
-            "p2's write completes.",
+            "p2's write of 3 completes.",
         ),
         (
             "mutex?n=3&turns=0&bug=own-first&do=ask.0.request;ask.1.request;17:ask.0.request",

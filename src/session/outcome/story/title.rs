@@ -110,8 +110,7 @@ impl Narrator<'_> {
 
         let (language, subject) = (self.language, self.subject());
         let causes = self.causes();
-        let is_about_lookup = self.analysis.is_some_and(|it| it.trial.lookup.is_some())
-            && self.kind() == Some(OutcomeKind::Survived);
+        let is_about_lookup = self.wording.as_ref().is_some_and(Wording::is_plain_lookup);
         let lookup = self.lookup_with_key().filter(|_| causes.is_empty() || is_about_lookup);
         let result = lookup.or_else(|| self.overlay_result()).or_else(|| self.result());
         if let Some((assumption, result)) = self.broken_assumption().zip(result.as_ref()) {

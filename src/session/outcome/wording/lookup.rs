@@ -9,8 +9,8 @@ use crate::upkeep::some_nodes;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::overlays::routing::JoinView;
-use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, list};
+use bivalent_wire::{OutcomeKind, say};
 
 /// Says what a request has achieved that has found the right node. `anyway` is that word, or empty.
 pub fn lookup_result(
@@ -94,6 +94,14 @@ impl Wording<'_> {
     pub(super) fn the_lookup(&self) -> String {
         let kind = self.analysis.trial.lookup.as_ref().map_or(RequestKind::Lookup, |it| it.kind);
         the_request(kind, self.is_test(), self.language)
+    }
+
+    /// True if the result is a lookup's success, with no suspicion or failed join to add.
+    pub fn is_plain_lookup(&self) -> bool {
+        self.analysis.kind == OutcomeKind::Survived
+            && self.analysis.trial.lookup.is_some()
+            && self.achievement_with_suspicion().is_none()
+            && self.failed_join().is_none()
     }
 
     pub(super) fn successful_lookup(&self, anyway: &str) -> Option<Clause> {
