@@ -24,12 +24,12 @@ const CHORD = "#v1/chord?n=10&ids=1,8,14,21,32,38,42,48,51,56&name=opening&do=as
  * @type {[string, string, number[]][]}
  */
 const RUNS = [
-  ["two leaders in Raft", TWO_LEADERS, [290, 290]],
+  ["two leaders in Raft", TWO_LEADERS, [700, 290]],
   ["a delayed Commit", "#v1/commit?n=3&bug=impatient&name=impatient&do=5:delay.0-3.900", [700, 290]],
   ["two values in Paxos", `${TWO_VALUES}&name=ignore-votes`, [290, 290]],
   ["an unchecked digest in PBFT", "#v1/pbft?n=6&clients=2&bug=unchecked-digest&name=unchecked-digest&do=turn.0.hand;4:forge.0-3.body.4", [700, 310]],
   ["the crash of PBFT's primary", "#v1/pbft?name=opening&do=30:crash.0;ask.4.put-a.7&fig-view=stage,phases", [700, 290]],
-  ["the crash of Raft's leader", "#v1/raft?name=opening&do=32:crash.3;81:ask.0.command.7&at=103", [290, 290]],
+  ["the crash of Raft's leader", "#v1/raft?name=opening&do=32:crash.3;81:ask.0.command.7&at=103", [700, 290]],
   ["clocks that do not jump", "#v1/lamport?n=3&bug=no-jump&name=no-jump", []],
   ["the opening of Paxos", "#v1/paxos?proposers=1&backoff=on&name=opening", [290, 290]],
   ["the opening of Chord", CHORD, [410, 376]],
@@ -38,6 +38,8 @@ const RUNS = [
 
 /** The size of a figure's grid beside its network. */
 const GRID_SIZE = [382, 340];
+/** The room in which a page, at its largest zoom, lays a log out as wide as a figure does below its network. */
+const LOG_SIZE = [978, 600];
 
 /** Returns the words of a screen, an embed or a player, without punctuation and spaces. It runs in the page. */
 function readWords() {
@@ -68,7 +70,7 @@ function readWords() {
  */
 function readDrawing(isPoster) {
   // Controls, the halo of the acting process, and the timers that only the page animates may differ. So may an overlay's table,
-  // the names of messages, which depend on the room around their tokens, and the key that a figure adds to a grid.
+  // the names of messages, which depend on the room around their tokens, and the key that a figure adds.
   const EXCEPTIONS = "defs, .halo, .invitation, .clock-face, .timer-arc, .node-table, .name-tag, .log-legend, .key-text";
   const canvas = /** @type {OffscreenCanvasRenderingContext2D} */ (new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true }));
   /** @type {(paint: string) => string} */
@@ -106,7 +108,8 @@ function readDrawing(isPoster) {
  * @param {number[]} network
  */
 async function resize(page, network) {
-  for (const [selector, [width, height]] of Object.entries({ ".stage-room": network, ".log-grid-room": GRID_SIZE })) {
+  const grid = network[0] === 700 ? LOG_SIZE : GRID_SIZE;
+  for (const [selector, [width, height]] of Object.entries({ ".stage-room": network, ".log-grid-room": grid })) {
     const style = { flex: "none", width: `${width}px`, height: `${height}px` };
     await page.locator(selector).evaluateAll((rooms, style) => rooms.forEach((room) => Object.assign(room.style, style)), style);
   }
