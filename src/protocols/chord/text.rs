@@ -29,7 +29,7 @@ pub const KINDS: &[(&str, Phrase)] = &[
 ];
 
 impl OverlayText for ChordNode {
-    /// Returns the index in [`KINDS`].
+    /// Returns the index among the kinds of message.
     fn kind_of(message: &Message) -> usize {
         match (message, message.lookup().map(|lookup| lookup.purpose)) {
             (_, Some(Purpose::Finger(_))) => 12,

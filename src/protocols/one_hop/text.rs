@@ -26,7 +26,7 @@ pub const KINDS: &[(&str, Phrase)] = &[
 ];
 
 impl OverlayText for OneHopNode {
-    /// Returns the index in [`KINDS`].
+    /// Returns the index among the kinds of message.
     fn kind_of(message: &Message) -> usize {
         match message {
             Message::Notify { route, changes, .. } => match route {

@@ -37,7 +37,7 @@ pub const KINDS: &[(&str, Phrase)] = &[
 pub const MAINTENANCE_KINDS: &[&str] = &["ping", "pong", "refresh", "tables", ACK.0];
 
 impl OverlayText for PastryNode {
-    /// Returns the index in [`KINDS`].
+    /// Returns the index among the kinds of message.
     fn kind_of(message: &Message) -> usize {
         match message {
             Message::Lookup(_) => 0,

@@ -18,7 +18,7 @@ pub struct EntryName {
     pub chinese_table: &'static str,
 }
 
-/// Implements [`Overlay::changed_entries`] by comparing the sets of neighbours.
+/// Implements `changed_entries` by comparing the sets of neighbours.
 pub fn changed_set<P: Overlay>(
     before: &P,
     now: &P,
