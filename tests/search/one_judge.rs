@@ -65,8 +65,12 @@ fn command_mark(source: &str, limits: &[&str]) -> VerdictStatus {
     command.arg("explore").arg(&file).args(["--require-proof", "--workers", "1"]).args(limits);
     let output = command.output().expect("the command starts");
     fs::remove_file(file).expect("the file can be removed");
+
+    // Both report a deadlock, but the editor has no mark for it other than a missing tick.
+    let is_deadlock = output.stdout.starts_with(b"It can deadlock.");
     match output.status.code() {
         Some(0) => Holds,
+        Some(1) if is_deadlock => Unknown,
         Some(1) => Violated,
         Some(4) => Unknown,
         _ => panic!("{output:?}"),
