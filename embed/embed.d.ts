@@ -3377,7 +3377,7 @@ export interface StoredKey {
  * interventions and their outcome.
  */
 export interface Story {
-  /** What was done and what came of it: `Raft: leader p3 crashes, and p2 takes over`. */
+  /** The faults and their result: `Raft: leader p3 crashes, and p2 takes over`. */
   title: string;
   /** The details that the title leaves out. */
   about: string | null;

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Story {
-    /// What was done and what came of it: `Raft: leader p3 crashes, and p2 takes over`.
+    /// The faults and their result: `Raft: leader p3 crashes, and p2 takes over`.
     pub title: String,
     /// The details that the title leaves out.
     pub about: Option<String>,

@@ -89,7 +89,7 @@ fn failures(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> (Pastry, [
         mean_hops: mean_hops(&look_up(pastry, paired_lookups(lookups), meter)),
         quality: compare_with_ideal(pastry, 3, only_used),
     };
-    let [joining, intact, damaged, repairing, mended] = meter.parts();
+    let [joining, intact, damaged, repairing, after_repair] = meter.parts();
 
     let mut pastry = build_by_joins(without_repair, 5_000, joining);
     let before = measure(&mut pastry, lookups, false, intact);
@@ -108,7 +108,7 @@ fn failures(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> (Pastry, [
     let mut upkeep = Upkeep::new();
     repairing.complete(|budget| upkeep.advance(&mut pastry, budget));
     // Use the paper's number of lookups, because only entries that are used get repaired.
-    let repaired = measure(&mut pastry, 200_000, true, mended);
+    let repaired = measure(&mut pastry, 200_000, true, after_repair);
     (pastry, [before, after, repaired])
 }
 
