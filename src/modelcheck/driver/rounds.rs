@@ -7,8 +7,8 @@ use super::query::Query;
 use super::{Driver, report};
 use crate::explore::Limits;
 use bivalent_portfolio::tuning::{
-    EXHAUSTIVE_SEARCH_LIMITS, MAX_REDUCTION_BYTES, MIN_PROOF_TIMEOUTS, OPERATIONS_PER_WORK,
-    SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
+    EXHAUSTIVE_SEARCH_LIMITS, OPERATIONS_PER_WORK, SAFETY_TO_LIVENESS_STATE_RATIO,
+    STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
 };
 use bivalent_protocols::python;
 use bivalent_wire::DEFAULT_FAULT_BUDGET;
@@ -33,20 +33,9 @@ impl PausedProof {
         self.earlier.1 + self.search.current().work() + self.operations / OPERATIONS_PER_WORK
     }
 
-    /// Returns the memory that the search fills before it tries merging, which starts it again.
-    fn bytes_before_merging(&self, limits: Limits) -> u64 {
-        // The proof that usually earns the tick merges where the app does, so that more memory
-        // never delays it.
-        let may_earn_tick = self.search.query().faults.timeouts <= MIN_PROOF_TIMEOUTS;
-        if may_earn_tick { limits.bytes.min(Limits::ROUND.bytes) } else { limits.bytes }
-    }
-
     /// Searches until there is an outcome, or the allowed work is done.
     fn advance(&mut self, driver: &Driver) -> Result<Outcome, Phrase> {
-        let mut limits = driver.limits;
-        if !self.has_tried_merging {
-            limits.bytes = self.bytes_before_merging(limits);
-        }
+        let limits = driver.limits;
         self.search.allow_operations(limits.operations.saturating_sub(self.operations));
 
         while self.work() < self.allowed_work {
@@ -138,20 +127,15 @@ impl Driver<'_> {
             let spent = (proof.search.states(), proof.search.current().work());
             let mut failed = self.round_result(&proof.search, &outcome, language);
 
-            // Without room for both searches, the first must free its memory.
-            let spare_bytes = self.limits.bytes - proof.bytes_before_merging(self.limits);
-            let has_room = spare_bytes >= MAX_REDUCTION_BYTES;
-            let unmerged = has_room.then_some(proof.search);
+            // The first search must free its memory.
+            drop(proof.search);
             let merged = start((spent.1 / WORK_PER_CALL) as usize)?;
-            if merged.current().reductions().merging {
-                (proof.search, proof.earlier) = (merged, spent);
-            } else if let Some(unmerged) = unmerged {
-                proof.search = unmerged;
-            } else {
+            if !merged.current().reductions().merging {
                 drop(merged);
                 self.give_up(query, &mut failed, language);
                 return Ok(failed);
             }
+            (proof.search, proof.earlier) = (merged, spent);
             outcome = proof.advance(self)?;
         }
 
