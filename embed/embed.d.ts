@@ -1306,6 +1306,7 @@ export type GridSymbol =
   | "link"
   | "conflict"
   | "number"
+  | "word"
   | "bar"
   | "triangle"
   | "dot"

@@ -84,8 +84,12 @@ impl OpenRun {
 
         // A node that is back or new is looked up only after the repair.
         let adds_node = damage.action.is_repair() || asked_to_join(&damage.action).is_some();
+        let title = match damage.action {
+            Action::Crash(p) => say!(language, "Repair after the crash of {p}", "{p} 崩溃后的修复"),
+            _ => say!(language, "Repair of the ring", "环的修复"),
+        };
         (!changes.is_empty()).then(|| RepairView {
-            title: say!(language, "Repair of the ring", "环的修复"),
+            title,
             changes,
             hides_lookup: adds_node && lookup_end.is_some_and(|end| end < damage.step),
         })

@@ -6,7 +6,7 @@ use crate::scene::element::{
     text_element,
 };
 use crate::scene::geometry::{Point, Rect, Size};
-use crate::scene::key::{KeyEntry, draw_key};
+use crate::scene::key::{KeyEntry, draw_key, no_symbol};
 use bivalent_wire::{CellForm, GridCell, GridSymbol, LabelTone};
 
 pub(super) const CHECK_PATH: &str = "M-4.5 .5l3 3l6-7";
@@ -27,7 +27,10 @@ pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
             path_element("link-head", "M8 0L1-3V3z"),
         ]),
         GridSymbol::Conflict => tile("conflict", 6.0),
-        GridSymbol::Number => text_element("key-number", Point::new(0.0, 4.2), "1"),
+        GridSymbol::Word => no_symbol(),
+        GridSymbol::Number => {
+            text_element("key-number", Point::new(0.0, 4.2), "1").with_attribute("font-size", 12)
+        }
         GridSymbol::Bar => tile("commit-bar", 1.5),
         GridSymbol::Triangle => path_element("next-index", "M0-3.5l4 6.5h-8z"),
         GridSymbol::Faint => path_element("check faint", CHECK_PATH),

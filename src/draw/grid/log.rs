@@ -48,6 +48,14 @@ pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridP
     }
     grid.groups = columns.iter().map(|column| entries(log, column, language)).collect();
     grid.key = key(log, is_compact || room / (columns.len() as f64) < 50.0, language);
+    if look.surface != Surface::Lesson && grid.groups.iter().any(has_command) {
+        let text = say!(
+            language,
+            "cmd: a command, whose number is only a name",
+            "命令的编号仅用于区分命令"
+        );
+        grid.key.push((GridSymbol::Word, text));
+    }
     if !has_index_marks {
         grid.key.retain(|(symbol, _)| !matches!(symbol, GridSymbol::Triangle | GridSymbol::Dot));
     }
@@ -59,10 +67,14 @@ pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridP
     }
 
     // An outcome names the command in focus.
-    let has_command = |group: &&GridGroup| group.cells.iter().any(|it| it.short_note.is_some());
-    let widened = grid.groups.iter().filter(has_command).find(|it| Some(it.id) == log.focus);
+    let widened = grid.groups.iter().find(|it| has_command(it) && Some(it.id) == log.focus);
     let painter = whole(&grid, options, widened.map(|group| group.id), is_compact);
     GridPainter { overwritten: log.overwritten.as_ref(), ..painter }.draw()
+}
+
+/// True if a cell names a command by its number.
+fn has_command(group: &GridGroup) -> bool {
+    group.cells.iter().any(|cell| cell.short_note.is_some())
 }
 
 fn column_width(log: &ReplicatedLogView) -> f64 {

@@ -26,8 +26,7 @@ use crate::scene::wrap::wrap_text;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone,
-    OverwrittenEntry, say,
+    GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone, OverwrittenEntry, say,
 };
 
 const FONT_SIZE: f64 = 12.0;
@@ -357,7 +356,7 @@ impl<'a> GridPainter<'a> {
     /// Draws a line of text and its badge, centred at `at`.
     fn remark(&self, remark: &GridRemark, Point { x, y }: Point, room: f64) -> SvgElement {
         let is_boxed = matches!(remark.tone, LabelTone::Final | LabelTone::Fault);
-        let badge = if remark.mark.is_some() { 23.0 } else { 0.0 };
+        let badge = if remark.mark.is_some() { 25.0 } else { 0.0 };
         let room = room - badge - if is_boxed { 12.0 } else { 0.0 };
         let measure = if remark.tone == LabelTone::Plain { text_width } else { bold_width };
         let size = (room / measure(&remark.text, 1.0)).clamp(MIN_FONT_SIZE, FONT_SIZE).floor();
@@ -401,21 +400,10 @@ impl<'a> GridPainter<'a> {
         (footer, bottom)
     }
 
-    /// Outlines each run of adjacent members, and joins the outlines on the left.
+    /// Outlines each run of adjacent members, and joins the outlines with dotted sides.
     fn quorum(&self, placed: &Placed<'_>, quorum: &GridQuorum) -> SvgElement {
         let mut rows: Vec<usize> = quorum.members.iter().filter_map(|p| self.row_of(*p)).collect();
-        // A further vote between two members joins their outlines, which would look like two minorities.
-        let span = *rows.iter().min().unwrap_or(&0)..*rows.iter().max().unwrap_or(&0);
-        let is_vote =
-            |cell: &&GridCell| cell.column == quorum.column && cell.form == CellForm::Final;
-        let votes = placed.group.cells.iter().filter(is_vote).filter(|it| it.mark == quorum.mark);
-        if quorum.outcome.is_some() {
-            rows.extend(
-                votes.filter_map(|it| self.row_of(it.process)).filter(|it| span.contains(it)),
-            );
-        }
         rows.compact_sort();
-        rows.dedup();
 
         let margin = (self.gap.height / 2.0 - 1.0).min(self.gap.width / 2.0);
         let around = |run: &[usize]| {
@@ -424,12 +412,12 @@ impl<'a> GridPainter<'a> {
             Rect { min: first.min, max: last.max }.grown_by(margin)
         };
         let runs: Vec<Rect> = rows.chunk_by(|a, b| a + 1 == *b).map(around).collect();
-        let joins = runs.windows(2).map(|pair| {
-            let x = pair[0].min.x;
-            path_element(
-                "",
-                line_path(Point::new(x, pair[0].max.y - 8.0), Point::new(x, pair[1].min.y + 8.0)),
-            )
+        let joins = runs.windows(2).flat_map(|pair| {
+            let (top, bottom) = (pair[0].max.y, pair[1].min.y);
+            [pair[0].min.x + 4.0, pair[0].max.x - 4.0].map(|x| {
+                path_element("", line_path(Point::new(x, top), Point::new(x, bottom)))
+                    .with_attribute("stroke-dasharray", "2 3")
+            })
         });
         group_element("quorum")
             .with_class_if(quorum.outcome.is_some(), "final")

@@ -84,9 +84,10 @@ fn change_row(change: &TableChange) -> Vec<PeerCell> {
 fn hop_row(run: &RunView, number: u32, hop: &RoutedHop, language: Language) -> Vec<PeerCell> {
     let text = format!("{} → {}", run.name(hop.from), run.name(hop.to));
     let ends = PeerCell { text, node: Some(hop.to), ..PeerCell::default() };
+    let rule = &hop.choice.rule;
     let remark = match hop.transit {
-        Transit::Lost => say!(language, "not delivered", "未送达"),
-        Transit::InFlight | Transit::Delivered => hop.choice.rule.clone(),
+        Transit::Lost => say!(language, "{rule}, lost", "{rule}，丢失"),
+        Transit::InFlight | Transit::Delivered => rule.clone(),
     };
     vec![PeerCell::heading(number.to_string()), ends, PeerCell::heading(remark)]
 }

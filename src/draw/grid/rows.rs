@@ -10,7 +10,6 @@ use crate::scene::geometry::Point;
 use crate::scene::labels::BYZANTINE_LABEL;
 use crate::scene::shape::jagged_outline;
 use crate::scene::text::{MIN_FONT_SIZE, bold_width};
-use bivalent_wire::words::capitalize;
 use bivalent_wire::{GridRow, GridSymbol, GridView};
 
 pub(super) const MAX_HEADER_WIDTH: f64 = 110.0;
@@ -64,7 +63,7 @@ impl GridPainter<'_> {
         let role = row.role.as_ref();
         let roles = self.grid.rows.iter().filter_map(|it| it.role.as_ref());
         let long_name = name_size(&row.name, radius).is_none().then(|| row.name.clone());
-        let title = role.map(|role| capitalize(&role.title));
+        let title = role.map(|role| role.label(roles.clone(), self.options.language));
         let term = role.and_then(|role| Some(role.term.as_ref()?.1.clone()));
         let lines: Vec<String> = [long_name, title, term].into_iter().flatten().collect();
         let shown = &lines[..lines.len().min(if self.is_compact { 1 } else { 2 })];

@@ -73,6 +73,9 @@ impl ExecutedRows {
 }
 
 /// Returns the request that a correct replica has executed in a row, unless all have discarded it.
-fn executed_name<'a>(log: &'a ReplicatedLogView, row: &'a LogRowView) -> Option<&'a str> {
+pub(super) fn executed_name<'a>(
+    log: &'a ReplicatedLogView,
+    row: &'a LogRowView,
+) -> Option<&'a str> {
     log.final_entries(row).find_map(|(_, entry)| entry.what.as_deref())
 }

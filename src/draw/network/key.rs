@@ -1,7 +1,8 @@
 //! The key of a network, for a reader who cannot point at a mark to learn its meaning.
 
 use super::band::latest_final_quorum;
-use super::executed::byzantine_log;
+use super::disc::BOLT_PATH;
+use super::executed::{byzantine_log, executed_name};
 use super::layout::StageLayout;
 use super::{
     StageScene, draw_drop_cross, draw_links, draw_process, draw_still_timers, lookup_class,
@@ -10,9 +11,9 @@ use crate::scene::element::{
     SvgElement, circle_element, group_element, mark_class, path_element, text_element,
 };
 use crate::scene::geometry::Point;
-use crate::scene::key::KeyEntry;
+use crate::scene::key::{KeyEntry, no_symbol};
 use crate::scene::ring_parts::DIAMOND;
-use bivalent_wire::overlays::identifiers::IdSpaceView;
+use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus};
 use bivalent_wire::overlays::routing::Transit;
 use bivalent_wire::say;
 
@@ -81,16 +82,31 @@ fn explain_marks(picture: &StageLayout, explain: Explain<'_>) {
         let band = band.with_class(&mark_class(&view.values, quorum.mark));
         explain("quorum-band", band, quorum.about.clone());
     }
-    if byzantine_log(view).is_some() {
-        let text = say!(
-            language,
-            "#: executed requests, by their number in the order",
-            "#：已执行请求的序号"
-        );
-        explain("strip-cell", path_element("key-filled", SQUARE), text);
+    if let Some(log) = byzantine_log(view) {
+        let mut rows = picture.executed.rows.iter();
+        let example = rows.find_map(|row| Some((row.index, executed_name(log, row)?)));
+        let text = match example {
+            Some((index, name)) => say!(
+                language,
+                "#{index} {name}: request {name}, executed at sequence number {index}",
+                "#{index} {name}：以序号 {index} 执行的请求 {name}"
+            ),
+            None => {
+                say!(
+                    language,
+                    "#: the sequence numbers that a replica has executed",
+                    "#：副本已执行的序号"
+                )
+            }
+        };
+        explain("strip-cell", no_symbol(), text);
+
+        let text = say!(language, "Dashed: not executed", "虚线：尚未执行");
+        explain("is-open", path_element("key-open", SQUARE), text);
     }
 
-    if !picture.losses.iter().all(|mark| mark.explains_itself) {
+    if !picture.viewport.look.has_phases && !picture.losses.iter().all(|mark| mark.explains_itself)
+    {
         explain("loss-cross", draw_drop_cross(), say!(language, "Lost messages", "丢失的消息"));
     }
 
@@ -102,28 +118,46 @@ fn explain_marks(picture: &StageLayout, explain: Explain<'_>) {
     explain("timer-arc", timer, say!(language, "Running timer", "正在计时的定时器"));
 
     let replies = within("ring", path_element("segment have", ARC));
-    explain("segment", replies, say!(language, "Replies so far", "已收到的回复"));
+    explain("segment", replies, say!(language, "Progress towards a quorum", "距法定人数的进度"));
 
     let witness = circle_element("witness-ring", 5.5);
     explain("witness-ring", witness, say!(language, "Part of the violation", "与违反有关的进程"));
 }
 
 fn explain_ring(picture: &StageLayout, space: &IdSpaceView, explain: Explain<'_>) {
-    let language = picture.language;
+    let (language, base) = (picture.language, space.format.radix);
 
     let diamond = path_element("id-key id-sought", DIAMOND);
-    let text = match space.format.radix {
+    let text = match base {
         10 => say!(language, "Key that is looked up", "要查找的键"),
-        base => {
-            say!(language, "Key that is looked up (in base {base})", "要查找的键（{base} 进制）")
-        }
+        _ => say!(language, "Key that is looked up (in base {base})", "要查找的键（{base} 进制）"),
     };
     explain("id-sought", diamond, text);
+
+    // Pastry routes by prefixes, but its owner need not share any with the key.
+    let is_found = space.shown_lookup().is_some_and(|it| it.status == LookupStatus::Correct);
+    if is_found && space.digit_bits.is_some() && space.join.is_none() {
+        let text = say!(
+            language,
+            "Owner: the live node numerically closest to the key",
+            "负责节点：数值上离键最近的存活节点"
+        );
+        let ring = circle_element("id-result", 6.5).with_attribute("fill", "none");
+        explain("id-result", within("lookup-correct", ring), text);
+    }
 
     let hop = within("id-pointer id-hop", path_element("id-line", ARROW));
     let hop = hop.with_attribute("fill", "none");
     let verdict = space.shown_lookup().map_or("lookup-running", lookup_class);
-    explain("id-hop", within(verdict, hop), say!(language, "Hop of the route", "路由的一跳"));
+    let text = match &space.join {
+        Some(_) => say!(
+            language,
+            "Hop of the join request, towards the numerically closest node",
+            "加入请求的一跳，目标是数值上最接近的节点"
+        ),
+        None => say!(language, "Hop of the route", "路由的一跳"),
+    };
+    explain("id-hop", within(verdict, hop), text);
 
     let lost = within("id-pointer id-dead", path_element("id-cross", CROSS));
     if space.shown_route().iter().any(|hop| hop.transit == Transit::Lost) {
@@ -131,7 +165,14 @@ fn explain_ring(picture: &StageLayout, space: &IdSpaceView, explain: Explain<'_>
     }
 
     let digits = text_element("id-digits id-matched", Point::new(0.0, 4.0), "##");
-    let text = say!(language, "Leading digits that match the destination", "与目标相同的前几位");
+    let text = match &space.join {
+        Some(_) => say!(
+            language,
+            "Leading digits (in base {base}) shared with the new node",
+            "与新节点相同的前几位（{base} 进制）"
+        ),
+        None => say!(language, "Leading digits shared with the key", "与键相同的前几位"),
+    };
     explain("id-matched", digits.with_attribute("text-decoration", "underline"), text);
 
     let text = match &space.join {
@@ -146,13 +187,20 @@ fn explain_ring(picture: &StageLayout, space: &IdSpaceView, explain: Explain<'_>
         let range = path_element("id-band id-claim", ARC)
             .with_attribute("stroke-width", 5)
             .with_attribute("fill", "none");
-        let text = say!(language, "Range of {name}'s leaf set", "{name} 的叶集覆盖的范围");
+        let text = say!(
+            language,
+            "Range of {name}'s leaf set, within which one hop suffices",
+            "{name} 的叶集覆盖的范围，在此之内一跳即达"
+        );
         explain("id-claim", range, text);
     }
 
+    let bolt = path_element("crash-sign", BOLT_PATH).with_attribute("transform", "scale(.6)");
+    explain("id-gone", bolt, say!(language, "Crashed node", "已崩溃的节点"));
+
     let text = match &space.spread {
         Some(_) => say!(language, "Knows of the event", "已得知该事件"),
-        None => say!(language, "Has repaired its tables", "已修复路由状态"),
+        None => say!(language, "Has since repaired its tables", "此后已修复路由状态"),
     };
     explain("informed", circle_element("id-informed", 5.5), text);
 }

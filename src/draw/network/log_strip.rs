@@ -118,7 +118,11 @@ impl LogStrip {
             is_executed(&row.cells[replica]) && row.cells[replica].what.is_none()
         };
         let first = shown.rows.iter().rposition(is_discarded).map_or(0, |last| last + 1);
-        let cells: Vec<Cell> = shown.rows[first..].iter().map(cell).collect();
+        let mut cells: Vec<Cell> = shown.rows[first..].iter().map(cell).collect();
+        // A crashed replica will not fill its empty cells.
+        if log.holders[replica].status.is_down() {
+            while cells.pop_if(|cell| cell.colour.is_none()).is_some() {}
+        }
         if !cells.is_empty() {
             return Some(Self { is_cut: shown.is_cut || first > 0, cells });
         }
@@ -172,7 +176,7 @@ impl Cell {
         let text = text_element("", Point::new(centre.x, centre.y + 3.9), &self.text);
         group_element("strip-cell")
             .with_class(colour)
-            .with_class_if(self.is_committed, "is-committed")
+            .with_class(if self.is_committed { "is-committed" } else { "is-open" })
             .with_class_if(self.is_conflict, "is-conflict")
             .with_children([rect_element("", area, 2.5), text])
     }

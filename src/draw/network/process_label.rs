@@ -303,7 +303,8 @@ impl StageLayout {
             None => Detail::Full,
         };
         let named = titled.filter(|_| log.is_none() || detail <= least_for_role);
-        lines.extend(named.map(|role| Line::plain(capitalize(&role.title), class)));
+        let roles = self.view.processes.iter().filter_map(|it| it.role.as_ref());
+        lines.extend(named.map(|role| Line::plain(role.label(roles, self.language), class)));
         lines.extend(log.map(Line::Log));
 
         let mut overwritten = self.overwritten_lines(process);

@@ -292,19 +292,21 @@ impl LargeOverlay<'_> {
         pen.shapes.push(self.discs("id-known", &named, pen.node_radius + 0.5));
         if self.radius > 0.0 {
             let parts = names.marked_key(&route.key, marked(route.matched(count)));
-            let name = NodeName { parts, note: Some(say!(language, "key", "键")) };
-            pen.key("id-sought", pen.point(f64::from(route.at) / FULL_TURN, 0.0), &name);
+            let note = (!pen.is_compact()).then(|| say!(language, "key", "键"));
+            let name = NodeName { parts, note };
+            pen.key("id-sought", pen.point(f64::from(route.at) / FULL_TURN, 0.0), &name, &[]);
         }
 
         pen.taken.drain(arrows);
-        pen.hops(hops.iter().map(|hop| Hop {
+        let drawn = hops.iter().map(|hop| Hop {
             ends: (at(hop.from), at(hop.to)),
             rule: match distance(at(hop.from), at(hop.to)) < MIN_NAMED_HOP {
                 true => String::new(),
                 false => route.rule_title(hop, language),
             },
             transit: Transit::Delivered,
-        }));
+        });
+        pen.hops(&Vec::from_iter(drawn));
         if count >= route.hops.len() {
             pen.encircle("id-result", at(route.end));
         }

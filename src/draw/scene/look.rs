@@ -23,6 +23,8 @@ pub struct Look {
     pub has_log_grid: bool,
     /// True if an overlay's route is in view, which also lists the changes of a repair.
     pub has_route: bool,
+    /// True if the phases are in view, whose key also explains the cross of a lost message.
+    pub has_phases: bool,
 }
 
 impl Look {
@@ -30,7 +32,8 @@ impl Look {
     pub fn new(surface: Surface, shown: &[ViewKind]) -> Self {
         let has_log_grid = shown.contains(&ViewKind::Log);
         let has_route = shown.contains(&ViewKind::Route);
-        Self { surface, has_second_picture: shown.len() > 1, has_log_grid, has_route }
+        let has_phases = shown.contains(&ViewKind::Phases);
+        Self { surface, has_second_picture: shown.len() > 1, has_log_grid, has_route, has_phases }
     }
 
     /// True if a picture must explain itself, as a grid does with its key.

@@ -122,9 +122,9 @@ impl NewTables<'_> {
             remove_empty_columns(&mut table);
         }
         table.columns[0].clear();
-        table.columns.insert(1, say!(language, "from", "来源"));
+        table.columns.push(say!(language, "source", "来源"));
         for (row, cells) in (0..).zip(&mut table.rows) {
-            cells.insert(1, supplier_cell(self.source_of_row(row)));
+            cells.push(supplier_cell(self.source_of_row(row)));
         }
         let last = table.rows.iter().rposition(|row| row.iter().any(|cell| cell.node.is_some()));
         table.rows.truncate(last.map_or(0, |row| row + 1).max(LINE_LENGTH));
@@ -139,13 +139,13 @@ impl NewTables<'_> {
         let mut cells: Vec<PeerCell> =
             leaves.iter().map(|leaf| self.entry(*leaf, source)).collect();
         cells.resize(self.cx.config.leaves as usize, PeerCell::text(names(None)));
-        let heading =
-            [PeerCell::heading(say!(self.language, "from", "来源")), supplier_cell(source)];
-        PeerTable {
-            title: say!(self.language, "Leaf set", "叶集"),
-            columns: Vec::new(),
-            rows: cells.chunks(LINE_LENGTH).map(|line| [&heading[..], line].concat()).collect(),
-        }
+
+        let title = match source.map(|supply| name(supply.state.owner)) {
+            Some(source) => say!(self.language, "Leaf set, from {source}", "叶集（来自 {source}）"),
+            None => say!(self.language, "Leaf set", "叶集"),
+        };
+        let rows = cells.chunks(LINE_LENGTH).map(<[_]>::to_vec).collect();
+        PeerTable { title, columns: Vec::new(), rows }
     }
 }
 

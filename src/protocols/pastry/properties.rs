@@ -104,7 +104,7 @@ fn misdelivery(facts: &Facts<PastryNode, Vec<KeyRange>>) -> Option<Evidence> {
     let evidence = Evidence::new(move |language| match is_tie {
         true => say!(
             language,
-            "{claimant} takes key {key} for its own, but {owner} is ready and equally close, and a tie goes to the smaller identifier.",
+            "{claimant} takes key {key} for its own, but {owner} is ready, as close, and has the smaller ID.",
             "{claimant} 把键 {key} 当作自己的，但 {owner} 已就绪且同样接近，而距离相等时键归标识符较小的节点。"
         ),
         false => say!(

@@ -5,7 +5,7 @@ use super::process::{PaxosProcess, quorums};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, agreeing};
 use bivalent_wire::{
     CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridSymbol, GridView,
     LabelTone, say,
@@ -126,8 +126,18 @@ pub fn grid(
     let mut grid = GridView::new(&say!(language, "Ballots", "轮次"), 0..all.processes());
     for (id, attempt) in (0..).zip(&attempts) {
         let mut group = GridGroup { id, ..heading(attempt, language) };
+        let p = attempt.ballot.leader;
+        let is_latest = attempts[id as usize + 1..].iter().all(|later| later.ballot.leader != p);
+        if is_latest && attempt.proposal.is_none() && all.state_of(p).status.is_down() {
+            group.footer.push(GridRemark::new(say!(language, "{p} crashed", "{p} 已崩溃"), None));
+        }
         add_promises(&mut group, attempt, sizes.promises as usize, language);
-        add_votes(&mut group, attempt, (needed, is_conflict), quorum, language);
+        let is_repeated = attempts[..id as usize].iter().any(|earlier| {
+            let value = |it: &Attempt| it.vote().map(|vote| vote.value);
+            earlier.votes.len() >= needed && value(earlier) == value(attempt)
+        });
+        let tally = Tally { needed, is_conflict, is_repeated };
+        add_votes(&mut group, attempt, tally, quorum, language);
         grid.groups.push(group);
         grid.links.extend(links(&attempts, id));
     }
@@ -142,13 +152,17 @@ pub fn grid(
             GridSymbol::Cell(CellForm::Badge),
             say!(
                 language,
-                "Promise that reports a vote, and its ballot",
-                "报告了投票及其轮次的承诺"
+                "Promise that reports a vote in an earlier ballot",
+                "报告了此前某轮投票的承诺"
             ),
         ),
         (
             GridSymbol::Faint,
-            say!(language, "Faint: sent, but not counted", "浅色：已发出，但未计入"),
+            say!(
+                language,
+                "Faint: sent, but not counted by the proposer",
+                "浅色：已发出，但提案者未计入"
+            ),
         ),
         (
             GridSymbol::Quorum,
@@ -162,8 +176,12 @@ pub fn grid(
     grid
 }
 
-fn heading(Attempt { ballot, own_value, .. }: &Attempt, language: Language) -> GridGroup {
-    let p = ballot.leader;
+fn heading(attempt: &Attempt, language: Language) -> GridGroup {
+    let (ballot, p) = (attempt.ballot, attempt.ballot.leader);
+
+    // A proposer that has heard of no vote shows by its proposal what it wants.
+    let free_choice = attempt.proposal.filter(|_| attempt.highest_report().is_none());
+    let own_value = attempt.own_value.or(free_choice.map(|(value, _)| value));
     let subtitle = match own_value {
         Some(_) => say!(language, "{p} wants", "{p} 想提议"),
         None => say!(language, "run by {p}", "由 {p} 发起"),
@@ -194,7 +212,7 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
                     "{p} promised ballot {promised}, and reported its vote for {value} in ballot {ballot}",
                     "{p} 承诺了第 {promised} 轮，并报告它在第 {ballot} 轮投给了 {value}"
                 );
-                let note = say!(language, "in {ballot}", "{ballot} 轮");
+                let note = say!(language, "ballot {ballot}", "第 {ballot} 轮");
                 let (mark, short_note) = (Some(value.0), Some(ballot.to_string()));
                 GridCell { form: CellForm::Badge, mark, note, short_note, about, ..cell }
             }
@@ -209,8 +227,9 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
 
     let Some(step) = attempt.proposal.map(|(_, step)| step).or(attempt.abandoned) else {
         let have = attempt.counted.len();
+        let promises = agreeing(have as u32, "promise", "promises");
         let text =
-            say!(language, "has {have} of {needed} promises", "已收到 {have}/{needed} 个承诺");
+            say!(language, "{have} {promises}, needs {needed}", "{have} 个承诺，需要 {needed} 个");
         return group.footer.push(GridRemark::new(text, None));
     };
     let members = attempt.counted.iter().map(|(p, _)| p.0).collect();
@@ -238,10 +257,19 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
     group.footer.push(GridRemark::new(text, Some(value.0)).with_tone(tone));
 }
 
+/// What the votes of a ballot amount to, given those of the others.
+struct Tally {
+    needed: usize,
+    /// True if two ballots have chosen different values.
+    is_conflict: bool,
+    /// True if a lower ballot has chosen the same value.
+    is_repeated: bool,
+}
+
 fn add_votes(
     group: &mut GridGroup,
     attempt: &Attempt,
-    (needed, is_conflict): (usize, bool),
+    Tally { needed, is_conflict, is_repeated }: Tally,
     quorum: &str,
     language: Language,
 ) {
@@ -269,16 +297,20 @@ fn add_votes(
     };
     let outcome = say!(language, "{value} is chosen", "{value} 被选定");
     let tone = if is_conflict { LabelTone::Fault } else { LabelTone::Final };
-    group.footer.push(GridRemark::new(outcome.clone(), None).with_tone(tone));
+    let remark = match is_repeated {
+        true => say!(language, "{value} stays chosen", "选定的仍是 {value}"),
+        false => outcome.clone(),
+    };
+    group.footer.push(GridRemark::new(remark.clone(), None).with_tone(tone));
     group.quorums.push(GridQuorum {
         column: VOTE,
-        members: majority.iter().map(|(p, _)| p.0).collect(),
+        members: attempt.votes.iter().map(|(p, _)| p.0).collect(),
         step: majority[needed - 1].1,
         mark,
         about: say!(
             language,
-            "A {quorum} voted for {value} in ballot {ballot}: {outcome}",
-            "{quorum}在第 {ballot} 轮投给了 {value}：{outcome}"
+            "A {quorum} voted for {value} in ballot {ballot}: {remark}",
+            "{quorum}在第 {ballot} 轮投给了 {value}：{remark}"
         ),
         outcome: Some(outcome),
         is_conflict,

@@ -16,12 +16,12 @@ pub const PHASES: &[&[(&str, Phrase)]] = &[
         ("request", phrase!("client asks", "客户端发出")),
         ("pre-prepare", phrase!("primary orders", "主节点排序")),
         ("prepare", phrase!("backups compare", "备份节点核对")),
-        ("commit", phrase!("all confirm", "全体确认")),
+        ("commit", phrase!("quorum confirms", "法定人数确认")),
         ("reply", phrase!("f + 1 must match", "须 f + 1 个一致")),
     ],
     &[
-        ("view-change", phrase!("replicas report what they prepared", "副本报告已准备的请求")),
-        ("new-view", phrase!("the new primary proposes it again", "新的主节点重新提议")),
+        ("view-change", phrase!("replicas ask for a new primary", "副本要求更换主节点")),
+        ("new-view", phrase!("the new primary takes over", "新的主节点接任")),
     ],
 ];
 
@@ -154,13 +154,17 @@ fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> O
             }
         }
         Output::Event(ReplicationEvent::Accepted { request, operation, result, .. }) => {
-            let text = match operation {
+            let label = match operation {
                 KeyValueOperation::Put(key, _) => {
-                    say!(language, "ok, old {key} = {result}", "成功，{key} 原为 {result}")
+                    EventLabel::result(say!(language, "done", "完成")).with_note(say!(
+                        language,
+                        "{key} was {result}",
+                        "{key} 原为 {result}"
+                    ))
                 }
-                _ => say!(language, "result {result}", "结果 {result}"),
+                _ => EventLabel::result(say!(language, "result {result}", "结果 {result}")),
             };
-            EventLabel::result(text)
+            label
                 .after(request_name(request.client, request.timestamp, language), "reply")
                 .with_milestone(say!(language, "{p} accepts a result", "{p} 接受结果"))
         }

@@ -36,6 +36,7 @@ mod causes;
 #[cfg(test)]
 pub(crate) mod lemmas;
 pub mod messages;
+mod outcome;
 mod picture;
 pub mod process;
 mod termination;
@@ -48,9 +49,9 @@ use crate::shared::reasons;
 use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    self, Cause, EnumOption, Goal, Guarantee, InputError, InputSpec, LazyTrace, Milestone,
-    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
-    Scenario, ScenarioSpec, StateEntry, option_names,
+    self, Cause, EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec, LazyTrace,
+    Milestone, Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText,
+    Purpose, Scenario, ScenarioSpec, StateEntry, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::ParameterGroup;
@@ -215,6 +216,10 @@ fn describe_operation(
 }
 
 impl ProtocolText for Register {
+    fn goal_text(&self) -> &'static dyn GoalText {
+        &outcome::Operations
+    }
+
     fn find_cause(&self, trace: LazyTrace<'_, AbdProcess>, language: Language) -> Option<Cause> {
         causes::find(&trace(), language)
     }

@@ -10,8 +10,8 @@ use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    ArrowLabel, BarTone, EventLabel, GridCell, GridGroup, GridRemark, GridView, LabelTone,
-    MessageLabel, say,
+    ArrowLabel, BarTone, EventLabel, GridCell, GridGroup, GridQuorum, GridRemark, GridSymbol,
+    GridView, LabelTone, MessageLabel, say,
 };
 use std::collections::BTreeMap;
 
@@ -125,7 +125,7 @@ pub fn grid<'a>(
             subtitle: match tag {
                 0 => say!(language, "initial", "初始值"),
                 _ if first.config.bug == Bug::NoWriterId => String::new(),
-                _ => say!(language, "by {writer}", "{writer} 写入"),
+                _ => say!(language, "{writer}'s write", "{writer} 写入"),
             },
             text: format_value(OptionalKey(has_keys.then_some(StoreKey(key))), version.value()),
             value: version.value(),
@@ -134,6 +134,16 @@ pub fn grid<'a>(
         }
     });
     let mut grid = versions_grid(versions, replicas, Some(first.majority()), language);
+
+    // A bare number below "Tag 1" would read as a tag too.
+    for cell in grid.groups.iter_mut().flat_map(|group| &mut group.cells).filter(|_| !has_keys) {
+        let value = std::mem::take(&mut cell.text);
+        cell.text = say!(language, "value {value}", "值 {value}");
+        cell.short = Some(value);
+    }
+
+    let text = say!(language, "Tag: the order of the writes", "时间戳：写操作的先后");
+    grid.key.push((GridSymbol::Word, text));
 
     // The operations of a workload overlap, so none of them is the one that the reader follows.
     if first.config.workload.remaining(0).is_empty() {
@@ -153,35 +163,46 @@ fn last_read(
     let is_invocation =
         |it| matches!(it, ReadWriteEvent::InvokeRead | ReadWriteEvent::InvokeWrite(_));
     let start = (0..steps.len()).rfind(|nth| events(*nth).any(is_invocation))?;
-    events(start).find(|event| *event == ReadWriteEvent::InvokeRead)?;
+    let mut outputs = steps[start].outputs.iter();
+    let Output(key, _) = **outputs.find(|it| it.1 == ReadWriteEvent::InvokeRead)?;
 
     let reader = steps[start].process;
     let subtitle = Some(GridRemark::new(say!(language, "by {reader}", "由 {reader} 发起"), None));
     let mut read =
         GridGroup { title: say!(language, "Read", "读取"), subtitle, ..GridGroup::default() };
-    let reply =
-        |p: ProcessId, text, note| GridCell { process: p.0, text, note, ..GridCell::default() };
+    let report = |p: ProcessId, version: Version, step: u32| {
+        let (value, (tag, _)) = (version.value, version.tag);
+        let text = say!(language, "value {value}", "值 {value}");
+        let note = say!(language, "tag {tag}", "时间戳 {tag}");
+        let short = Some(value.to_string());
+        GridCell { process: p.0, step: Some(step), text, short, note, ..GridCell::default() }
+    };
     if any.is_replica(reader) {
-        read.cells.push(reply(
-            reader,
-            say!(language, "own", "本地"),
-            say!(language, "copy", "副本"),
-        ));
+        let earlier = steps[..start].iter().filter(|step| step.process == reader);
+        let own = earlier.filter_map(stored).rfind(|(of, _)| *of == key);
+        let own = own.map(|(_, version)| version).unwrap_or_default();
+        read.cells.push(report(reader, own, steps[start].number));
     }
 
     for nth in (start..steps.len()).filter(|nth| steps[*nth].process == reader) {
         if let Some((from, Message { body: Body::QueryReply(version), .. })) = steps[nth].received()
+            && read.cells.iter().all(|cell| cell.process != from.0)
         {
-            read.cells.push(reply(
-                from,
-                version.value.to_string(),
-                say!(language, "replied", "已回复"),
-            ));
+            read.cells.push(report(from, *version, steps[nth].number));
+        }
+        if steps[nth].messages().any(|it| update(it).is_some()) && read.footer.is_empty() {
+            read.footer.push(GridRemark::new(say!(language, "writes it back", "写回"), None));
         }
         if let Some(ReadWriteEvent::ReadReturned(value)) = events(nth).next_back() {
             let result = GridRemark::new(say!(language, "returns {value}", "返回 {value}"), None);
             read.footer.push(result.with_tone(LabelTone::Final));
         }
+    }
+
+    if let Some(majority) = read.cells.get(..any.majority() as usize) {
+        let members = majority.iter().map(|cell| cell.process).collect();
+        let step = majority.last()?.step?;
+        read.quorums.push(GridQuorum { members, step, ..GridQuorum::default() });
     }
     Some(read)
 }

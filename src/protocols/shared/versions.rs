@@ -67,7 +67,7 @@ pub fn versions_grid(
         ),
     ];
     grid.key.extend(quorum.map(|_| {
-        (GridSymbol::Quorum, say!(language, "First majority that stored it", "最先存下它的多数派"))
+        (GridSymbol::Quorum, say!(language, "First majority to respond", "最先响应的多数派"))
     }));
     grid
 }

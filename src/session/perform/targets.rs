@@ -245,7 +245,7 @@ impl OpenRun {
         requested.chain(proposed).max().unwrap_or(0) % MAX_VALUE + 1
     }
 
-    /// Returns the identifier in the middle of the largest gap between an overlay's nodes.
+    /// Returns the identifier near the middle of the largest gap between an overlay's nodes.
     fn free_identifier(&self) -> Option<String> {
         let space = self.id_space()?;
         let gap_after = |id: u32| {
@@ -253,6 +253,9 @@ impl OpenRun {
             others.map(|other| space.format.distance(id, *other)).min()
         };
         let (gap, id) = space.ids.iter().filter_map(|id| Some((gap_after(*id)?, *id))).max()?;
-        (gap > 1).then(|| space.format.write(space.format.after(id, gap / 2)))
+
+        // In the exact middle, only a tie-break would explain where Pastry's join ends.
+        let offset = (gap.saturating_sub(1) / 2).max(1);
+        (gap > 1).then(|| space.format.write(space.format.after(id, offset)))
     }
 }

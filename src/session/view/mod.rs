@@ -213,8 +213,7 @@ impl OpenRun {
             per_unit: engine.network().per_unit.0,
             kinds: message_kinds(machine, language),
             values: self.drawn_value_names(language),
-            log: roles::replicated_log(self.protocol(), engine, language)
-                .map(|log| self.with_sources_of_commands(log, language)),
+            log: roles::replicated_log(self.protocol(), engine, language),
             grid: annotations::grid(machine, language),
             phases: annotations::phases(self.protocol(), language),
             timed: engine.is_timed(),

@@ -170,7 +170,7 @@ texts! {
     RoutingChoice [why table] rule range referrer;
     JoinView [route tables] node suppliers;
     SpreadView [title] subject informed trail;
-    RepairView [changes] title hides_lookup;
+    RepairView [title changes] hides_lookup;
     TableChange [text] node;
     IdRegion [title] first;
     EventView [text received sends ignored labels]

@@ -176,6 +176,8 @@ pub enum GridSymbol {
     Conflict,
     /// A number in a cell.
     Number,
+    /// A word of the grid, with which the entry's text begins.
+    Word,
     /// A bar after a cell.
     Bar,
     /// A triangle below a cell.

@@ -1,7 +1,7 @@
 //! The roles of processes and the labels of messages, as the network drawing shows them.
 
-use crate::words::{Language, Phrase};
-use crate::{ProcessView, RunView};
+use crate::words::{Language, Phrase, capitalize};
+use crate::{ProcessView, RunView, say};
 use serde::{Deserialize, Serialize};
 
 /// The class of a role, which determines the shape of a process.
@@ -46,6 +46,19 @@ impl RoleView {
             Some(*term)
         };
         led_term(self).is_some_and(|own| others.into_iter().any(|it| led_term(it) > Some(own)))
+    }
+
+    /// Returns the title for a picture that also shows the `others`.
+    pub fn label<'a>(
+        &self,
+        others: impl IntoIterator<Item = &'a Self>,
+        language: Language,
+    ) -> String {
+        let title = &self.title;
+        match self.is_replaced(others) {
+            true => say!(language, "Old {title}", "旧{title}"),
+            false => capitalize(title),
+        }
     }
 
     /// Adds a term. `word` is the protocol's name for it, such as "view".

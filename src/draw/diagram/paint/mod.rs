@@ -351,7 +351,9 @@ impl<'a> DiagramPainter<'a> {
     fn byzantine_onsets(&self) -> BTreeMap<u32, f64> {
         let mut since = BTreeMap::new();
         if self.camera().axis == DiagramAxis::Phase && self.marks.is_recorded {
-            let byzantine = self.layout.run.view.processes.iter().filter(|it| it.is_byzantine);
+            // A zigzag would make a crashed process seem to be active.
+            let all = self.layout.run.view.processes.iter();
+            let byzantine = all.filter(|it| it.is_byzantine && !it.status.is_down());
             since.extend(byzantine.map(|process| (process.id, 0.0)));
         }
         for event in self.status_events() {

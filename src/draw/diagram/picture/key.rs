@@ -7,6 +7,7 @@ use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_look;
 use crate::scene::shape::{Primitive, Shape, TextAnchor, cross, phase_check, rounded_box, zigzag};
 use crate::scene::styles::shapes::ShapeRole;
+use bivalent_wire::property::CLOCK_CONDITION;
 use bivalent_wire::view::trace::BRANCH_TIMESTAMPS;
 use bivalent_wire::words::{Language, Phrase, capitalize, quoted};
 use bivalent_wire::{LabelTone, phrase, say};
@@ -50,6 +51,10 @@ pub fn of_run(
 ) -> Vec<Entry> {
     let plan = &run.cache.plan;
     let mut key = Vec::new();
+    if let Some(instance) = plan.instances.get(plan.instance).filter(|_| plan.instances.len() > 1) {
+        let heading = say!(language, "Part shown:", "图中只画出：");
+        key.push((Symbol::Text(heading), instance.clone()));
+    }
     for (node, text, meaning) in plan.explained() {
         key.push(match node.completes {
             Some(phase) => (
@@ -63,6 +68,7 @@ pub fn of_run(
     if let Some(label) = labels.find(|it| it.tone == LabelTone::Clock && !run.view.clocks.hidden) {
         let meaning = say!(language, "timestamp of an event or a message", "事件或消息的时间戳");
         key.push((Symbol::Text(label.text.clone()), meaning));
+        key.extend(clock_condition(run, language));
         if run.view.outline.has_branches() {
             key.push((
                 Symbol::Shape(ShapeRole::Divider),
@@ -105,6 +111,18 @@ pub fn of_run(
         key.push((Symbol::Shape(ShapeRole::Witness), meaning));
     }
     key
+}
+
+/// Defines the clock condition, if the run checks it. Its name says nothing to a beginner.
+fn clock_condition(run: DiagramInput<'_>, language: Language) -> Option<Entry> {
+    let property = run.view.properties.iter().find(|it| it.name == CLOCK_CONDITION)?;
+    let meaning = say!(
+        language,
+        "if one event happened before another, it has the smaller timestamp",
+        "若一个事件先于另一个发生，则它的时间戳更小"
+    );
+    let title = capitalize(&property.title);
+    Some((Symbol::Text(say!(language, "{title}:", "{title}：")), meaning))
 }
 
 /// Returns a sample of a mark, around a point.

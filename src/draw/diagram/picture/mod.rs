@@ -278,8 +278,8 @@ pub fn draw_run(
     let tried = arrange(time);
     let is_too_long = tried.0.plan.length > tried.1.fitting_width() + 1.0;
     let mut drawn = draw(other.filter(|_| is_too_long).map_or(tried, arrange));
-    // A program's arrow says nothing without its label, and labels have more room if time runs down.
-    if let Some(other) = other.filter(|_| !is_too_long && view.value_bands.is_some())
+    // Labels have more room if time runs down.
+    if let Some(other) = other.filter(|_| !is_too_long && options.axis == DiagramAxis::Causal)
         && !drawn.3.dropped_words.is_empty()
     {
         drawn = draw(arrange(other));

@@ -2,7 +2,7 @@
 
 use super::Painter;
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::ring_parts::{Hop, NodeName, Prefixes, RingPainter, Symbol, distance};
+use crate::scene::ring_parts::{Hop, Line, NodeName, Prefixes, RingPainter, Symbol, distance};
 use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupTrace};
 use bivalent_wire::overlays::routing::{JoinView, RoutedHop, SpreadView, Transit};
 use bivalent_wire::say;
@@ -26,14 +26,19 @@ impl<'a> Painter<'a> {
         self.space.spread.as_ref().filter(|_| self.layout.sides.is_empty())
     }
 
+    /// Returns a hop without its rule.
+    fn hop(&self, hop: &RoutedHop) -> Hop {
+        let point = |p: u32| self.picture.points[p as usize];
+        Hop { ends: (point(hop.from), point(hop.to)), rule: String::new(), transit: hop.transit }
+    }
+
     /// Returns small areas along the arrows that cross the ring.
     pub(super) fn arrow_areas(&self) -> Vec<Rect> {
         let point = |p: u32| self.picture.points[p as usize];
-        let hops = self.space.shown_route().iter().map(|hop| [hop.from, hop.to]);
-        let trail = self.shown_spread().into_iter().flat_map(|spread| &spread.trail);
-        let mut areas = Vec::new();
-        for [from, to] in hops.chain(trail.map(|message| [message.from, message.to])) {
-            areas.extend(self.pen.across(point(from), point(to), true).areas());
+        let hops: Vec<Hop> = self.space.shown_route().iter().map(|hop| self.hop(hop)).collect();
+        let mut areas: Vec<Rect> = self.pen.hop_lines(&hops).iter().flat_map(Line::areas).collect();
+        for message in self.shown_spread().into_iter().flat_map(|spread| &spread.trail) {
+            areas.extend(self.pen.across(point(message.from), point(message.to), true).areas());
         }
         for arrow in self.neighbour_arrows() {
             areas.extend(arrow.line.areas());
@@ -61,16 +66,21 @@ impl<'a> Painter<'a> {
                 [(beside, 0.0), (-beside, 0.0), (0.0, -20.0), (0.0, 20.0)]
                     .map(|(dx, dy)| Point::new(inner.x + dx, inner.y + dy)),
             );
+            centres.retain(|centre| distance(*centre, self.pen.centre) < self.pen.radius);
+
+            // Between two arrows, the only room may be outside the ring, beside the node's name.
+            let y = at.y + 19.0 * (at.y - self.pen.centre.y).signum();
+            let outside = [1.0, -1.0].map(|side| Point::new(at.x + side * (beside + 18.0), y));
+            let is_outside = |it: &Point| distance(*it, self.pen.centre) > self.pen.radius + 20.0;
+            centres.extend(outside.into_iter().filter(is_outside));
             centres.retain(|centre| {
                 let area = Rect::from_centre(*centre, half.width, half.height);
-                distance(*centre, self.pen.centre) < self.pen.radius
-                    && !arrows.iter().any(|arrow| arrow.intersects(&area))
+                !arrows.iter().any(|arrow| arrow.intersects(&area))
             });
             self.pen.pill("id-supply", &text, &centres, at);
         }
-        for hop in &join.route {
-            let line =
-                self.pen.across(point(hop.from), point(hop.to), hop.transit != Transit::Lost);
+        let hops: Vec<Hop> = join.route.iter().map(|hop| self.hop(hop)).collect();
+        for (hop, line) in join.route.iter().zip(self.pen.hop_lines(&hops)) {
             self.pen.hop_arrow(&line, hop.transit);
             let is_long = distance(point(hop.from), point(hop.to)) > self.pen.radius;
             if hop.from == join.node && is_long && hop.transit != Transit::InFlight {
@@ -121,12 +131,11 @@ impl<'a> Painter<'a> {
         let is_numbered =
             self.picture.is_terse() || has_detour || space.route.len() > MAX_NAMED_HOPS;
         let hop = |hop: &RoutedHop| Hop {
-            ends: (points[hop.from as usize], points[hop.to as usize]),
             rule: if is_numbered { String::new() } else { hop.choice.rule.clone() },
-            transit: hop.transit,
+            ..self.hop(hop)
         };
         if !space.is_tree {
-            self.pen.hops(space.route.iter().map(hop));
+            self.pen.hops(&Vec::from_iter(space.route.iter().map(hop)));
         }
         for (node, class) in [(lookup.owner, "id-result"), (lookup.true_owner, "id-owner")] {
             if let Some(node) = node {
@@ -202,8 +211,13 @@ impl<'a> Painter<'a> {
 
     /// Marks and names a key, with its first `digits` underlined.
     pub(super) fn key_marker(&mut self, key: u32, digits: u32, class: &str) {
-        let note = Some(say!(self.language, "key", "键"));
+        // Without the word, a key that equals a node's identifier would look like a second name.
+        let is_ambiguous = self.space.nodes.iter().any(|node| node.id == key);
+        let has_word = is_ambiguous || !self.pen.is_compact();
+        let note = has_word.then(|| say!(self.language, "key", "键"));
+
         let name = NodeName { parts: self.space.split(key, digits), note };
-        self.pen.key(class, self.point_of_key(key), &name);
+        let arrows = if self.space.is_tree { Vec::new() } else { self.arrow_areas() };
+        self.pen.key(class, self.point_of_key(key), &name, &arrows);
     }
 }

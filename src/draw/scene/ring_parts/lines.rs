@@ -83,12 +83,17 @@ impl RingPainter {
 
     /// Returns a curve between two nodes, or a loop. If it does not arrive, it ends earlier.
     pub fn across(&self, a: Point, b: Point, arrives: bool) -> Line {
+        self.curve(a, b, arrives, if self.radius > 0.0 { 0.42 } else { 0.15 })
+    }
+
+    /// Returns such a curve, which leaves the straight line the more the larger `bend` is.
+    pub(super) fn curve(&self, a: Point, b: Point, arrives: bool, bend: f64) -> Line {
         let radius = self.node_radius;
         if distance(a, b) < 2.0 * radius + 22.0 {
             return self.bow(a, b);
         }
         // A sideways bow separates the two directions, and a pull inwards clears nearby nodes.
-        let (middle, bend) = (lerp(a, b, 0.5), if self.radius > 0.0 { 0.42 } else { 0.15 });
+        let middle = lerp(a, b, 0.5);
         let pull = (distance(middle, self.centre) * bend).min(distance(a, b) * bend + 2.0 * radius);
         let Point { x, y } = towards(middle, self.centre, pull);
         let control = Point::new(x - (b.y - a.y) * 0.05, y + (b.x - a.x) * 0.05);

@@ -6,12 +6,15 @@ use crate::scene::element::{
     circle_element, group_element, path_element, rect_element, text_element,
 };
 use crate::scene::geometry::{Point, Rect, Size, vector_length};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::overlays::routing::Transit;
 
 pub const DIAMOND: &str = "M0-6L6 0L0 6L-6 0z";
 /// A label or a number would hide a shorter hop, so it stands beside it.
 const MIN_LABELLED_HOP: f64 = 100.0;
 const MIN_NUMBERED_HOP: f64 = 50.0;
+/// The bend of a hop that must clear a shorter one from the same node.
+const OUTER_BEND: f64 = 0.95;
 /// The height of a row of [`RingPainter::ladder`], and the width of its headings.
 const LADDER_PITCH: f64 = 18.0;
 const LADDER_INDENT: f64 = 46.0;
@@ -27,25 +30,77 @@ pub struct Hop {
     pub transit: Transit,
 }
 
+impl Hop {
+    /// True if this hop is the longer one of a lost hop and its retry.
+    fn encloses(&self, other: &Self) -> bool {
+        let ((from, to), (other_from, other_to)) = (self.ends, other.ends);
+        let is_retried = [self.transit, other.transit].contains(&Transit::Lost);
+        is_retried && from == other_from && distance(from, to) > distance(from, other_to)
+    }
+}
+
+/// True if a label around `centre` would cover a part of the `arrows`.
+fn covers(centre: Point, half: Size, arrows: &[Rect]) -> bool {
+    let area = Rect::from_centre(centre, half.width, half.height);
+    arrows.iter().any(|arrow| arrow.intersects(&area))
+}
+
 impl RingPainter {
-    pub fn hops(&mut self, hops: impl Iterator<Item = Hop>) {
-        let mut covered = Vec::new();
-        for (number, Hop { ends: (from, to), rule, transit }) in (1_u32..).zip(hops) {
-            let line = self.across(from, to, transit != Transit::Lost);
-            self.hop_arrow(&line, transit);
+    pub fn hops(&mut self, hops: &[Hop]) {
+        let lines = self.hop_lines(hops);
+        for (nth, (hop, line)) in hops.iter().zip(&lines).enumerate() {
+            let &Hop { ends: (from, to), ref rule, transit } = hop;
+            self.hop_arrow(line, transit);
             let on = if distance(from, to) < MIN_LABELLED_HOP { &[] } else { &line.middles[..] };
             let fate = if transit == Transit::Lost { " id-lost" } else { "" };
-            if rule.is_empty() || !self.pill(&format!("id-rule{fate}"), &rule, on, line.middles[0])
-            {
-                let (class, number) = (format!("id-hop-number{fate}"), number.to_string());
+            if rule.is_empty() || !self.pill(&format!("id-rule{fate}"), rule, on, line.middles[0]) {
+                let others = lines.iter().enumerate().filter(|(other, _)| *other != nth);
+                let others: Vec<Rect> = others.flat_map(|(_, other)| other.areas()).collect();
                 let is_short = distance(from, to) < MIN_NUMBERED_HOP;
-                if !is_short || !self.pill(&class, &number, &[], line.middles[0]) {
-                    self.pill(&class, &number, &line.middles, line.middles[0]);
-                }
+                self.hop_number(&format!("id-hop-number{fate}"), nth + 1, line, is_short, &others);
             }
-            covered.extend(line.areas());
         }
-        self.taken.extend(covered);
+        self.taken.extend(lines.iter().flat_map(Line::areas));
+    }
+
+    /// Numbers a hop, if possible where the number covers none of the `others`.
+    fn hop_number(
+        &mut self,
+        class: &str,
+        number: usize,
+        line: &Line,
+        is_short: bool,
+        others: &[Rect],
+    ) {
+        let number = number.to_string();
+        let (middle, half) = (line.middles[0], Self::pill_half(&number));
+        let beside = |gaps: &[f64]| {
+            let gaps: Vec<f64> = gaps.iter().map(|gap| -self.node_radius - gap).collect();
+            self.near(middle, &gaps, half)
+        };
+
+        let mut centres = if is_short { beside(&[7.0]) } else { Vec::new() };
+        centres.extend(&line.middles);
+        centres.compact_sort_by_key(|centre| covers(*centre, half, others));
+        // Further away, a number could be taken for that of another hop.
+        centres.extend(beside(&[7.0, 18.0, 34.0, 52.0]));
+
+        let Some(area) = self.pill_at(class, &number, &centres) else { return };
+        if line.middles.iter().all(|at| area.distance_to(*at) > 0.0) {
+            self.shapes.push(leader_line(middle, area, 0.0));
+        }
+    }
+
+    /// Returns the arrows of a route.
+    pub fn hop_lines(&self, hops: &[Hop]) -> Vec<Line> {
+        let line = |hop: &Hop| {
+            let ((from, to), arrives) = (hop.ends, hop.transit != Transit::Lost);
+            match hops.iter().any(|other| hop.encloses(other)) {
+                true => self.curve(from, to, arrives, OUTER_BEND),
+                false => self.across(from, to, arrives),
+            }
+        };
+        hops.iter().map(line).collect()
     }
 
     pub fn hop_arrow(&mut self, line: &Line, transit: Transit) {
@@ -97,10 +152,8 @@ impl RingPainter {
         if is_hidden { towards(at, self.centre, self.node_radius + 8.0) } else { at }
     }
 
-    /// Marks and names the key at a point.
-    pub fn key(&mut self, class: &str, at: Point, name: &NodeName) {
-        let name =
-            &NodeName { note: name.note.clone().filter(|_| !self.is_compact()), ..name.clone() };
+    /// Marks and names the key at a point. If it can, the name stays clear of the `arrows`.
+    pub fn key(&mut self, class: &str, at: Point, name: &NodeName, arrows: &[Rect]) {
         let mark = self.clear_of_nodes(at);
         self.labels.push(path_element("id-key", DIAMOND).with_class(class).translated_to(mark));
         let half = Size::new(name.half().width + 5.0, name.half().height + 3.0);
@@ -123,6 +176,7 @@ impl RingPainter {
         centres.extend(self.stacked(at, -self.node_radius - 18.0, half));
         centres
             .retain(|it| Rect::from_centre(*it, half.width, half.height).distance_to(mark) > 7.0);
+        centres.compact_sort_by_key(|centre| covers(*centre, half, arrows));
         let Some(area) = self.reserve(half, &centres) else { return };
         self.shapes.push(leader_line(mark, area, 0.0));
         let flag =

@@ -76,7 +76,19 @@ fn shorten_labels(run: DiagramInput<'_>, nodes: &mut [PlanNode], options: PlanOp
         // Check marks would hide that processes have completed different values.
         node.completes.take_if(|_| completed.len() > 1);
         let is_in_key = node.completes.is_some() && options.is_figure;
-        let Some(label) = node.label.as_mut().filter(|_| !is_in_key) else { continue };
+        let Some(label) = node.label.as_mut() else { continue };
+        if is_in_key {
+            label.note = None;
+            continue;
+        }
+
+        // The detail of a result matters only if it may be the wrong one.
+        let is_doubted = label.tone == LabelTone::Final && run.view.failure().is_some();
+        if let Some(note) = label.note.as_ref().filter(|_| is_doubted) {
+            let text = &label.text;
+            label.text = say!(options.language, "{text} ({note})", "{text}（{note}）");
+        }
+
         let letter = letter(run, label.mark).filter(|_| node.completes.is_none());
         let text = std::mem::replace(&mut label.text, letter.clone().unwrap_or_default());
         let is_noted = noted.insert((text.clone(), label.mark)) || label.mark.is_none();
@@ -85,7 +97,7 @@ fn shorten_labels(run: DiagramInput<'_>, nodes: &mut [PlanNode], options: PlanOp
             .take()
             .filter(|_| options.is_figure && letter.is_some() && node.position == 0.0);
         label.meaning =
-            meaning.map(|meaning| say!(options.language, "{meaning}, {text}", "{meaning} {text}"));
+            meaning.map(|meaning| say!(options.language, "{meaning} ({text})", "{meaning} {text}"));
         label.note = (is_noted && label.meaning.is_none()).then_some(text);
         if letter.is_some() {
             label.tone = LabelTone::Plain;
