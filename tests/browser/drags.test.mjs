@@ -101,7 +101,7 @@ for (const [name, { options, input, stroke }] of Object.entries(HANDS)) {
     let at = await drawn(page, 5);
     await stroke(page, [at.get(3), { x: at.get(5).x + 40, y: at.get(5).y + 6 }]);
     await movesAre(page, "ask.0.event;ask.0.send.1;ask.2.send.1;next.2-1;next.0-1");
-    await page.locator(".sentence", { hasText: "p0 sent a message to p1 at 2. p1 had reached 2" }).waitFor();
+    await page.locator(".sentence", { hasText: "p1 receives timestamp 2 from p0, so its clock goes from 2" }).waitFor();
 
     // A click that slips by 10 pixels still hits what was pressed.
     const slipping = ({ x, y }) => [{ x, y }, { x: x + 6, y: y - 8 }];

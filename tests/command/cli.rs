@@ -594,7 +594,7 @@ fn explore_prints_a_counterexample_or_its_coverage() {
     }
     let own = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--reduce", "symmetry"]);
     assert!(err(&own).contains("Not every reduction applies here"), "{}", err(&own));
-    assert_rejected(&[&commit[..], &["luck"]].concat(), &["luck", "merging, symmetry or order"]);
+    assert_rejected(&[&commit[..], &["luck"]].concat(), &["luck", "merging, symmetry, order"]);
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! The title, stops, view and poster that a run gets if its link sets none.
 
 use super::fields::{ask, open, run};
+use crate::simulator::actions::{button, opening, play};
 use bivalent::export::Film;
+use bivalent::protocols::AnyProtocol;
 use bivalent::session::gallery;
 use bivalent::wire::presentation::ViewKind;
 use bivalent::wire::{Answer, ColourTheme, Command, Move, Story};
@@ -240,9 +242,49 @@ fn grid_of_the_register_shows_the_replies_to_a_read() {
     session.seek(19);
     let grid = session.view(English).grid.expect("a grid");
     let read = grid.groups.last().expect("a column");
-    let cells: Vec<_> = read.cells.iter().map(|cell| cell.text.as_str()).collect();
-    assert_eq!((read.title.as_str(), &cells[..]), ("Read", &["own", "1"][..]));
-    assert_eq!(read.footer[0].text, "returns 1");
+    let cells: Vec<_> = read.cells.iter().map(|cell| (&*cell.text, &*cell.note)).collect();
+    assert_eq!(read.title, "Read");
+    assert_eq!(cells, [("value 1", "tag 1"); 2]);
+    assert_eq!(read.quorums[0].members.len(), 2);
+    assert_eq!(
+        Vec::from_iter(read.footer.iter().map(|it| &it.text)),
+        ["writes it back", "returns 1"]
+    );
+}
+
+/// Returns the story of an opening after some of its buttons.
+fn story_after(protocol: &str, buttons: &[&str]) -> Story {
+    let mut openings = AnyProtocol::ALL.iter().filter_map(|it| Some(it.opening()?.scenario));
+    let mut session = opening(protocol);
+    session.seek(openings.find(|it| it.protocol == protocol).expect(protocol).at);
+    for name in buttons {
+        play(&mut session, &button(name));
+    }
+    story_in(English, &session.link().write(), None)
+}
+
+#[test]
+fn line_below_the_title_tells_of_the_fault_before_the_last_move() {
+    for (protocol, buttons, about) in [
+        ("lamport", ["delay", "send"], "timestamp 3, and a later one has overtaken it."),
+        ("pbft", ["byzantine", "crash-primary"], "one thing, and p3 another. The lie failed."),
+        ("raft", ["crash-leader", "command"], "p0 has replaced p3 as the leader."),
+    ] {
+        let told = story_after(protocol, &buttons).about.expect(protocol);
+        assert!(told.ends_with(about), "{told}");
+    }
+}
+
+#[test]
+fn title_calls_a_successor_the_leader_while_the_old_one_is_cut_off() {
+    let title = story_after("raft", &["cut-off-leader", "crash-leader"]).title;
+    assert!(title.contains("leader p3 is cut off, leader p0 crashes"), "{title}");
+}
+
+#[test]
+fn figure_of_a_view_change_has_the_pictures_of_free_play() {
+    let story = story_after("pbft", &["crash-primary"]);
+    assert_eq!((story.view, story.second_view), (ViewKind::Network, Some(ViewKind::Phases)));
 }
 
 #[test]

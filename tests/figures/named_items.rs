@@ -16,7 +16,7 @@ fn assert_shown(link: &str, commands: &[&str], language: Language) {
         for command in commands {
             let is_shown = |word: &&str| svg.contains(&format!(">{word}{command}</text>"));
             assert!(
-                ["", "cmd ", "命令 ", "test ", "测试 "].iter().any(is_shown),
+                ["", "cmd ", "命令 "].iter().any(is_shown),
                 "{command} in {}: {link}",
                 file.name
             );

@@ -185,7 +185,8 @@ fn join_names_the_supplier_of_each_row_as_it_arrives() {
     let link = format!("{PASTRY}&joins=2333&do=ask.12.join-via.1");
     let join = |rest: &str| view(&format!("{link}{rest}")).overlay.unwrap().join;
     let suppliers = |rest| -> Vec<String> {
-        join(rest).unwrap().tables[0].rows.iter().map(|row| row[1].text.clone()).collect()
+        let rows = &join(rest).unwrap().tables[0].rows;
+        rows.iter().map(|row| row.last().unwrap().text.clone()).collect()
     };
     assert_eq!(suppliers("&at=5"), ["0210", "–", "–", "–"]);
     assert_eq!(suppliers("&at=60"), ["0210", "2001", "2302", "2331"]);

@@ -120,7 +120,7 @@ fn press_every_button(session: &mut Session) {
         assert_eq!(outcome.kind, OutcomeKind::Survived, "{place}");
         let result = match after.overlay.as_ref().and_then(|it| it.join.as_ref()) {
             Some(_) => format!("{owner} has joined"),
-            None => format!("lookup finds {owner}"),
+            None => format!(" finds {owner}"),
         };
         assert!(outcome.headline.contains(&result), "{place}");
         assert!(!is_lookup || violated(&after) == violated(&view), "{place}");
@@ -267,7 +267,7 @@ fn pastry_calls_a_node_closer_only_if_it_is() {
             closer += 1;
         } else {
             assert_eq!(distance(owner), distance(claimant), "{}", property.why);
-            assert!(property.why.contains("equally close"), "{}", property.why);
+            assert!(property.why.contains("as close"), "{}", property.why);
             ties += 1;
         }
     }
@@ -480,7 +480,7 @@ fn old_acknowledgement_does_not_lose_a_repeated_lookup() {
     let mut session = opening("pastry");
     session.seek(4);
     let outcome = play(&mut session, &gesture("crash.4"));
-    assert_eq!(outcome.headline, "A test lookup finds 2331 anyway.");
+    assert_eq!(outcome.headline, "A lookup from 0210 finds 2331 anyway.");
 }
 
 #[test]

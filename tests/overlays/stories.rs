@@ -90,7 +90,7 @@ fn lookup_and_repair_each_have_a_stop() {
         ("chord", "crash-hop", ["The lookup finds N56.", "every successor list is right again"]),
         ("pastry", "crash-hop", ["The lookup finds 2331.", "every leaf set is right again"]),
         ("one-hop", "crash-leader", ["The lookup finds N54.", "table is right again"]),
-        ("chord", "add-node", ["Every successor list is right again.", "lookup finds N26."]),
+        ("chord", "add-node", ["Every successor list is right again.", " finds N26."]),
     ] {
         let mut session = at_rest(protocol);
         play(&mut session, &button(name));
@@ -103,7 +103,7 @@ fn lookup_and_repair_each_have_a_stop() {
             session.seek(stop.step);
             let space = session.view_without_outcome(English).overlay.expect("an overlay");
             let has_route = space.shown_lookup().is_some() && !space.route.is_empty();
-            assert!(has_route || !stop.caption.contains("lookup finds"), "{stop:?}");
+            assert!(has_route || !stop.caption.contains(" finds "), "{stop:?}");
             assert!(space.repair.is_some() || !stop.caption.starts_with("Every"), "{stop:?}");
         }
     }

@@ -127,8 +127,8 @@ fn paxos_ballot_without_a_value_has_nothing_to_propose() {
         next.0-4;next.1-1;next.2-1";
     let mut session = open(link).expect(link);
     for (step, footer, faint) in [
-        (4, "has 0 of 2 promises", &[0, 1, 2][..]),
-        (5, "has 1 of 2 promises", &[1, 2]),
+        (4, "0 promises, needs 2", &[0, 1, 2][..]),
+        (5, "1 promise, needs 2", &[1, 2]),
         (6, "nothing to propose", &[2]),
         (7, "nothing to propose", &[2]),
     ] {

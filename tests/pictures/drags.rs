@@ -301,14 +301,14 @@ fn a_reader_gets_the_authors_result_unless_an_edit_precedes_other_events() {
 fn the_sentence_is_about_the_edited_message() {
     let mut run = finished(&format!("{OPENING}{}", MOVES[0]));
     run.send_message((1, 2), 1, 2).expect("it can be drawn");
-    assert!(reason(&run).starts_with("p1 sent a message to p2 at 1. p2 had reached 0"));
+    assert!(reason(&run).starts_with("p2 receives timestamp 1 from p1, so its clock goes from 0"));
 
     run.reschedule_delivery("1-1", 4).expect("it can be moved");
-    assert!(reason(&run).starts_with("p1 sent a message to p2 at 1. p2 had reached 0"));
+    assert!(reason(&run).starts_with("p2 receives timestamp 1 from p1, so its clock goes from 0"));
 
     // A message that is drawn before its sender's first one takes that one's number.
     run.send_message((0, 2), 1, 2).expect("it can be drawn");
-    assert!(reason(&run).starts_with("p0 sent a message to p2 at 1. p2 had reached 0"));
+    assert!(reason(&run).starts_with("p2 receives timestamp 1 from p0, so its clock goes from 0"));
 }
 
 #[test]

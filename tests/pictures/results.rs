@@ -122,14 +122,17 @@ impl Frame {
                 Some((row.index, entry.what.clone()?))
             });
             let executed: Vec<_> = executed.collect();
+            let checkpoint = format!("#1–{}", replica.commit_index);
             let is_in_log = |cell: &String| {
                 let mut all = executed.iter();
-                all.any(|(number, name)| cell == name || *cell == format!("#{number} {name}"))
+                *cell == checkpoint
+                    || all
+                        .any(|(number, name)| cell == name || *cell == format!("#{number} {name}"))
             };
 
             let solid = texts(self.process(replica.process), "is-committed");
             require(solid.iter().all(is_in_log), "a solid cell was not executed")?;
-            require(solid.is_empty() == executed.is_empty(), "a log is missing")?;
+            require(solid.is_empty() == (replica.commit_index == 0), "a log is missing")?;
             // A label gets a place only if it overlaps nothing.
             require(self.layout.is_labelled(replica.process), "a log has no room")?;
         }

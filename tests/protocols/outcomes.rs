@@ -38,7 +38,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ("commit?n=3&do=3:crash.0", Blocked, "p1 and p2 voted yes and cannot decide without p0"),
     ("commit?n=3&do=3:crash.0&fig-names=Ann,Bo,Cy", Blocked, "Bo and Cy voted yes"),
     ("commit?n=3&do=3:drop.1-1", Survived, "p0 has no yes from p1"),
-    ("paxos?proposers=1&do=3:crash.0", Survived, "reported no vote, so p1 proposed its own Y."),
+    ("paxos?proposers=1&do=3:crash.0", Survived, "no earlier vote, so it proposed its own Y."),
     ("paxos?proposers=1&learn=off&do=3:crash.0", Blocked, "has a value to propose. Only p0 had"),
     ("paxos?proposers=1&learn=off&do=3:split.0", Blocked, "no process in the majority has a value"),
     (
@@ -48,7 +48,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ),
     ("paxos?do=3:crash.2;crash.3;crash.4", Blocked, "p0 and p1 cannot tell whether the others"),
     ("paxos?do=crash.4;split.0-1", Blocked, "No side can tell whether the others have crashed"),
-    ("raft?name=opening&do=32:split.3", Partial, "majority. It still believes that it leads."),
+    ("raft?name=opening&do=32:split.3", Partial, "that it leads, but its entry at index 3 can"),
     (
         "multi-paxos?backoff=on&name=opening&do=18:split.1;ask.4.command.901;78:join",
         Survived,
@@ -70,11 +70,7 @@ const SENTENCES: &[(&str, OutcomeKind, &str)] = &[
     ),
     ("primary-backup?n=3&operations=0&do=ask.0.write-a;drop.0-2", Survived, "holds up p2"),
     // The test read brings p2 the value that was lost.
-    (
-        "register?n=3&operations=0&do=ask.0.write;6:delay.0-4.500;9:drop.0-4",
-        Survived,
-        "A test read",
-    ),
+    ("register?n=3&operations=0&do=ask.0.write;6:delay.0-4.500;9:drop.0-4", Survived, "A new read"),
     ("paxos?proposers=1&do=5:crash.4", Survived, "p0, p1, p2 and p3 are still a majority"),
     ("pbft?do=slow.all.2000", Survived, "A slow replica is not faulty. The timeouts grew"),
     ("pbft?do=lag.1.2000;lag.2.2000", Survived, "A slow replica is not faulty. The timeouts grew"),
@@ -237,7 +233,7 @@ fn overlays_say_what_an_action_changes_besides_the_result() {
         (CHORD, "3:drop.6-2", "If the run goes on, N8 ends up with a wrong table."),
         (CHORD, "3:drop.6-1", "The lost message holds up the lookup by 199 ms."),
         (CHORD, "3:lag.6.600", "Several nodes were wrongly suspected"),
-        (CHORD, "3:crash.1", "N8's lookup was in progress, and does not complete. A test lookup"),
+        (CHORD, "3:crash.1", "N8's lookup was in progress, and does not complete. A lookup from"),
         (ONE_HOP, "8:drop.0-1", "but N59 wrongly suspected N1."),
         (CHORD, "5:drop.9-1", "N56's answer was lost"),
         (ONE_HOP, "18:crash.6;ask.11.lookup.33;23:recover.6", "N33 is still joining"),
@@ -342,8 +338,8 @@ fn every_replica_must_execute_every_command() {
 #[test]
 fn a_partition_is_no_failure_if_a_quorum_goes_on() {
     for (link, progress, is_failure) in [
-        ("raft?do=split.3-4", "for all but p3 and p4", false),
-        ("paxos?proposers=1&do=4:split.3-4", "for all but p3 and p4", false),
+        ("raft?do=split.3-4", "pending only for p3 and p4", false),
+        ("paxos?proposers=1&do=4:split.3-4", "pending only for p3 and p4", false),
         ("commit?n=3&do=3:split.2", "stuck", true),
     ] {
         let outcome = open(link).outcome(English).expect(link);

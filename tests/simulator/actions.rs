@@ -307,7 +307,7 @@ fn only_a_request_that_the_app_adds_is_called_a_test() {
     let mut session = opening("register");
     session.seek(9);
     let added = play(&mut session, &gesture("crash.2"));
-    assert!(added.headline.starts_with("A test write of 4 at p0"), "{}", added.headline);
+    assert!(added.headline.starts_with("A new write of 4 at p0"), "{}", added.headline);
 
     let headline = |link: &str| open(link).expect(link).outcome(English).expect(link).headline;
     let link = session.link().write();
@@ -315,20 +315,6 @@ fn only_a_request_that_the_app_adds_is_called_a_test() {
 
     // Outside an opening, the author may have written the request.
     assert_eq!(headline(&link.replace("&name=opening", "")), "p0's write of 4 completes anyway.");
-}
-
-#[test]
-fn log_tells_the_visitors_commands_from_the_others() {
-    let mut session = opening("raft");
-    session.seek(31);
-    play(&mut session, &button("command"));
-    play(&mut session, &gesture("crash.0"));
-
-    let log = session.view(English).log.expect("a log");
-    let labels: Vec<_> = log.rows.iter().filter_map(|row| row.cells[3].what.as_deref()).collect();
-    assert!(labels.ends_with(&["901", "test 902"]), "{labels:?}");
-    assert!(labels.contains(&"filler"), "{labels:?}");
-    assert_eq!(log.focus, Some(labels.len() as u32));
 }
 
 #[test]

@@ -395,7 +395,7 @@ type Chain = (&'static str, u32, &'static [&'static str], &'static str, &'static
 
 const CHAINS: &[Chain] = &[
     ("paxos", 1, &["crash.0"], "", "Y is chosen instead of X. p1 finished in place of p0."),
-    ("paxos", 14, &["crash.0"], "", "X is chosen anyway. p4 finished in place of p0."),
+    ("paxos", 14, &["crash.0"], "", "X is chosen anyway. The votes had settled on X before p0"),
     ("paxos", 14, &["crash.0", "recover.0"], "", "X is chosen. p0 is back"),
     ("paxos", 19, &["crash.2"], "", "X is chosen anyway. The fault came after the decision"),
     (

@@ -96,8 +96,8 @@ pub trait GoalText: Sync {
             }
             (Some(value), true) => Clause::new(say!(
                 language,
-                "a test read at {p} returns {value}",
-                "{p} 的测试读操作读到了 {value}"
+                "a new read at {p} returns {value}",
+                "{p} 新发起的读操作读到了 {value}"
             )),
             (None, false) => Clause::new(say!(
                 language,
@@ -106,8 +106,8 @@ pub trait GoalText: Sync {
             )),
             (None, true) => Clause::new(say!(
                 language,
-                "a test write{written} at {p} completes{anyway}",
-                "{p} 的测试写操作{written}{anyway}完成了"
+                "a new write{written} at {p} completes{anyway}",
+                "{p} 新发起的写操作{written}{anyway}完成了"
             )),
         }
     }

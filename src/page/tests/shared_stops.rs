@@ -243,7 +243,7 @@ fn a_partition_and_its_healing_have_a_result_each() {
 
     let first_result = story.captions.iter().rfind(|caption| caption.step < 109).unwrap();
     assert!(first_result.text.starts_with("p0 is the new leader"), "{captions:?}");
-    assert!(first_result.text.contains("test command 902"), "{captions:?}");
+    assert!(first_result.text.contains("new command 902"), "{captions:?}");
 }
 
 #[test]

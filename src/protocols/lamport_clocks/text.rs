@@ -161,8 +161,8 @@ impl ProtocolText for LamportClocks {
         (received == own.max(sent) + 1).then(|| {
             say!(
                 language,
-                "{from} sent a message to {to} at {sent}. {to} had reached {own}, so it receives it at max({own}, {sent}) + 1 = {received}.",
-                "{from} 在时刻 {sent} 向 {to} 发出消息。{to} 的时钟已到 {own}，所以接收时刻是 max({own}, {sent}) + 1 = {received}。"
+                "{to} receives timestamp {sent} from {from}, so its clock goes from {own} to max({own}, {sent}) + 1 = {received}.",
+                "{to} 收到 {from} 发来的时间戳 {sent}，所以它的时钟从 {own} 变为 max({own}, {sent}) + 1 = {received}。"
             )
         })
     }

@@ -14,8 +14,8 @@ impl GoalText for Lock {
         match answer.is_test {
             true => Clause::new(say!(
                 language,
-                "a test request gets {p} the resource{anyway}",
-                "{p} 的测试请求{anyway}获得了资源"
+                "a new request gets {p} the resource{anyway}",
+                "{p} 的新请求{anyway}获得了资源"
             )),
             false => {
                 Clause::about(p, say!(language, "gets the resource{anyway}", "{anyway}获得了资源"))

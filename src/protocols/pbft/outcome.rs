@@ -10,10 +10,17 @@ pub(super) struct Replies;
 impl GoalText for Replies {
     fn answer(&self, answer: &Answer, anyway: &str, language: Language) -> Clause {
         let asker = match answer.is_test {
-            true => say!(language, "a test request", "测试请求"),
+            true => say!(language, "a new request", "新的请求"),
             false => say!(language, "the client", "客户端"),
         };
         Clause::new(say!(language, "{asker} gets its answer{anyway}", "{asker}{anyway}得到了应答"))
+    }
+
+    fn rule(&self) -> Option<Phrase> {
+        Some(phrase!(
+            "A quorum committed it, and f + 1 replies matched.",
+            "法定人数提交了它，并且有 f + 1 个应答一致。"
+        ))
     }
 
     fn backoff(&self) -> Option<Phrase> {

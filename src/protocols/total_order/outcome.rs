@@ -12,7 +12,7 @@ impl GoalText for Commands {
     fn answer(&self, answer: &Answer, anyway: &str, language: Language) -> Clause {
         let p = answer.process;
         let command = match answer.is_test {
-            true => say!(language, "a test command from {p}", "{p} 的测试命令"),
+            true => say!(language, "a new command from {p}", "{p} 的新命令"),
             false => say!(language, "{p}'s command", "{p} 的命令"),
         };
         Clause::new(say!(language, "{command} executes{anyway}", "{command}{anyway}得到了执行"))

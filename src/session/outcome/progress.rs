@@ -163,7 +163,7 @@ fn exceptions(goal: &dyn Monitor<AnyProcess>, language: Language) -> Option<Stri
     let waiting = goal.waiting_processes();
     let who = list(language, waiting.iter());
     match waiting.len() {
-        1..=MAX_NAMED => Some(say!(language, "for all but {who}", "除 {who} 外")),
+        1..=MAX_NAMED => Some(say!(language, "pending only for {who}", "只差 {who}")),
         _ => awaited_processes(goal, language),
     }
 }

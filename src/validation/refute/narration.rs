@@ -219,7 +219,9 @@ impl Facts<'_> {
             }
             ["transaction", "commits", ..] => (Pattern::TransactionCommits, is_decided("commit")),
             ["transaction", "aborts", ..] => (Pattern::TransactionAborts, is_decided("abort")),
-            ["lookup", "finds", name, ..] if name != "the" => {
+            ["lookup", "finds", name, ..] | ["lookup", "from", _, "finds", name, ..]
+                if name != "the" =>
+            {
                 let owner = self.view.overlay.as_ref()?.lookup.as_ref()?.owner;
                 (Pattern::LookupFinds, self.named(name).map(|p| p.0) == owner)
             }
@@ -295,7 +297,9 @@ impl Facts<'_> {
                 let losses = self.run.tree().current_run().engine().storage_losses();
                 (Pattern::LostDisk, subjects.iter().all(|p| losses.iter().any(|(_, q)| p == *q)))
             }
-            ["test", "command" | "lookup", ..] => (Pattern::TestRequest, self.has_added_request?),
+            ["new", "command", ..] | ["lookup", "from", ..] => {
+                (Pattern::TestRequest, self.has_added_request?)
+            }
             _ => return None,
         })
     }

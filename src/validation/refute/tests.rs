@@ -201,7 +201,7 @@ fn reasons_of_an_outcome_are_checked_against_the_log() {
         (CRASHES, "Every process decided X.", false),
         (CRASHES, "p0, p1 and p2 decided X.", true),
         (CRASHES, "p3 decided X.", false),
-        (CRASHES, "p0 commits a test command.", false),
+        (CRASHES, "p0 commits a new command.", false),
         (SLOW, "p0 waited for p1, which is slow but not down.", true),
         (SLOW, "The majority did not wait for p1.", false),
         (SILENT, "Two of four replicas are Byzantine, and PBFT tolerates one.", true),

@@ -57,6 +57,16 @@ impl ToldAction {
         DISTURBING_REQUESTS.contains(&verb) || asked_to_join(&self.action).is_some()
     }
 
+    /// True if this gives Byzantine processes another behaviour before they have used the `earlier`.
+    pub fn replaces(&self, earlier: &Self) -> bool {
+        let (Action::SetBehaviour(before, _), Action::SetBehaviour(now, _)) =
+            (&earlier.action, &self.action)
+        else {
+            return false;
+        };
+        earlier.leads_to(self) && !self.is_repair() && before.iter().all(|p| now.contains(p))
+    }
+
     /// True if nothing happens between the two.
     pub fn leads_to(&self, next: &Self) -> bool {
         self.step + 1 == next.step

@@ -292,9 +292,14 @@ impl<'a> Narrator<'a> {
         if !self.omits_actions() {
             let setting = self.changed_setting().filter(|_| self.has_faults());
             let clause = setting.or_else(|| self.earlier_takeover());
-            return clause.map(|clause| clause.sentence(self.language));
+            let wording = self.wording.as_ref();
+            let fault = wording.and_then(|it| it.earlier_equivocation().or(it.delayed_message()));
+            let all = fault.into_iter().chain(clause.map(|clause| clause.sentence(self.language)));
+            return all.reduce(|first, second| first + self.language.gap() + &second);
         }
-        let disturbances: Vec<_> = self.actions.iter().filter(|told| self.is_move(told)).collect();
+        let is_replaced = |told: &ToldAction| self.actions.iter().any(|next| next.replaces(told));
+        let disturbances: Vec<_> =
+            self.actions.iter().filter(|told| self.is_move(told) && !is_replaced(told)).collect();
         Some(self.sentences(&disturbances)).filter(|text| !text.is_empty())
     }
 
@@ -307,8 +312,8 @@ impl<'a> Narrator<'a> {
         is_earlier.then(|| {
             Clause::new(say!(
                 self.language,
-                "in between, the others replaced {old} by {p} as the {role}",
-                "其间，{p} 接替 {old} 成为了{role}"
+                "{p} has replaced {old} as the {role}",
+                "{p} 已接替 {old} 成为{role}"
             ))
         })
     }

@@ -59,10 +59,6 @@ impl Narrator<'_> {
             None if self.turns.overwrite.is_some() => {
                 FigureViews { first: ViewKind::Log, second: Some(ViewKind::Network) }
             }
-            // The picture of phases shows one request, and not the view change before it.
-            None if second == Some(ViewKind::Phases) && self.turns.leader.is_some() => {
-                usual_views(run)
-            }
             // Only the network shows the roles and the votes that a timeout changes. A program has none.
             None if has_fired_timer && run.program.is_none() => {
                 let second = second.filter(|view| *view != ViewKind::Log || has_log_entries(run));

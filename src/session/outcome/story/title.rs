@@ -390,14 +390,16 @@ impl Narrator<'_> {
         group.verb == Verb::Join && is_well && is_followed && group.processes.iter().all(is_past)
     }
 
-    /// True for a crash that the user's later lookup has not met.
+    /// True for a crash before the last move, if that move's lookup or join has not met it.
     fn is_crash_off_route(&self, group: &Group<'_>) -> bool {
         let Some(space) = self.view.overlay.as_ref() else { return false };
-        let last = self.actions.last().filter(|last| self.is_workload(last) && !last.is_added);
-        let is_direct = space.shown_route().iter().all(|hop| hop.transit == Transit::Delivered);
-        let has_succeeded =
-            self.kind() == Some(OutcomeKind::Survived) && self.lookup_with_key().is_some();
-        group.verb == Verb::Crash && last.is_some() && is_direct && has_succeeded
+        let is_followed = self.actions.iter().any(|it| !it.is_added && it.step > group.first.step);
+        let is_met = space.shown_route().iter().any(|hop| {
+            hop.transit != Transit::Delivered && group.processes.contains(ProcessId(hop.to))
+        });
+        let has_route = space.join.is_some() || self.lookup_with_key().is_some();
+        let has_succeeded = has_route && self.kind() == Some(OutcomeKind::Survived);
+        group.verb == Verb::Crash && is_followed && !is_met && has_succeeded
     }
 
     /// True if the picture or the rule above it shows the value of a parameter.
@@ -452,10 +454,12 @@ impl Narrator<'_> {
             (self.run.protocol(), self.run.tree.current_run().engine_at(step - 1));
         let with_role = |p| Some((p, role(protocol, &before, p, self.language)?));
 
-        let roles = self.run.scenario().ids().filter_map(with_role);
-        let mut leaders = roles.filter(|(_, role)| role.kind == RoleKind::Leader);
+        let roles: Vec<_> = self.run.scenario().ids().filter_map(with_role).collect();
+        let mut leaders = roles.iter().filter(|(_, role)| {
+            role.kind == RoleKind::Leader && !role.is_replaced(roles.iter().map(|(_, it)| it))
+        });
         let (p, role) = leaders.next()?;
-        leaders.next().is_none().then_some((p, role.title))
+        leaders.next().is_none().then(|| (*p, role.title.clone()))
     }
 
     fn clause(&self, group: &Group<'_>) -> Clause {

@@ -80,9 +80,8 @@ impl Wording<'_> {
         let command = self.followed_command()?;
         let language = self.language;
         Some(match (self.is_title, self.is_test()) {
-            (true, true) => say!(language, "a test command", "一条测试命令"),
-            (true, false) => say!(language, "a new command", "一条新命令"),
-            (false, true) => say!(language, "test command {command}", "测试命令 {command}"),
+            (true, _) => say!(language, "a new command", "一条新命令"),
+            (false, true) => say!(language, "the new command {command}", "新命令 {command}"),
             (false, false) => say!(language, "command {command}", "命令 {command}"),
         })
     }

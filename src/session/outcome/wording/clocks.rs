@@ -29,6 +29,41 @@ impl Wording<'_> {
         reception.or_else(|| (!is_in_flight).then(|| lost_message(self.language)))
     }
 
+    /// Says which arrow is the message that was last delayed, and what has become of it.
+    pub fn delayed_message(&self) -> Option<String> {
+        let log = self.replay().filter(|_| self.now.has_logical_clocks())?.tree.current_run().log();
+        let (language, end) = (self.language, self.now.step() + 1);
+        let id =
+            self.now.scenario.interventions.iter().rev().find_map(|done| match done.action {
+                Action::Delay(id, ..) if done.step < end => Some(id),
+                _ => None,
+            })?;
+        let (to, sent) = log.last_send(id, end)?;
+        let send = log.reactions(sent.step).next()?;
+        let timestamp = self.now.protocol().timestamp(send.outputs.first()?)?;
+
+        if self.now.engine().configuration().buffer.find(id).is_some() {
+            return Some(say!(
+                language,
+                "The delayed message has timestamp {timestamp}, and is still in transit.",
+                "被延迟的消息的时间戳为 {timestamp}，它仍在途中。"
+            ));
+        }
+
+        let arrival = log.arrival_step(id).filter(|step| *step < end)?;
+        let is_overtaken = log.arrivals().any(|(other, receiver, step)| {
+            let is_later = other.from == id.from && other.nth > id.nth;
+            is_later && receiver == to && step < arrival
+        });
+        is_overtaken.then(|| {
+            say!(
+                language,
+                "The delayed message has timestamp {timestamp}, and a later one has overtaken it.",
+                "被延迟的消息的时间戳为 {timestamp}，后发的消息比它先到。"
+            )
+        })
+    }
+
     /// Returns the step in which the edited message is received, or else sent. `None` if the
     /// sentence is about a violation instead.
     pub(super) fn edited_step(&self) -> Option<u32> {

@@ -94,6 +94,22 @@ impl Wording<'_> {
     /// Describes the first step in which a Byzantine process sent conflicting values, from the
     /// action on, or from the sending of the message that the action forged.
     pub(super) fn equivocation(&self) -> Option<String> {
+        self.equivocation_since(self.analysis.start.step(), true)
+    }
+
+    /// Describes an equivocation before the action, unless the outcome has a later one to tell.
+    pub fn earlier_equivocation(&self) -> Option<String> {
+        // The picture has moved on, and may no longer show the values.
+        let lie = self.equivocation_since(0, false).filter(|_| self.equivocation().is_none())?;
+        Some(match self.now.violated().is_empty() && self.lone_correct_replica().is_none() {
+            true => {
+                say!(self.language, "Earlier, {lie} The lie failed.", "此前，{lie}欺骗没有得逞。")
+            }
+            false => say!(self.language, "Earlier, {lie}", "此前，{lie}"),
+        })
+    }
+
+    fn equivocation_since(&self, start: u32, names_values: bool) -> Option<String> {
         let byzantine = self.now.processes(|state| state.behaviour().is_some());
         let replay = (!byzantine.is_empty()).then(|| self.replay())??;
         let (protocol, log) = (self.now.protocol(), replay.tree.current_run().log());
@@ -104,7 +120,7 @@ impl Wording<'_> {
         let forgeries = forgeries(replay);
         let since = match (self.analysis.action(), forgeries.last()) {
             (Some(Action::Forge(..)), Some(last)) => last.sent,
-            _ => self.analysis.start.step(),
+            _ => start,
         };
         let steps =
             (since..=self.now.step()).flat_map(|at| log.reactions(at).map(move |step| (at, step)));
@@ -139,7 +155,7 @@ impl Wording<'_> {
                 let number = replay.names().number(value);
                 names.get(number as usize).filter(|name| **name != number.to_string()).map(verbatim)
             };
-            Some(match name(value).zip(other.and_then(name)) {
+            Some(match name(value).zip(other.and_then(name)).filter(|_| names_values) {
                 Some((one, another)) => say!(
                     self.language,
                     "{p} sent {one} to {some}, but {another} to {others}.",

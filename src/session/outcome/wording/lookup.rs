@@ -24,7 +24,7 @@ pub fn lookup_result(
         return Some(empty_get(lookup, language));
     }
 
-    let (p, request) = (ProcessId(trace.owner?), the_request(lookup.kind, is_test, language));
+    let (p, request) = (ProcessId(trace.owner?), the_request(lookup, is_test, language));
     Some(Clause::new(match lookup.kind {
         RequestKind::Lookup => {
             say!(language, "{request} finds {p}{anyway}", "{request}{anyway}到达了 {p}")
@@ -52,11 +52,14 @@ pub fn copied_tables(suppliers: &str, language: Language) -> Clause {
     ))
 }
 
-fn the_request(kind: RequestKind, is_test: bool, language: Language) -> String {
-    match kind {
+fn the_request(lookup: &Lookup, is_test: bool, language: Language) -> String {
+    let origin = lookup.origin();
+    match lookup.kind {
         RequestKind::Put => say!(language, "the put", "写入"),
         RequestKind::Get => say!(language, "the get", "读取"),
-        RequestKind::Lookup if is_test => say!(language, "a test lookup", "测试查找"),
+        RequestKind::Lookup if is_test => {
+            say!(language, "a lookup from {origin}", "{origin} 发起的查找")
+        }
         RequestKind::Lookup => say!(language, "the lookup", "查找"),
     }
 }
@@ -92,8 +95,10 @@ fn empty_get(lookup: &Lookup, language: Language) -> Clause {
 impl Wording<'_> {
     /// Names the lookup, put or get, and says if it was added as a test.
     pub(super) fn the_lookup(&self) -> String {
-        let kind = self.analysis.trial.lookup.as_ref().map_or(RequestKind::Lookup, |it| it.kind);
-        the_request(kind, self.is_test(), self.language)
+        match &self.analysis.trial.lookup {
+            Some(lookup) => the_request(lookup, self.is_test(), self.language),
+            None => say!(self.language, "the lookup", "查找"),
+        }
     }
 
     /// True if the result is a lookup's success, with no suspicion or failed join to add.

@@ -206,7 +206,7 @@ impl<'a> Wording<'a> {
         self.with_joins(self.with_repair(self.with_own_request(sentence)))
     }
 
-    /// True if the trial's request is called a test.
+    /// True if the app has added the trial's request as a test. Sentences call such a request new.
     pub fn is_test(&self) -> bool {
         let Some((_, step)) = self.analysis.trial.test else { return false };
         if self.scope == Scope::Forecast && !self.analysis.assumed.is_empty() {

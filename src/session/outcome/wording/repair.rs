@@ -40,11 +40,22 @@ impl Wording<'_> {
             (RepairResult::Repaired | RepairResult::Failed, OutcomeKind::Survived)
                 if self.routed_join().is_none() =>
             {
-                let key = self.join_of_newcomer().or_else(|| self.change_of_owner());
+                let key = (self.join_of_newcomer())
+                    .or_else(|| self.change_of_owner())
+                    .or_else(|| self.detour());
                 Sentence { headline, reason: self.join([key, Some(news)]) }
             }
             _ => Sentence { headline, reason: self.join([Some(reason), Some(news)]) },
         }
+    }
+
+    /// Says that the lookup has tried a node which is down.
+    fn detour(&self) -> Option<String> {
+        let missed = self.analysis.trial.lookup.as_ref()?.missed;
+        let down = missed.without(self.now.running());
+        let whom = self.names(down);
+        (!down.is_empty())
+            .then(|| say!(self.language, "It took a detour around {whom}.", "它绕过了 {whom}。"))
     }
 
     /// Says when the leaders were wrong, and who they were. The picture shows the right ones again.
@@ -95,6 +106,10 @@ impl Wording<'_> {
             false => say!(language, "every {table} is still right", "所有{table}仍然正确"),
         };
         let clause = match self.cause_of_repair(repair, upkeep) {
+            // The lookup would seem to have met tables that were already repaired.
+            Some(cause) if self.detour().is_some() => {
+                say!(language, "in the end, {cause}, and {result}", "最终，{cause}，{result}")
+            }
             Some(cause) => say!(language, "{cause}, and {result}", "{cause}，{result}"),
             None => result,
         };

@@ -125,12 +125,12 @@ impl Wording<'_> {
     }
 
     /// True unless a bug or a setting switches a clause off, which may void any guarantee.
-    fn has_all_rules(&self) -> bool {
+    pub(super) fn has_all_rules(&self) -> bool {
         self.run.restoring_settings().is_empty()
     }
 
     /// Says that a lie has found no two correct replicas to divide, and so has not been defeated.
-    fn lone_correct_replica(&self) -> Option<String> {
+    pub(super) fn lone_correct_replica(&self) -> Option<String> {
         let correct = self.now.goal.quorum?.servers.intersection(self.now.running());
         let has_liar = !self.now.processes(|state| state.behaviour().is_some()).is_empty();
         (has_liar && correct.len() == 1).then(|| {
@@ -321,6 +321,18 @@ impl Wording<'_> {
             ));
         }
         if is_replaced && !self.now.running().contains(q) {
+            let locked = self.analysis.start.state.locked_value();
+            let has_just_crashed = self.analysis.action() == Some(&Action::Crash(q));
+            if let Some(value) =
+                locked.filter(|it| has_just_crashed && self.now.decided_value() == Some(*it))
+            {
+                let name = self.decision(value).name;
+                return Some(say!(
+                    self.language,
+                    "The votes had settled on {name} before {q} crashed, so {p} had to propose {name} again.",
+                    "{q} 崩溃前，投票已经确定了 {name}，所以 {p} 只能再次提议 {name}。"
+                ));
+            }
             return Some(say!(
                 self.language,
                 "{p} finished in place of {q}.",
@@ -344,11 +356,11 @@ impl Wording<'_> {
     pub(super) fn own_value(&self) -> Option<String> {
         let decided = self.now.decided_value()?;
         let p = self.analysis.trial.own_values.iter().find(|it| it.value == decided)?.process;
-        let (quorum, name) = (self.quorum_word(), self.decision(decided).name);
+        let name = self.decision(decided).name;
         Some(say!(
             self.language,
-            "A {quorum} reported no vote, so {p} proposed its own {name}.",
-            "{quorum}都回复说没有投过票，于是 {p} 提议了自己的 {name}。"
+            "The promises that {p} counted had no earlier vote, so it proposed its own {name}.",
+            "{p} 计入的承诺都没有报告此前的投票，于是它提议了自己的 {name}。"
         ))
     }
 

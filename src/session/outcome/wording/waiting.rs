@@ -3,6 +3,7 @@
 use super::{Scope, Sentence, Wording};
 use crate::outcome::cursor::Cursor;
 use crate::outcome::obstacle::{Obstacle, connected_groups};
+use crate::outcome::overwrite::logs;
 use crate::outcome::remedy::network_repairs;
 use crate::outcome::request::RequestStatus;
 use crate::perform::is_request;
@@ -10,7 +11,7 @@ use bivalent_engine::check::{VerdictStatus, link_works};
 use bivalent_engine::run::{Epoch, ProtocolText, Purpose, Quorum};
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, agreeing, capitalize, duration};
-use bivalent_wire::{RoleKind, phrase, say};
+use bivalent_wire::{LogEntryView, RoleKind, phrase, say};
 
 impl Wording<'_> {
     pub(super) fn blocked(&self) -> Sentence {
@@ -141,11 +142,14 @@ impl Wording<'_> {
                 ", but not all know it",
                 "，但仍有进程尚未得知"
             )),
-            Purpose::Log => achievement.followed_by(&say!(
-                language,
-                ", but not all can follow",
-                "，但有进程跟不上"
-            )),
+            Purpose::Log => {
+                let waiting = self.analysis.trial.waiting();
+                let who = self.names(waiting);
+                achievement.followed_by(&match waiting.len() {
+                    1 => say!(language, ", but {who} is left behind", "，但 {who} 跟不上"),
+                    _ => say!(language, ", but some are left behind", "，但有进程跟不上"),
+                })
+            }
             _ => Clause::new(say!(language, "only some get an answer", "只有部分进程得到应答")),
         }
     }
@@ -161,14 +165,36 @@ impl Wording<'_> {
         let p = trial.waiting().iter().find(is_mistaken)?;
         let is_named =
             trial.waiting().len() == 1 && self.analysis.obstacle == Some(Obstacle::CutOff);
-        Some(match is_named {
-            true => {
-                say!(self.language, "It still believes that it leads.", "它仍以为自己是领导者。")
-            }
-            false => {
-                say!(self.language, "{p} still believes that it leads.", "{p} 仍以为自己是领导者。")
-            }
+        let language = self.language;
+        if !is_named {
+            return Some(say!(
+                language,
+                "{p} still believes that it leads.",
+                "{p} 仍以为自己是领导者。"
+            ));
+        }
+        Some(match self.outvoted_index(p).filter(|_| self.has_all_rules()) {
+            Some(index) => say!(
+                language,
+                "It still believes that it leads, but its entry at index {index} can never be committed.",
+                "它仍以为自己是领导者，但它在索引 {index} 处的条目永远无法提交。"
+            ),
+            None => say!(language, "It still believes that it leads.", "它仍以为自己是领导者。"),
         })
+    }
+
+    /// Returns the last index of a server's log, if another server has committed a different entry
+    /// there.
+    fn outvoted_index(&self, p: ProcessId) -> Option<u32> {
+        let log = logs(self.now, self.language)?;
+        let server = log.holders.iter().position(|it| it.process == p.0)?;
+        let row = log.rows.iter().rfind(|row| row.cells[server].stage > 0)?;
+
+        let own = &row.cells[server];
+        let is_final = |entry: &LogEntryView| entry.stage as usize == log.stages.len();
+        let has_rival =
+            row.cells.iter().any(|it| is_final(it) && it.what.is_some() && it.what != own.what);
+        (has_rival && !is_final(own)).then_some(row.index)
     }
 
     /// Says that no process which knows the decision can tell it. Learning it needs no quorum.
