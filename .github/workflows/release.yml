@@ -102,10 +102,10 @@ jobs:
       - uses: actions/download-artifact@v7
         with:
           name: built
-      # Trusted publishing needs npm 11.5.1 or later, which current releases of Node 24 include.
+      # Trusted publishing needs npm 11.5.1 or later, which Node 26 includes.
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           check-latest: true
       - name: Publish the package
         run: |

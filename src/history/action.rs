@@ -226,7 +226,7 @@ impl FileCodec for QueueAction {
             "dequeue" => {
                 let is_empty = raw.result == Some(EdnForm::Nil);
                 let taken = result(model, raw);
-                Ok(QueueAction::Dequeue(taken.map(|value| Some(value).filter(|_| !is_empty))))
+                Ok(QueueAction::Dequeue(taken.map(|value| (!is_empty).then_some(value))))
             }
             _ => Err(operation_names(model)),
         }

@@ -505,7 +505,7 @@ mod tests {
             let steps = if nth.is_multiple_of(7) { 20 } else { 30 };
             let finding =
                 Counterexample { description: nth.to_string(), steps, ..Counterexample::default() };
-            let finding = Some(finding).filter(|_| finds(nth));
+            let finding = finds(nth).then_some(finding);
             search.record_result(nth, RoundResult { finding, ..RoundResult::default() });
         }
         search.counterexample().map(|finding| finding.description.clone())

@@ -5,9 +5,8 @@
 
 use crate::palette::{Palette, Rgb, TRANSPARENT};
 use crate::selection::{BYTE_LIMIT, FRAME_LIMIT};
-use crate::{OPTIONS, RgbImage, TOO_LARGE, find_missing_glyphs, render_tiles};
+use crate::{RgbImage, TOO_LARGE, find_missing_glyphs, parse_svg, render_tiles};
 use gif::{Encoder, Frame, Repeat};
-use resvg::usvg::Tree;
 use std::error::Error;
 
 /// The number of pixels per SVG unit, which keeps small text sharp on dense screens.
@@ -102,7 +101,7 @@ impl GifEncoder {
     }
 
     fn render(&mut self, svg: &str) -> Result<RgbImage, Box<dyn Error>> {
-        let tree = Tree::from_str(svg, &OPTIONS)?;
+        let tree = parse_svg(svg)?;
         let pixels = |length: f32| (length * SCALE).max(1.0) as usize;
         let size = (pixels(tree.size().width()), pixels(tree.size().height()));
         if size.0.max(size.1) > MAX_SIDE {

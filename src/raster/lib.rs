@@ -11,17 +11,17 @@
 
 mod animation;
 mod encoder;
+mod font;
 mod palette;
 mod selection;
 
 pub use animation::{Animation, encode_gif};
 pub use encoder::GifImage;
 
+use font::EmbeddedFont;
 use resvg::tiny_skia::{Color, Pixmap, Transform};
-use resvg::usvg::fontdb::Source;
-use resvg::usvg::{Group, Node, Options, Tree};
+use resvg::usvg::{Group, Node, Options, Resolvers, Tree};
 use std::error::Error;
-use std::sync::{Arc, LazyLock};
 
 /// The maximum number of pixels in an image. Each takes three bytes until the file is encoded.
 const MAX_PIXELS: f32 = 33_554_432.0;
@@ -35,20 +35,6 @@ const MARGIN: usize = 64;
 
 /// The error message for an image that is too large.
 const TOO_LARGE: &str = "it would have too many pixels";
-
-/// The embedded font. It has a single weight, so emphasized text is also drawn larger.
-const FONT: &[u8] = include_bytes!("font/letters.otf");
-/// The family name of the embedded font.
-const FAMILY: &str = "Noto Sans CJK SC";
-
-/// The SVG parser's options, created once because loading the font takes longer than drawing.
-static OPTIONS: LazyLock<Options<'static>> = LazyLock::new(|| {
-    let mut options = Options::default();
-    let fonts = options.fontdb_mut();
-    fonts.load_font_source(Source::Binary(Arc::new(FONT)));
-    fonts.set_sans_serif_family(FAMILY);
-    options
-});
 
 /// A rasterized image.
 pub struct PngImage {
@@ -64,7 +50,7 @@ pub struct PngImage {
 /// # Errors
 /// Returns an error if `svg` is invalid or too large.
 pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, Box<dyn Error>> {
-    let tree = Tree::from_str(svg, &OPTIONS)?;
+    let tree = parse_svg(svg)?;
     let width = tree.size().width();
     let height = tree.size().height();
     let most = (MAX_PIXELS / (width * height)).sqrt();
@@ -77,6 +63,11 @@ pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, Box<dyn Error>> {
     let mut missing = Vec::new();
     find_missing_glyphs(tree.root(), &mut missing);
     Ok(PngImage { png: canvas.png()?, missing: missing.len() })
+}
+
+fn parse_svg(svg: &str) -> Result<Tree, resvg::usvg::Error> {
+    let resolvers = Resolvers { font: &EmbeddedFont, ..Resolvers::default() };
+    Tree::from_str(svg, &Options::default(), &resolvers)
 }
 
 /// An RGB image with three bytes per pixel, in row-major order.

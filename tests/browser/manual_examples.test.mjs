@@ -39,8 +39,7 @@ const INPUTS = {
  * @param {string[]} lines
  */
 function outputPattern(lines) {
-  const escape = (/** @type {string} */ text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-  const patterns = lines.map((line) => (line === "…" ? "(?:.*\n)+" : `${escape(line).replaceAll("…", ".*")}\n`));
+  const patterns = lines.map((line) => (line === "…" ? "(?:.*\n)+" : `${RegExp.escape(line).replaceAll("…", ".*")}\n`));
   return new RegExp(`^${patterns.join("")}$`);
 }
 

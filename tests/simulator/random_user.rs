@@ -323,7 +323,7 @@ impl RandomUser {
         match (self.below(4), self.pick(&view.kinds), self.pick(fields)) {
             (0, Some((kind, _)), _) => StopCondition::Message { kind: kind.clone() },
             (1, _, Some(field)) => {
-                let value = Some(field.value.clone()).filter(|_| self.rng.chance(500));
+                let value = self.rng.chance(500).then_some(field.value.clone());
                 StopCondition::Field { process, field: field.name.clone(), value }
             }
             (2, ..) => StopCondition::Violation,

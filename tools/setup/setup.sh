@@ -42,10 +42,10 @@ need_rust() {
 
 need_basics() {
     need_rust
-    command -v node >/dev/null || die "Node.js 20 or later is missing: https://nodejs.org"
+    command -v node >/dev/null || die "Node.js 26 or later is missing: https://nodejs.org"
     local major
     major=$(node -p 'process.versions.node.split(".")[0]')
-    [ "$major" -ge 20 ] || die "Node.js $major is too old; 20 or later is needed"
+    [ "$major" -ge 26 ] || die "Node.js $major is too old; 26 or later is needed"
 }
 
 need_wasm_target() {

@@ -16,12 +16,12 @@ runs:
     - name: Install Rust
       shell: bash
       run: |
-        rustup toolchain install 1.95 --profile minimal --component clippy,rustfmt
-        rustup default 1.95
+        rustup toolchain install 1.100 --profile minimal --component clippy,rustfmt
+        rustup default 1.100
     - if: inputs.page == 'true'
       uses: actions/setup-node@v5
       with:
-        node-version: 24
+        node-version: 26
         cache: npm
     - name: Install fonts and WebKit
       if: inputs.page == 'true'

@@ -45,7 +45,8 @@ pub fn random_history<O: ReferenceModel>(
     let operations = (0..1 + rng.below(6)).map(|_| {
         let client = rng.below(3) as usize;
         let start = free[client] + rng.below(4);
-        let end = Some(start + rng.below(6)).filter(|_| rng.below(8) > 0);
+        let duration = rng.below(6);
+        let end = (rng.below(8) > 0).then_some(start + duration);
         free[client] = end.unwrap_or(start) + 1;
         let client = client as u32;
         let object = rng.below(objects) as u32;
@@ -64,7 +65,7 @@ fn numbers(rng: &mut TestRng) -> RegisterAction {
             let new = Value::from(rng.below(3) as i64);
             RegisterAction::CompareAndSet { expected: value, new, was_set }
         }
-        _ => RegisterAction::Read(Some(value).filter(|_| rng.below(9) > 0)),
+        _ => RegisterAction::Read((rng.below(9) > 0).then_some(value)),
     }
 }
 
@@ -73,7 +74,8 @@ fn texts(rng: &mut TestRng) -> RegisterAction {
         0 => RegisterAction::Write(rng.text().into()),
         1 | 2 => {
             let end = rng.text().into();
-            let before = Some(rng.answer().into()).filter(|_| rng.below(4) == 0);
+            let answer = rng.answer().into();
+            let before = (rng.below(4) == 0).then_some(answer);
             RegisterAction::Append { end, before }
         }
         _ => RegisterAction::Read(Some(rng.answer().into())),
@@ -106,7 +108,10 @@ fn set(rng: &mut TestRng) -> SetAction {
     let some = |rng: &mut TestRng| (0..3).filter(|_| rng.below(2) == 0).map(Value::from).collect();
     match rng.below(2) {
         0 => SetAction::Add(Value::from(rng.below(3) as i64)),
-        _ => SetAction::Read(Some(Arc::new(some(rng))).filter(|_| rng.below(9) > 0)),
+        _ => {
+            let members = Arc::new(some(rng));
+            SetAction::Read((rng.below(9) > 0).then_some(members))
+        }
     }
 }
 

@@ -54,13 +54,11 @@ impl Hasher for Digest {
     }
 
     fn write(&mut self, bytes: &[u8]) {
-        let mut chunks = bytes.chunks_exact(8);
-        for chunk in &mut chunks {
-            let word: [u8; 8] = chunk.try_into().expect("a chunk of eight has eight bytes");
+        let (words, rest) = bytes.as_chunks::<8>();
+        for &word in words {
             self.write_u64(u64::from_le_bytes(word));
         }
         let mut last = [0u8; 8];
-        let rest = chunks.remainder();
         last[..rest.len()].copy_from_slice(rest);
         self.write_u64(u64::from_le_bytes(last) ^ ((rest.len() as u64 + 1) << 56));
     }

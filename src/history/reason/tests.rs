@@ -41,7 +41,8 @@ fn history<O: DataModel>(
     let operations = (0..2 + rng.below(5) as i64).map(|nth| {
         let client = rng.below(3) as usize;
         let start = free[client] + rng.below(4);
-        let end = Some(start + rng.below(6)).filter(|_| rng.below(8) > 0);
+        let duration = rng.below(6);
+        let end = (rng.below(8) > 0).then_some(start + duration);
         free[client] = end.unwrap_or(start) + 1;
         let object = rng.below(objects) as u32;
         Operation { client: client as u32, object, start, end, action: action(rng, nth) }

@@ -23,7 +23,7 @@ fn resolvable(
     wiped: ProcessSet,
 ) -> ProcessSet {
     let left = configuration.surviving();
-    let known = |q: ProcessId| Some(state_of(configuration, q)).filter(|_| !wiped.contains(q));
+    let known = |q: ProcessId| (!wiped.contains(q)).then_some(state_of(configuration, q));
     // The first report received stays, whatever its sender says after losing its disk.
     let heard_by = |q: ProcessId| known(p)?.reports.get(&q).map(|it| it.heard);
     let reports: ProcessSet = known(p).iter().flat_map(|it| it.reports.keys().copied()).collect();

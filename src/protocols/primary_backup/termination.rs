@@ -89,7 +89,7 @@ impl SharedRegister for PrimaryBackupProcess {
             let kind = phrase!("ack", "个确认");
             MessageWait { sent, ..MessageWait::new(PRIMARY, kind, lacking.len(), lacking) }
         });
-        Some(answer).filter(|_| p != PRIMARY).into_iter().chain(kept).collect()
+        (p != PRIMARY).then_some(answer).into_iter().chain(kept).collect()
     }
 }
 

@@ -300,7 +300,7 @@ fn sends(log: LogReader<'_, AnyProtocol>, view: &EventView, language: Language) 
             if let Some(request) = log.protocol().answered_request(message)
                 && view.process.is_some()
             {
-                let caller = Some(*to).filter(|_| Some(*to) != asker);
+                let caller = (Some(*to) != asker).then_some(*to);
                 let result = log.protocol().describe_message(message, language);
                 let words = describe_answer(caller, request.say(language), &result, language);
                 answers.push(Clause::Send { words, has_list: false });

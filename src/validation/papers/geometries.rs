@@ -50,15 +50,15 @@ impl Geometry {
         let after = next ^ goal;
         let shares = |difference: u32| difference.leading_zeros();
         match self {
-            Geometry::Xor => Some(after).filter(|_| after < before),
+            Geometry::Xor => (after < before).then_some(after),
             Geometry::Ring => Some(ahead(next)).filter(|&left| left < ahead(at)),
-            Geometry::Tree => Some(after).filter(|_| shares(after) > shares(before)),
+            Geometry::Tree => (shares(after) > shares(before)).then_some(after),
             // Only differing bits are corrected, in any order.
-            Geometry::Hypercube => Some(after).filter(|_| after.count_ones() < before.count_ones()),
+            Geometry::Hypercube => (after.count_ones() < before.count_ones()).then_some(after),
             Geometry::Hybrid if shares(after) > shares(before) => Some(0),
             Geometry::Hybrid => {
                 let closer = shares(after) == shares(before) && apart(next) < apart(at);
-                Some(1 + apart(next)).filter(|_| closer)
+                closer.then_some(1 + apart(next))
             }
         }
     }

@@ -326,7 +326,7 @@ fn try_continuation<P: Protocol>(
     // In every second continuation messages arrive before any timer fires, and in half of them all
     // coins show the same side.
     let is_prompt = continuation % 2 == 1;
-    let coin = Some(continuation / 4 % 2).filter(|_| continuation / 2 % 2 == 1);
+    let coin = (continuation / 2 % 2 == 1).then_some(continuation / 4 % 2);
     // Without client requests, further rounds seldom satisfy a property that is reported as
     // impossible.
     let rounds = if verdict == VerdictStatus::Impossible && inputs.is_empty() { 1 } else { ROUNDS };

@@ -9,7 +9,7 @@ use serde::{Serialize, de::DeserializeOwned};
 
 /// Serializes a request or response.
 pub fn pack(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).expect("every length is known and the output is in memory")
+    postcard::to_vec(value).expect("every length is known and the output is in memory")
 }
 
 /// Deserializes a request or response. Returns `None` if the bytes are malformed.

@@ -192,7 +192,9 @@ impl PlanNode {
             let side = if has_box { HALF_STRIP } else { band };
             values.entry = Point::new(-label.width, side);
             values.exit = Point::new(text_end.unwrap_or(label.width), side);
-            occupied = values.text.iter().fold(occupied, |all, it| all.joined_with(&it.area));
+            if let Some(text) = &values.text {
+                occupied = occupied.joined_with(&text.area);
+            }
         } else {
             let (inset, side) = ((label.width - LABEL_INSET).max(0.0), band.max(label.height));
             (values.entry, values.exit) = (Point::new(-inset, side), Point::new(inset, side));

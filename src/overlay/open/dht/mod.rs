@@ -233,7 +233,7 @@ impl<P: DhtView> Overlay for DhtOverlay<P> {
         for &node in nodes {
             if up {
                 self.dht.network.join(node);
-                self.joining = Some(node).filter(|_| P::PREDECESSOR_REPAIRS_AFTER_JOIN);
+                self.joining = P::PREDECESSOR_REPAIRS_AFTER_JOIN.then_some(node);
             } else {
                 self.dht.network.crash(node);
             }

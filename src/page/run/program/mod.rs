@@ -100,7 +100,7 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     let ran = program.ran.filter(|_| errors.is_empty());
     let ran = ran.map(|(first, last)| format!("{first}-{last}"));
     let warnings = if errors.is_empty() { &program.warnings[..] } else { &[] };
-    let notes = Some(&props.notes).filter(|_| errors.is_empty());
+    let notes = errors.is_empty().then_some(&props.notes);
     let key_line = notes.and_then(|it| it.current).map(|line| line.to_string());
     let tools = tools(page, &editor, file_error.setter());
     let ondrop = {
