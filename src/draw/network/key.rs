@@ -118,7 +118,7 @@ fn explain_marks(picture: &StageLayout, explain: Explain<'_>) {
     explain("timer-arc", timer, say!(language, "Running timer", "正在计时的定时器"));
 
     let replies = within("ring", path_element("segment have", ARC));
-    explain("segment", replies, say!(language, "Progress towards a quorum", "距法定人数的进度"));
+    explain("segment", replies, say!(language, "Quorum progress", "距法定人数的进度"));
 
     let witness = circle_element("witness-ring", 5.5);
     explain("witness-ring", witness, say!(language, "Part of the violation", "与违反有关的进程"));
