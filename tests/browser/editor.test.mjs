@@ -211,6 +211,8 @@ test("a typed docstring, a link within a line and a fenced snippet become part o
   const { page } = await editor(t);
   const content = page.locator(".cm-content");
   await type(page, "def always_safe(processes):");
+  // Enter indents only a line that has been parsed, and a busy browser parses later. Highlighting shows that it has.
+  await content.locator("span", { hasText: /^def$/ }).waitFor();
   await page.keyboard.type('\n"""Safe"""\nreturn True  # see ');
   await paste(content, "https://a.example/#v1/paxos");
   await paste(content, "\n");

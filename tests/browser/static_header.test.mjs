@@ -15,7 +15,7 @@ async function controls(page) {
       const { x, y, width, height } = element.getBoundingClientRect();
       const { font, color, backgroundColor } = getComputedStyle(element);
       const text = element.matches("a, button") ? element.textContent.trim() : "";
-      const icon = element.querySelector("path")?.getAttribute("d");
+      const icon = element.querySelector(":scope > path")?.getAttribute("d");
       return { text, icon, box: [x, y, width, height].map(Math.round), font, color, backgroundColor };
     });
   };

@@ -470,7 +470,16 @@ impl RandomUser {
             },
             _ => Command::Open { link: view.link.clone() },
         };
+        let is_file = matches!(command, Command::Import { .. });
         let again = run(ask(&mut self.fresh_worker(), command));
+
+        // An export up to a step omits the later events of a trace.
+        let is_paused_trace = !view.outline.lines.is_empty() && !view.quiescent;
+        if is_file && is_paused_trace {
+            assert_eq!((again.step, again.quiescent), (view.step, true));
+            assert_eq!(again.processes.len(), view.processes.len());
+            return;
+        }
 
         // The author of a drawing reads about the last edit, and others about the last event.
         let mut own = normalized(view.clone());
