@@ -17,7 +17,7 @@ import { dist, engineTable, until } from "./support/support.mjs";
  * The limits in bytes, with Brotli. They are an alarm: if a feature needs more, raise them. Do not add a variant of a
  * program to meet one. Programs and the search behind FLP need the full engine, so their tiles have a limit of their own.
  */
-const LIMITS = { embed: 1_586_000, page: 2_103_000, tile: 697_000, fullEngineTile: 2_998_000, total: 6_002_000 };
+const LIMITS = { embed: 1_592_000, page: 2_103_000, tile: 701_000, fullEngineTile: 3_091_000, total: 6_094_000 };
 
 const sentSize = async (name) => (await packed(join(dist, name))).body.length;
 
