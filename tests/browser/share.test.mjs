@@ -185,7 +185,7 @@ test("an edited figure plays its recorded what-if on another site without the en
   assert.equal(box.width, 480);
   await player.getByRole("button", { name: "What if Ann crashes?" }).click();
   await player.locator(".endings.shown").waitFor();
-  assert.deepEqual(await player.locator(".endings.shown .chip").evaluateAll((all) => all.map((it) => it.className)), ["chip holds", "chip pending"]);
+  assert.deepEqual(await player.locator(".endings.shown .chip").evaluateAll((all) => all.map((it) => it.className)), ["chip holds", "chip impossible"]);
   assert.deepEqual(asked, []);
   // The site has no copy of Bivalent, which the browser reports.
   await assert.rejects(article.evaluate(() => document.querySelector("bivalent-run").start()), /no copy of Bivalent/);

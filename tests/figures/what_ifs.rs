@@ -115,6 +115,38 @@ fn a_recorded_intervention_keeps_the_rest_of_the_script_and_replays_exactly() {
     );
 }
 
+/// Three of five processes crash, so that no ballot can succeed.
+const BLOCKED: &str =
+    "#v1/paxos?proposers=1&backoff=on&name=opening&do=crash.1;crash.2;crash.3&at=20";
+
+#[test]
+fn a_repair_is_the_question_of_its_what_if() {
+    for (fault, repair, question) in [
+        ("crash.1", "recover.1", "What if p1 restarts?"),
+        ("pause.1", "resume.1", "What if p1 resumes?"),
+        ("cut.0-1", "heal.0-1", "What if a link heals?"),
+        ("split.1", "join", "What if the network heals?"),
+    ] {
+        let original = format!("#v1/paxos?n=3&do={fault}&at=4");
+        let (mut worker, _) = open(&original);
+        run(ask(&mut worker, Command::Intervene { act: repair.to_owned() }));
+        assert_eq!(record(&mut worker, &original).question, question);
+    }
+}
+
+#[test]
+fn a_comparison_has_the_authors_last_caption_and_the_goal_that_is_stuck() {
+    let (mut worker, _) = open(BLOCKED);
+    run(ask(&mut worker, Command::Intervene { act: "recover.1".to_owned() }));
+    let what_if = record(&mut worker, BLOCKED);
+
+    let played = &list(&format!("{BLOCKED}&notes=20:Mine&fig-if={what_if}"), 20)[0];
+    assert_eq!(played.endings[0].text, "Mine");
+    assert_eq!(verdicts(played), [VerdictStatus::Impossible, VerdictStatus::Holds]);
+    let chips = played.endings.clone().map(|ending| ending.verdict.expect("a property").1);
+    assert_eq!(chips, ["termination: stuck", "termination (for survivors) in this run"]);
+}
+
 #[test]
 fn a_changed_setting_and_a_changed_history_are_what_ifs() {
     for (original, changed, fork) in [

@@ -21,7 +21,7 @@ use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::link::what_if::{Alternative, Alternatives, Ending, FixCheck, WhatIf};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
-use bivalent_wire::{Answer, VerdictStatus, phrase, say};
+use bivalent_wire::{Answer, RunView, VerdictStatus, phrase, say};
 
 const NO_STEPS: Phrase = phrase!(
     "a large overlay network has no what-ifs: use a small one, such as #v1/pastry?n=12",
@@ -63,7 +63,8 @@ fn ending(document: &mut Document, figure: &Figure, language: Language) -> Endin
 
 /// Returns the ending at the current step. It compares nothing, since it stands beside another.
 fn ending_of_run(run: &mut Session, figure: &Figure, language: Language) -> Ending {
-    let mut view = run.view_without_outcome(language);
+    // The outcome marks a goal as stuck, but its sentence is about the last action.
+    let mut view = RunView { outcome: None, ..run.view(language) };
     failure::mark_missed_goals(run, &mut view, language);
     let ending = Ending::of_run(&view, figure, language);
     Ending { summary: run.ending(language).or(ending.summary), ..ending }
@@ -121,7 +122,7 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
         let (link, question) = (what_if.link(&fields), &what_if.question);
         let mut changed =
             open(&link, language).map_err(|why| cannot_play(question, &why, language))?;
-        let mut endings = before.compare(&ending(&mut changed, &figure, language));
+        let mut endings = before.compare(&ending(&mut changed, &figure, language), language);
         if endings[0] == endings[1] && !endings[0].text.is_empty() {
             endings[1].text = say!(language, "The result is the same.", "结果不变。");
         }
@@ -149,7 +150,7 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
         }
         let answer = own.captions.pop_if(|it| it.step >= end);
         let is_figure_changed = answer.is_some() || own.about.is_some();
-        if let Some(last) = conclusion.filter(|_| answer.is_some() || endings[0].text.is_empty()) {
+        if let Some(last) = conclusion {
             endings[0].text.clone_from(&last.text);
         }
         if let Some(answer) = answer {

@@ -65,7 +65,9 @@ fn of_runs(
     let question = match has_same_settings {
         true => theirs.interventions.iter().filter(|it| it.step > fork).take(1).find_map(|first| {
             changed.seek(first.step - 1);
-            Some(wording::fault(&first.action, &changed.network_view(language), language)?.1)
+            let view = changed.network_view(language);
+            let of_fault = wording::fault(&first.action, &view, language).map(|(_, it)| it);
+            of_fault.or_else(|| wording::repair(&first.action, &view, language))
         }),
         false => of_settings(&original.view(language), &changed.view(language), language),
     };

@@ -1,4 +1,4 @@
-//! Words a fault as an instruction and as a question.
+//! Words a fault as an instruction and as a question, and a repair as a question.
 
 use bivalent_engine::sim::{Action, HONEST_BEHAVIOUR, MessageId};
 use bivalent_wire::words::{Language, join_chinese, list};
@@ -58,4 +58,22 @@ pub fn fault(action: &Action, run: &RunView, language: Language) -> Option<(Stri
         _ => return None,
     };
     Some((join_chinese(&label), join_chinese(&question)))
+}
+
+/// Returns "What if p2 restarts?", or `None` if `action` ends no fault.
+pub fn repair(action: &Action, run: &RunView, language: Language) -> Option<String> {
+    let question = match action {
+        Action::Recover(p, _) => {
+            let p = run.name(p.0);
+            say!(language, "What if {p} restarts?", "如果 {p} 重启呢？")
+        }
+        Action::Resume(p) => {
+            let p = run.name(p.0);
+            say!(language, "What if {p} resumes?", "如果 {p} 继续运行呢？")
+        }
+        Action::Heal(..) => say!(language, "What if a link heals?", "如果一条链路恢复呢？"),
+        Action::HealAll => say!(language, "What if the network heals?", "如果网络恢复呢？"),
+        _ => return None,
+    };
+    Some(join_chinese(&question))
 }

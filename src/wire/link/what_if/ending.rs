@@ -86,14 +86,15 @@ impl Ending {
     }
 
     /// Compares the endings by one property: preferably one whose verdict differs, and that fails.
-    pub fn compare(&self, other: &Self) -> [ComparedEnding; 2] {
+    pub fn compare(&self, other: &Self, language: Language) -> [ComparedEnding; 2] {
         let is_violated = |it: &PropertyStatus| it.verdict == VerdictStatus::Violated;
         let pairs = self.properties.iter().filter_map(|it| Some((it, other.property(&it.name)?)));
         let compared = pairs.min_by_key(|(ours, theirs)| {
             let fails = is_violated(ours) || is_violated(theirs);
             let is_reported =
                 [self, other].iter().any(|it| it.failed_property.as_ref() == Some(&ours.name));
-            (ours.verdict == theirs.verdict, !fails, !is_reported)
+            let is_stuck = ours.is_shown_as_stuck() || theirs.is_shown_as_stuck();
+            (ours.icon() == theirs.icon(), !fails, !is_reported, !is_stuck)
         });
         [self, other].map(|ending| {
             let property = compared.and_then(|(it, _)| ending.property(&it.name));
@@ -104,9 +105,17 @@ impl Ending {
                 ending.summary.as_deref().map(|it| ending.headline.as_deref().unwrap_or(it));
             ComparedEnding {
                 text: brief.filter(|_| !needs_why).or(why).unwrap_or_default().to_owned(),
-                verdict: property.map(|it| (it.shown_verdict(), it.title.clone())),
+                verdict: property.map(|it| chip(it, language)),
             }
         })
+    }
+}
+
+/// Returns a property's icon and title. An icon that is not that of its verdict needs its remark.
+fn chip(property: &PropertyStatus, language: Language) -> (VerdictStatus, String) {
+    match property.icon() == property.shown_verdict() {
+        true => (property.icon(), property.title.clone()),
+        false => property.label(language),
     }
 }
 
