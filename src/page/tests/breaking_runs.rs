@@ -2,8 +2,9 @@
 
 use super::visit::Visit;
 use crate::gallery::counterexample::BreakingRun;
+use crate::state::narration::Line;
 use crate::state::outcome::result_step;
-use bivalent_wire::VerdictStatus::{Holds, Impossible, Pending, Violated};
+use bivalent_wire::VerdictStatus::{Impossible, Pending, Violated};
 use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::property::{VALIDITY, is_named};
 use bivalent_wire::words::Language::English;
@@ -13,7 +14,7 @@ fn badges(view: &RunView) -> Vec<PropertyStatus> {
     view.card_properties(None, false, English)
 }
 
-/// Opens a run, and checks that the property has failed where playback ends, or stays pending.
+/// Opens a run, and checks that playback ends on the failure of the property.
 fn assert_breaks(visit: &mut Visit, run: &BreakingRun<'_>, property: &str) {
     let link = &run.scenario.link;
     if let Answer::Overlay(OverlayAnswer::View(large)) =
@@ -26,17 +27,15 @@ fn assert_breaks(visit: &mut Visit, run: &BreakingRun<'_>, property: &str) {
     visit.send(Command::View);
     let step = result_step(&visit.state).expect(link);
     visit.send(Command::Seek { step });
-    if run.is_pending {
-        visit.send(Command::Step { steps: 200 });
-    }
 
     let view = visit.view();
     let badge = badges(&view).into_iter().find(|it| it.name == property).expect(link);
-    if run.is_pending {
-        assert!(badge.verdict == Pending && badge.icon() != Holds, "{link}: {badge:?}");
-    } else {
-        assert!(matches!(badge.icon(), Violated | Impossible), "{link}: {badge:?}");
-    }
+    assert!(matches!(badge.icon(), Violated | Impossible), "{link}: {badge:?}");
+    assert!(!run.is_pending || badge.verdict == Pending, "{link}: {badge:?}");
+    visit.read(|line, text, _| {
+        let is_verdict = matches!(line, Line::Conclusion(_) | Line::Remark(_, Some(_)));
+        assert!(is_verdict, "{link} ends on “{text}”");
+    });
 
     let gallery = visit.state.gallery.as_ref().expect("a visit has a gallery");
     assert!(BreakingRun::find(gallery, &view, &badge).is_none(), "{link} offers another run");

@@ -27,15 +27,20 @@ impl OpenRun {
         }
 
         let script = &view.script;
-        let is_written = |kind| matches!(kind, StopKind::Caption | StopKind::Note);
-        let is_captioned = script.stops.iter().any(|stop| is_written(stop.kind));
+        let has_stop = |kind| script.stops.iter().any(|stop| stop.kind == kind);
         let is_last = view.quiescent || script.length > 0 && view.step == script.length;
         let is_small = self.scenario().processes <= MAX_EAGER_PROCESSES;
-
-        match is_last && is_small && !is_captioned {
-            true => self.conclusion(view, language),
-            false => self.failure_of(view, language).or_else(|| self.stall(view, language)),
+        let failure = || self.failure_of(view, language).or_else(|| self.stall(view, language));
+        if !is_last || !is_small || has_stop(StopKind::Note) {
+            return failure();
         }
+        if !has_stop(StopKind::Caption) {
+            return self.conclusion(view, language);
+        }
+
+        // A scenario's captions tell what it achieves, but a blocked goal still needs its verdict.
+        let is_blocked = |it: &Outcome| it.kind == OutcomeKind::Blocked;
+        failure().or_else(|| self.conclusion(view, language).filter(is_blocked))
     }
 
     /// Returns the verdict at the end of a scenario that makes no progress because a clause is off.
