@@ -397,6 +397,32 @@ fn replaced_leader_fades_and_its_lost_command_is_marked() {
 }
 
 #[test]
+fn command_is_not_marked_as_overwritten_while_its_cell_holds_it() {
+    let moves = [
+        "32:split.3",
+        "ask.3.command.901",
+        "56:ask.0.command.902",
+        "104:join",
+        "ask.0.command.903",
+    ];
+    let mut marked_steps = 0;
+    for count in [4, 5] {
+        let link = format!("#v1/raft?name=opening&do={}", moves[..count].join(";"));
+        let mut session = bivalent::session::open(&link).unwrap();
+        for step in 100..145 {
+            session.seek(step);
+            let log = session.view(English).log.unwrap();
+            let Some(entry) = &log.overwritten else { continue };
+
+            let row = log.rows.iter().find(|row| row.index == entry.index).unwrap();
+            assert_ne!(row.cells[entry.process as usize].mark, Some(901), "{link}, step {step}");
+            marked_steps += 1;
+        }
+    }
+    assert!(marked_steps > 0);
+}
+
+#[test]
 fn refusal_shows_its_ballot_and_lights_no_other() {
     let link = "#v1/paxos?proposers=1&backoff=on&do=9:move.0.1000.81;lag.0.2400;20:ask.1.propose.Y";
     let view = seek_chapter(&mut open(link).unwrap(), "refuse");

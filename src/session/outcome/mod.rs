@@ -288,7 +288,8 @@ impl OpenRun {
         let reached = view.outcome.as_ref().filter(|outcome| outcome.step <= view.step);
         if let Some((log, outcome)) = view.log.as_mut().zip(reached) {
             log.focus = outcome.log_index.or(log.focus);
-            log.overwritten.clone_from(&outcome.overwritten);
+            // An outcome that assumes a request tells of steps that the run has not taken.
+            log.overwritten = outcome.overwritten.clone().filter(|_| outcome.assumed.is_none());
         }
 
         // A property that is impossible has its own mark, and need not be a goal.
