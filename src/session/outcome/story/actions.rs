@@ -106,7 +106,7 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             let (to, sent) = log.last_send(id, step)?;
             let (name, title) = run.protocol().kind(sent.message);
             let kind = (name != "message").then(|| title.say(language).to_owned());
-            Some(ToldMessage { from: id.from, to, kind })
+            Some(ToldMessage { id, from: id.from, to, kind })
         });
 
         let clause = match &done.action {

@@ -1,6 +1,6 @@
 //! Says in one clause what was done to several messages.
 
-use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_engine::sim::{MessageId, ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, list};
 
@@ -8,6 +8,7 @@ use bivalent_wire::words::{Clause, Language, list};
 const MAX_NAMED: usize = 3;
 
 pub(super) struct ToldMessage {
+    pub id: MessageId,
     pub from: ProcessId,
     pub to: ProcessId,
     /// The title of its kind. `None` if the protocol calls it just a message.
@@ -44,7 +45,7 @@ pub(super) fn describe(messages: &[&ToldMessage], fate: Fate, language: Language
     {
         let ToldMessage { from, kind, .. } = first;
         // Messages of one kind are the copies of a broadcast, but plain ones have nothing in common.
-        let are_distinct = kind.is_none() && !others.is_empty();
+        let are_distinct = kind.is_none() && others.iter().any(|other| other.id != first.id);
         let kind = match kind {
             Some(kind) => format!("“{kind}”"),
             None => say!(language, "message", "消息"),
@@ -58,7 +59,7 @@ pub(super) fn describe(messages: &[&ToldMessage], fate: Fate, language: Language
                 "{from} sends a forged {kind} to {to}",
                 "{from} 向 {to} 发送伪造的{kind}"
             ),
-            _ if are_distinct && !is_repeated => say!(
+            _ if are_distinct => say!(
                 language,
                 "{from}'s messages to {to} are {done}",
                 "{from} 发给 {to} 的消息{done}"
