@@ -2773,6 +2773,19 @@ export interface RunDifference {
   is_scripted: boolean;
 }
 
+/** The last steps of a run. Either may lie ahead of the steps that have been simulated. */
+export interface RunEnds {
+  /**
+   * The last step of the opened link as a shared run, an embed or a figure, unless the run is
+   * over before that.
+   */
+  shared: number;
+  /** True if neither the link nor its run has an end, so that `shared` is just a usual length. */
+  is_default: boolean;
+  /** The last step of the timeline: that of the outcome, of the script or of the steps so far. */
+  timeline: number;
+}
+
 /** The decisions and verdicts that a run reaches if it continues without further user actions. */
 export interface RunOutcomeView {
   /** The step that was reached. */
@@ -2815,6 +2828,8 @@ export interface RunView {
   steps: number;
   /** The step at which the scenario URL asked to open the run. */
   target: number;
+  /** The steps at which the shared run and the timeline end. */
+  ends: RunEnds;
   /** Virtual time at this step, in microseconds. */
   now: number;
   /** The next step, if there is one. */

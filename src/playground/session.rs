@@ -290,6 +290,8 @@ impl Session {
         let mut view = self.run.view(language);
         if let Some(challenge) = &mut self.challenge {
             challenge.add_to(&mut view, &self.run, language);
+            // The timeline must not give away the chapters that the challenge has removed.
+            self.run.add_ends(&mut view);
         }
 
         let scenario = self.run.scenario();
@@ -309,11 +311,6 @@ impl Session {
         }
         view.outcome.take_if(|outcome| outcome.is_forecast && self.run.is_within_script());
         view
-    }
-
-    /// Returns the last step of the run's figure, unless the run ends earlier.
-    pub(crate) fn figure_end(&self) -> u32 {
-        bivalent_session::outcome::figure_end(self.link().scenario)
     }
 
     /// Explains an error with the run's names, unless it quotes what the user typed.

@@ -60,6 +60,8 @@ pub struct OpenRun {
     pub(crate) blame: Option<Blame>,
     /// The lag at the edge of the stage, after the branch for which it was computed.
     pub(crate) known_edge_lag: Option<(u32, u32)>,
+    /// The step that shows the outcome without further requests, after the branch of that outcome.
+    pub(crate) known_result_step: Option<(u32, u32)>,
 }
 
 impl OpenRun {
@@ -105,6 +107,7 @@ impl OpenRun {
             comparison: None,
             blame: None,
             known_edge_lag: None,
+            known_result_step: None,
         }
     }
 

@@ -64,6 +64,7 @@ pub use view::challenge::{
     ChallengeVerdict, ChallengeView, Gesture, HOME_LADDER, Ladder, LadderStep, ProcessClick,
 };
 pub use view::curve::{Series, TimeSeriesView};
+pub use view::ends::RunEnds;
 pub use view::events::{
     EventBatch, EventMessage, EventView, MessageComplexityView, MessageMatrix, MessageMatrixCell,
 };

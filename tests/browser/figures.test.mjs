@@ -7,6 +7,8 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync } from "node:zlib";
 import { accessible } from "./support/axe.mjs";
+import { sharedText } from "./support/sharing.mjs";
+import { runView } from "./support/story.mjs";
 import { NOT_IN_DRAFT, chromium, until } from "./support/support.mjs";
 import { frames, inFirefox, weblog } from "./support/weblog.mjs";
 
@@ -261,4 +263,33 @@ test("a read-only figure offers no intervention, and a missing player gives way 
   await page.evaluate(() => (document.querySelector("bivalent-run").player = "missing.html"));
   await engine(page).locator('[data-process="0"]').waitFor();
   page.faults.length = 0;
+});
+
+test("Play in the iframe that Share offers replays an endless run, and stops at its author's step", async (t) => {
+  const { home, open, folder } = await weblog(t);
+  const post = (name, body) => writeFileSync(join(folder, name), `<!doctype html><link rel="icon" href="icon.svg">${body}`);
+  post("blank.html", "");
+  const author = await open("blank.html", { reducedMotion: "reduce" });
+  await author.goto(`${home.url}#v1/raft?name=opening&at=31&fig-pause=0`);
+  await author.getByRole("button", { name: "Crash the leader" }).click();
+  post("post.html", await sharedText(author, "Embed", "Any web page"));
+  const { step: end } = await runView(author);
+  await author.close();
+
+  const page = await open("post.html", { viewport: { width: 716, height: 800 } });
+  const play = page.frameLocator("iframe").getByRole("button", { name: "Play", exact: true });
+  await play.waitFor();
+  const inside = page.frames()[1];
+  await inside.evaluate(() => {
+    globalThis.steps = [];
+    bivalent.addEventListener("step", ({ detail }) => steps.push(detail.step));
+  });
+  await play.click();
+  await inside.waitForFunction((end) => steps.includes(0) && steps.at(-1) >= end, end);
+
+  await play.waitFor();
+  await page.keyboard.press("ArrowRight");
+  assert.equal((await runView(inside)).step, end);
+  assert.equal(await inside.evaluate(() => Math.max(...steps)), end);
+  assert.ok(await inside.getByRole("button", { name: "Step", exact: true }).isDisabled());
 });

@@ -100,6 +100,8 @@ fn normalized(mut view: RunView) -> RunView {
     // Only the step at which a link opens has a conclusion before the outcome.
     view.conclusion.take_if(|_| view.outcome.is_some());
     let (can_undo, can_redo, branches, warnings) = (false, false, Vec::new(), Vec::new());
+    // The ends depend on the step at which the link opened, and on how far the run was played.
+    view.ends = Default::default();
     RunView { can_undo, can_redo, branches, warnings, steps: 0, target: 0, ..view }
 }
 

@@ -44,6 +44,7 @@ fn normalized_view(session: &mut Session) -> RunView {
         properties: properties.collect(),
         steps: 0,
         target: 0,
+        ends: Default::default(),
         // Only the step at which a link opens has a conclusion before the outcome.
         conclusion: if view.outcome.is_some() { None } else { view.conclusion },
         branches: Vec::new(),

@@ -235,7 +235,11 @@ fn saved_branch_tree_is_restored_unchanged() {
 
     let mut other = Worker::default();
     let after = view(&mut other, Command::Restore { kept: saved.clone() });
-    let less = |view: RunView| RunView { can_undo: false, target: 0, ..view };
+    // The target and the shared end are those of the link that was opened.
+    let less = |mut view: RunView| {
+        view.ends.shared = 0;
+        RunView { can_undo: false, target: 0, ..view }
+    };
     assert_eq!(less(after), less(before));
     let first = view(&mut other, Command::Branch { branch: 0 });
     assert_eq!(first.warnings, warned, "what the link was checked by is kept too");

@@ -9,6 +9,8 @@ mod history;
 mod run;
 mod title;
 
+pub use self::run::authors_figure;
+use self::run::what_if_figure;
 use self::title::{title, use_authors_story};
 use crate::components::sentence::Sentence;
 use crate::components::{icons, text_button};
@@ -36,6 +38,7 @@ use bivalent_wire::link::figure::{Figure, FigureViews};
 use bivalent_wire::link::what_if::FixCheck;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, Story, VerdictStatus, phrase};
+use std::rc::Rc;
 use yew::prelude::*;
 
 const OPEN_FULL_VERSION: Phrase = phrase!("Open full version", "打开完整版");
@@ -170,10 +173,12 @@ pub fn Embed() -> Html {
     // Published elements rely on `ViewKind::default_for`.
     let story_views = story.as_deref().filter(|_| options.is_plain).map(Story::views);
     let story = story.as_deref().filter(|_| is_authors);
-    let captions = state.run_view().map(|view| run::captions(view, story)).unwrap_or_default();
-    let stops = story.map(Story::stop_steps).unwrap_or_default();
-    let played = is_authors.then(|| Figure { captions, stops, ..Figure::clone(&figure) }.into());
-    use_figure_playback(&session, &state, played);
+    let played = match is_authors {
+        true => Some(authors_figure(&state, &figure, story)),
+        false => what_if_figure(&state),
+    };
+    let played_end = played.as_ref().and_then(|figure| figure.to);
+    use_figure_playback(&session, &state, played.map(Rc::new));
     script::use_stop_event(!state.playback.is_paused(), state.run_view());
     let tab = use_picture_tab();
 
@@ -209,6 +214,7 @@ pub fn Embed() -> Html {
         story,
         options,
         is_authors,
+        played_end,
         usual_views: screen_views.or(story_views),
         width,
     };
@@ -254,6 +260,8 @@ struct EmbedContext<'a> {
     options: EmbedOptions,
     /// True until the reader intervenes, and after returning to the author's run.
     is_authors: bool,
+    /// The step at which playback stops, unless the reader has changed the run.
+    played_end: Option<u32>,
     /// The pictures of the run's screen or story, if a link without views means those.
     usual_views: Option<FigureViews>,
     /// The width of the frame, in pixels.

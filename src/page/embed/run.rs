@@ -11,16 +11,14 @@ use crate::figure::picture::{PictureTab, picture_tabs, render_picture};
 use crate::figure::what_ifs::what_if_comparison;
 use crate::run::gestures::figure_hints;
 use crate::run::narration::wording;
-use crate::run::track::last_step;
 use crate::screen::card;
 use crate::screen::sentence::run_button;
 use crate::screen::track::{play_button, run_track, speed_button, undo_button};
 use crate::session::SessionHandle;
-use crate::state::IdentityRc;
 use crate::state::narration::{Button, Buttons, Line, Place, narrate};
-use crate::state::narrator::figure_end;
+use crate::state::{IdentityRc, PageState};
 use crate::texts;
-use bivalent_wire::link::figure::{Figure, FigureViews};
+use bivalent_wire::link::figure::{CaptionPause, Figure, FigureViews};
 use bivalent_wire::link::what_if::Offer;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
@@ -77,9 +75,31 @@ fn arrange(
 }
 
 /// Returns the captions of the track. A prepared run may play on beyond the end of its story.
-pub fn captions(view: &RunView, story: Option<&Story>) -> Vec<StepNote> {
+fn captions(view: &RunView, story: Option<&Story>) -> Vec<StepNote> {
     let narrated = story.filter(|_| Story::has_actions(view) && view.notes.is_empty());
     narrated.map_or_else(|| Figure::captions_of(view), |story| story.captions.clone())
+}
+
+/// Returns the figure of the link as the embed plays it: with its captions, its stops and its end.
+pub fn authors_figure(state: &PageState, figure: &Figure, story: Option<&Story>) -> Figure {
+    Figure {
+        captions: state.run_view().map(|view| captions(view, story)).unwrap_or_default(),
+        stops: story.map(Story::stop_steps).unwrap_or_default(),
+        to: state.embedded_end(),
+        ..figure.clone()
+    }
+}
+
+/// Returns the figure that plays the open what-if from its fork, until the reader changes it.
+pub fn what_if_figure(state: &PageState) -> Option<Figure> {
+    state.run_view().filter(|view| !view.script.is_changed)?;
+    let alternative = state.figure.alternative()?;
+    Some(Figure {
+        from: Some(alternative.what_if.fork).filter(|fork| *fork < alternative.end),
+        to: Some(alternative.end),
+        pause: CaptionPause::Seconds(0),
+        ..Figure::default()
+    })
 }
 
 pub fn run_parts(
@@ -179,7 +199,7 @@ fn controls(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> 
     let steps = range(embed, view);
     let (first, last) = (*steps.start(), *steps.end());
     let (is_first, is_last) = (view.step <= first, view.step >= last);
-    let is_over = view.quiescent || (is_last && embed.is_authors && embed.figure.to.is_some());
+    let is_over = view.quiescent || (is_last && embed.played_end.is_some());
     let is_full = embed.options.controls == EmbedControls::Full;
     let can_act = !embed.options.readonly;
     let button = |icon: Html, label: Phrase, command: Command, disabled: bool| {
@@ -203,9 +223,12 @@ fn controls(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> 
 
 /// Returns the steps of the track.
 fn range(embed: &EmbedContext<'_>, view: &RunView) -> RangeInclusive<u32> {
-    let is_cut =
-        embed.state.course.open_question.is_some() || (embed.is_authors && view.target > 0);
-    let last = figure_end(embed.figure, view).filter(|_| embed.is_authors);
-    let last = last.unwrap_or(if is_cut { view.steps } else { last_step(view) });
+    let is_over_early = view.steps < view.target;
+    let last = match embed.played_end {
+        Some(end) if !is_over_early => end,
+        // The steps ahead could give away the answer to a question.
+        _ if is_over_early || embed.state.course.open_question.is_some() => view.steps,
+        _ => view.ends.timeline,
+    };
     embed.figure.from.unwrap_or(0).min(view.step)..=last.max(view.step)
 }

@@ -13,11 +13,11 @@ pub fn use_authors_story(page: &PageContext, state: &PageState) -> Option<Identi
     let first_run = use_memo(state.has_open_document(), |_| {
         // A story could give away the answer to a question.
         let run = state.run_view().filter(|_| !state.is_reading())?;
-        let end = state.open_figure().to.or((run.target > 0).then_some(run.target));
-        (Story::has_actions(run) || Story::is_prepared(run)).then(|| (run.link.clone(), end))
+        let is_told = Story::has_actions(run) || Story::is_prepared(run);
+        is_told.then(|| (run.link.clone(), run.ends.shared))
     });
     let (link, end) = (*first_run).clone().unzip();
-    use_story(page, link, end.flatten())
+    use_story(page, link, end)
 }
 
 /// Renders the title that the figure's poster has, until the reader changes the run.

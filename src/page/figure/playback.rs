@@ -2,7 +2,7 @@
 
 use crate::session::SessionHandle;
 use crate::state::PageState;
-use crate::state::narrator::figure_end;
+use crate::state::narrator::restart_step;
 use bivalent_wire::link::figure::Figure;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -23,15 +23,13 @@ pub fn use_figure_playback(session: &SessionHandle, state: &PageState, figure: O
 
     let is_playing = state.playback.is_advancing();
     let was_playing = use_memo((), |()| Cell::new(false));
-    let view = state.run_view().cloned();
-    use_effect_with((view.as_ref().map_or(0, |view| view.step), is_playing), {
+    let step = state.run_view().map(|view| view.step);
+    use_effect_with((step, is_playing), {
         let session = session.clone();
         move |&(step, is_playing)| {
-            let has_started = !was_playing.replace(is_playing);
-            let Some((figure, view)) = figure.zip(view) else { return };
-            let from = figure.from.unwrap_or(0);
-            let is_past = has_started && figure_end(&figure, &view).is_some_and(|end| step >= end);
-            if is_playing && (step < from || is_past) {
+            let has_just_started = !was_playing.replace(is_playing);
+            let Some((figure, step)) = figure.zip(step).filter(|_| is_playing) else { return };
+            if let Some(from) = restart_step(&figure, step, has_just_started) {
                 session.pause();
                 session.play_from(Some(from));
             }

@@ -6,7 +6,7 @@ use crate::state::outcome::{ends_counterexample, opens_as_story};
 use crate::state::{FigureAction, IdentityRc, PageState};
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{RunView, Story};
+use bivalent_wire::{RunEnds, Story};
 use yew::prelude::*;
 
 pub struct SharedLink {
@@ -31,7 +31,8 @@ pub fn use_shared_link(state: &PageState, link: String) -> SharedLink {
         run.is_some_and(|run| is_story || run.scenario.is_some() || Story::has_actions(run));
     let told_link = has_title.then(|| link.clone());
     let page = &use_page_context();
-    let story = use_story(page, told_link, run.and_then(|run| last_step(run, &figure)));
+    let end = run.and_then(|run| RunEnds::written(&figure, run.step));
+    let story = use_story(page, told_link, end);
     SharedLink { is_story, story }
 }
 
@@ -48,11 +49,4 @@ pub fn ShownPictures(ShownPicturesProps { pictures }: &ShownPicturesProps) -> Ht
         session.dispatch(FigureAction::Show(pictures.clone()))
     });
     Html::default()
-}
-
-/// Returns the last step of the story, or `None` if the link names none and so plays on.
-fn last_step(run: &RunView, figure: &Figure) -> Option<u32> {
-    let noted = run.notes.last().map_or(0, |note| note.step).max(figure.poster.unwrap_or(0));
-    let has_step = run.step > figure.from.unwrap_or(0);
-    figure.to.or(has_step.then_some(run.step.max(noted)))
 }

@@ -21,7 +21,7 @@ fn questions(state: &PageState) -> Vec<String> {
     let figure = state.open_figure();
     let all = figure.what_ifs.as_deref().or(match &state.document {
         Some(Document::History(view)) => Some(&view.what_ifs[..]),
-        _ => state.script().map(|script| script.what_ifs_until(state.figure_end(&figure))),
+        _ => state.script().map(|script| script.what_ifs_until(state.compared_step())),
     });
     all.into_iter().flatten().map(|what_if| what_if.question.clone()).collect()
 }

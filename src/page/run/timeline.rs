@@ -1,7 +1,7 @@
 //! The timeline bar: playback controls, the track, undo and redo.
 
 use super::branches::branch_count_label;
-use super::track::{Track, last_step};
+use super::track::Track;
 use crate::components::{IconButton, icons, on_set, play_button, speed_select, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Dialog, IdentityRc, LayoutAction};
@@ -34,7 +34,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let view = &props.view;
     let language = page.language;
     let shows_script = props.shows_script;
-    let end = if shows_script { last_step(view).max(view.script.length) } else { view.steps };
+    let end = if shows_script { view.ends.timeline } else { view.steps };
     // A phone shows the less common controls on request.
     let is_open = use_state(|| false);
     let toggle = on_set(&is_open, !*is_open);

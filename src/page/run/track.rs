@@ -175,14 +175,6 @@ pub fn first_step(view: &RunView) -> u32 {
     start.and_then(|start| start.field("at")?.parse().ok()).unwrap_or(0)
 }
 
-/// Returns the last step of a run that has no author: its outcome, or the end of its script.
-pub fn last_step(view: &RunView) -> u32 {
-    // An endless opening has stops, but no length.
-    let last_stop = view.script.stops.last().map_or(0, |stop| stop.step);
-    let scripted = view.script.length.max(last_stop);
-    view.outcome.as_ref().map_or(scripted, |outcome| outcome.step).max(view.steps)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -18,7 +18,7 @@ use crate::platform::browser;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::{GraphSearch, game_actions};
 use crate::run::partition::PartitionButton;
-use crate::run::track::{first_step, last_step};
+use crate::run::track::first_step;
 use crate::search::find_counterexample;
 use crate::shell::actions::RunActions;
 use crate::shell::system_size::size_control;
@@ -113,7 +113,7 @@ pub(super) fn PlayCard(props: &PlayCardProps) -> Html {
         <>
             if !state.is_stepped() { { play_button(session, language) } }
             if is_free { { step_buttons(session, view, language) }{ skip_button(session, state) } }
-            { run_track(session, view, first_step(view)..=last_step(view), &captions) }
+            { run_track(session, view, first_step(view)..=view.ends.timeline, &captions) }
             if is_free { { speed_button(session, state.playback.speed, language) } }
             { undo_button(session, view, language) }
             <IconButton icon={icons::skip_to_start()} label={texts::START_OVER_LABEL.say(language)} worded=true onclick={start_over} />

@@ -202,7 +202,7 @@ impl SessionHandle {
         let link = Command::Link { packed: false };
         let query = match state.run_view() {
             Some(_) if !hides_end => {
-                Command::At { step: state.timeline_end(), query: Box::new(link) }
+                Command::At { step: state.edited_step(), query: Box::new(link) }
             }
             _ => link,
         };

@@ -16,7 +16,7 @@ impl SessionHandle {
             return self.open_alternative(alternatives.clone(), index);
         }
         self.pause();
-        let list = WhatIfCommand::List { end: state.figure_end(&state.open_figure()) };
+        let list = WhatIfCommand::List { end: state.compared_step() };
         let session = self.clone();
         self.send_request_then(Command::WhatIf(list), move |answer| {
             if let Answer::Alternatives(alternatives) = answer {
@@ -59,7 +59,7 @@ impl SessionHandle {
         if state.run_view().is_none() || state.course.open_question.is_some() {
             return done(&Answer::Nothing);
         }
-        let (session, end) = (self.clone(), state.figure_end(&state.open_figure()));
+        let (session, end) = (self.clone(), state.compared_step());
         // The diagram shows only the steps that have been simulated.
         self.send_request(Command::Seek { step: end });
         self.send_request_then(Command::WhatIf(WhatIfCommand::Invite { end }), move |answer| {

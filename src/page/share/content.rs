@@ -50,7 +50,7 @@ impl ShareTarget {
             later_end: state
                 .run_view()
                 .filter(|_| state.course.open_question.is_none())
-                .and_then(|run| Some(state.timeline_end()).filter(|end| *end > run.step)),
+                .and_then(|run| Some(run.ends.timeline).filter(|end| *end > run.step)),
             finding: state
                 .current_counterexample()
                 .filter(|it| state.run_view().is_some_and(|run| run.step == it.last_step))

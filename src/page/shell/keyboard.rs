@@ -181,7 +181,7 @@ fn handle_playback_key(session: &SessionHandle, state: &PageState, event: &Keybo
 fn run_playback_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
         " " => session.toggle_playback(),
-        "ArrowRight" => session.execute_command(Command::Step { steps: stride(event) }),
+        "ArrowRight" => session.step_forward(stride(event)),
         "ArrowLeft" => session.execute_command(Command::Back { steps: stride(event) }),
         "Home" => session.execute_command(Command::Seek { step: 0 }),
         "End" => {

@@ -1,8 +1,7 @@
 //! The reader's place in a figure: the story page, the open what-if, and one that is being recorded.
 
-use super::{Document, IdentityRc, PageState, SearchState, current_branch_id};
-use crate::platform::browser;
-use bivalent_wire::link::figure::{DEFAULT_STEPS, Figure};
+use super::{Document, IdentityRc, PageState, Screen, SearchState, current_branch_id};
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::what_if::{Alternative, Alternatives, Invitation, WhatIf};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{Command, RunView};
@@ -125,24 +124,37 @@ impl PageState {
         self.scenario_url().map(|link| Figure::of_link(link)).unwrap_or_default()
     }
 
-    /// Returns the last step of the open run that its author has played or planned.
-    pub fn timeline_end(&self) -> u32 {
-        let Some(view) = self.run_view() else { return 0 };
-        let outcome = view.outcome.as_ref().filter(|_| self.is_simple() && view.script.is_changed);
-        view.steps.max(view.script.length).max(outcome.map_or(0, |outcome| outcome.step))
+    /// True if the screen shows a run to the readers of its author.
+    pub fn is_shared(&self) -> bool {
+        matches!(self.screen, Screen::Story | Screen::Embed)
     }
 
-    /// Returns the last step of the open run's figure. A published one ends at its link's step.
-    pub fn figure_end(&self, figure: &Figure) -> u32 {
+    /// Returns the step at which an embed stops playing the author's run. `None` if it plays on.
+    pub fn embedded_end(&self) -> Option<u32> {
+        // The step of a question or a challenge is where its reader begins.
+        if self.is_reading() || self.has_challenge() {
+            return self.open_figure().to;
+        }
+        let ends = self.run_view()?.ends;
+        (!ends.is_default).then_some(ends.shared)
+    }
+
+    /// Returns the step up to which the editor takes the open run. The author of an unchanged link
+    /// may have stopped before its outcome.
+    pub fn edited_step(&self) -> u32 {
         let Some(view) = self.run_view() else { return 0 };
-        let from = figure.from.unwrap_or(0);
-        let noted = view.notes.last().map_or(0, |note| note.step).max(figure.poster.unwrap_or(0));
-        let is_published = browser::is_embedded() || self.is_story();
-        figure.to.unwrap_or(match () {
-            () if is_published && view.target > from => view.target.max(noted),
-            () if !is_published && view.steps > from => self.timeline_end(),
-            () if view.script.length > noted.max(from) => view.script.length,
-            () => noted.max(from + DEFAULT_STEPS),
-        })
+        let is_authors = view.outcome.is_some() && (self.is_shared() || !view.script.is_changed);
+        match is_authors && !view.ends.is_default {
+            true => view.ends.shared.max(view.steps),
+            false => view.ends.timeline,
+        }
+    }
+
+    /// Returns the step at which the open run is compared with its what-ifs.
+    pub fn compared_step(&self) -> u32 {
+        let Some(view) = self.run_view() else { return 0 };
+        let figure = self.open_figure();
+        let is_authors = self.is_shared() || figure.what_ifs.is_some() || figure.to.is_some();
+        if is_authors { view.ends.shared } else { view.ends.timeline }
     }
 }

@@ -143,7 +143,7 @@ fn button<'a>(
         (state.playback.is_playing() && step > view.step) || state.playback.remark.is_some()
     });
     let has_all = buttons == Buttons::All;
-    let is_shared = matches!(state.screen, Screen::Story | Screen::Embed) && !state.is_reading();
+    let is_shared = state.is_shared() && !state.is_reading();
     let may_restore = has_all || is_shared;
     // A button that opens another run would discard a counterexample.
     let may_leave = has_all && state.search.is_none();
@@ -175,8 +175,7 @@ fn shows_game(state: &PageState, view: &RunView) -> bool {
         return false;
     }
 
-    let is_shared = matches!(state.screen, Screen::Story | Screen::Embed);
-    let views = state.open_figure().views().filter(|_| is_shared);
+    let views = state.open_figure().views().filter(|_| state.is_shared());
     views.is_none_or(|views| views.contains(ViewKind::Game))
 }
 

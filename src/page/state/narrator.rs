@@ -61,10 +61,12 @@ pub struct Narrator {
     explained: Vec<String>,
 }
 
-/// Returns the step at which an author's figure ends; `None` if it ends with its run.
-pub fn figure_end(figure: &Figure, view: &RunView) -> Option<u32> {
-    let planned = if view.target > 0 { view.target } else { view.script.length };
-    figure.to.or((figure.looping && planned > figure.from.unwrap_or(0)).then_some(planned))
+/// Returns the first step of a figure, if playback at `step` must go back to it. *Play* at the
+/// figure's end replays it.
+pub fn restart_step(figure: &Figure, step: u32, has_just_started: bool) -> Option<u32> {
+    let from = figure.from.unwrap_or(0);
+    let is_at_end = has_just_started && figure.to.is_some_and(|end| step >= end);
+    (step < from || is_at_end).then_some(from)
 }
 
 impl Narrator {
@@ -73,8 +75,8 @@ impl Narrator {
     }
 
     /// Returns the step at which the card's figure pauses or repeats.
-    pub fn figure_end(&self, view: &RunView) -> Option<u32> {
-        figure_end(self.figure.as_ref()?, view)
+    pub fn last_step(&self) -> Option<u32> {
+        self.figure.as_ref()?.to
     }
 
     /// Notes that the visitor has skipped to the result, and so does not want its chapters.
@@ -112,7 +114,7 @@ impl Narrator {
 
         // The figure of an opening only says where it ends, and whether it repeats.
         let is_opening = demonstration.kind == DemonstrationKind::Opening;
-        let end = if is_opening { self.figure_end(view) } else { demonstration.end };
+        let end = if is_opening { self.last_step() } else { demonstration.end };
         if view.quiescent || end.is_some_and(|end| view.step >= end) {
             return if is_opening { of_figure } else { Cue::default() };
         }
@@ -185,7 +187,7 @@ impl Narrator {
     /// Returns the cue of the card's figure. Playback has just come from the step `came_from`, if any.
     fn in_figure(&mut self, state: &PageState, view: &RunView, came_from: Option<u32>) -> Cue {
         let Some(figure) = &self.figure else { return Cue::default() };
-        let (step, end) = (view.step, figure_end(figure, view));
+        let (step, end) = (view.step, figure.to);
         let has_captions = state.is_story() || !figure.captions.is_empty();
         let captions =
             if has_captions { figure.captions.clone() } else { Figure::captions_of(view) };
@@ -231,8 +233,7 @@ fn next_waypoint(figure: &Figure, view: &RunView) -> Option<u32> {
         return None;
     }
 
-    let end = figure_end(figure, view).unwrap_or(view.target);
-    figure.stops.iter().copied().chain([end]).find(|step| *step > view.step)
+    figure.stops.iter().copied().chain(figure.to).find(|step| *step > view.step)
 }
 
 /// Returns the remark of a demonstration once `shown` has been read.

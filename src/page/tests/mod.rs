@@ -3,6 +3,7 @@
 mod breaking_runs;
 mod chapters;
 mod demonstrations;
+mod ends;
 mod free_play;
 mod homework;
 mod layers;

@@ -71,7 +71,7 @@ impl Reader {
         visit.state.screen = Screen::Story;
         visit.open(link);
 
-        let end = Some(visit.view().target);
+        let end = Some(visit.view().ends.shared);
         let Answer::Story(story) = visit.ask(Command::Story { link: link.to_owned(), end }) else {
             panic!("{link} has no story");
         };

@@ -62,11 +62,12 @@ impl OpenRun {
         let mut view = self.view_without_outcome(language);
         self.add_outcome(&mut view, language);
         self.add_chapters(&mut view, language);
+        self.add_ends(&mut view);
         view.screen.headline = self.headline(&view, language);
         view
     }
 
-    /// Returns [`Self::view`] without looking ahead for the outcome and its chapters.
+    /// Returns [`Self::view`] without looking ahead for the outcome, its chapters and the ends.
     pub fn view_without_outcome(&mut self, language: Language) -> RunView {
         let stage = self.unnamed_network_view(language);
         let script = self.script_view(language);

@@ -113,7 +113,7 @@ texts! {
         broken_rules parameters outcome conclusion screen losses value_bands difference]
         rules rules_note off_rule fails_with_rule
         challenge protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
-        trace outline target now coming timed quiescent digest in_flight topology cuts quality links by_hand
+        trace outline target ends now coming timed quiescent digest in_flight topology cuts quality links by_hand
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
         schedule_title crashes crashes_title kinds values behaviours tolerated has_history quorum_attack operations phases
         undelivered hidden;

@@ -5,6 +5,7 @@ pub(crate) mod branches;
 pub(crate) mod card;
 pub(crate) mod challenge;
 pub(crate) mod curve;
+pub(crate) mod ends;
 pub(crate) mod events;
 pub(crate) mod focus;
 pub(crate) mod graph;

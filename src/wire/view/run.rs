@@ -4,6 +4,7 @@ use super::annotation::PhaseView;
 use super::branches::{BranchView, CounterpartRun, StepNote};
 use super::challenge::ChallengeView;
 use super::curve::TimeSeriesView;
+use super::ends::RunEnds;
 use super::grid::GridView;
 use super::history::OperationView;
 use super::outcome::Outcome;
@@ -57,6 +58,9 @@ pub struct RunView {
     pub steps: u32,
     /// The step at which the scenario URL asked to open the run.
     pub target: u32,
+    /// The steps at which the shared run and the timeline end.
+    #[serde(default)]
+    pub ends: RunEnds,
     /// Virtual time at this step, in microseconds.
     pub now: u64,
     /// The next step, if there is one.

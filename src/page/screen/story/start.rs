@@ -20,18 +20,14 @@ struct Arrival {
 impl Arrival {
     fn of(session: &SessionHandle, state: &PageState) -> Self {
         let Some(view) = state.run_view() else { return Self::default() };
-        let (figure, is_shared) = (state.open_figure(), session.address_asks_for_story());
-        let is_written = figure.tells_a_story() || figure.to.is_some();
-        // A written story has its own end, unless its link names none.
-        let has_what_ifs = figure.what_ifs.as_ref().is_some_and(|all| !all.is_empty());
-        let is_open_ended = view.target == 0 && figure.to.is_none() && !has_what_ifs;
-        // Any other ends at its `at`. Only older links ask to play on, with `?story=1`.
-        let is_unfinished = if is_written { is_open_ended } else { is_shared || view.target == 0 };
-        let plays_on = is_unfinished && Story::has_actions(view);
+        let (figure, asks_for_story) = (state.open_figure(), session.address_asks_for_story());
+        let has_outcome = Story::has_actions(view) && figure.to.is_none();
+        // Only older links ask to play on beyond their step, with `?story=1`.
+        let plays_on = asks_for_story && has_outcome && !figure.tells_a_story();
         Self {
             link: Some(view.link.clone()),
-            end: (!plays_on).then(|| state.figure_end(&figure)),
-            shows_poster: is_shared || figure.title.is_some() || plays_on && view.step == 0,
+            end: (!plays_on).then_some(view.ends.shared),
+            shows_poster: asks_for_story || figure.title.is_some() || has_outcome && view.step == 0,
         }
     }
 }

@@ -129,6 +129,14 @@ impl SessionHandle {
         }
     }
 
+    /// Takes up to `steps` steps. A shared run goes no further than its author has.
+    pub fn step_forward(&self, steps: u32) {
+        let state = self.state();
+        let end = self.player.borrow().narrator.last_step().filter(|_| state.is_shared());
+        let left = end.zip(state.run_view()).map(|(end, view)| end.saturating_sub(view.step));
+        self.execute_command(Command::Step { steps: left.map_or(steps, |left| left.min(steps)) });
+    }
+
     /// Plays or pauses. A run that waits at a caption counts as playing.
     pub fn toggle_playback(&self) {
         if self.state().playback.is_paused() { self.play() } else { self.pause() }
@@ -192,7 +200,7 @@ impl SessionHandle {
         let state = self.state();
         let seeks_outcome = if state.is_simple() {
             // An author's figure has its own end.
-            let has_end = self.player.borrow().narrator.figure_end(view).is_some();
+            let has_end = self.player.borrow().narrator.last_step().is_some();
             !has_end && (view.script.is_changed || !browser::is_embedded())
         } else {
             // Until then, the workbench pauses at each stop.
@@ -504,7 +512,7 @@ impl SessionHandle {
         else {
             return;
         };
-        let ends_later = self.player.borrow().narrator.figure_end(view) > Some(view.step);
+        let ends_later = self.player.borrow().narrator.last_step() > Some(view.step);
         if !ends_later && !state.playback.has_destination() && !awaits_other_violation(&state, view)
         {
             self.stop(PlaybackAction::Halt);

@@ -71,7 +71,7 @@ pub fn record(
     let is_run = matches!(document, Document::Run(_));
     let mut recording = match &mut document {
         Document::Run(session) => {
-            let end = session.figure_end();
+            let end = session.shared_end();
             let story =
                 story(session.link().scenario, Some(end), language).map_err(OpenError::from)?;
             figure = story.complete(figure);

@@ -58,7 +58,7 @@ pub fn figure_warnings(link: &str, at: Option<u32>, language: Language) -> Vec<E
         session.seek(step);
     }
     let scenario = session.link().scenario;
-    let end = session.figure_end();
+    let end = session.shared_end();
     // The figure links to its run, which may be longer.
     let run_end = match scenario.at {
         0 => scenario.interventions.last().map_or(0, |last| last.step),

@@ -89,7 +89,8 @@ fn block_of(mut document: Document, language: Language) -> Option<String> {
     let Some(program) = run.view_without_outcome(language).program else {
         // A link alone would not show its author where to type.
         if block.trace.is_none() && block.figure.title.is_none() {
-            let told = story(run.link().scenario, Some(run.figure_end()), language);
+            let end = run.shared_end();
+            let told = story(run.link().scenario, Some(end), language);
             let title = told.ok().map(|story| story.title);
             block.figure.title = title.filter(|title| title.chars().count() <= MAX_TITLE_CHARS);
         }

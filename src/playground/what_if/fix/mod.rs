@@ -76,7 +76,7 @@ pub fn fix_verdicts(link: &str, language: Language) -> Vec<(String, JudgedFix)> 
     }
     let Some(mut original) = open(link) else { return Vec::new() };
     let Ok(fields) = read(&original.link().write(), language) else { return Vec::new() };
-    let end = original.figure_end();
+    let end = original.shared_end();
     original.seek(end);
     let has_failure = failure::property(&original).is_some();
 
@@ -154,7 +154,7 @@ pub(crate) fn judge(
 
     let open = |link| open_at_link_step(link).map_err(|error| explain(error.explain(language)));
     let mut original = open(original)?;
-    let end = original.figure_end();
+    let end = original.shared_end();
     original.seek(end);
     let failed = OriginalFailure::of(&original);
 

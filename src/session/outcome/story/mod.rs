@@ -2,7 +2,7 @@
 //!
 //! `actions` lists what was done, and `turns` finds what followed on the way. `title` puts both in
 //! one sentence with the clauses of `messages`. `stops` lists each move with its `chapters` and its
-//! result. `end` chooses the last step, and `picture` how to show it all. `overlay` adds results that
+//! result. `end` computes the last step, and `picture` how to show it all. `overlay` adds results that
 //! no outcome covers.
 //!
 //! Fields that a link does not set are derived from its interventions and their outcome, in the
@@ -20,7 +20,6 @@ mod title;
 mod turns;
 
 pub(crate) use chapters::ChapterCache;
-pub use end::figure_end;
 
 use super::analysis::Analysis;
 use super::cursor::Cursor;
@@ -62,9 +61,11 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
         run = open(shown)?;
         view = run.view(language);
     }
-    let is_told = Story::has_actions(&view) || end::ends_counterexample(&scenario, &view);
+    let is_told =
+        Story::has_actions(&view) || end::ends_counterexample(&scenario, &view, view.step);
     if end.is_none() && (is_told || scenario.at == 0) {
-        run.seek(end::open_end(&run, &view));
+        let last = run.result_end(&view, view.step).unwrap_or_else(|| run.default_end());
+        run.seek(last);
         view = run.view(language);
     }
 
@@ -74,7 +75,8 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
     } else {
         scripted_story(&run, &view, language)
     };
-    let has_result = story.outcome.is_some() || end::ends_counterexample(&scenario, &view);
+    let has_result =
+        story.outcome.is_some() || end::ends_counterexample(&scenario, &view, view.step);
     story.forecast = match at < last_action || has_result {
         _ if is_scripted && story.end <= last_action => None,
         true => later,

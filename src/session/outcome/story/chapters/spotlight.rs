@@ -10,7 +10,7 @@ use bivalent_engine::check::Value;
 use bivalent_engine::run::{Protocol, ProtocolText, Purpose};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
-use bivalent_wire::{LogEntryView, LogRowView, MessageView, ReplicatedLogView, RunView};
+use bivalent_wire::{LogEntryView, LogRowView, MessageView, ReplicatedLogView, RunEnds, RunView};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -132,7 +132,7 @@ impl OpenRun {
 
     /// True if the run is that of a link or a figure whose author has ended it before `step`.
     fn ends_before(&self, step: u32) -> bool {
-        let end = self.scenario().figure.to.unwrap_or(self.link_step);
+        let end = RunEnds::written(&self.figure(), self.link_step).unwrap_or(0);
         end > 0 && (self.current_step()..step).contains(&end) && !self.has_acted()
     }
 
