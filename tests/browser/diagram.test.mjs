@@ -210,7 +210,7 @@ test("where an arrow cannot end it snaps back, and the reason is said", NOT_IN_D
   const before = await writtenFragment(page);
   await drag(page, await point(page, 21, 2), await point(page, 12, 2));
   await page.locator(".toast").waitFor();
-  assert.match(await page.locator(".toast p").innerText(), /cannot arrive before step 16/);
+  assert.match(await page.locator(".toast p").innerText(), /cannot arrive before it is sent/);
   assert.equal(await step(page), 43);
   assert.equal(await fragment(page), before, "nothing changed");
 });

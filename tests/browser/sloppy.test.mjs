@@ -207,12 +207,58 @@ test("a drag that is cancelled, taken back or useless makes no move, and says wh
   await mouseStroke(page, [corner, towards(corner, 90, 0)]);
   await toast(page, "one side");
   assert.deepEqual(await moves(page), []);
+});
 
-  // A line may begin among the hints above the picture.
-  const x = (await centreOf(handle(page, 0))).x - 60;
-  await drag(page, { x, y: stage.y - 12 }, { x, y: stage.y + stage.height - 20 });
-  await hasMoves(page, ["partition"]);
-  assert.equal(await page.evaluate(() => getSelection().toString()), "");
+/** Returns a point on each element above the card's sentence that is no control and no picture. */
+const blankSpots = (page) =>
+  page.locator(".card").evaluate((card) => {
+    const [{ left, right, top }, sentence] = [card, card.querySelector(".sentence")].map((it) => it.getBoundingClientRect());
+    // A browser gives a finger's press to a button beside it.
+    const buttons = [...card.querySelectorAll("button")].map((it) => it.getBoundingClientRect());
+    const isNearButton = (x, y) => buttons.some((it) => x > it.left - 16 && x < it.right + 16 && y > it.top - 16 && y < it.bottom + 16);
+
+    const spots = new Map();
+    for (let y = top + 6; y < sentence.top - 1; y += 3) {
+      for (let x = left + 14; x < right - 14; x += 6) {
+        const element = document.elementFromPoint(x, y);
+        const isBlank = card.contains(element) && !element.closest(".card-picture > *") && !isNearButton(x, y);
+        if (isBlank && !spots.has(element)) spots.set(element, { x, y, name: element.getAttribute("class") });
+      }
+    }
+    return [...spots.values()];
+  });
+
+for (const hand of HANDS) {
+  test(`a ${hand.name} draws a partition from every blank part of the card`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, PAXOS, hand.device);
+    await settle(page);
+    const centres = await Promise.all([0, 1, 2, 3, 4].map((id) => centreOf(handle(page, id))));
+    const mean = (axis) => centres.reduce((sum, it) => sum + it[axis], 0) / centres.length;
+    const middle = { x: mean("x"), y: mean("y") };
+
+    const spots = await blankSpots(page);
+    assert.ok(spots.some(({ name }) => name === "chapters-room"), JSON.stringify(spots));
+    for (const { x, y, name } of spots) {
+      await hand.stroke(page, [{ x, y }, { x: (x + middle.x) / 2, y: (y + middle.y) / 2 }, middle]);
+      await until(async () => String(await moves(page)) === "partition", `a partition from ${name} at ${x}, ${y}`);
+      assert.equal(await page.evaluate(() => getSelection().toString()), "");
+      await page.evaluate(() => globalThis.bivalent.command("undo"));
+      await settle(page);
+    }
+  });
+}
+
+test("a move after Play is refused with its reason, by mouse and by keyboard", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?exercise=paxos-no-majority", DESK);
+  await button(page, "Play").click();
+  await page.locator(".sentence.is-missed").waitFor();
+  for (const press of [click, (target) => target.press("Space")]) {
+    await press(handle(page, 3));
+    await toast(page, "Moves come before Play");
+    await page.locator(".toast button").click();
+  }
 });
 
 test("in a challenge, a message that is dragged onto its receiver crashes nobody", async (t) => {

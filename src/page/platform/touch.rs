@@ -48,8 +48,8 @@ pub fn use_second_finger<F: Fn() + 'static>(cancel_drag: F) {
     });
 }
 
-/// Prevents a touch within `node` from scrolling while `is_dragging` returns true. The closure of
-/// the first render is kept.
+/// Prevents a touch within `node`, or within its card if it has one, from scrolling while
+/// `is_dragging` returns true. The closure of the first render is kept.
 ///
 /// CSS cannot do this for a part of a drawing: a canvas has no inner elements, and WebKit ignores
 /// `touch-action` on those of an SVG.
@@ -65,6 +65,7 @@ pub fn use_touch_drag<F: Fn() -> bool + 'static>(node: &NodeRef, is_dragging: F)
         let options = AddEventListenerOptions::new();
         options.set_passive(false);
         let element = node.cast::<Element>();
+        let element = element.map(|it| it.closest(".card").ok().flatten().unwrap_or(it));
         if let Some(element) = &element {
             // Adding a function as a listener cannot fail.
             let _ = element.add_event_listener_with_callback_and_add_event_listener_options(

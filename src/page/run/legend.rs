@@ -2,11 +2,16 @@
 
 use crate::platform::browser;
 use crate::session::SessionHandle;
-use crate::state::PageAction;
+use crate::state::{PageAction, PageState};
 use bivalent_wire::intervention::Action;
-use bivalent_wire::words::{Language, capitalize, join_sentences};
+use bivalent_wire::words::{Language, Phrase, capitalize, join_sentences};
 use bivalent_wire::{ChallengeView, Gesture, Move, phrase, say};
 use yew::prelude::*;
+
+const NO_FURTHER_MOVE: Phrase = phrase!(
+    "This attempt takes no further move. Undo one, or start over.",
+    "这次尝试不能再走了。请撤销一步，或者从头再来。"
+);
 
 /// Returns the verb of the challenge's own click.
 fn verb(challenge: &ChallengeView) -> &str {
@@ -149,20 +154,39 @@ fn guided_legend(challenge: &ChallengeView, language: Language) -> Html {
     }
 }
 
-/// Says that a drag has done nothing, and which gestures the open challenge accepts instead.
+/// Returns the answer to a gesture that the open challenge has no use for: the moves that it waits
+/// for, or the reason why it takes none now.
+pub fn advice(state: &PageState) -> Option<String> {
+    let (challenge, language) = (state.open_challenge()?, state.language);
+    if challenge.accepts_moves && state.only_possible_value().is_none() {
+        return match challenge.is_guided {
+            true => state.guided_instruction(),
+            false => Some(instructions(challenge, browser::has_coarse_pointer(), language)),
+        };
+    }
+
+    let step = state.run_view().map_or(0, |view| view.step);
+    let reason = match challenge.moment {
+        Some(moment) if step < moment => ChallengeView::TOO_EARLY,
+        Some(moment) if step > moment => ChallengeView::TOO_LATE,
+        _ => NO_FURTHER_MOVE,
+    };
+    Some(reason.say(language).to_owned())
+}
+
+/// Says why a click or a key has made no move in the open challenge.
+pub fn refuse_click(session: &SessionHandle) {
+    if let Some(text) = advice(&session.state()) {
+        session.dispatch(PageAction::ShowToast(text));
+    }
+}
+
+/// Says that a drag has done nothing, and what the open challenge accepts instead.
 pub fn refuse_drag(session: &SessionHandle) {
     let state = session.state();
     let language = state.language;
-    let instead =
-        state.open_challenge().filter(|it| it.accepts_moves).and_then(|challenge| match challenge
-            .is_guided
-        {
-            true => state.guided_instruction(),
-            false => Some(instructions(challenge, browser::has_coarse_pointer(), language)),
-        });
-
     let refusal = say!(language, "That drag does nothing here.", "在这里这样拖动没有作用。");
-    let text = join_sentences(&[&refusal, &instead.unwrap_or_default()], language);
+    let text = join_sentences(&[&refusal, &advice(&state).unwrap_or_default()], language);
     session.dispatch(PageAction::ShowToast(text));
 }
 

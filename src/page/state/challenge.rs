@@ -156,15 +156,14 @@ impl PageState {
         self.open_challenge().filter(|challenge| (challenge.index as usize) < listed)
     }
 
-    /// True if a move that leads to `after` makes a demonstration the visitor's own attempt. A replay
-    /// with the repair does not, and neither does a move that is added to the whole solution.
+    /// True if a move that leads to `after` makes a demonstration the visitor's own attempt. It does
+    /// so only if none of the shown moves remains, and a replay with the repair never does.
     pub fn takes_over_demonstration(&self, after: &ChallengeView) -> bool {
         let Some(before) = self.open_challenge() else { return false };
         let is_replay = after.verdict.as_ref().is_some_and(|verdict| verdict.is_repaired);
-        let was_won = before.verdict.as_ref().is_some_and(|verdict| verdict.is_solved);
-        let extends_win = was_won && after.spent > before.spent;
+        let keeps_shown_move = before.spent > 0 && after.spent > 1;
 
-        self.challenge.stage == ChallengeStage::Demonstration && !is_replay && !extends_win
+        self.challenge.stage == ChallengeStage::Demonstration && !is_replay && !keeps_shown_move
     }
 
     /// True if the visitor runs the algorithm by hand.

@@ -1,6 +1,7 @@
 //! Tests that span several modules.
 
 mod breaking_runs;
+mod challenges;
 mod chapters;
 mod demonstrations;
 mod ends;

@@ -147,6 +147,16 @@ impl ChallengeView {
     /// The label of the button that replays a run on the correct algorithm.
     pub const REPLAY_WITH_RULE: Phrase = phrase!("Replay with the rule", "恢复规则并重放");
 
+    /// The reasons to refuse a move before and after the step at which time stands still.
+    pub const TOO_EARLY: Phrase = phrase!(
+        "The challenge begins later. Press Play to get there.",
+        "挑战还没有开始。点击播放，就会停在该动手的地方。"
+    );
+    pub const TOO_LATE: Phrase = phrase!(
+        "Moves come before Play, while time stands still. Start over to return there.",
+        "要在播放之前、时间暂停的时候动手。请从头再来。"
+    );
+
     /// True if the picture accepts this gesture at the current step.
     pub fn accepts(&self, gesture: Gesture) -> bool {
         self.accepts_moves && self.gestures.contains(&gesture)

@@ -2,9 +2,9 @@
 
 use super::{ContextMenu, close_menu};
 use crate::platform::browser;
-use crate::run::legend::instructions;
+use crate::run::legend::refuse_click;
 use crate::session::SessionHandle;
-use crate::state::{PageAction, PageState, Selection, SelectionAction, direct_action};
+use crate::state::{PageState, Selection, SelectionAction, direct_action};
 use bivalent_draw::{Point, Size};
 use bivalent_wire::Gesture;
 use web_sys::Element;
@@ -45,18 +45,6 @@ pub fn click_process(session: &SessionHandle, id: u32, event: &MouseEvent) {
         Some(action) => session.apply_actions(&[action]),
         None => open_menu_at(session, thing, event),
     }
-}
-
-/// Answers a click that the open challenge has no use for with the moves that it waits for.
-pub fn refuse_click(session: &SessionHandle) {
-    let state = session.state();
-    let Some(challenge) = state.open_challenge().filter(|it| it.accepts_moves) else { return };
-
-    let text = match challenge.is_guided {
-        true => state.guided_instruction().unwrap_or_default(),
-        false => instructions(challenge, browser::has_coarse_pointer(), state.language),
-    };
-    session.dispatch(PageAction::ShowToast(text));
 }
 
 /// Renders the menu that [`open_menu_at`] has opened, above the whole page.

@@ -3,6 +3,7 @@
 use super::offer::Click;
 use super::pointer::{Attention, PointerController, selection_from_event};
 use crate::platform::browser;
+use crate::run::legend::refuse_click;
 use crate::run::shortcuts::{actions_for_shortcut, is_direct_key};
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::{StageLayout, id_space_of, visible_links};
@@ -34,6 +35,8 @@ impl PointerController {
         } else if matches!(key.as_str(), "Enter" | " ") {
             if has_menus {
                 self.session.select_and_pause(thing);
+            } else if !event.repeat() {
+                refuse_click(&self.session);
             }
         } else if let Some(step) = direction(&key).filter(|_| !event.shift_key()) {
             self.arrow(thing, step);
@@ -70,7 +73,9 @@ impl PointerController {
 
     fn arrow(&self, thing: Selection, (dx, dy): (i32, i32)) {
         match thing {
-            Selection::Process(_) if self.offer(&thing).drag.is_none() => {}
+            Selection::Process(_) if self.offer(&thing).drag.is_none() => {
+                refuse_click(&self.session)
+            }
             Selection::Process(id) => self.nudge(id, (dx, dy)),
             Selection::Message(id) => {
                 let Some(next) = adjacent_message(&self.picture, &id, dx + dy) else { return };

@@ -36,8 +36,6 @@ pub enum Click {
     Slow(u32),
     /// Says that the chosen lies leave no move for this one.
     OverBudget,
-    /// Says what to click in a guided challenge.
-    Instruct,
     OpenMenu,
 }
 
@@ -220,7 +218,7 @@ impl Click {
                 say!(language, "to withhold", "扣下这条消息")
             }
             Self::Lie { next: LieChoice::AsSent, .. } => say!(language, "to restore", "恢复原样"),
-            Self::Apply(_) | Self::Explain(_) | Self::OverBudget | Self::Instruct => return None,
+            Self::Apply(_) | Self::Explain(_) | Self::OverBudget => return None,
         })
     }
 }
@@ -238,11 +236,11 @@ fn guided_click(view: &RunView, challenge: &ChallengeView, item: &Selection) -> 
 
     match item {
         _ if !challenge.accepts_moves => None,
-        Selection::Process(id) => batch(*id).or_else(|| timeout(*id)).or(Some(Click::Instruct)),
+        Selection::Process(id) => batch(*id).or_else(|| timeout(*id)),
         Selection::Message(id) if challenge.accepts(Gesture::Deliver) => {
             MessageId::parse(id).map(Action::Deliver).map(Click::Apply)
         }
-        Selection::Message(id) => batch(view.message(id)?.to).or(Some(Click::Instruct)),
+        Selection::Message(id) => batch(view.message(id)?.to),
         _ => None,
     }
 }

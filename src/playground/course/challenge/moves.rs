@@ -7,7 +7,7 @@ use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId};
 use bivalent_session::{OpenRun, PerformError, open_at_link_step, timed_gesture};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Gesture, Move, phrase};
+use bivalent_wire::{ChallengeView, Gesture, Move, phrase};
 use std::cmp::Ordering;
 
 /// The most messages that a process sends to itself because of one move.
@@ -16,14 +16,6 @@ const MAX_LOCAL_MESSAGES: usize = 8;
 pub(crate) const NOT_ALLOWED: Phrase = phrase!(
     "This challenge does not allow that move. Free play allows every move.",
     "这个挑战不允许这样操作。在“自由探索”里可以随意尝试。"
-);
-const TOO_EARLY: Phrase = phrase!(
-    "The challenge begins later. Press Play to get there.",
-    "挑战还没有开始。点击播放，就会停在该动手的地方。"
-);
-const TOO_LATE: Phrase = phrase!(
-    "The moment has passed. Press Try again to return to it.",
-    "时机已经过去了。点击“再试一次”回到起点。"
 );
 const NO_MOVES_LEFT: Phrase = phrase!(
     "That takes more moves than you have left. Undo one, or start over.",
@@ -41,8 +33,8 @@ impl Challenge {
         let attempt = attempt.filter(|attempt| !attempt.is_repaired).ok_or(NOT_ALLOWED)?;
         if let Some(budget) = self.spec.budget {
             match run.current_step().cmp(&attempt.last_step(self.start.at)) {
-                Ordering::Less => return Err(TOO_EARLY),
-                Ordering::Greater => return Err(TOO_LATE),
+                Ordering::Less => return Err(ChallengeView::TOO_EARLY),
+                Ordering::Greater => return Err(ChallengeView::TOO_LATE),
                 Ordering::Equal => {}
             }
             if attempt.spent as usize + count > budget as usize {

@@ -2,7 +2,7 @@
 
 use super::pointer::HIT_RADIUS;
 use super::{CanvasState, DiagramCanvas};
-use crate::state::PageAction;
+use crate::state::{PageAction, SelectionAction};
 use crate::texts;
 use bivalent_draw::{
     Camera, DeliveryObstacle, DiagramGrip, DiagramHit, DiagramLayout, DragEffect, DragPreview,
@@ -19,6 +19,8 @@ const START_ON_LINE: Phrase = phrase!(
 );
 const PASS_EVENT: Phrase =
     phrase!("Drag past another event to change the order.", "要改变顺序，请拖过另一个事件。");
+const BEFORE_SEND: Phrase =
+    phrase!("A message cannot arrive before it is sent.", "消息不能在发出之前到达。");
 const DRAG_ARROWHEAD: Phrase = phrase!(
     "To change when a message arrives, drag its arrowhead.",
     "要改变消息到达的时间，请拖动它的箭头。"
@@ -58,6 +60,7 @@ impl DiagramCanvas {
         let reason = match &drag.effect {
             DragEffect::Send(message) => return self.send(*message),
             DragEffect::Move(delivery, step) if delivery.arrival == Some(*step) => PASS_EVENT,
+            DragEffect::Move(delivery, step) if *step <= delivery.sent => BEFORE_SEND,
             DragEffect::Move(delivery, step) => return self.move_arrival(delivery, *step),
             DragEffect::None if self.0.borrow().can_pan(drag.pan()) => return,
             DragEffect::None => self.0.borrow().advice(&drag.grip),
@@ -71,14 +74,14 @@ impl DiagramCanvas {
 
     /// Sends a message that was drawn.
     pub(super) fn send(&self, DrawnMessage { from, to, tail, sent, arrival, .. }: DrawnMessage) {
-        let mut state = self.0.borrow_mut();
-        state.ghost = None;
+        // The event near the press would stay highlighted, and fade the new message.
+        self.clear_selection();
+        let state = self.0.borrow();
         let (session, draws_anywhere) = (state.session.clone(), state.draws_anywhere());
         let (receive, refusal) = (state.receive_after(from, tail), state.refuse_past_send(tail));
         drop(state);
 
         if let Some(reason) = refusal {
-            self.request_frame();
             return session.dispatch(PageAction::ShowToast(reason));
         }
         match receive {
@@ -90,6 +93,7 @@ impl DiagramCanvas {
 
     /// Moves an arrival to `step`. If that is impossible, the reason is shown at the arrow's end.
     fn move_arrival(&self, delivery: &MovableDelivery, step: u32) {
+        self.session().dispatch(SelectionAction::HoverStep(None));
         let draws_anywhere = self.0.borrow().draws_anywhere();
         if !draws_anywhere && self.shift_arrival(delivery, step) {
             return;

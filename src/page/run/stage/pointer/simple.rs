@@ -4,9 +4,9 @@
 use super::{Attention, DragSource, DragState, PointerController, StageTarget, is_dragging};
 use crate::platform::touch::is_second_finger;
 use crate::platform::{browser, press};
-use crate::run::menu::floating::refuse_click;
+use crate::run::legend::refuse_click;
 use crate::run::stage::offer::{Click, Offer};
-use crate::state::{PageAction, Selection, SelectionAction};
+use crate::state::{Selection, SelectionAction};
 use bivalent_draw::Point;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -23,8 +23,9 @@ const SHORT_LINE: Phrase =
 /// The length from which a drag on the background draws a partition. A shorter one is a missed click.
 pub(super) const LINE_THRESHOLD: f64 = 48.0;
 
-/// The parts of the card's head that are no controls.
-const FREE_SPACE: &str = ".card-head, .card-tools, .card-properties, .gestures, .gestures *";
+/// The parts of a card that handle a press themselves, or whose text may be selected.
+const OCCUPIED: &str = "a, button, input, label, select, summary, .menu, .popover-backdrop, \
+    .explanation, .card-picture, .card-rules, .warning, .card-sentence, .card-chapters, .card-track";
 
 impl PointerController {
     pub fn is_simple(&self) -> bool {
@@ -61,19 +62,20 @@ impl PointerController {
         self.aimed.set(None);
     }
 
-    /// Handles every press on the page. The picture has no visible upper edge, so a line for a
-    /// partition may also begin in the row of hints above it.
+    /// Handles every press on the page. The picture has no visible edge, so the blank parts of its
+    /// card count as its background.
     pub fn handle_press_anywhere(&self, event: &PointerEvent) {
-        let card = press::closest(event, ".card-head").and_then(|it| it.parent_element());
-        let is_above = card.is_some_and(|it| it.contains(self.drawing.get().as_ref()));
-        let is_free = event
-            .target_dyn_into::<Element>()
-            .is_some_and(|it| it.matches(FREE_SPACE).unwrap_or(false));
+        let Some(drawing) = self.drawing.cast::<Element>() else { return };
+        let card = press::closest(event, ".card");
+        let is_in_card = card.is_some_and(|card| card.contains(Some(&drawing)));
+        let is_blank = is_in_card && !press::is_target_within(event, OCCUPIED);
+        let is_inert = drawing.matches("[inert] *").unwrap_or(false);
 
         let is_first = event.button() == 0 && !is_second_finger(event);
-        if is_above && is_free && is_first && !self.is_in_challenge() {
-            let nothing = StageTarget::Thing(Selection::Network);
-            self.begin(event, DragSource::Background, Some(nothing));
+        if is_blank && is_first && !is_inert {
+            let source =
+                if self.is_in_challenge() { DragSource::Fixed } else { DragSource::Background };
+            self.begin(event, source, Some(StageTarget::Thing(Selection::Network)));
         }
     }
 
@@ -146,10 +148,6 @@ impl PointerController {
             Click::Lie { id, next, .. } => self.session.choose_lie(id, next),
             Click::Slow(id) => self.slow(id),
             Click::OverBudget => self.advise(OVER_BUDGET),
-            Click::Instruct => {
-                let text = self.session.state().guided_instruction().unwrap_or_default();
-                self.session.dispatch(PageAction::ShowToast(text));
-            }
             Click::OpenMenu => self.session.select_and_pause(item),
         }
     }
