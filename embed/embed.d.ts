@@ -3516,7 +3516,7 @@ export interface TaskAttempt {
 export interface TaskChecklist {
   /** The clauses of the task's condition. */
   goals: Array<ChecklistItem>;
-  /** The restrictions on how the goals are reached. */
+  /** The restrictions on how the goals are reached. For a programming task, the search is the last. */
   rules: Array<ChecklistItem>;
   /**
    * True if the task is solved. Always false for a programming task, which only the model

@@ -199,6 +199,16 @@ fn solution_cannot_rely_on_who_starts_or_on_agreeing_clocks() {
 }
 
 #[test]
+fn refusal_tells_whether_the_search_has_found_it() {
+    let starter = shipped_program("raft-election", "exercise");
+    let is_by_search = |source: &str| grade("one-leader-a-term", source).is_refuted_by_search;
+    assert!(!is_by_search(&starter), "an ordinary run refutes it");
+
+    let solution = shipped_program("raft-election", "program");
+    assert!(is_by_search(&solution.replace("voted_for: disk", "voted_for")));
+}
+
+#[test]
 fn leader_needs_other_processes() {
     let starter = shipped_program("raft-election", "exercise");
     let timer = "set_timer(\"election\", 150, 300)";

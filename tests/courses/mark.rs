@@ -2,7 +2,7 @@
 #![cfg(feature = "cli")]
 
 use bivalent::wire::link::fragment::pack;
-use bivalent::wire::{FaultBudget, Question, QuestionKind};
+use bivalent::wire::{FaultBudget, Question, QuestionKind, Worksheet};
 use serde_json::{Value, json};
 use std::io::{Cursor, Write};
 use std::process::{Command, Stdio};
@@ -323,4 +323,20 @@ fn wrapped_links_in_a_mail_keep_their_lines() {
     assert_eq!(pick(&marks["solutions"], &["line", "name", "result"]), expected);
     let mail = format!("Dear Dr Lee,\n\n{ann}\n\nBest regards,\nAnn\n");
     assert_eq!(totals(mail, &[]).0, "Ann//1");
+}
+
+#[test]
+fn unsolved_tasks_of_a_handed_in_sheet_change_no_grade() {
+    let unsolved = Question::unsolved_link(&solution(0, 2, "")).expect("it is a task");
+    let sheet = |tasks| Worksheet { title: "Week 3".to_owned(), tasks }.link().expect("a sheet");
+    let whole = sheet(vec![unsolved, solution(1, 2, "Ann")]);
+    let only_solved = sheet(vec![solution(1, 2, "Ann")]);
+
+    let (code, table, _) = mark(&whole, &[]);
+    assert_eq!(
+        (code, table.lines().filter(|line| line.contains("Ann")).count()),
+        (0, 1),
+        "{table}"
+    );
+    assert_eq!(table, mark(&only_solved, &[]).1);
 }

@@ -28,7 +28,7 @@ use self::tasks::{Task, assigned_tasks, find_lookalike};
 use self::totals::{StudentTotal, count_solved_tasks};
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{Worksheet, phrase, say};
+use bivalent_wire::{Question, Worksheet, phrase, say};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde::Serialize;
@@ -359,12 +359,20 @@ const NO_LINK: Phrase = phrase!(
     "有文字，但其中没有解答的链接；链接中应含有 #v1/。"
 );
 
-/// Returns the URL of each task in a worksheet, or `link` itself if it is not a worksheet.
+/// Returns the URL of each solution in a worksheet, or of each task if it has no solution. Any other
+/// link is returned as it is.
 fn task_links(link: &Arc<str>) -> Vec<Arc<str>> {
-    match Worksheet::of_link(link) {
-        Ok(Some(sheet)) => sheet.tasks.into_iter().map(Arc::from).collect(),
-        _ => vec![link.clone()],
+    let Ok(Some(Worksheet { mut tasks, .. })) = Worksheet::of_link(link) else {
+        return vec![link.clone()];
+    };
+
+    let is_solved = |task: &String| {
+        Question::of_link(task).is_ok_and(|it| it.and_then(|it| it.solution).is_some())
+    };
+    if tasks.iter().any(is_solved) {
+        tasks.retain(is_solved);
     }
+    tasks.into_iter().map(Arc::from).collect()
 }
 
 const SAME_AS: Phrase = phrase!("same as line", "与哪行相同");

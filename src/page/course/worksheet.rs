@@ -27,12 +27,13 @@ pub fn worksheet_nav(page: &PageContext, working: &OpenWorksheet) -> Html {
         let current = (index == working.task_index).then_some("step");
         html! {
             <button type="button" class={classes!("worksheet-step", is_done.then_some("done"))}
+                disabled={!working.can_open(index)}
                 aria-label={label} aria-current={current} onclick={go_to_task(page, working, index)}>
                 { number }{ if is_done { " ✓" } else { "" } }
             </button>
         }
     };
-    // A link that was handed in contains only the solved tasks.
+    // Older links that were handed in contain only the solved tasks, so the total is left out.
     let status = match working.submitted_by.as_deref() {
         None => say!(language, "{done} of {count} done", "已完成 {done} / {count}"),
         Some("") => say!(language, "Solutions handed in: {done}", "已提交的解答：{done}"),

@@ -37,8 +37,8 @@ pub enum CourseAction {
     AnswerQuestion(Vec<usize>, String),
     /// Records that a run solved a task. Both are given as URLs.
     Solve { task: String, run_link: String },
-    /// Records that the grader has refused the open program.
-    Refuse,
+    /// Records that the grader has refused the open program. `refuted` is its URL if the search did.
+    Refuse { refuted: Option<String> },
     /// Records whether the text in the editor of the open task has errors.
     SetProgramErrors(bool),
     /// Opens a worksheet. `None` closes it.
@@ -105,8 +105,10 @@ impl CourseState {
             CourseAction::QuestionStarted(link, start) => self.set_question_start(&link, start),
             CourseAction::AnswerQuestion(chosen, typed) => self.answer_question(chosen, typed),
             CourseAction::Solve { task, run_link } => self.solve(&task, run_link),
-            CourseAction::Refuse => {
-                self.open_question.iter_mut().for_each(|asked| asked.solved = None)
+            CourseAction::Refuse { refuted } => {
+                if let Some(asked) = &mut self.open_question {
+                    (asked.solved, asked.refuted) = (None, refuted);
+                }
             }
             CourseAction::SetProgramErrors(has_errors) => {
                 self.open_question.iter_mut().for_each(|it| it.has_program_errors = has_errors)

@@ -13,7 +13,7 @@ pub struct HandedInWork {
     pub by: String,
     /// The title of the worksheet, or `None` for a single solution.
     title: Option<String>,
-    /// The URLs of the solutions.
+    /// The URLs of the solutions, and of a worksheet's unsolved tasks in their places.
     links: Vec<String>,
 }
 

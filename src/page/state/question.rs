@@ -19,6 +19,8 @@ pub struct OpenQuestion {
     /// The scenario URL of the first run that solved the task, or of the last accepted program,
     /// unless one has been refused since.
     pub solved: Option<String>,
+    /// The scenario URL of the last refused program, if the search found its counterexample.
+    pub refuted: Option<String>,
     /// The visitor's stored solution, which may be from an earlier visit.
     pub saved: Option<TaskSolution>,
     /// True while the editor has a text with errors, so that the run shows an older program.
@@ -68,6 +70,7 @@ impl OpenQuestion {
             answer,
             typed,
             solved: None,
+            refuted: None,
             saved: None,
             has_program_errors: false,
             opened,
@@ -111,6 +114,11 @@ impl OpenQuestion {
     pub fn is_solved_in(&self, shown: &str) -> bool {
         let Some(solved) = &self.solved else { return false };
         !self.asks_for_program() || self.shows_program_of(solved, shown)
+    }
+
+    /// True if the search has refuted the program of the run with URL `shown`.
+    pub fn is_refuted_in(&self, shown: &str) -> bool {
+        self.refuted.as_ref().is_some_and(|refuted| self.shows_program_of(refuted, shown))
     }
 
     /// True if the solution to hand in is not the one on the screen, where the run with URL `shown`

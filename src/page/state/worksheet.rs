@@ -39,10 +39,18 @@ impl OpenWorksheet {
             Self { worksheet: Rc::new(sheet), task_index: 0, solutions, submitted_by, key };
         working.reload_solutions();
         let last = browser::load_session(&working.key).and_then(|index| index.parse().ok());
-        working.task_index =
-            last.filter(|index| *index < working.worksheet.tasks.len()).unwrap_or(0);
+        let first = (0..working.worksheet.tasks.len()).find(|index| working.can_open(*index));
+        working.task_index = last.filter(|index| working.can_open(*index)).or(first).unwrap_or(0);
         working.task_index = working.next_unsolved_task().unwrap_or(working.task_index);
         working
+    }
+
+    /// True if the task with this index can be opened. A submitted worksheet shows only its solutions.
+    pub fn can_open(&self, index: usize) -> bool {
+        match self.submitted_by {
+            Some(_) => self.solutions.contains_key(&index),
+            None => index < self.worksheet.tasks.len(),
+        }
     }
 
     /// Merges in the stored solutions, which other tabs may have added to. A submitted worksheet is
@@ -72,7 +80,9 @@ impl OpenWorksheet {
     pub fn next_unsolved_task(&self) -> Option<usize> {
         let count = self.worksheet.tasks.len();
         let indices = (self.task_index..count).chain(0..self.task_index);
-        indices.into_iter().find(|index| !self.solutions.contains_key(index))
+        indices
+            .into_iter()
+            .find(|index| self.can_open(*index) && !self.solutions.contains_key(index))
     }
 
     /// Returns the label of the name field, if a task requires a name.
@@ -80,13 +90,19 @@ impl OpenWorksheet {
         self.worksheet.tasks.iter().find_map(|task| Question::of_link(task).ok()??.signed)
     }
 
-    /// Returns the URL that the student submits: all solutions, signed with the name `by`. Returns
-    /// `None` if there is no solution yet.
+    /// Returns the URL that the student submits: the whole worksheet, with the solutions signed with
+    /// the name `by`. Returns `None` if there is no solution yet.
     pub fn submission_url(&self, by: &str) -> Option<String> {
-        let solved = |(index, solution): (&usize, &TaskSolution)| {
-            solution.submission_url(self.worksheet.tasks.get(*index)?, by)
-        };
-        let tasks = self.solutions.iter().filter_map(solved).collect();
+        if self.solutions.is_empty() {
+            return None;
+        }
+
+        let mut tasks = self.worksheet.tasks.clone();
+        for (index, solution) in &self.solutions {
+            if let Some(solved) = solution.submission_url(&tasks[*index], by) {
+                tasks[*index] = solved;
+            }
+        }
         Worksheet { title: self.worksheet.title.clone(), tasks }.link()
     }
 }

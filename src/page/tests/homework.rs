@@ -99,7 +99,7 @@ fn link_holds_the_last_accepted_program() {
             assert_eq!(page.program_to_hand_in().unwrap(), source);
         }
 
-        page.apply(CourseAction::Refuse);
+        page.apply(CourseAction::Refuse { refuted: None });
         assert_eq!(page.program_to_hand_in().unwrap(), "second");
         assert_eq!(Page::open(&link).program_to_hand_in().unwrap(), "second");
     }
@@ -122,8 +122,45 @@ fn only_the_accepted_program_is_done() {
     assert_eq!(page.says(&accepted), (false, true));
     page.apply(CourseAction::SetProgramErrors(false));
 
-    page.apply(CourseAction::Refuse);
+    page.apply(CourseAction::Refuse { refuted: None });
     assert_eq!(page.says(&accepted), (false, false));
+}
+
+#[test]
+fn only_the_refuted_program_fails_the_search() {
+    let mut page = Page::open(&program_task());
+    page.apply(CourseAction::Refuse { refuted: Some(program("wrong")) });
+    assert!(page.asked().is_refuted_in(&format!("{}&at=7", program("wrong"))));
+    assert!(!page.asked().is_refuted_in(&program("edited")));
+}
+
+#[test]
+fn handed_in_sheet_keeps_its_unsolved_tasks_and_their_numbers() {
+    let task = |n| Question::task("Crash.", &format!("down = {n}")).in_link("#v1/paxos?n=3");
+    let tasks: Vec<String> = (1..=3).filter_map(task).collect();
+    let solution = |index: usize| Question::solution(&tasks[index], RUN, "Ann", "").unwrap();
+
+    for solved in [&[0][..], &[1], &[2], &[0, 1], &[0, 2], &[1, 2], &[0, 1, 2]] {
+        // The thread is a browser without stored work.
+        let restore = || {
+            let part = |it| if solved.contains(&it) { solution(it) } else { tasks[it].clone() };
+            let link = sheet((0..3).map(part).collect());
+            let viewed = Page::open(&link);
+            let shown = viewed.0.course.open_worksheet.as_ref().unwrap();
+            assert_eq!((shown.task_index, shown.next_unsolved_task()), (solved[0], None));
+
+            assert_eq!(viewed.handed_in().restore(), Some(sheet(tasks.clone())));
+            let restored = Page::open(&sheet(tasks.clone()));
+            let own = restored.0.course.open_worksheet.as_ref().unwrap();
+            assert!(own.solutions.keys().eq(solved));
+            assert_eq!(restored.link_to_hand_in("Ann"), Some(link));
+        };
+        std::thread::scope(|scope| _ = scope.spawn(restore));
+    }
+
+    // Earlier versions handed in only the solved tasks.
+    let old = Page::open(&sheet(vec![solution(2)]));
+    assert_eq!(old.handed_in().restore(), Some(sheet(vec![tasks[2].clone()])));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct TaskChecklist {
     /// The clauses of the task's condition.
     pub goals: Vec<ChecklistItem>,
-    /// The restrictions on how the goals are reached.
+    /// The restrictions on how the goals are reached. For a programming task, the search is the last.
     pub rules: Vec<ChecklistItem>,
     /// True if the task is solved. Always false for a programming task, which only the model
     /// checker can grade.
@@ -52,6 +52,10 @@ pub struct TaskAttempt {
     /// For a program that is refused because of a run: that run.
     #[serde(default)]
     pub failure: Option<Box<ShownFinding>>,
+    /// True if it is the search that refuses a program, after it has passed all other checks.
+    #[serde(default)]
+    #[cfg_attr(test, ts(skip))]
+    pub is_refuted_by_search: bool,
     /// For a program that solves a task without worlds: those that it passes. The task's author
     /// adds them to the task.
     #[serde(default)]

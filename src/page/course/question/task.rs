@@ -42,7 +42,12 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let code =
         |link: &AttrValue| Some(LinkFragment::read(link).ok()?.field("code")?.to_owned().into());
     let subject = link.as_ref().filter(|_| is_program).and_then(code).or(link.clone());
-    let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.opened, subject);
+    let TaskChecklist { goals, mut rules, refused, .. } = use_checklist(&asked.opened, subject);
+    let is_refuted = link.as_ref().is_some_and(|link| asked.is_refuted_in(link));
+    if let Some(search) = rules.last_mut().filter(|_| is_refuted) {
+        search.status = VerdictStatus::Violated;
+    }
+
     let has_hint = use_state_eq(|| false);
     let onundo = page.session.on_command(Command::Undo);
     let onhint = on_set(&has_hint, true);

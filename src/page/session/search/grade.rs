@@ -83,8 +83,9 @@ impl Grading {
     }
 
     /// Gives the reason, and then plays the run that fails, if there is one.
-    fn refuse(&self, TaskAttempt { refused, failure, .. }: TaskAttempt) {
-        self.session.dispatch(CourseAction::Refuse);
+    fn refuse(&self, TaskAttempt { refused, failure, is_refuted_by_search, .. }: TaskAttempt) {
+        let refuted = is_refuted_by_search.then(|| self.request.view.link.clone());
+        self.session.dispatch(CourseAction::Refuse { refuted });
         let status = SearchStatus::Refused(refused.unwrap_or_default());
         self.report(status.clone());
 

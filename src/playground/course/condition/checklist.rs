@@ -102,6 +102,11 @@ impl Vocabulary {
     fn clause(&self, Clause { negated, fact }: &Clause) -> String {
         let language = self.language;
         match fact {
+            // "Holds" would read as the verdict, even beside the cross of a goal that has failed.
+            Fact::Property(name, VerdictStatus::Holds) if !negated => {
+                let title = title(&self.properties, name);
+                say!(language, "{title}: must hold", "{title}：必须成立")
+            }
             Fact::Property(name, status) => {
                 let title = title(&self.properties, name);
                 let status = status.title_on(name).say(language);
@@ -340,6 +345,7 @@ mod tests {
         let facts = opened.facts(Language::English);
         for (clause, text, is_met, current) in [
             ("agreement is violated", "agreement: violated", false, None),
+            ("agreement is holds", "agreement: must hold", true, None),
             ("not p0 is decided", "p0 has not decided", true, None),
             ("down = 0", "crashed processes: exactly 0", false, Some(1)),
             ("not down < 1", "crashed processes: at least 1", true, Some(1)),

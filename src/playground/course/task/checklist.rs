@@ -39,8 +39,9 @@ pub fn checklist(
     let condition = parse_condition(&set, language)?;
     let link = opened.link(LinkEncoding::Readable);
     if let Some(faults) = set.means.program {
-        let mut rules = program_rules(faults, &start, &link, language)?;
+        let mut rules = program_rules(&start, &link, language)?;
         rules.extend(world_rule(set.means.worlds, language));
+        rules.push(search_rule(faults, language));
 
         // The goals are about a whole run, whichever step is open.
         let links = Link::read(&start).ok().zip(Link::read(&link).ok());
@@ -136,7 +137,6 @@ fn world_rule(worlds: TaskWorlds, language: Language) -> Option<ChecklistItem> {
 }
 
 fn program_rules(
-    faults: FaultBudget,
     start: &str,
     link: &str,
     language: Language,
@@ -168,11 +168,14 @@ fn program_rules(
             rules.push(rule(text, is_kept));
         }
     }
+    Ok(rules)
+}
+
+fn search_rule(faults: FaultBudget, language: Language) -> ChecklistItem {
     let bounds = faults.describe_limits(language);
     let text =
         say!(language, "a search {bounds} finds no counterexample", "搜索（{bounds}）找不到反例");
-    rules.push(ChecklistItem { text, status: VerdictStatus::Pending, current: None });
-    Ok(rules)
+    ChecklistItem { text, status: VerdictStatus::Pending, current: None }
 }
 
 #[cfg(test)]

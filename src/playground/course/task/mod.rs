@@ -126,6 +126,7 @@ pub(super) fn grade_run(
         means: count_by_category(&own, language),
         bounds: None,
         failure: None,
+        is_refuted_by_search: false,
         worlds: TaskWorlds::NONE,
     }
 }

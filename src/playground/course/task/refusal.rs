@@ -10,17 +10,18 @@ pub struct Refusal {
     why: String,
     /// `None` if the program breaks a rule of the task, or if no run reaches a goal.
     failure: Option<Box<ShownFinding>>,
+    is_by_search: bool,
 }
 
 impl From<Refusal> for TaskAttempt {
-    fn from(Refusal { why, failure }: Refusal) -> Self {
-        Self { refused: Some(why), failure, ..Self::default() }
+    fn from(Refusal { why, failure, is_by_search }: Refusal) -> Self {
+        Self { refused: Some(why), failure, is_refuted_by_search: is_by_search, ..Self::default() }
     }
 }
 
 impl From<String> for Refusal {
     fn from(why: String) -> Self {
-        Self { why, failure: None }
+        Self { why, failure: None, is_by_search: false }
     }
 }
 
@@ -31,6 +32,7 @@ impl Refusal {
         Self {
             why: join_sentences(&[&finding.description, &finding.why, &timing], language),
             failure: Some(Box::new(start.driver().refine(finding.clone(), language))),
+            is_by_search: true,
         }
     }
 
@@ -51,7 +53,11 @@ impl Refusal {
             is_explained: true,
             ..Counterexample::default()
         };
-        Self { why, failure: Some(Box::new(ShownFinding { finding, link: run.link().text() })) }
+        Self {
+            why,
+            failure: Some(Box::new(ShownFinding { finding, link: run.link().text() })),
+            is_by_search: false,
+        }
     }
 
     /// Explains an ordinary run that has not met `condition` by its current step. If a property is
