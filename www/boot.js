@@ -209,7 +209,7 @@ if (PLAY && isSite) followBuilds();
 if (!DEVELOPMENT && isSite && window === top) {
   const isReturning = recordVisit() || Boolean(navigator.serviceWorker?.controller);
   // A single look at the home page is not worth 3 MB more.
-  addEventListener(isReturning ? "bivalent-shown" : "bivalent-left-home", prefetch, { once: true });
+  addEventListener(isReturning ? "bivalent-shown" : "bivalent-used", prefetch, { once: true });
 }
 
 // A browser takes a click on a link that slips by five pixels for a drag, and would not follow the link.

@@ -23,8 +23,8 @@ use crate::state::{Dialog, LayoutAction, LayoutState, PageState, Screen};
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
-/// The window event that tells www/boot.js that something other than the home page is open.
-const LEFT_HOME_EVENT: &str = "bivalent-left-home";
+/// The window event that tells www/boot.js that the visitor has made a move or left the home page.
+const USED_EVENT: &str = "bivalent-used";
 
 #[component]
 pub fn App() -> Html {
@@ -65,9 +65,10 @@ pub fn App() -> Html {
     });
     let is_editor = state.screen == Screen::Editor;
     let has_left_home = is_editor || state.has_open_document() && state.screen != Screen::Home;
-    use_effect_with(has_left_home, |has_left_home| {
-        if *has_left_home {
-            browser::dispatch_window_event(LEFT_HOME_EVENT);
+    let has_moved = state.open_challenge().is_some_and(|challenge| challenge.spent > 0);
+    use_effect_with(has_left_home || has_moved, |is_used| {
+        if *is_used {
+            browser::dispatch_window_event(USED_EVENT);
         }
     });
     let is_narrow = use_is_narrow_layout();

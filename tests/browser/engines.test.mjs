@@ -188,6 +188,7 @@ for (const prefetch of [true, false]) {
 
 for (const [when, leave] of [
   ["opens an algorithm", (page) => page.locator('.tiles [data-algorithm="paxos"]').click()],
+  ["makes a move", (page) => page.locator('[data-process="1"] .body-of').click()],
   ["returns", (page) => page.reload()],
 ]) {
   test(`an idle home page fetches the full engine and the offline copy only once its visitor ${when}`, async (t) => {
