@@ -220,6 +220,10 @@ impl FileKind {
                 "Bivalent does not read it. Unpack it and open the file that you need, such as history.edn",
                 "Bivalent 不读取这种文件。请先解压，再打开所需的文件，如 history.edn"
             ),
+            Self::Markup => phrase!(
+                "Bivalent does not read it, even if it has saved the file. To open a run again, save it as JSON. Of a Jepsen test, open history.edn",
+                "Bivalent 不读取这种文件，即使是它自己保存的。要再次打开一次运行，请把它保存为 JSON；如果是 Jepsen 测试，请打开 history.edn"
+            ),
             Self::Binary => phrase!(
                 "Bivalent does not read it. If it is text, save it as UTF-8",
                 "Bivalent 不读取这种文件。如果它是文本，请另存为 UTF-8"

@@ -207,6 +207,22 @@ test("a line is pasted at the cursor, and a text that is removed as a whole stay
   assert.deepEqual((await drafts(page)).sort(), ["# Second\nx = 1\n", first, "# Third"]);
 });
 
+test("deleting a draft can be undone", async (t) => {
+  const { page } = await editor(t, { fresh: true });
+  await append(page, "# Mine");
+  await has(page, "# Mine");
+  const saved = await drafts(page);
+
+  await page.locator(".editor-drafts").click();
+  await press(page, "Delete this draft");
+  await page.getByText("The draft is deleted.").waitFor();
+  assert.deepEqual(await drafts(page), []);
+
+  await page.locator(".editor-deleted").getByRole("button", { name: "Undo" }).click();
+  await page.getByText("Saved in this browser").waitFor();
+  assert.deepEqual(await drafts(page), saved);
+});
+
 test("a typed docstring, a link within a line and a fenced snippet become part of the program", async (t) => {
   const { page } = await editor(t);
   const content = page.locator(".cm-content");

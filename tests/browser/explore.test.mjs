@@ -166,6 +166,13 @@ test("a refused Paxos table opens for correction", async (t) => {
   const dialog = page.getByRole("dialog", { name: "Correct the text" });
   await dialog.locator(".warning", { hasText: "bug: ignore-votes" }).waitFor();
   assert.equal(await dialog.getByRole("textbox").inputValue(), table);
+  assert.equal(await page.locator(".toast").count(), 0, "the error is shown once");
+  assert.doesNotMatch(await dialog.locator(".warning").innerText(), /^[a-z]{2}|`/);
+
+  // A file that is refused while the dialog is open replaces the text too.
+  const other = table.replaceAll("Y", "Z");
+  await dialog.locator("[type=file]").setInputFiles({ name: "table.txt", mimeType: "text/plain", buffer: Buffer.from(other) });
+  await until(async () => (await dialog.getByRole("textbox").inputValue()) === other, "the text of the file");
   await dialog.getByRole("textbox").fill(`${table}\nbug: ignore-votes`);
   await click(dialog, "Open the text");
   await dialog.waitFor({ state: "detached" });

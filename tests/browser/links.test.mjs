@@ -77,7 +77,7 @@ test("of a damaged link is shown what can be read, in both languages, with a wor
       };
     }),
   });
-  await page.locator(".toast", { hasText: "there is no protocol `pacsos`" }).waitFor();
+  await page.locator(".toast", { hasText: "there is no protocol pacsos" }).waitFor();
   await there(page);
   // What could not be opened stays in the address until another run is opened.
   await page.keyboard.press("ArrowRight");

@@ -416,7 +416,7 @@ test("a typed Paxos table gets an error at its entry, and then says what can be 
     await page.getByRole("button", { name: "Open the text" }).click();
   };
   await submit("B");
-  await page.locator("dialog .warning", { hasText: "forbids `a11B` at S3" }).waitFor();
+  await page.locator("dialog .warning", { hasText: "forbids a11B at S3" }).waitFor();
   await submit("?");
   await page.locator(".account", { hasText: "Only A" }).waitFor();
 });

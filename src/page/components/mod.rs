@@ -37,7 +37,7 @@ pub use button::{
     IconButton, choice_chip, command_button, session_button, sheet_head, step_tool, text_button,
     toggle_chip,
 };
-pub use code::with_code;
+pub use code::{error_text, with_code};
 pub use copy_field::{CopyField, use_copy_field};
 pub use dialog::Dialog;
 pub use drawing::{Drawing, format_tenths, render_svg_element};

@@ -87,7 +87,7 @@ pub fn DraftMenu(DraftMenuProps { editor, onclose }: &DraftMenuProps) -> Html {
     let session = page.session.clone();
     let open_file = onclose.reform(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        import::import_or_report(&session, field.files());
+        import::import_files(&session, field.files());
     });
     html! {
         <div class="screen-menu editor-menu">

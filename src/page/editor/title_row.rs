@@ -4,8 +4,9 @@ use super::check::Check;
 use super::drafts::{DraftMenu, title};
 use super::figure::Position;
 use super::text::EditorPaneProps;
-use crate::components::{Popover, icons, state_setter};
+use crate::components::{Popover, icons, state_setter, text_button};
 use crate::context::{PageContext, use_page_context};
+use crate::session::SessionHandle;
 use crate::shell::header::use_tab_title;
 use crate::state::Storage;
 use crate::texts;
@@ -18,6 +19,7 @@ const UNSAVED: Phrase = phrase!(
     "Your text is not being saved: this browser's storage is full or blocked. Copy its link or save it as a file before you leave.",
     "你的文本没有被保存：浏览器的存储空间已满或被禁用。离开之前，请复制链接或保存为文件。"
 );
+const DELETED: Phrase = phrase!("The draft is deleted.", "草稿已删除。");
 const OWN_RUN: Phrase = phrase!("Back to my run", "回到我的运行");
 
 #[component]
@@ -37,6 +39,12 @@ pub fn TitleRow(EditorPaneProps { editor, check, position }: &EditorPaneProps) -
             </Popover>
             <p class="editor-saved">{ (editor.storage == Storage::Saved).then(|| SAVED.say(language)) }</p>
             { workbench_button(page, check, *position) }
+            if editor.storage == Storage::Deleted {
+                <p class="editor-deleted" role="alert">
+                    { DELETED.say(language) }{ language.gap() }
+                    { text_button("text-link", texts::UNDO_LABEL.say(language), page.session.callback(SessionHandle::restore_draft)) }
+                </p>
+            }
             if editor.storage == Storage::Failed { <p class="warning" role="alert">{ UNSAVED.say(language) }</p> }
         </div>
     }

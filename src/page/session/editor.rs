@@ -137,7 +137,15 @@ impl SessionHandle {
     /// Removes the open draft from the browser's storage. Its text stays in the editor.
     pub fn delete_draft(&self) {
         self.state().editor.draft.delete();
-        self.dispatch(EditorAction::SetStorage(Storage::None));
+        self.dispatch(EditorAction::SetStorage(Storage::Deleted));
+    }
+
+    /// Stores the draft that was just deleted again.
+    pub fn restore_draft(&self) {
+        let editor = &self.state().editor;
+        let storage =
+            if editor.draft.save(&editor.text) { Storage::Saved } else { Storage::Failed };
+        self.dispatch(EditorAction::SetStorage(storage));
     }
 
     /// Returns the fragment that opens the editor as it is now.

@@ -5,7 +5,7 @@ use crate::platform::browser::{self, HistoryEntry};
 use crate::platform::files::read_text;
 use crate::platform::press;
 use crate::state::address::{Address, EXERCISE, LESSON, TAB};
-use crate::state::{Dialog, LayoutAction, PageAction, Screen};
+use crate::state::{ImportError, LayoutAction, PageAction, Screen};
 use bivalent_wire as wire;
 use bivalent_wire::link::fragment::query_value;
 use bivalent_wire::words::Phrase;
@@ -16,9 +16,6 @@ use web_sys::{ClipboardEvent, DragEvent, File, FileList, UrlSearchParams};
 
 /// The maximum size of a file to open, in bytes. The worker has the same limit.
 const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
-
-/// The key in session storage of the last typed text, which the user may want to vary.
-pub const TYPED_KEY: &str = "bivalent.typed";
 
 const TOO_LARGE: Phrase = phrase!(
     "This file is too large: a run can be at most 32 MiB.",
@@ -36,34 +33,35 @@ pub fn check_encoding(text: &str) -> Result<(), Phrase> {
     if text.contains(['\0', '\u{fffd}']) { Err(NOT_UNICODE) } else { Ok(()) }
 }
 
-/// Opens files as one text, because a log may have a file for each host. On failure, `on_error`
-/// receives the reason.
-pub fn import_files(
-    session: &SessionHandle,
-    files: Option<FileList>,
-    on_error: impl FnOnce(&str) + 'static,
-) {
+fn refuse(session: &SessionHandle, why: Phrase) {
+    let reason = why.say(session.state().language).to_owned();
+    session.dispatch(PageAction::RefuseImport(ImportError { reason, table: None }));
+}
+
+/// Opens files as one text, because a log may have a file for each host.
+pub fn import_files(session: &SessionHandle, files: Option<FileList>) {
     let Some(files) = files.filter(|files| files.length() > 0) else { return };
     let files: Vec<File> = (0..files.length()).filter_map(|index| files.get(index)).collect();
-    let (session, language) = (session.clone(), session.state().language);
     if files.iter().map(|file| file.size()).sum::<f64>() > MAX_FILE_BYTES {
-        return on_error(TOO_LARGE.say(language));
+        return refuse(session, TOO_LARGE);
     }
+
+    let session = session.clone();
     spawn_local(async move {
         let mut text = String::new();
         for file in files {
             let Some(decoded) = read_text(&file).await else {
-                return on_error(UNREADABLE.say(language));
+                return refuse(&session, UNREADABLE);
             };
             text += if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
             text += &decoded;
         }
-        import_or_correct(&session, text, on_error);
+        import_text(&session, text);
     });
 }
 
 /// Opens a text as the address bar would, if it is a link. Returns false for any other text.
-pub fn follow_if_link(session: &SessionHandle, text: &str) -> bool {
+fn follow_if_link(session: &SessionHandle, text: &str) -> bool {
     let Some(PastedLink { query, fragment }) = PastedLink::read(text) else { return false };
     let Ok(given) = UrlSearchParams::new_with_str(query.unwrap_or_default()) else { return false };
 
@@ -112,26 +110,19 @@ impl<'a> PastedLink<'a> {
 }
 
 /// Opens a text. If a table is refused, it opens in a text field instead.
-fn import_or_correct(session: &SessionHandle, text: String, on_error: impl FnOnce(&str) + 'static) {
+pub fn import_text(session: &SessionHandle, text: String) {
     if follow_if_link(session, &text) {
         return;
     }
     if session.state().screen == Screen::Editor {
         return match check_encoding(&text) {
             Ok(()) => session.open_text(&text),
-            Err(why) => on_error(why.say(session.state().language)),
+            Err(why) => refuse(session, why),
         };
     }
-    let (correcting, table) = (session.clone(), is_table(&text).then(|| text.clone()));
+    let (refusing, table) = (session.clone(), is_table(&text).then(|| text.clone()));
     session.import_run(text, move |why| {
-        on_error(why);
-        if let Some(table) = table {
-            browser::save_session(TYPED_KEY, &table);
-            // The dialog takes its reason from the toast, which follows this callback.
-            browser::set_timeout(0, move || {
-                correcting.dispatch(LayoutAction::OpenDialog(Dialog::Correction))
-            });
-        }
+        refusing.dispatch(PageAction::RefuseImport(ImportError { reason: why.to_owned(), table }));
     });
 }
 
@@ -144,12 +135,6 @@ fn is_table(text: &str) -> bool {
         && !text.contains("sequenceDiagram")
         && !text.lines().any(wire::link::block::starts_program)
         && rows.count() > 1
-}
-
-/// Opens files, and shows a toast if that fails.
-pub fn import_or_report(session: &SessionHandle, files: Option<FileList>) {
-    let reporter = session.clone();
-    import_files(session, files, move |why| report_read_error(&reporter, why));
 }
 
 /// Listens for dropped files, and for runs pasted outside of text fields.
@@ -165,7 +150,7 @@ pub fn listen_for_drop_and_paste(session: &SessionHandle) {
             return;
         }
         event.prevent_default();
-        import_or_report(&dropping, event.data_transfer().and_then(|transfer| transfer.files()));
+        import_files(&dropping, event.data_transfer().and_then(|transfer| transfer.files()));
     });
     let pasting = session.clone();
     browser::add_permanent_listener("paste", move |event: ClipboardEvent| {
@@ -174,17 +159,9 @@ pub fn listen_for_drop_and_paste(session: &SessionHandle) {
         let text = text.filter(|text| !in_field && looks_importable(text));
         if let Some(text) = text {
             event.prevent_default();
-            import_or_correct(&pasting, text, |_| {});
+            import_text(&pasting, text);
         }
     });
-}
-
-/// Shows errors from reading the file. The session already shows the worker's errors.
-fn report_read_error(session: &SessionHandle, why: &str) {
-    let language = session.state().language;
-    if [TOO_LARGE, UNREADABLE, NOT_UNICODE].iter().any(|phrase| phrase.say(language) == why) {
-        session.dispatch(PageAction::ShowToast(why.to_owned()));
-    }
 }
 
 /// Returns true if `text` may be a link, or in a format or notation. Other pasted text is ignored.

@@ -164,7 +164,7 @@ impl SessionHandle {
         // A link or an exported run names its own step.
         let is_link = !text.trim().contains(char::is_whitespace) && text.contains("v1")
             || text.contains("\"bivalent-run\"");
-        self.send_request_then(Command::Import { text }, move |answer| {
+        self.send_request_quietly(Command::Import { text }, move |answer| {
             let link = match answer {
                 Answer::View(view) => &view.link,
                 Answer::History(lab) => &lab.link,

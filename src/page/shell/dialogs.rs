@@ -124,8 +124,12 @@ fn title_and_content(
             let question_form = html! { <QuestionForm given={target.clone()} /> };
             (texts::SHARE_LABEL, html! { <DocumentShare {theme} {target} {question_form} /> })
         }
-        Dialog::OpenFile => (texts::OPEN_FILE_LABEL, html! { <OpenFileForm /> }),
-        Dialog::Correction => (CORRECTION_TITLE, html! { <OpenFileForm /> }),
+        Dialog::OpenFile => {
+            (texts::OPEN_FILE_LABEL, html! { <OpenFileForm error={state.import_error.clone()} /> })
+        }
+        Dialog::Correction => {
+            (CORRECTION_TITLE, html! { <OpenFileForm error={state.import_error.clone()} /> })
+        }
         Dialog::Branches => (texts::BRANCHES_TITLE, html! { <Branches view={run?} /> }),
         Dialog::SideBySide => {
             run.map(|_| (side_by_side::COMPARISON_TITLE, html! { <ProtocolComparison /> }))?

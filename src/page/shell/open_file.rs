@@ -1,10 +1,10 @@
 //! The dialog that opens a file or a typed text.
 
-use crate::components::{on_form_submit, on_text, set_field_value};
+use crate::components::{error_text, on_form_submit, on_text, set_field_value};
 use crate::context::use_page_context;
 use crate::platform::browser;
-use crate::session::import::{self, TYPED_KEY};
-use crate::state::Dialog;
+use crate::session::import;
+use crate::state::{IdentityRc, ImportError};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;
@@ -24,47 +24,44 @@ const OPEN_TEXT: Phrase = phrase!("Open the text", "打开文本");
 const EXAMPLES: &str = "S1: p1 a1X\nS2: p1 p2\n\nP1: W(x)1\nP2: R(x)1";
 pub const CORRECTION_TITLE: Phrase = phrase!("Correct the text", "修改文本");
 
+/// The key in session storage of the last typed text, which the user may want to vary.
+const TYPED_KEY: &str = "bivalent.typed";
+
+#[derive(PartialEq, Properties)]
+pub struct OpenFileProps {
+    pub error: Option<IdentityRc<ImportError>>,
+}
+
 /// A file picker and a text field that open a run or a history.
 #[component]
-pub fn OpenFileForm() -> Html {
+pub fn OpenFileForm(OpenFileProps { error }: &OpenFileProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let error = use_state_eq(|| {
-        let state = page.session.state();
-        let refusal =
-            state.toast.clone().filter(|_| state.layout.dialog == Some(Dialog::Correction));
-        refusal.map(|(_, why)| AttrValue::from(why))
-    });
+
     // The dialog closes once the file is open, so only an error ends this.
     let is_opening = use_state_eq(|| false);
-    let onchange = {
-        let session = page.session.clone();
-        let (error, is_opening) = (error.setter(), is_opening.setter());
-        Callback::from(move |event: Event| {
-            let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
-            error.set(None);
-            is_opening.set(!field.value().is_empty());
-            let (error, is_opening) = (error.clone(), is_opening.clone());
-            import::import_files(&session, field.files(), move |why| {
-                is_opening.set(false);
-                error.set(Some(why.to_owned().into()))
-            });
-            // Clear the field, so that the same file can be picked again after it is fixed.
-            field.set_value("");
-        })
+    let (session, set_opening) = (page.session.clone(), is_opening.setter());
+    let onchange = move |event: Event| {
+        let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
+        set_opening.set(!field.value().is_empty());
+        import::import_files(&session, field.files());
+        // Clear the field, so that the same file can be picked again after it is fixed.
+        field.set_value("");
     };
+
     let text = use_node_ref();
-    use_effect_with(text.clone(), |text| {
-        set_field_value(text, &browser::load_session(TYPED_KEY).unwrap_or_default());
-    });
-    let oninput = on_text(|typed| browser::save_session(TYPED_KEY, &typed));
-    let (session, set_error) = (page.session.clone(), error.setter());
-    let onsubmit = on_form_submit([&text], move |[typed]| {
-        let set_error = set_error.clone();
-        if !import::follow_if_link(&session, &typed) {
-            session.import_run(typed, move |why| set_error.set(Some(why.to_owned().into())));
+    let (field, set_opening) = (text.clone(), is_opening.setter());
+    use_effect_with(error.clone(), move |error| {
+        set_opening.set(false);
+        let table = error.as_ref().and_then(|error| error.table.clone());
+        table.iter().for_each(|table| browser::save_session(TYPED_KEY, table));
+        if let Some(typed) = table.or_else(|| browser::load_session(TYPED_KEY)) {
+            set_field_value(&field, &typed);
         }
     });
+    let oninput = on_text(|typed| browser::save_session(TYPED_KEY, &typed));
+    let session = page.session.clone();
+    let onsubmit = on_form_submit([&text], move |[typed]| import::import_text(&session, typed));
     html! {
         <section>
             <p class="quiet" id="open-about">{ OPEN_ABOUT.say(language) }</p>
@@ -82,8 +79,8 @@ pub fn OpenFileForm() -> Html {
                     autocapitalize="off" placeholder={EXAMPLES} {oninput} />
                 <div class="buttons"><button class="button">{ OPEN_TEXT.say(language) }</button></div>
             </form>
-            if let Some(error) = &*error {
-                <p class="warning" role="alert">{ error }</p>
+            if let Some(error) = error.as_ref().filter(|_| !*is_opening) {
+                <p class="warning" role="alert">{ error_text(&error.reason) }</p>
             }
         </section>
     }

@@ -34,6 +34,8 @@ pub enum Storage {
     #[default]
     None,
     Saved,
+    /// The user has deleted the draft. Its text is still in the editor.
+    Deleted,
     /// The browser's storage is full or blocked.
     Failed,
 }

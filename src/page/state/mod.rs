@@ -13,6 +13,7 @@ mod figure;
 mod focus;
 mod game;
 mod handed_in;
+mod import;
 mod layout;
 mod lies;
 pub mod narration;
@@ -41,6 +42,7 @@ pub use self::editor::{Edit, EditorAction, EditorState, OpenedText, Storage};
 pub use self::figure::{FigureAction, FigureState, Recording, Version};
 pub use self::game::{GameAction, GameState};
 pub use self::handed_in::{HandedInWork, ReplacedWork};
+pub use self::import::ImportError;
 pub use self::layout::{Dialog, LayoutAction, LayoutState, Menu, Pane};
 pub use self::lies::other_claim;
 pub use self::navigation::NavigationState;
@@ -118,6 +120,8 @@ pub struct PageState {
     pub matrix: Option<IdentityRc<MessageMatrix>>,
     /// The search for a counterexample, until the user leaves its run.
     pub search: Option<SearchState>,
+    /// The error that the dialog for opening a file shows.
+    pub import_error: Option<IdentityRc<ImportError>>,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
     pub toast: Option<(u32, String)>,
     /// The page of the manual to which the toast links.
@@ -159,6 +163,8 @@ pub enum PageAction {
     Search(Option<SearchState>),
     /// Clears the selection, highlights and results that belong to the previous run.
     ResetSelection,
+    /// Says why a file or a text could not be opened.
+    RefuseImport(ImportError),
     /// Shows an error toast.
     ShowToast(String),
     /// Links the current toast to the manual.
@@ -366,6 +372,9 @@ impl Reducible for PageState {
             PageAction::Layout(action) => {
                 state.selection.is_menu_open &= !action.closes_menu();
                 state.layout.apply(action);
+                if !state.shows_import_dialog() {
+                    state.import_error = None;
+                }
             }
             PageAction::Selection(action) => {
                 let selects_node = matches!(
@@ -442,6 +451,7 @@ impl Reducible for PageState {
             }
             PageAction::CatalogUnavailable(is) => state.navigation.is_catalog_unavailable = is,
             PageAction::ResetSelection => state.reset_selection(),
+            PageAction::RefuseImport(error) => state.show_import_error(error),
             PageAction::ShowToast(message) => state.show_toast(message),
             PageAction::SetToastHelp(page) => state.toast_help = page,
             PageAction::DismissToast(number) => {
