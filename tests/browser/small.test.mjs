@@ -3,10 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { useTool } from "./support/frame.mjs";
-import { IPHONE } from "./support/lesson.mjs";
+import { IPHONE, LESSONS, beats, goToPart, playPart } from "./support/lesson.mjs";
+import { settle } from "./support/moves.mjs";
 import { openScenario } from "./support/navigation.mjs";
 import { handle, opened, outcomeReached, runView } from "./support/story.mjs";
-import { chromium, sample, until } from "./support/support.mjs";
+import { chromium, isDraft, sample, until } from "./support/support.mjs";
 
 /** The least part of the screen's height that a text has. */
 const LEAST = 0.32;
@@ -49,6 +50,43 @@ for (const viewport of sample(SIZES, 3)) {
     }
   });
 }
+
+/** True if the last of a diagram's lines is in view. It runs in the page. */
+function showsAll(canvas, lines) {
+  const { time, top, row } = canvas.dataset;
+  return time === "down" || Number(top) + (lines - 0.6) * Number(row) <= canvas.clientHeight;
+}
+
+for (const lesson of isDraft ? ["liars"] : LESSONS) {
+  const parts = beats(lesson).filter(({ run, source }) => run && !/^(figure:|challenge:|view: (?!phases|diagram))/m.test(source));
+  if (parts.length === 0) continue;
+
+  test(`the diagrams of the lesson ${lesson} show all their lines on a small phone, also beside a result`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await open(`?lesson=${lesson}`, { viewport: SIZES[1], ...IPHONE, reducedMotion: "reduce" });
+    for (const { name } of parts) {
+      await goToPart(page, lesson, name);
+      await playPart(page);
+      await settle(page);
+      if ((await page.locator(".diagram-drawing").count()) === 0) continue;
+
+      const lines = (await runView(page)).processes.length;
+      await until(() => page.locator(".diagram-drawing").evaluate(showsAll, lines), `the last line of ${name}`);
+    }
+  });
+}
+
+test("a long verdict leaves the properties in one row", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/paxos?proposers=1&backoff=on&name=opening&at=1", { viewport: SIZES[0], ...IPHONE, simple: true, reducedMotion: "reduce" });
+  await page.locator(".card-size").waitFor();
+  await page.evaluate(async () => {
+    await bivalent.command({ perform: { action: { gesture: "split.2-3" }, rewinds: true } });
+    await bivalent.command({ seek: { step: (await bivalent.view()).outcome.step } });
+  });
+  await page.getByText("pending only for p2 and p3").waitFor();
+  assert.ok((await page.locator(".card-properties").boundingBox()).height < 50);
+});
 
 test("what is still to be done stays in sight", async (t) => {
   const { open } = await chromium(t);

@@ -417,3 +417,19 @@ def never_counted(processes):
     assert!(operations >= OPERATIONS_PER_FIX_CHECK, "{operations}");
     assert!(operations < OPERATIONS_PER_FIX_CHECK + 2 * MAX_PROGRAM_OPERATIONS, "{operations}");
 }
+
+#[test]
+fn longer_run_of_a_fix_keeps_the_values_that_fail() {
+    let source = include_str!("../../src/protocols/cases/lease/program.py");
+    let start = "do=next.1-1;next.2-1;next.0-1;next.1-2;pause.1;fire.0-1;next.0-2;next.2-2";
+    let [ann, bo] = ["resume.1;next.3-1;next.1-3", "next.3-2;next.2-3"];
+    let fields =
+        format!("{start};{bo};{ann}&at=13&fig-if=Q/0/fence_writes=on/{start};{ann};{bo}/at=13");
+
+    for track in tracks(&judged(source, &fields)) {
+        for layout in track["layouts"].as_array().expect("layouts") {
+            let sales = layout["nodes"].to_string().matches("sold by").count();
+            assert!(sales >= 2, "{sales} of the storage's cells show a sale at {}", layout["size"]);
+        }
+    }
+}

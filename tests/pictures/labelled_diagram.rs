@@ -395,3 +395,14 @@ fn crash_stays_before_the_losses_and_timeouts_that_follow_it() {
         assert!(ends.len() >= 2 && ends.iter().all(|end| *end > crash), "{step}: {ends:?}");
     }
 }
+
+#[test]
+fn diagram_says_when_events_have_scrolled_out_of_view() {
+    let mut diagram = english("#v1/paxos?n=3&proposers=1&at=12", DiagramAxis::Causal);
+    let has_hint =
+        |diagram: &Diagram| diagram.texts().iter().any(|it| it.ends_with("earlier events"));
+    assert!(!has_hint(&diagram));
+
+    diagram.camera.left = 120.0;
+    assert!(has_hint(&diagram));
+}

@@ -149,3 +149,17 @@ fn partition_outlines_the_smaller_side_and_has_one_cross() {
         }
     }
 }
+
+#[test]
+fn accessible_name_of_a_message_calls_its_value_as_the_picture_does() {
+    let code = bivalent::wire::link::fragment::pack(
+        "def on_start():\n    send(others, 'vote', 2)\ndef on_vote(sender, value):\n    pass\n",
+    );
+    let picture = still(&format!("#v1/own?n=2&code={code}&fig-values=1:X,2:Y"), 0);
+    let token = picture.channels.iter().flat_map(|it| &it.tokens).next().expect("a message");
+    let drawn = draw(&picture, |scene| draw_message(scene, token, Point::ZERO, true, ""));
+
+    let attributes = &find(&drawn, "body-of")[0].attributes;
+    let (_, name) = attributes.iter().find(|(key, _)| *key == "aria-label").expect("a name");
+    assert!(name.starts_with("vote Y, "), "{name}");
+}

@@ -223,7 +223,9 @@ fn describe_message(
         way += &say!(language, ", delayed", "，已延迟");
     }
     let title = message_kind_label(language, &message.title, message.forged);
-    let text = &message.text;
+    // A program sends the number of a value, which the picture may name.
+    let value = message.mark.filter(|value| value.to_string() == message.text);
+    let text = value.map_or_else(|| message.text.clone(), |value| view.value_name(value));
     match count {
         0 | 1 => say!(language, "{title} {text}, {way}", "{title} {text}，{way}"),
         _ => {

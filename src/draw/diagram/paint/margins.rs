@@ -8,7 +8,7 @@ use crate::scene::shape::{Primitive, Shape, TextAnchor, jagged_outline};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
 use crate::scene::text::{bold_width, text_width};
 use bivalent_wire::words::capitalize;
-use bivalent_wire::{DiagramAxis, ProcessView};
+use bivalent_wire::{DiagramAxis, ProcessView, say};
 
 /// The font size of process names.
 const NAME_FONT_SIZE: f64 = 13.0;
@@ -44,6 +44,29 @@ impl DiagramPainter<'_> {
         }
         self.add(ShapeRole::Margin, Primitive::Box(Point::ZERO, Size::new(self.left(), bottom)));
         self.names();
+        self.earlier_events();
+    }
+
+    /// Says that events have scrolled out of view. A plan has no axis that would show it.
+    fn earlier_events(&mut self) {
+        let (layout, time) = (self.layout, self.camera().time);
+        let Some(plan) = layout.plan().filter(|_| self.camera().axis == DiagramAxis::Causal) else {
+            return;
+        };
+        if !plan.nodes.iter().any(|node| layout.node_point(node).x < self.left()) {
+            return;
+        }
+
+        let arrow = if time.is_down() { '↑' } else { '←' };
+        let text = say!(plan.language, "{arrow} earlier events", "{arrow} 更早的事件");
+        let words = Words::line(&text, SMALL_FONT_SIZE, false);
+        let at = match time.is_down() {
+            true => Point::new(self.camera().size.height / 2.0, self.left() + words.half.height),
+            false => Point::new(self.left() + words.half.width, words.half.height),
+        };
+        let area = words.area(at);
+        self.shapes.push(Shape::plain(ShapeRole::Margin, Primitive::Box(area.min, area.size())));
+        self.write(ShapeRole::AxisLabel, &words, at);
     }
 
     fn names(&mut self) {

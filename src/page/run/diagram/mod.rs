@@ -244,6 +244,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     if !is_changed {
         original.replace(Some((size.width, time)));
     }
+    zoom::use_least_height(&room, shown_axis, index.rows());
+    let is_tall = index.rows() > zoom::FEW_LINES;
     let explained = index.plan.explained().into_iter();
     let meanings: Vec<_> =
         explained.map(|(_, text, meaning)| (text.to_owned(), meaning.to_owned())).collect();
@@ -298,6 +300,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let is_direct = acts_at_once && props.view.trace.is_none() && !props.view.by_hand;
     let can_drop = is_direct && state.open_challenge().is_none_or(|it| it.accepts(Gesture::Drop));
     let failure = props.highlight.as_ref().filter(|lit| lit.is_failure);
+    // The texts of a trace and the values of a program would lose their room.
+    let can_compress = props.view.trace.is_none() && props.view.value_bands.is_none();
     let shown = DiagramData {
         language,
         shade,
@@ -306,7 +310,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         is_direct,
         time,
         fork: props.fork,
-        keeps_frame: props.keeps_frame && props.view.trace.is_none() && !time.is_down(),
+        keeps_frame: props.keeps_frame && can_compress && !time.is_down(),
         axis: shown_axis,
         focus: props.focus.clone(),
         view: props.view.clone(),
@@ -349,7 +353,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let summary = summary(language, &props.view, &events);
     let can_send = props.view.inputs.iter().any(InputView::is_send);
     html! {
-        <section class={classes!("panel", "diagram", state.is_simple().then_some("fitted"), clocks.any().then_some("with-clocks"))} aria-label={texts::DIAGRAM_TITLE.say(language)}>
+        <section class={classes!("panel", "diagram", state.is_simple().then_some("fitted"), clocks.any().then_some("with-clocks"), is_tall.then_some("is-tall"))} aria-label={texts::DIAGRAM_TITLE.say(language)}>
             if shows_details(&state) {
                 <header class="panel-head">
                     <h2>{ texts::DIAGRAM_TITLE.say(language) }</h2>

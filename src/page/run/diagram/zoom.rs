@@ -2,10 +2,13 @@
 
 use crate::components::fitted;
 use crate::platform::browser;
-use bivalent_draw::{LayoutCache, Size};
-use bivalent_wire::RunView;
+use bivalent_draw::{LayoutCache, Margins, Size};
 use bivalent_wire::link::figure::TimeDirection;
+use bivalent_wire::{DiagramAxis, RunView};
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
 
 /// The length along time from which a diagram is magnified.
 const AMPLE_LENGTH: f64 = 520.0;
@@ -13,6 +16,9 @@ const AMPLE_LENGTH: f64 = 520.0;
 /// The room that the headings need across the lines, and that each line needs.
 const MARGINS: f64 = 70.0;
 const LINE_SPACING: f64 = 48.0;
+
+/// The number of lines for which a lesson on a small phone has room beside the properties.
+pub const FEW_LINES: usize = 4;
 
 /// The smallest legible scale. A run that is too long for it follows the current step.
 const MIN_ZOOM: f64 = 0.8;
@@ -68,4 +74,19 @@ pub fn fill(room: Size, lines: usize, arrange: impl Fn(f64) -> Arrangement) -> A
     let largest = (room.height / (LABEL_SPACING * lines as f64)).max(1.0);
     let zooms = FILLING_ZOOMS.into_iter().filter(|zoom| *zoom <= largest);
     zooms.map(&arrange).find(|arrangement| arrangement.fits).unwrap_or_else(|| arrange(MIN_ZOOM))
+}
+
+/// Tells the style sheet how high the card's pictures must be to show all `lines` of a diagram.
+#[hook]
+pub fn use_least_height(room: &NodeRef, axis: DiagramAxis, lines: usize) {
+    let Margins { above, below, row_height_range: (least, _), .. } =
+        Margins::of(axis, TimeDirection::Across);
+    let height = (above + below + least * lines as f64) * fitted::min_zoom(MIN_ZOOM);
+
+    use_effect_with((room.clone(), height.ceil()), |(room, height)| {
+        let pictures = room.cast::<Element>().and_then(|it| it.closest(".card-pictures").ok()?);
+        if let Some(pictures) = pictures.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+            browser::set_style(&pictures, "--diagram-height", &format!("{height}px"));
+        }
+    });
 }

@@ -128,6 +128,9 @@ struct Layout {
     /// The direction of time, if the picture is a diagram.
     #[serde(skip)]
     time: Option<TimeDirection>,
+    /// True if a program's diagram has no room for some of its values or labels.
+    #[serde(skip)]
+    lacks_values: bool,
 }
 
 /// A [`bivalent_draw::ClickTarget`] in short form: its item, its first and last step, and its corners

@@ -95,6 +95,7 @@ impl Layout {
             delta.moves.extend(added.moves.into_iter().map(|(name, way)| (rename(name), way)));
         }
         self.time = self.time.or(other.time);
+        self.lacks_values |= other.lacks_values;
         if self.class.is_empty() {
             self.class = other.class;
         }

@@ -33,6 +33,7 @@ pub struct Canvas {
     targets: Vec<Target>,
     names_height: u32,
     time: Option<TimeDirection>,
+    lacks_values: bool,
     /// The choices for a picture that is drawn anew at each step.
     figure: Figure,
     /// The key of the latest frame, if that is a grid.
@@ -108,6 +109,7 @@ pub fn run_picture(
             let options = PictureOptions { axis, width: canvas.size().width, ..options };
             let picture = draw_run(run, &events, &options);
             canvas.diagram(&picture, first..=run.step);
+            canvas.lacks_values = run.value_bands.is_some() && !picture.dropped_words.is_empty();
             if view == ViewKind::Diagram && run.trace.is_none() {
                 left_out.extend(picture.plan.left_out(&events));
             }
@@ -280,6 +282,7 @@ impl Canvas {
             targets: Vec::new(),
             names_height: 0,
             time: None,
+            lacks_values: false,
             figure: Figure::default(),
             grid_key: Vec::new(),
         }
@@ -365,6 +368,7 @@ impl Canvas {
             deltas: self.deltas,
             targets: self.targets,
             time: self.time,
+            lacks_values: self.lacks_values,
         }
     }
 

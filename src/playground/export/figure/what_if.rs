@@ -26,8 +26,12 @@ pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)
         if let Some(time) = original.layouts[0].time.filter(|it| film.layouts[0].time != Some(*it))
         {
             let link = format!("{link}&fig-time={}", time.name());
-            film.layouts[0] =
+            let alike =
                 record::record(&link, original.language, Some(&alternative))?.layouts.remove(0);
+            // A longer run is compressed to fit across, but its values are the evidence.
+            if !alike.lacks_values || time.is_down() {
+                film.layouts[0] = alike;
+            }
         }
         if alternative.fix.is_some() {
             film.poster = film.frame_count() - 1;
