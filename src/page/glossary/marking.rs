@@ -8,14 +8,18 @@ pub const TERM_CLASS: &str = "glossary-term";
 const OPAQUE_TAGS: [&str; 5] = ["a ", "button", "code", "math", "svg"];
 
 pub struct Marker<'a> {
-    terms: &'a [Term],
+    /// The terms that apply, each with its index in the glossary.
+    terms: Vec<(usize, &'a Term)>,
     /// The indices of the terms that are marked already.
     marked: Vec<usize>,
     output: String,
 }
 
 impl<'a> Marker<'a> {
-    pub fn new(terms: &'a [Term]) -> Self {
+    /// Creates a marker for a text. The terms of an algorithm apply only if the text `is_about` it.
+    pub fn new(terms: &'a [Term], is_about: impl Fn(&str) -> bool) -> Self {
+        let applies = |(_, term): &(usize, &Term)| term.algorithm.as_deref().is_none_or(&is_about);
+        let terms = terms.iter().enumerate().filter(applies).collect();
         Self { terms, marked: Vec::new(), output: String::new() }
     }
 
@@ -42,7 +46,7 @@ impl<'a> Marker<'a> {
     /// Returns the index of the longest term with which `text` begins, and the length of the match.
     fn longest_match(&self, text: &str) -> Option<(usize, usize)> {
         let mut longest = None;
-        for (index, term) in self.terms.iter().enumerate() {
+        for &(index, term) in &self.terms {
             for length in term.names.iter().filter_map(|name| match_length(text, name)) {
                 if longest.is_none_or(|(_, other)| length > other) {
                     longest = Some((index, length));
@@ -93,7 +97,7 @@ mod tests {
     fn marked(html: &str) -> Vec<String> {
         let names = ["quorum", "term", "view change", "一致性", "线性一致性", "flp"];
         let terms = names.map(|name| Term { names: vec![name.to_owned()], ..Term::default() });
-        let output = Marker::new(&terms).mark(html);
+        let output = Marker::new(&terms, |_| true).mark(html);
         assert!(output.matches("tabindex=\"0\"").count() <= 1, "{output}");
         let text = |rest: &str| rest.split(['>', '<']).nth(1).unwrap().to_owned();
         output.split("data-term").skip(1).map(text).collect()
@@ -109,6 +113,15 @@ mod tests {
     }
 
     #[test]
+    fn term_of_an_algorithm_is_an_ordinary_word_elsewhere() {
+        let (names, algorithm) = (vec!["promise".to_owned()], Some("paxos".to_owned()));
+        let terms = [Term::default(), Term { names, algorithm, ..Term::default() }];
+        let mark = |subject| Marker::new(&terms, |name| name == subject).mark("a promise");
+        assert_eq!(mark("one-hop"), "a promise");
+        assert!(mark("paxos").contains("data-term=\"1\""));
+    }
+
+    #[test]
     fn chinese_prefers_the_longer_term() {
         assert_eq!(marked("线性一致性与线性一致性，FLP定理"), ["线性一致性", "FLP"]);
     }
@@ -117,6 +130,6 @@ mod tests {
     fn markup_links_and_code_are_left_alone() {
         let html = "<p class=\"term\"><a href=\"#\">quorum</a> <code>term</code> <em>FLP</em></p>";
         assert_eq!(marked(html), ["FLP"]);
-        assert_eq!(Marker::new(&[]).mark(html), html);
+        assert_eq!(Marker::new(&[], |_| true).mark(html), html);
     }
 }

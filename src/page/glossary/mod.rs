@@ -37,5 +37,13 @@ pub fn Prose(props: &ProseProps) -> Html {
 }
 
 fn mark(page: &PageContext, html: &str) -> String {
-    Marker::new(page.catalog.as_ref().map_or(&[], |catalog| &catalog.terms)).mark(html)
+    let state = page.session.state();
+    let subjects = [
+        state.lesson_subject().map(|algorithm| algorithm.name.as_str()),
+        state.run_view().map(|view| view.protocol.as_str()),
+    ];
+    let words = html.to_ascii_lowercase();
+    let is_about =
+        |algorithm: &str| subjects.contains(&Some(algorithm)) || words.contains(algorithm);
+    Marker::new(page.catalog.as_ref().map_or(&[], |catalog| &catalog.terms), is_about).mark(html)
 }

@@ -6,6 +6,10 @@ use bivalent_wire::words::Language;
 /// The heading of the terms that are too common to underline. The search still finds them.
 const UNMARKED_SECTION: &str = "Simulation";
 
+/// The headings of the terms that belong to one algorithm. Elsewhere, "promise" and "term" are
+/// ordinary words.
+const ALGORITHM_SECTIONS: [&str; 2] = ["Paxos", "Raft"];
+
 /// A row of the glossary. Both arrays hold English, then Chinese.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GlossaryEntry {
@@ -13,6 +17,7 @@ pub struct GlossaryEntry {
     meanings: [String; 2],
     /// True if the term is underlined in texts.
     pub(super) is_marked: bool,
+    algorithm: Option<String>,
 }
 
 impl GlossaryEntry {
@@ -25,6 +30,7 @@ impl GlossaryEntry {
             title: without_inflections(&self.titles[index]),
             translation: without_inflections(&self.titles[1 - index]),
             meaning: self.meanings[index].clone(),
+            algorithm: self.algorithm.clone(),
         }
     }
 }
@@ -50,6 +56,7 @@ pub fn read_glossary(markdown: &str) -> Vec<GlossaryEntry> {
                 titles: [title, chinese_title],
                 meanings: [meaning, chinese_meaning],
                 is_marked: section != UNMARKED_SECTION,
+                algorithm: ALGORITHM_SECTIONS.contains(&section).then(|| section.to_lowercase()),
             });
         }
     }
@@ -88,6 +95,14 @@ mod tests {
         let text = std::fs::read_to_string(path).unwrap();
         let (terms, _) = text.split_once("## Terms in links").unwrap();
         let rows = terms.lines().filter(|it| it.starts_with("| ") && !it.contains("| Meaning |"));
-        assert_eq!(read_glossary(&text).len(), rows.count());
+        let entries = read_glossary(&text);
+        assert_eq!(entries.len(), rows.count());
+
+        let algorithm =
+            |title| entries.iter().find(|it| it.titles[0] == title)?.algorithm.as_deref();
+        assert_eq!(
+            ["Promise", "Term", "Quorum"].map(algorithm),
+            [Some("paxos"), Some("raft"), None]
+        );
     }
 }

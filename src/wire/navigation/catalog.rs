@@ -132,6 +132,8 @@ pub struct Term {
     /// The title in the other language.
     pub translation: String,
     pub meaning: String,
+    /// The name of the algorithm in whose texts alone the term has this meaning.
+    pub algorithm: Option<String>,
 }
 
 /// The entries that the search can find.
