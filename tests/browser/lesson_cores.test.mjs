@@ -89,6 +89,14 @@ test("every guided part is won by keyboard, and fits a phone in English", NOT_IN
   }
 });
 
+test("a win by keyboard leads the focus to Next", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=failures&beat=mute", { ...DESK, reducedMotion: "reduce" });
+  await beat(page, part("failures", "mute").title);
+  await win(page, { ...MOUSE, press: (target) => target.press("Enter") });
+  await page.locator(".lesson-next:focus").waitFor();
+});
+
 test("the home page continues the course, whose parts show only their own properties", async (t) => {
   const { open } = await chromium(t);
   // The reader has skipped parts, and has also looked into a later lesson.

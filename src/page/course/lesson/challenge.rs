@@ -24,8 +24,9 @@ pub fn ChallengeTask(StateProps { state }: &StateProps) -> Html {
             }));
             session.dispatch(CourseAction::Progress(|progress| progress.is_solved = true));
         }
-        // The message that had the focus has arrived, and nothing else is left to do.
-        if *is_won && is_guided {
+        // Nothing is left to do in the card, and the way on precedes it in the order of the Tab key.
+        let is_by_keyboard = !is_shown && browser::has_element(".card-picture :focus-visible");
+        if *is_won && (is_guided || is_by_keyboard) {
             browser::focus(".lesson-next");
         }
     });
