@@ -408,6 +408,13 @@ const CHAINS: &[Chain] = &[
     (
         "paxos",
         24,
+        &["crash.0", "crash.1"],
+        "Run 3, with p1 down and p0 crashing after its first messages.",
+        "Run 3: ",
+    ),
+    (
+        "paxos",
+        24,
         &["crash.2", "crash.3", "crash.4"],
         "Run 4, with p2, p3 and p4 down.",
         "Run 4: Blocked: no majority.",

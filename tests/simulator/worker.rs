@@ -421,3 +421,18 @@ fn export_of_a_trace_up_to_a_step_has_none_of_its_later_text() {
         assert_eq!(text.contains("secret"), is_whole, "{text}");
     }
 }
+
+#[test]
+fn run_of_another_system_is_named_by_its_setting_and_keeps_the_users_run_listed() {
+    let mut worker = Worker::default();
+    view(&mut worker, Command::Open { link: "#v1/paxos?n=5&at=4".to_owned() });
+    let (parameter, value) = ("bug".to_owned(), "ignore-votes".to_owned());
+    let own =
+        view(&mut worker, Command::Set { parameter, value }).branches.pop().expect("a branch");
+
+    let link = "#v1/paxos?n=3&bug=ignore-votes&at=6".to_owned();
+    let branches = view(&mut worker, Command::Fork { link }).branches;
+    let [_, kept, found] = &branches[..] else { panic!("{branches:?}") };
+    assert_eq!((kept.id, &kept.title), (own.id, &own.title));
+    assert!(found.title.contains('3') && !found.title.contains("start"), "{}", found.title);
+}

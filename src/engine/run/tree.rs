@@ -247,13 +247,16 @@ impl<P: Protocol> RunTree<P> {
         &self.branches
     }
 
-    /// Returns the branches that are distinct runs: those with steps that no child shares. The
-    /// others only mark where the user acted at the last step of a run.
+    /// Returns the branches that are distinct runs: those with steps that no child shares, and those
+    /// that [`Self::fork`] has left. The others only mark where the user acted at the last step.
     pub fn distinct_branches(&self) -> impl Iterator<Item = &Branch> {
         self.branches.iter().filter(|branch| {
             let children = self.branches.iter().filter(|b| b.parent == Some(branch.id));
+            let is_forked = children.clone().any(|it| it.at == 0 && it.cause == BranchCause::None);
             let last_left = children.map(|child| child.at).max();
-            branch.id == self.current || last_left.is_none_or(|at| self.known_steps(branch) > at)
+            branch.id == self.current
+                || is_forked
+                || last_left.is_none_or(|at| self.known_steps(branch) > at)
         })
     }
 

@@ -37,9 +37,15 @@ impl OpenRun {
         let senders: ProcessSet = in_flight.map(|(_, envelope)| envelope.id.from).collect();
         let crashing = down.intersection(senders);
 
-        let conditions = conditions(&start, down.without(crashing), new_run, language);
-        let events = [late_crashes(crashing, language), self.event(new_run, language)];
-        let events: Vec<String> = events.into_iter().flatten().collect();
+        let mut conditions = conditions(&start, down.without(crashing), new_run, language);
+        let mut events = Vec::new();
+        if !crashing.is_empty() {
+            // After the colon, a crash from the previous run would read as the effect of the move.
+            let is_condition = !conditions.is_empty();
+            let clauses = if is_condition { &mut conditions } else { &mut events };
+            clauses.push(late_crashes(crashing, is_condition, language));
+        }
+        events.extend(self.event(new_run, language));
 
         let has_both = (!conditions.is_empty(), !events.is_empty());
         let conditions = match language {
@@ -128,9 +134,9 @@ fn conditions(start: &Cursor, down: ProcessSet, run: &NewRun, language: Language
     conditions
 }
 
-fn late_crashes(group: ProcessSet, language: Language) -> Option<String> {
+fn late_crashes(group: ProcessSet, is_condition: bool, language: Language) -> String {
     let who = list(language, group.iter());
-    let crashes = agreeing(group.len(), "crashes after its", "crash after their");
-    (!group.is_empty())
-        .then(|| say!(language, "{who} {crashes} first messages", "{who} 发出第一批消息后崩溃"))
+    let crash = if is_condition { "crashing" } else { agreeing(group.len(), "crashes", "crash") };
+    let their = agreeing(group.len(), "its", "their");
+    say!(language, "{who} {crash} after {their} first messages", "{who} 发出第一批消息后崩溃")
 }

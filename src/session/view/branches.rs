@@ -1,13 +1,13 @@
 //! Lists the branches of an open run.
 
 use super::describe;
-use super::parameters::parameter_views;
+use super::parameters::{describe_setting, parameter_views};
 use crate::OpenRun;
 use bivalent_engine::run::{Branch, BranchCause, describe_action};
 use bivalent_protocols::python;
 use bivalent_wire::BranchView;
-use bivalent_wire::words::Language;
-use bivalent_wire::{phrase, say};
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, list};
 use std::collections::BTreeSet;
 
 /// The maximum number of user changes described in a branch's title.
@@ -59,7 +59,7 @@ impl OpenRun {
     fn describe_groups(&self, groups: &[&Branch], language: Language) -> String {
         let descriptions = groups.iter().rev().take(MAX_DESCRIBED_GROUPS);
         let descriptions: Vec<String> =
-            descriptions.map(|branch| self.describe_divergence(&branch.cause, language)).collect();
+            descriptions.map(|branch| self.describe_divergence(branch, language)).collect();
         let descriptions = descriptions.join(&say!(language, ", then ", "，然后"));
         match groups.len().saturating_sub(MAX_DESCRIBED_GROUPS) {
             0 => descriptions,
@@ -71,10 +71,26 @@ impl OpenRun {
         }
     }
 
+    /// Describes the parameters in which a branch differs from its parent, as after a search.
+    fn changed_settings(&self, branch: &Branch, language: Language) -> Vec<String> {
+        let parent = self.tree.branches().iter().find(|other| Some(other.id) == branch.parent);
+        let Some(parent) = parent else { return Vec::new() };
+
+        let before = parameter_views(&parent.scenario, language);
+        let mut changed = parameter_views(&branch.scenario, language);
+        changed.retain(|now| before.iter().any(|it| it.name == now.name && it.value != now.value));
+        changed.retain(|now| now.name != python::CODE.name);
+        changed.iter().map(|now| describe_setting(now, &now.value, language)).collect()
+    }
+
     /// Describes how a branch diverged from its parent.
-    fn describe_divergence(&self, departure: &BranchCause, language: Language) -> String {
+    fn describe_divergence(&self, branch: &Branch, language: Language) -> String {
+        let departure = &branch.cause;
         match departure {
-            BranchCause::None => phrase!("from the start", "从头开始").say(language).to_owned(),
+            BranchCause::None => match &self.changed_settings(branch, language)[..] {
+                [] => say!(language, "from the start", "从头开始"),
+                changes => list(language, changes),
+            },
             BranchCause::Intervention(text) => match self.tree.parse_action(text) {
                 Some(act) => describe_action(
                     self.protocol(),
@@ -95,7 +111,7 @@ impl OpenRun {
                 let Some(set) = all.into_iter().find(|one| one.name == *parameter) else {
                     return departure.to_string();
                 };
-                super::parameters::describe_setting(&set, value, language)
+                describe_setting(&set, value, language)
             }
         }
     }
