@@ -1,7 +1,7 @@
 //! `draw`: draws a run's space-time diagram, an overlay network's ring or a history's timeline.
 
 use super::export::open_document;
-use super::{CommandResult, files};
+use super::{CommandResult, atomic, files};
 use bivalent_draw::{MAX_VISIBLE_STEPS, render_history_svg, render_sketch_svg};
 use bivalent_playground::export::{export_overlay, session_svg};
 use bivalent_playground::{Document, recent_events};
@@ -74,7 +74,8 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
 /// Refuses an output that is no SVG file. In `--svg *`, the shell puts an input in that place.
 fn check_output(file: &Path, language: Language) -> Result<(), String> {
     files::check_extension(file, &["svg"], language)?;
-    if file.extension().is_some() || files::is_standard_stream(file) || !file.is_file() {
+    let is_stream = files::is_standard_stream(file) || atomic::standard_stream(file).is_some();
+    if file.extension().is_some() || is_stream || !file.is_file() {
         return Ok(());
     }
 

@@ -1,7 +1,7 @@
 //! Reads the command's input files and writes its output files, but never over an input, and never
 //! in part.
 
-use super::{CommandResult, Report};
+use super::{CommandResult, Report, atomic};
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{FileContent, say};
 use same_file::Handle;
@@ -9,8 +9,6 @@ use std::error::Error;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
-use std::process;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 /// The maximum number of bytes read from a file. It exceeds the size limit of a recorded history.
@@ -87,38 +85,7 @@ pub fn write(path: &Path, bytes: &[u8]) -> Result<(), Box<dyn Error>> {
             format!("the output would overwrite the input {name}: choose another name").into()
         );
     }
-    Ok(write_through(path, bytes).map_err(|source| WriteError { path: path.to_owned(), source })?)
-}
-
-/// Writes to whatever `path` leads to: a new file, an old one, a device or a pipe.
-fn write_through(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    match fs::metadata(path) {
-        Ok(old) if old.is_file() => {
-            // Renaming would ignore that the file is read-only.
-            File::options().write(true).open(path)?;
-            replace(&fs::canonicalize(path)?, bytes)
-        }
-        Ok(_) => fs::write(path, bytes),
-        Err(_) => replace(path, bytes),
-    }
-}
-
-/// Writes a temporary file and renames it, so that a failure leaves the old file intact.
-pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    static COUNT: AtomicUsize = AtomicUsize::new(0);
-    let number = COUNT.fetch_add(1, Ordering::Relaxed);
-    let partial = path.with_file_name(format!(".bivalent-{}-{number}.tmp", process::id()));
-
-    let written = File::create(&partial).and_then(|mut file| {
-        if let Ok(old) = fs::metadata(path) {
-            // Some file systems have no permissions.
-            let _ = file.set_permissions(old.permissions());
-        }
-        file.write_all(bytes)
-    });
-    written
-        .and_then(|()| fs::rename(&partial, path))
-        .inspect_err(|_| drop(fs::remove_file(&partial)))
+    Ok(atomic::write(path, bytes).map_err(|source| WriteError { path: path.to_owned(), source })?)
 }
 
 /// Refuses a name whose extension is none of `extensions`, the first of which names the format.

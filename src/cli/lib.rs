@@ -14,6 +14,7 @@
 
 mod address;
 mod adversary;
+mod atomic;
 mod cause;
 mod check;
 #[cfg(feature = "cluster")]

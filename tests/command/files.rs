@@ -262,7 +262,7 @@ fn failed_write_leaves_the_old_file() {
 
     let files = fs::read_dir(&folder.0).expect("the folder exists").flatten();
     let paths: Vec<PathBuf> = files.map(|file| file.path()).collect();
-    assert!(paths.iter().all(|path| path.extension().is_none_or(|it| it != "tmp")), "{paths:?}");
+    assert!(!format!("{paths:?}").contains("/.bivalent-"), "{paths:?}");
 }
 
 #[test]

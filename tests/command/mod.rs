@@ -5,3 +5,4 @@ mod cli;
 mod files;
 mod programs;
 mod samples;
+mod writing;

@@ -3,7 +3,7 @@
 //! No file is deleted: a page that the index does not know may use any figure.
 
 use super::paths::relative;
-use crate::files;
+use crate::atomic;
 use base64ct::{Base64, Encoding};
 use bivalent_playground::notation::fences::Blocks;
 use bivalent_wire::link::snippet::{FIGURES, Recording};
@@ -192,5 +192,5 @@ fn write(path: &Path, content: &[u8]) -> io::Result<()> {
     if let Some(folder) = path.parent() {
         fs::create_dir_all(folder)?;
     }
-    files::replace(path, content)
+    atomic::write(path, content)
 }

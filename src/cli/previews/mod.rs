@@ -128,18 +128,19 @@ fn write_cards(cards: &[Card], arguments: &Arguments) -> Result<usize, Box<dyn E
     // Lessons from elsewhere have no home page beside them.
     let home_page = fs::read_to_string(arguments.lessons.join("../index.html")).unwrap_or_default();
 
-    let write_card = |Card { name, algorithm, titles }: &Card| -> Result<usize, Box<dyn Error>> {
-        let mut bytes = 0;
+    let draw = |Card { name, algorithm, titles }: &Card| -> Result<Vec<_>, Box<dyn Error>> {
+        let mut images = Vec::new();
         for ((language, ..), title) in LANGUAGES.into_iter().zip(titles) {
             let png = card::card(title, &card::picture(algorithm, &home_page, language)?)?;
-            bytes += write(&arguments.out, &image_file(name, language), &png)?;
+            images.push((image_file(name, language), png));
         }
-        Ok(bytes)
+        Ok(images)
     };
 
-    // Errors cross threads as their messages.
-    let sizes = cards.par_iter().map(|card| write_card(card).map_err(|error| error.to_string()));
-    Ok(sizes.sum::<Result<usize, String>>()?)
+    // Errors cross threads as their messages, so this thread writes: a failed write has its own exit code.
+    let images = cards.par_iter().map(|card| draw(card).map_err(|error| error.to_string()));
+    let images = images.collect::<Result<Vec<_>, String>>()?;
+    images.iter().flatten().map(|(name, png)| write(&arguments.out, name, png)).sum()
 }
 
 /// Writes the first figure of the post in each language as its image, and returns their size in bytes.
