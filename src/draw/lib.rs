@@ -40,6 +40,6 @@ pub use scene::styles::shapes::{
     PALETTE, PaletteColour, ShapeRole, ShapeStyle, ShapeTone, VALUE_COLOUR_COUNT, VALUE_COLOURS,
     shape_style,
 };
-pub use scene::svg::escape as escape_markup;
+pub use scene::svg::{escape as escape_markup, svg_opening};
 pub use scene::text::{MIN_FONT_SIZE, sentence_case, text_width};
 pub use scene::wrap::{max_text_width, wrap_text};

@@ -65,12 +65,7 @@ pub fn encode_gif(
     svg: &str,
     progress: &mut dyn FnMut(usize, usize),
 ) -> Result<GifImage, Box<dyn Error>> {
-    // The font's curly quotes are as wide as a Chinese character, which would split English words.
-    let svg = match svg.lines().next().is_some_and(|root| root.contains(" lang=\"en\"")) {
-        true => svg.replace(['‘', '’'], "'").replace(['“', '”'], "&quot;"),
-        false => svg.to_owned(),
-    };
-    let animation = Animation::parse(&svg).ok_or("it is not an animation")?;
+    let animation = Animation::parse(svg).ok_or("it is not an animation")?;
     let count = animation.durations.len();
     let mut encoder = GifEncoder::default();
     // Thumbnails and paused GIFs show the first frame, and a run starts empty. So the poster

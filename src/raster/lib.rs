@@ -67,6 +67,13 @@ pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, Box<dyn Error>> {
 
 fn parse_svg(svg: &str) -> Result<Tree, resvg::usvg::Error> {
     let resolvers = Resolvers { font: &EmbeddedFont, ..Resolvers::default() };
+
+    // The font's curly quotes are as wide as a Chinese character, which would split English words.
+    let is_english = svg.lines().next().is_some_and(|root| root.contains(" xml:lang=\"en\""));
+    let svg = match is_english {
+        true => &svg.replace(['‘', '’'], "'").replace(['“', '”'], "&quot;"),
+        false => svg,
+    };
     Tree::from_str(svg, &Options::default(), &resolvers)
 }
 

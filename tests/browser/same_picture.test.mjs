@@ -96,8 +96,11 @@ function readDrawing(isPoster) {
     // Messages are grouped by the room that they have.
     const strength = opacity(element).toFixed(2);
     const text = element.matches("text, tspan") ? element.textContent : "";
+    // A poster draws the outline of a text as another element.
+    const paints = [`fill ${colour(fill)}`, `stroke ${colour(stroke)}`];
+    const layers = element.matches("text, tspan") ? paints : [paints.join(" ")];
     if (element.closest(".token, .track-line.message-line")) messages.add(strength);
-    else shapes.push(`${element.localName} "${text}" fill ${colour(fill)} stroke ${colour(stroke)} opacity ${strength}`);
+    else shapes.push(...layers.map((layer) => `${element.localName} "${text}" ${layer} opacity ${strength}`));
   }
   return { shapes: shapes.sort(), messages: [...messages].sort() };
 }

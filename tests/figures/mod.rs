@@ -13,6 +13,7 @@ mod program_blocks;
 mod sample_post;
 mod stills;
 pub mod story;
+mod svg_version;
 mod tables;
 mod ticks;
 mod undelivered;

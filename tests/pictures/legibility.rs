@@ -65,9 +65,10 @@ fn exported_arrows_pass_behind_labels() {
 #[test]
 fn names_on_a_ring_have_a_halo() {
     let svg = figure(&format!("{RING}&at=2&fig-from=1&fig-view=stage"));
-    let (before, _) = svg.split_once(">3110<").expect("the node has its name");
-    let (_, text) = before.rsplit_once("<text").expect("the name is a text");
-    assert!(text.contains("paint-order"), "{text}");
+    let mut names = svg.split("<text").filter(|text| text.contains(">3110<"));
+    let [halo, letters] = [(); 2].map(|()| names.next().expect("the node has its name"));
+    assert!(halo.contains("stroke=\"#ffffff\"") && halo.contains("fill=\"none\""), "{halo}");
+    assert!(letters.contains("stroke=\"none\""), "{letters}");
 }
 
 #[test]

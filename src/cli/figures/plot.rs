@@ -20,14 +20,16 @@ const FONT_SIZE: f64 = 12.0;
 const LINE_HEIGHT: f64 = 17.0;
 const SIDE_MARGIN: f64 = 16.0;
 
+/// The styles of the plot. They have no variables, which SVG 1.1 lacks, so the dark theme repeats the colours.
 const STYLE: &str = "\
-:root { color-scheme: light dark; --ink: #1b1f24; --paper: #ffffff; --faint: #8a929c; --line: #0b62d6; --mark: #b3510b }
-@media (prefers-color-scheme: dark) { :root { --ink: #e6e9ed; --paper: #14171b; --faint: #7c8691; --line: #6fb0ff; --mark: #f0a35e } }
-text { font: 12px system-ui, sans-serif; fill: var(--ink) }
-.title { font-size: 17px; font-weight: 600 } .column { font-weight: 600 } .small { fill: var(--faint) }
-.sheet { fill: var(--paper) } .axis { stroke: var(--faint); stroke-width: 1 } .grid { stroke: var(--faint); stroke-opacity: .25 }
-.bar { fill: var(--line); fill-opacity: .75 } .line { fill: none; stroke: var(--line); stroke-width: 1.5 } .dot { fill: var(--line) }
-.mark { fill: none; stroke: var(--mark); stroke-width: 1.5 }";
+text { font-family: system-ui, sans-serif; font-size: 12px; fill: #1b1f24 }
+.title { font-size: 17px; font-weight: 600 } .column { font-weight: 600 } .small { fill: #8a929c }
+.sheet { fill: #ffffff } .axis { stroke: #8a929c; stroke-width: 1 } .grid { stroke: #8a929c; stroke-opacity: .25 }
+.bar { fill: #0b62d6; fill-opacity: .75 } .line { fill: none; stroke: #0b62d6; stroke-width: 1.5 } .dot { fill: #0b62d6 }
+.mark { fill: none; stroke: #b3510b; stroke-width: 1.5 }";
+const DARK_STYLE: &str = "\
+text { fill: #e6e9ed } .small { fill: #7c8691 } .sheet { fill: #14171b } .axis, .grid { stroke: #7c8691 }
+.bar, .dot { fill: #6fb0ff } .line { stroke: #6fb0ff } .mark { stroke: #f0a35e }";
 
 /// Renders a figure as SVG.
 pub fn render_svg(figure: &PaperFigure, table: &ResultTable, language: Language) -> String {
@@ -51,7 +53,9 @@ pub fn render_svg(figure: &PaperFigure, table: &ResultTable, language: Language)
     let legend = if has_source(table) { legend } else { String::new() };
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\">\
-         <style>{STYLE}</style><rect class=\"sheet\" width=\"100%\" height=\"100%\"/>"
+         <style type=\"text/css\">{STYLE}</style>\
+         <style type=\"text/css\">@media (prefers-color-scheme: dark) {{ {DARK_STYLE} }}</style>\
+         <rect class=\"sheet\" width=\"100%\" height=\"100%\"/>"
     );
     let heads = [
         ("title", figure.title.say(language)),

@@ -1,4 +1,5 @@
-//! Serializes shapes as SVG. The same shapes give the same bytes on every platform.
+//! Serializes shapes as SVG 1.1, which office programs can read too. The same shapes give the same
+//! bytes on every platform.
 
 use super::geometry::{Point, Size};
 use super::shape::{Primitive, Shape, TextAnchor};
@@ -20,20 +21,23 @@ pub struct SvgDocument<'a> {
     pub shapes: &'a [Shape],
 }
 
-/// Renders a document as SVG text.
-pub fn render_svg(picture: &SvgDocument<'_>) -> String {
-    let width = format_number(picture.size.width);
-    let height = format_number(picture.size.height);
-    let title = escape(picture.title);
-    let about = escape(picture.description);
-    let language = escape(picture.language);
-    let paper = PaletteColour::Background.hex(picture.theme);
-    let mut text = format!(
+/// Returns the root's opening tag, the title, the description and a background of the colour `paper`.
+pub fn svg_opening(size: Size, title: &str, about: &str, language: &str, paper: &str) -> String {
+    let [width, height] = [size.width, size.height].map(format_number);
+    let [title, about, language] = [title, about, language].map(escape);
+    format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
-         height=\"{height}\" role=\"img\" lang=\"{language}\" \
+         height=\"{height}\" role=\"img\" xml:lang=\"{language}\" \
          font-family=\"system-ui, sans-serif\">\n<title>{title}</title>\n<desc>{about}</desc>\n\
          <path fill=\"{paper}\" d=\"M0 0H{width}V{height}H0z\"/>\n"
-    );
+    )
+}
+
+/// Renders a document as SVG text.
+pub fn render_svg(picture: &SvgDocument<'_>) -> String {
+    let paper = PaletteColour::Background.hex(picture.theme);
+    let mut text =
+        svg_opening(picture.size, picture.title, picture.description, picture.language, paper);
     for group in picture.shapes.chunk_by(|a, b| (a.role, a.tone) == (b.role, b.tone)) {
         let look = shape_style(group[0].role, group[0].tone);
         let mut path = String::new();
@@ -102,19 +106,23 @@ fn write_text(form: &Primitive, look: &ShapeStyle, theme: ColourTheme, to: &mut 
         TextAnchor::End => " text-anchor=\"end\"",
     };
     let bold = if *bold { " font-weight=\"600\"" } else { "" };
-    // Paint the text's outline below its fill.
-    let under = if look.stroke.is_some() { " paint-order=\"stroke\"" } else { "" };
     let x = format_number(at.x);
     let y = format_number(at.y);
     let size = format_number(*size);
-    let look = attributes(look, theme);
     let text = escape(text);
-    put(
-        to,
-        format_args!(
-            "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{anchor}{bold}{under}{look}>{text}</text>\n"
-        ),
-    );
+
+    // SVG 1.1 paints a stroke over its fill, so the outline is a text of its own below the letters.
+    let outline = look.stroke.map(|_| ShapeStyle { fill: None, ..*look });
+    let letters = ShapeStyle { stroke: None, ..*look };
+    for layer in outline.into_iter().chain([letters]) {
+        let look = attributes(&layer, theme);
+        put(
+            to,
+            format_args!(
+                "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{anchor}{bold}{look}>{text}</text>\n"
+            ),
+        );
+    }
 }
 
 fn attributes(look: &ShapeStyle, theme: ColourTheme) -> String {

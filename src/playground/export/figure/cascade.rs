@@ -1,32 +1,66 @@
-//! Turns style rules into SVG attributes, for renderers that lack CSS custom properties.
+//! Turns style rules into the attributes of SVG 1.1, which office programs can read too.
 //!
 //! It understands the subset of CSS in `SCENE_STYLES`: tag, class and descendant selectors, `:is()`,
 //! `var()` and `color-mix()`. Rules with other selectors, such as `:hover`, never match.
 
 use super::super::film::SvgNode;
 use bivalent_draw::escape_markup as escape;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// The properties that become attributes, besides those that start with `stroke`, `fill` or `font`.
-const PROPERTIES: [&str; 4] = ["opacity", "paint-order", "text-anchor", "dominant-baseline"];
+/// The beginnings of the names of the properties that affect a still picture.
+const PROPERTIES: [&str; 11] = [
+    "--",
+    "display",
+    "fill",
+    "font-size",
+    "font-style",
+    "font-weight",
+    "opacity",
+    "paint-order",
+    "stroke",
+    "text-anchor",
+    "visibility",
+];
 
 /// A style sheet.
 pub struct Cascade {
     /// The declarations in ascending order of precedence.
     declarations: Vec<Declaration>,
+    /// The indices of the declarations, by a class or the tag that an element needs to match them.
+    candidates: BTreeMap<String, Vec<usize>>,
 }
 
 struct Declaration {
-    /// Compound selectors such as `text.quiet`, outermost first.
-    selector: Vec<String>,
+    /// The compound selectors, outermost first.
+    selector: Vec<Compound>,
     precedence: usize,
     name: String,
     value: String,
 }
 
+/// A selector of one element, such as `text.quiet`.
+#[derive(Clone)]
+struct Compound {
+    /// The tag, which is empty if any will do.
+    tag: String,
+    classes: Vec<String>,
+}
+
+impl Compound {
+    fn parse(text: &str) -> Self {
+        let mut names = text.split('.').map(str::to_owned);
+        Self { tag: names.next().unwrap_or_default(), classes: names.collect() }
+    }
+
+    fn specificity(&self) -> usize {
+        10 * self.classes.len() + usize::from(!self.tag.is_empty())
+    }
+}
+
 /// An element's tag and classes, with the values that it declares.
 struct Scope<'a> {
     tag: &'a str,
-    classes: &'a str,
+    classes: Vec<&'a str>,
     values: Vec<(&'a str, &'a str)>,
     parent: Option<&'a Scope<'a>>,
 }
@@ -35,6 +69,7 @@ impl Cascade {
     pub fn parse(sheet: &str) -> Self {
         let pieces = sheet.split("/*").map(|piece| piece.split_once("*/").map_or(piece, |it| it.1));
         let sheet: String = pieces.collect();
+
         let mut declarations: Vec<Declaration> = Vec::new();
         let mut depth = 0;
         for block in sheet.split('}') {
@@ -44,22 +79,23 @@ impl Cascade {
             depth = depth.saturating_sub(1);
             let Some((selectors, body)) = rule else { continue };
             for selector in arguments(selectors).into_iter().flat_map(expand) {
-                let selector = selector.replace(":root", "svg").replace('>', " ");
-                let selector: Vec<String> = selector.split_whitespace().map(Into::into).collect();
-                let weight = |part: &String| {
-                    10 * part.matches('.').count() + usize::from(!part.starts_with('.'))
-                };
-                let specificity: usize = selector.iter().map(weight).sum();
-                for (name, value) in body.split(';').filter_map(|it| it.split_once(':')) {
-                    let precedence = specificity + 1000 * value.matches("!important").count();
-                    let value = value.replace("!important", "").replace('"', "").trim().to_owned();
-                    let (selector, name) = (selector.clone(), name.trim().to_owned());
-                    let index = declarations.partition_point(|it| it.precedence <= precedence);
-                    declarations.insert(index, Declaration { selector, precedence, name, value });
-                }
+                declarations.extend(declarations_of(&selector, body));
             }
         }
-        Self { declarations }
+
+        // Of two declarations with the same precedence, the later one must stay behind.
+        let mut by_precedence: BTreeMap<usize, Vec<Declaration>> = BTreeMap::new();
+        for declaration in declarations {
+            by_precedence.entry(declaration.precedence).or_default().push(declaration);
+        }
+        let declarations: Vec<Declaration> = by_precedence.into_values().flatten().collect();
+
+        let mut candidates: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (index, declaration) in declarations.iter().enumerate() {
+            let Some(Compound { tag, classes }) = declaration.selector.last() else { continue };
+            candidates.entry(classes.last().unwrap_or(tag).clone()).or_default().push(index);
+        }
+        Self { declarations, candidates }
     }
 
     /// Returns the value of a custom property of the root element.
@@ -83,13 +119,27 @@ impl Cascade {
         if *tag == "title" || scope.values.iter().any(is_hidden) {
             return;
         }
-        *svg += &format!("<{tag}");
-        for (name, value) in scope.values.iter().filter(|(name, _)| !name.starts_with("--")) {
-            *svg += &format!(" {name}=\"{}\"", escape(&scope.resolve(value)));
+
+        // SVG 1.1 paints a stroke over its fill, so an outline is a text of its own below the letters.
+        let has_outline = *tag == "text"
+            && scope.inherited("paint-order") == Some("stroke")
+            && scope.inherited("stroke").is_some_and(|stroke| scope.resolve(stroke) != "none");
+        let layers: &[_] = if has_outline { &[Some("fill"), Some("stroke")] } else { &[None] };
+
+        for &unpainted in layers {
+            svg.extend(["<", tag]);
+            for &(name, value) in &scope.values {
+                if is_attribute(name) && Some(name) != unpainted {
+                    svg.extend([" ", name, "=\"", &escape(&scope.resolve(value)), "\""]);
+                }
+            }
+            if let Some(paint) = unpainted {
+                svg.extend([" ", paint, "=\"none\""]);
+            }
+            svg.extend([">", &escape(text)]);
+            children.iter().for_each(|child| self.write_node(nodes, *child, &scope, svg));
+            svg.extend(["</", tag, ">"]);
         }
-        *svg += &format!(">{}", escape(text));
-        children.iter().for_each(|child| self.write_node(nodes, *child, &scope, svg));
-        *svg += &format!("</{tag}>");
     }
 
     /// Adds the matching declarations to an element's own attributes, which they override.
@@ -97,47 +147,85 @@ impl Cascade {
         &'a self,
         tag: &'a str,
         classes: &'a str,
-        mut values: Vec<(&'a str, &'a str)>,
+        values: Vec<(&'a str, &'a str)>,
         parent: Option<&'a Scope<'a>>,
     ) -> Scope<'a> {
-        let element = Scope { tag, classes, values: Vec::new(), parent };
-        for Declaration { selector, name, value, .. } in &self.declarations {
-            let prefixes = ["--", "stroke", "fill", "font-size", "font-weight", "font-style"];
-            let is_kept = prefixes.iter().any(|prefix| name.starts_with(prefix))
-                || PROPERTIES.contains(&name.as_str())
-                || matches!(name.as_str(), "visibility" | "display");
-            if is_kept && element.matches(selector) {
-                values.retain(|(known, _)| known != name);
-                values.push((name, value));
+        let mut scope = Scope { tag, classes: classes.split(' ').collect(), values, parent };
+        let names = scope.classes.iter().chain([&tag]);
+        let candidates: BTreeSet<usize> =
+            names.filter_map(|name| self.candidates.get(*name)).flatten().copied().collect();
+
+        for index in candidates {
+            let Declaration { selector, name, value, .. } = &self.declarations[index];
+            if scope.matches(selector) {
+                scope.values.retain(|(known, _)| known != name);
+                scope.values.push((name, value));
             }
         }
-        Scope { values, ..element }
+        scope
     }
 }
 
+/// Returns those declarations in the body of a rule that affect a still picture.
+fn declarations_of(selector: &str, body: &str) -> Vec<Declaration> {
+    let selector = selector.replace(":root", "svg").replace('>', " ");
+    let selector: Vec<Compound> = selector.split_whitespace().map(Compound::parse).collect();
+    let specificity: usize = selector.iter().map(Compound::specificity).sum();
+
+    let mut declarations = Vec::new();
+    for (name, value) in body.split(';').filter_map(|it| it.split_once(':')) {
+        let name = name.trim();
+        if PROPERTIES.iter().any(|property| name.starts_with(property)) {
+            declarations.push(Declaration {
+                selector: selector.clone(),
+                precedence: specificity + 1000 * value.matches("!important").count(),
+                name: name.to_owned(),
+                value: value.replace("!important", "").replace('"', "").trim().to_owned(),
+            });
+        }
+    }
+    declarations
+}
+
+/// True unless a name is a custom property, or an attribute that only browsers know.
+fn is_attribute(name: &str) -> bool {
+    let has_other_prefix = ["--", "aria-", "data-"].iter().any(|prefix| name.starts_with(prefix));
+    !has_other_prefix && !matches!(name, "paint-order" | "role" | "tabindex")
+}
+
 impl Scope<'_> {
-    fn matches(&self, selector: &[String]) -> bool {
+    /// Returns this element and its ancestors, innermost first.
+    fn lineage(&self) -> impl Iterator<Item = &Self> {
+        std::iter::successors(Some(self), |scope| scope.parent)
+    }
+
+    fn matches(&self, selector: &[Compound]) -> bool {
         let mut parts = selector.iter().rev();
-        let mut ancestors = std::iter::successors(self.parent, |scope| scope.parent);
+        let mut ancestors = self.lineage().skip(1);
         parts.next().is_some_and(|part| self.is(part))
             && parts.all(|part| ancestors.any(|ancestor| ancestor.is(part)))
     }
 
-    fn is(&self, compound: &str) -> bool {
-        let mut names = compound.split('.');
-        names.next().is_some_and(|tag| tag.is_empty() || tag == self.tag)
-            && names.all(|name| self.classes.split(' ').any(|class| class == name))
+    fn is(&self, Compound { tag, classes }: &Compound) -> bool {
+        (tag.is_empty() || tag == self.tag)
+            && classes.iter().all(|class| self.classes.contains(&class.as_str()))
     }
 
-    /// Evaluates `var()` and `color-mix()`.
+    /// Returns the value that this element or its nearest ancestor declares.
+    fn inherited(&self, name: &str) -> Option<&str> {
+        let mut values = self.lineage().flat_map(|scope| &scope.values);
+        values.find(|(known, _)| *known == name).map(|(_, value)| *value)
+    }
+
+    /// Evaluates `var()` and `color-mix()`, and replaces `transparent`, which SVG 1.1 lacks.
     fn resolve(&self, value: &str) -> String {
+        if value == "transparent" {
+            return "none".to_owned();
+        }
         let call = |name| Some(arguments(value.strip_prefix(name)?.strip_suffix(')')?));
         if let Some(arguments) = call("var(") {
-            let mut scopes = std::iter::successors(Some(self), |scope| scope.parent);
-            let found =
-                scopes.find_map(|scope| scope.values.iter().find(|it| it.0 == arguments[0]));
-            return self
-                .resolve(found.map(|it| it.1).or(arguments.get(1).copied()).unwrap_or("none"));
+            let fallback = arguments.get(1).copied().unwrap_or("none");
+            return self.resolve(self.inherited(arguments[0]).unwrap_or(fallback));
         }
         match call("color-mix(").as_deref() {
             Some([_, first, second]) => {
@@ -150,11 +238,8 @@ impl Scope<'_> {
     }
 }
 
-/// Mixes `share` percent of one hexadecimal colour into another colour, which may be transparent.
+/// Mixes `share` percent of one hexadecimal colour into another.
 fn mix(first: &str, second: &str, share: u32) -> String {
-    if second == "transparent" {
-        return format!("{first}{:02x}", share * 255 / 100);
-    }
     let channel = |colour: &str, at: usize| {
         colour.get(at..at + 2).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or(0)
     };

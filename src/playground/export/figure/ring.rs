@@ -3,7 +3,7 @@
 use super::super::film::SvgNode;
 use super::cascade::Cascade;
 use super::style::{SCENE_STYLES, colours, language_tag};
-use bivalent_draw::{Size, SvgElement, draw_large_ring, escape_markup as escape};
+use bivalent_draw::{Size, SvgElement, draw_large_ring, svg_opening};
 use bivalent_wire::overlays::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
 use bivalent_wire::{FigureOptions, title_with_bugs};
@@ -21,17 +21,17 @@ pub fn ring_svg(
     let cascade = Cascade::parse(&(colours(options.shade) + SCENE_STYLES));
     let verdicts: Vec<&str> =
         view.properties.iter().map(|property| property.why.as_str()).collect();
-    let mut svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
-         height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, sans-serif\">\n\
-         <title>{}</title>\n<desc>{}</desc>\n<path fill=\"{}\" d=\"M0 0H{width}V{height}H0z\"/>\n",
+    let size = Size::new(width.into(), height.into());
+    let mut svg = svg_opening(
+        size,
+        &title_with_bugs(&view.title, &view.broken_rules),
+        &format!("{} {}", view.about, verdicts.join(" ")),
         language_tag(language),
-        escape(&title_with_bugs(&view.title, &view.broken_rules)),
-        escape(&format!("{} {}", view.about, verdicts.join(" "))),
-        cascade.colour("sheet"),
+        &cascade.colour("sheet"),
     );
+
     let mut nodes = Vec::new();
-    let ring = draw_large_ring(view, outline, Size::new(width.into(), height.into()), language);
+    let ring = draw_large_ring(view, outline, size, language);
     let root = flatten(ring, &mut nodes);
     cascade.write(&nodes, root, "", &mut svg);
     svg + "\n</svg>\n"

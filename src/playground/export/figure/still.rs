@@ -6,8 +6,8 @@ use super::parts::parts;
 use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout};
 use bivalent_draw::{
-    Point, Size, escape_markup as escape, round_to_tenths, sentence_case, spread_marks, text_width,
-    wrap_text,
+    Point, Size, escape_markup as escape, round_to_tenths, sentence_case, spread_marks,
+    svg_opening, text_width, wrap_text,
 };
 use bivalent_wire::{ColourTheme, Stop, VerdictStatus};
 
@@ -274,16 +274,10 @@ impl<'a> Still<'a> {
     }
 
     /// Returns the opening tag, the title, the description and the background.
-    fn opening(&self, Size { width, height }: Size) -> String {
-        format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
-             height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, sans-serif\">\n\
-             <title>{}</title>\n<desc>{}</desc>\n<path fill=\"{}\" d=\"M0 0H{width}V{height}H0z\"/>\n",
-            language_tag(self.film.language),
-            escape(&self.film.title),
-            escape(&self.film.description),
-            self.cascade.colour("sheet"),
-        )
+    fn opening(&self, size: Size) -> String {
+        let Film { title, description, language, .. } = self.film;
+        let paper = self.cascade.colour("sheet");
+        svg_opening(size, title, description, language_tag(*language), &paper)
     }
 
     fn picture(&mut self, layout: &Layout, corner: Point) {
@@ -351,7 +345,8 @@ impl<'a> Still<'a> {
         };
         let parts: String = line.iter().map(part).collect();
         self.svg += &format!(
-            "<text x=\"{x}\" y=\"{y}\" font-size=\"{SMALL_FONT_SIZE}\" fill=\"{quiet}\">{parts}</text>\n"
+            "<text x=\"{x}\" y=\"{y}\" font-size=\"{SMALL_FONT_SIZE}\" fill=\"{quiet}\" \
+             xml:space=\"preserve\">{parts}</text>\n"
         );
     }
 
