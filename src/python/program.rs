@@ -5,7 +5,7 @@ use crate::ast::{ExpressionKind, Function, Initializer};
 use crate::calls::{self, Calls, check_awaits};
 use crate::check::{check_program, check_references};
 use crate::class::Class;
-use crate::declarations::Declarations;
+use crate::declarations::{Count, Declarations};
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::differences::find_differences;
 use crate::faults::{Scope, find_scopes};
@@ -15,7 +15,7 @@ use crate::library::Builtin;
 use crate::mentions;
 use crate::order::find_order_uses;
 use crate::parse::{
-    MAX_SOURCE_BYTES, ParsedProgram, ReferenceKind, Storage, Threshold, Variable, parse,
+    MAX_SOURCE_BYTES, ParsedProgram, Reference, ReferenceKind, Storage, Threshold, Variable, parse,
 };
 use crate::process::Process;
 use crate::references::ReferenceIndex;
@@ -143,6 +143,8 @@ pub struct Program {
     pub stamps: bool,
     /// True if the program calls `now`.
     pub reads_clock: bool,
+    /// The names of the settings that neither code nor a declaration reads.
+    pub unread_settings: Vec<String>,
     pub(crate) functions: Vec<Function>,
     pub(crate) closures: Vec<Function>,
     pub(crate) calls: Calls,
@@ -310,6 +312,7 @@ impl Program {
             delivers,
             stamps,
             reads_clock,
+            unread_settings: Vec::new(),
         };
         for index in 0..program.functions.len() {
             program.classify(index, uses);
@@ -318,6 +321,7 @@ impl Program {
         find_scopes(&mut program, uses);
         program.assertions = find_assertions(&program, uses);
         program.find_constants(uses);
+        program.find_unread_settings(uses);
         program
     }
 
@@ -398,6 +402,22 @@ impl Program {
                 if let ReferenceKind::Read(index) = one.kind {
                     self.variables[usize::from(index)].is_constant = true;
                 }
+            }
+        }
+    }
+
+    fn find_unread_settings(&mut self, uses: &ReferenceIndex) {
+        let counts = [&self.declarations.crashes, &self.declarations.byzantine];
+        for (index, Variable { name, default, .. }) in (0..).zip(&self.variables) {
+            let is_declared =
+                counts.iter().any(|it| matches!(it, Some(Count::Variable(it, _)) if it == name));
+            let reads = |one: &Reference| match &one.kind {
+                ReferenceKind::Read(read) => *read == index,
+                ReferenceKind::Attribute(attribute) => attribute == name,
+                _ => false,
+            };
+            if default.is_some() && !is_declared && !uses.all.iter().any(reads) {
+                self.unread_settings.push(name.clone());
             }
         }
     }

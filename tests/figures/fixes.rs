@@ -141,6 +141,32 @@ fn a_false_fix_plays_a_run_that_fails() {
 }
 
 #[test]
+fn only_the_order_of_the_original_counts_as_its_replay() {
+    let source = "processes: assume = 3\nlinks: assume = 'reliable'\ncrashes: assume = 0\n\
+        other: setting = False\nloud: setting = False\nidle: setting = False\nfirst = None\n\
+        def on_start():\n    if me > 0:\n        send(0, 'hello')\n\
+        def on_hello(sender):\n    log(loud)\n    first = first or sender\n\
+        def never_wrong(processes):\n    return processes[0].first == (2 if other else 1)\n";
+    for (fix, result, sentence) in [
+        ("loud=on", FixResult::FailsInSameOrder, "Replaying the run"),
+        ("loud=on/do=next.1-1/at=1", FixResult::FailsInSameOrder, "Replaying the run"),
+        ("other=on/do=next.2-1/at=1", FixResult::FailsInWrittenOrder, "Another order"),
+        ("idle=on", FixResult::FailsInSameOrder, "The program never reads `idle`"),
+        ("other=on", FixResult::FailsInOtherOrder, "The model checker found"),
+    ] {
+        let link = judged(source, &format!("do=next.1-1&at=1&fig-if=Q/0/{fix}"));
+        assert_eq!(results(&link), [result], "{fix}");
+        let text = played(&link).remove(0).fix.expect("a result").text;
+        assert!(text.starts_with(sentence), "{fix}: {text}");
+
+        // A result of an earlier version is judged again from its stored run.
+        let outdated = link.replace(&format!("rev-{}", FixCheck::REVISION), "rev-1");
+        assert_ne!(outdated, link);
+        assert_eq!(results(&judge_fixes(&outdated, English).expect("a link")), [result], "{fix}");
+    }
+}
+
+#[test]
 fn the_search_refutes_a_fix_whose_replay_passes() {
     // The author's run for the fix ends before the race, and its caption describes that run.
     let fix = "fig-if=Q/0/delete_first=on/do=next.3-1;next.3-2;next.2-1;next.3-3/at=4/notes=2:Old;end:Still";

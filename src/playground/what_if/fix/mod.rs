@@ -192,7 +192,11 @@ pub(crate) fn judge(
     let simulated =
         if loses_times { simulate_failure(start()?, is_violated, language) } else { None };
 
-    let Judgement { run, check } = if let Some(simulated) = simulated {
+    let is_other_order = keeps_script
+        && fails_again
+        && !replay::is_repetition(&mut replayed, &mut original, &mut *start()?);
+
+    let Judgement { run, mut check } = if let Some(simulated) = simulated {
         Judgement::of(simulated, FixResult::FailsInOtherOrder)
     } else if is_refuted {
         Judgement::of(replayed, FixResult::FailsInSameOrder)
@@ -203,6 +207,9 @@ pub(crate) fn judge(
         let searched = Searched::of(start()?, required, on_progress, language).map_err(explain)?;
         conclude(searched, replayed, fails_again, &mut original, language).map_err(explain)?
     };
+    if is_other_order && check.result == FixResult::FailsInSameOrder {
+        check.result = FixResult::FailsInWrittenOrder;
+    }
 
     if is_scripted && (!keeps_script || check.result.has_found_run()) {
         what_if.remove_numbered_captions();
@@ -287,7 +294,7 @@ pub(super) fn valid_check(what_if: &WhatIf, original: &str, run: &Session) -> Op
     let is_contradicted = match check.result {
         // A loop never ends, so its goal is only open.
         FixResult::FailsInOtherOrder if check.loop_steps > 0 => failure::property(run).is_none(),
-        FixResult::FailsInSameOrder | FixResult::FailsInOtherOrder => !fails,
+        result if result.shows_failure() => !fails,
         result => fails && result.is_proved(),
     };
     (check.is_current() && is_about_run && !is_contradicted).then_some(check)

@@ -62,6 +62,7 @@ impl SentMessages {
 }
 
 /// A step of the original.
+#[derive(PartialEq)]
 enum OrderedStep {
     Deliver(MessageKey),
     Fire {
@@ -86,6 +87,19 @@ pub fn follow(original: &mut Session, run: &mut Session) {
         replay.repeat(step);
         replay.deliver_added();
     }
+}
+
+/// True if `run` has the steps that following `original` takes from the `start` of that run.
+pub fn is_repetition(run: &mut Session, original: &mut Session, start: &mut Session) -> bool {
+    let (end, original_end) = (run.current_step(), original.current_step());
+    follow(original, start);
+    settle(start);
+    let is_same =
+        order_of(run).0.starts_with(&order_of(start).0) && failure::property(start).is_some();
+
+    run.seek(end);
+    original.seek(original_end);
+    is_same
 }
 
 /// Continues a run until a property is violated or nothing more happens. A run that goes on forever

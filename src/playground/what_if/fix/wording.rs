@@ -64,12 +64,14 @@ pub fn describe(
     let with_call =
         |text: String| join_sentences(&[&text, call.as_deref().unwrap_or("")], language);
 
-    let shows_failure =
-        matches!(result, FixResult::FailsInSameOrder | FixResult::FailsInOtherOrder);
+    let shows_failure = result.shows_failure();
     let timing = shows_failure.then(|| run.driver().timing_cause()).flatten();
     let timing = timing.map(|it| it.describe(language)).unwrap_or_default();
     let broken = shows_failure.then(|| describe_broken_property(run, language)).flatten();
     let broken = broken.unwrap_or_default();
+
+    let unread = describe_unread_setting(run, language).filter(|_| has_failure && result.fails());
+    let unread = unread.unwrap_or_default();
 
     let warning_line =
         run.difference_line().or((check.warning_line > 0).then_some(check.warning_line));
@@ -77,7 +79,7 @@ pub fn describe(
     JudgedFix {
         status: result.status(),
         headline: headline.say(language).to_owned(),
-        text: join_sentences(&[&text, &timing], language),
+        text: join_sentences(&[&unread, &text, &timing], language),
         bounds: if has_bounds {
             with_call(describe_bounds(check, run, language))
         } else {
@@ -89,10 +91,23 @@ pub fn describe(
         }),
         unreached,
         difference: difference.unwrap_or_default(),
-        broken: join_sentences(&[&broken, &timing], language),
+        broken: join_sentences(&[&unread, &broken, &timing], language),
         has_failure,
         start: link_of(at_start(&run.link().scenario)),
     }
+}
+
+/// Names a setting that a fix changes, although the program never reads it.
+fn describe_unread_setting(run: &Session, language: Language) -> Option<String> {
+    let scripts = python::scripts(run.machine().engine());
+    let changed = run.link().scenario.changed();
+    let mut unread = scripts.first()?.program().unread_settings.iter();
+    let name = unread.find(|name| changed.iter().any(|(key, _)| *key == name.as_str()))?;
+    Some(say!(
+        language,
+        "The program never reads `{name}`, so this setting changes nothing.",
+        "程序从未读取 `{name}`，所以这项设置不起作用。"
+    ))
 }
 
 /// Names the property that the run of a failing fix breaks.
@@ -130,6 +145,9 @@ fn describe_evidence(check: FixCheck, run: &Session, language: Language) -> Stri
                 "Replaying the run was enough to break it.",
                 "按原来的顺序重放，问题依旧。"
             )
+        }
+        FixResult::FailsInWrittenOrder => {
+            say!(language, "Another order of events breaks it.", "换一种事件顺序，就会出错。")
         }
         FixResult::FailsInOtherOrder if steps > 0 => say!(
             language,

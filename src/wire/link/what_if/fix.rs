@@ -17,6 +17,8 @@ pub const SEARCH_AGAIN: Phrase = phrase!("Search again", "重新搜索");
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum FixResult {
     FailsInSameOrder,
+    /// The run that the author has written for the fix fails, and its order is not the original's.
+    FailsInWrittenOrder,
     FailsInOtherOrder,
     /// No run reaches the goal of a reachability property.
     MissesGoal,
@@ -42,8 +44,9 @@ pub enum FixResult {
 }
 
 impl FixResult {
-    const ALL: [Self; 11] = [
+    const ALL: [Self; 12] = [
         Self::FailsInSameOrder,
+        Self::FailsInWrittenOrder,
         Self::FailsInOtherOrder,
         Self::MissesGoal,
         Self::HoldsInAllRuns,
@@ -60,6 +63,7 @@ impl FixResult {
     fn name(self) -> &'static str {
         match self {
             Self::FailsInSameOrder => "replayed",
+            Self::FailsInWrittenOrder => "written",
             Self::FailsInOtherOrder => "refuted",
             Self::MissesGoal => "unreached",
             Self::HoldsInAllRuns => "proved",
@@ -76,9 +80,10 @@ impl FixResult {
     /// Returns the verdict whose mark stands for the result.
     pub fn status(self) -> VerdictStatus {
         match self {
-            Self::FailsInSameOrder | Self::FailsInOtherOrder | Self::MissesGoal => {
-                VerdictStatus::Violated
-            }
+            Self::FailsInSameOrder
+            | Self::FailsInWrittenOrder
+            | Self::FailsInOtherOrder
+            | Self::MissesGoal => VerdictStatus::Violated,
             Self::HoldsInAllRuns | Self::HoldsWithinBounds => VerdictStatus::Holds,
             Self::Deadlocks
             | Self::Stuck
@@ -91,6 +96,11 @@ impl FixResult {
 
     pub fn fails(self) -> bool {
         self.status() == VerdictStatus::Violated
+    }
+
+    /// True if the run of the fix violates a property, or misses a goal.
+    pub fn shows_failure(self) -> bool {
+        self.fails() && self != Self::MissesGoal
     }
 
     /// True if the figure plays a run that the search has found, instead of the original's order.
@@ -142,7 +152,7 @@ impl FixCheck {
 
     /// The revision of the rules that results depend on. Increase it whenever a change to the
     /// interpreter or to the search can change the result for some program.
-    pub const REVISION: u32 = 8;
+    pub const REVISION: u32 = 9;
 
     /// True if this version would get the same result.
     pub fn is_current(self) -> bool {
