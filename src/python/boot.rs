@@ -34,9 +34,10 @@ pub fn boot(program: &Program, given: &GivenValues, observations: &Observations)
     interpreter.observations = Some(observations);
     let (failure, first_disk_write) = run_top_level(program, given, &mut interpreter);
     interpreter.count_operations();
-    if failure.is_none() {
-        interpreter
-            .check_set_order(create, |other| run_top_level(program, given, other).0.is_none());
+    match &failure {
+        Some(error) => observations.note_error(error),
+        None => interpreter
+            .check_set_order(create, |other| run_top_level(program, given, other).0.is_none()),
     }
 
     // The top level has no effects, so its changes to a restored variable cannot reach the disk.
@@ -65,7 +66,8 @@ fn run_top_level(
         if let Some(index) = initializer.declared
             && let Some(value) = given.get(&index)
         {
-            interpreter.set_variable(index, value.unshared());
+            let value = interpreter.in_dict_order(value.unshared());
+            interpreter.set_variable(index, value);
             continue;
         }
 

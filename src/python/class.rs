@@ -21,6 +21,18 @@ static LOCK: LazyLock<Arc<Class>> = LazyLock::new(|| {
     })
 });
 
+/// The class that marks a dict as the view of a process.
+static PROCESS: LazyLock<Arc<Class>> = LazyLock::new(|| {
+    Arc::new(Class {
+        index: u32::MAX as usize - 1,
+        name: "Process".to_owned(),
+        kind: ClassKind::Dataclass { is_frozen: false, is_ordered: false },
+        names: Vec::new(),
+        values: Vec::new(),
+        constructor: 0,
+    })
+});
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClassKind {
     Enum,
@@ -141,6 +153,25 @@ impl Value {
     pub(crate) fn lock() -> Self {
         let fields = Items::of_class(vec![Self::Bool(false)], LOCK.clone());
         Self::Record(Arc::new(fields.into_object()))
+    }
+
+    /// Creates a process as a property sees it. The attributes are sorted by name, and include `me`.
+    pub(crate) fn process(attributes: Vec<(Self, Self)>) -> Self {
+        Self::Dict(Arc::new(Items::of_class(attributes, PROCESS.clone()).into_object()))
+    }
+
+    #[inline]
+    pub(crate) fn is_process(&self) -> bool {
+        matches!(self, Self::Dict(attributes) if attributes.class().is_some())
+    }
+
+    /// Returns the number of a process. As with a plain object in Python, its other attributes have
+    /// no part in a comparison.
+    pub(crate) fn process_number(&self) -> Option<&Self> {
+        let Self::Dict(attributes) = self else { return None };
+        attributes.class()?;
+        let is_me = |name: &Self| matches!(name, Self::Text(name) if &**name == "me");
+        attributes.iter().find(|(name, _)| is_me(name)).map(|(_, number)| number)
     }
 
     /// Returns the class and the fields of a named tuple or a dataclass.

@@ -1,5 +1,6 @@
 //! Diagnostics: errors and warnings with a source location, in both languages.
 
+use crate::differences::runtime::Difference;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
 use std::fmt;
@@ -39,6 +40,9 @@ pub struct Diagnostic {
     messages: Box<(String, String)>,
     /// True if the condition of an [`Assertion`](crate::Assertion) was evaluated, and is false.
     pub is_failed_assertion: bool,
+    /// The limit of the interpreter that has caused a runtime error. Python would have gone on, so
+    /// the error says nothing about the program.
+    pub limit: Option<Difference>,
 }
 
 /// The digests of links depend on exactly these fields.
@@ -57,7 +61,12 @@ impl Diagnostic {
     ) -> Self {
         let at = if at.is_generated() { at.shifted_right(1) } else { at };
         let messages = Box::new((fmt::format(english), fmt::format(chinese)));
-        Self { at, messages, is_failed_assertion: false }
+        Self { at, messages, is_failed_assertion: false, limit: None }
+    }
+
+    /// Marks a runtime error as caused by a limit of the interpreter.
+    pub(crate) fn at_limit(self, limit: Difference) -> Self {
+        Self { limit: Some(limit), ..self }
     }
 
     /// True if both diagnostics have the same message, regardless of location.

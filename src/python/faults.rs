@@ -1,16 +1,15 @@
 //! Faulty processes in properties: `p.crashed`, `p.byzantine`, and the treatment of a property that
 //! mentions neither.
 
-use crate::declarations::{Count, CrashModel, Problem};
+use crate::declarations::Problem;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::lexer::{LocatedToken, Token, tokenize};
 use crate::parse::ReferenceKind;
-use crate::process::{Process, consensus_value};
-use crate::program::{Program, ProgramProperty, TemporalOperator};
+use crate::process::{ME, Process, consensus_value};
+use crate::program::{Program, ProgramProperty};
 use crate::references::ReferenceIndex;
-use crate::value::{Items, Value};
+use crate::value::Value;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// The attributes that a property can read of any process, unless a variable has the same name.
 pub(crate) const FAULT_ATTRIBUTES: [&str; 2] = ["crashed", "byzantine"];
@@ -31,7 +30,7 @@ pub struct Scope {
     pub is_positional: bool,
     /// The processes that the property can reach. Empty in a program without declarations.
     ranges: Vec<Positions>,
-    /// The attributes that the property reads, sorted by name.
+    /// `me` and the attributes that the property reads, sorted by name.
     attributes: Vec<(Value, Attribute)>,
 }
 
@@ -136,12 +135,11 @@ impl Scope {
 }
 
 impl Process {
-    /// Returns the process as `property` sees it: a dict of the attributes that it reads, such as
-    /// `p.leader` and `p.crashed`.
+    /// Returns the process as `property` sees it: its number, and the attributes that the property
+    /// reads, such as `p.leader` and `p.crashed`.
     pub fn view_with_faults(&self, property: &ProgramProperty, faults: Faults) -> Value {
         let entry = |(name, it): &(Value, _)| (name.clone(), self.attribute(*it, faults).clone());
-        let sorted = Items::new(property.scope.attributes.iter().map(entry).collect());
-        Value::Dict(Arc::new(sorted.into_object()))
+        Value::process(property.scope.attributes.iter().map(entry).collect())
     }
 
     /// True if [`Self::view_with_faults`] would return `view`, which it returned for this property.
@@ -177,7 +175,7 @@ pub(crate) fn find_scopes(program: &mut Program, uses: &ReferenceIndex) {
         let variable =
             |index: &usize| (&*program.variables[*index].name, Attribute::Variable(*index));
         let mut attributes = BTreeMap::new();
-        attributes.extend(property.reads.iter().map(variable));
+        attributes.extend(property.reads.iter().chain(&[ME]).map(variable));
         attributes.extend(crashed.then_some(("crashed", Attribute::Crashed)));
         attributes.extend(byzantine.then_some(("byzantine", Attribute::Byzantine)));
         property.scope.attributes =
@@ -196,25 +194,7 @@ pub(crate) fn find_scopes(program: &mut Program, uses: &ReferenceIndex) {
 /// Warns about declarations that check less, or allow more, than they seem to.
 pub(crate) fn declaration_warnings(program: &Program) -> Vec<Diagnostic> {
     let declared = &program.declarations;
-    let may_stop = declared.crash_model == Some(CrashModel::Stop);
-    let may_be_byzantine = !matches!(declared.byzantine, None | Some(Count::Number(0)));
     let mut all = Vec::new();
-    for ProgramProperty { name, operator, at, scope, .. } in &program.properties {
-        let attribute = match operator.is_liveness() {
-            true if may_stop && !scope.reads.crashed => "crashed",
-            true if may_be_byzantine && !scope.reads.byzantine => "byzantine",
-            _ => continue,
-        };
-        let example = match operator {
-            TemporalOperator::LeadsTo => format!("(..., ... or p.{attribute})"),
-            _ => format!("... for p in processes if not p.{attribute}"),
-        };
-        all.push(diagnostic!(
-            *at,
-            "`{name}` is not checked once a process that it reads has failed. To check such runs, exempt that process: `{example}`.",
-            "`{name}` 读取的进程一旦发生故障，就不再检查它。要检查这类运行，请排除故障进程：`{example}`。"
-        ));
-    }
     let declares_only_order = declared.fifo.is_some() && declared.lossy.is_none();
     if declares_only_order && let Some(at) = declared.location("links") {
         all.push(diagnostic!(

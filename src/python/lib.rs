@@ -37,7 +37,8 @@
 //! operations may be added only where they are an error today. `docs/python.md` describes the language and its
 //! differences from Python.
 //!
-//! A step is limited to [`MAX_OPERATIONS`] and a process to [`MAX_MEMORY`]. Exceeding either is a runtime error.
+//! A step is limited to [`MAX_OPERATIONS`] and a process to [`MAX_MEMORY`]. Exceeding either stops the process,
+//! but is no fault of the program: see [`Diagnostic::limit`].
 //!
 //! | module | role |
 //! |---|---|
@@ -46,7 +47,7 @@
 //! | `variables`, `mentions`, `order` | what each variable holds, how it is used, and whether the order of its dict matters |
 //! | `calls` | the rewriting of `async def` and `await` into plain functions, and the scheduler of tasks |
 //! | `declarations`, `faults` | `NAME: assume = ...`, and faulty processes in properties |
-//! | `warnings`, `differences` | valid code that is probably unintended, or means something else in Python, such as a loop in the order of a set |
+//! | `warnings`, `differences` | valid code that is probably unintended, or means something else in Python |
 //! | `library` | the names and parameters of the built-in functions and methods |
 //! | `interpreter`, `value` | the interpreter and its values |
 //! | `process`, `dispatch`, `property_cache` | a process that runs a program, the handler of each event, and a cache of the results of properties |
@@ -108,7 +109,7 @@ pub use flow::{
     Comparison, Families, Family, FamilyPart, Finding, FlowEvent, FlowGraph, KeyEvent, Witness,
 };
 pub use interpreter::{Effect, MAX_MEMORY, MAX_OPERATIONS, TimerKeys, operation_count};
-pub use observations::Observations;
+pub use observations::{Observations, speculate};
 pub use parse::{Storage, Variable};
 pub use process::{Message, Process, Quorum, Reaction, Stimulus};
 pub use program::{Handler, Program, ProgramProperty, TemporalOperator, TruthValues, compile};

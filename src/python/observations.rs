@@ -6,16 +6,33 @@
 //! process with other settings, or in another run, has its own. The record is no part of any state,
 //! so it changes neither digests nor searches.
 
-use crate::diagnostic::SourceLocation;
+use crate::diagnostic::{Diagnostic, SourceLocation};
 use crate::differences::runtime::Difference;
 use crate::program::Program;
 use crate::value::Value;
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 
+thread_local! {
+    /// Set while [`speculate`] runs. True once it has met a warning.
+    static SPECULATION: Cell<Option<bool>> = const { Cell::new(None) };
+}
+
+/// Calls `run`, which takes steps in states that perhaps no run has, and records none of their
+/// warnings. Returns true if they have met one. The caller must then forget those steps, so that a
+/// search which really takes them meets it again.
+pub fn speculate(run: impl FnOnce()) -> bool {
+    SPECULATION.set(Some(false));
+    run();
+    SPECULATION.take() == Some(true)
+}
+
 #[derive(Default)]
 pub struct Observations {
+    /// False if this only collects the warnings of one call of a property.
+    is_of_process: bool,
     /// Each difference, after its line.
     differences: Mutex<BTreeSet<(u32, Difference)>>,
     /// A flag for each of [`Program::assertions`].
@@ -29,6 +46,7 @@ impl Observations {
     pub(crate) fn new(program: &Program) -> Self {
         let flags = |count| (0..count).map(|_| AtomicBool::new(false)).collect();
         Self {
+            is_of_process: true,
             differences: Mutex::default(),
             assertions: flags(program.assertions.len()),
             variables: flags(program.variables.len()),
@@ -38,7 +56,17 @@ impl Observations {
 
     #[cold]
     pub(crate) fn note_difference(&self, line: u32, difference: Difference) {
+        if self.is_of_process && SPECULATION.get().is_some() {
+            return SPECULATION.set(Some(true));
+        }
         self.differences.lock().unwrap_or_else(PoisonError::into_inner).insert((line, difference));
+    }
+
+    /// Records the limit of the interpreter that has caused a runtime error, if one has.
+    pub(crate) fn note_error(&self, error: &Diagnostic) {
+        if let Some(limit) = error.limit {
+            self.note_difference(error.at.line, limit);
+        }
     }
 
     #[inline(never)]

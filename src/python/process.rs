@@ -9,13 +9,14 @@ use crate::lexer::MAX_DIAGNOSTICS;
 use crate::observations::Observations;
 use crate::program::{Program, ProgramProperty, TemporalOperator, TruthValues};
 use crate::property_cache::{self, PropertyCall};
-use crate::supplied::{CLOCK_JUMP_MILLIS, Clock, SuppliedInputs};
+use crate::supplied::{Clock, SuppliedInputs, racing_time};
 use crate::value::{Sharing, Value};
 use bivalent_wire::words::Phrase;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// The indexes of predefined variables.
+pub(crate) const ME: usize = 0;
 pub(crate) const N: usize = 1;
 pub(crate) const EVERYONE: u16 = 2;
 pub(crate) const OTHERS: u16 = 3;
@@ -107,6 +108,9 @@ pub struct Process {
     pub clock: i64,
     /// The number of steps that have read a [`Clock::Racing`]. It survives every crash.
     clock_jumps: u32,
+    /// A digest of the numbers whose remainders the last step has taken. It is no part of the state.
+    /// If it changes with the clock, the process may be waiting for a phase of some period.
+    pub dividends: u64,
 }
 
 /// The program of a process, and its state after the top level has run for the first time.
@@ -195,6 +199,7 @@ impl Process {
             origin: origin.clone(),
             clock: 0,
             clock_jumps: 0,
+            dividends: 0,
         }
     }
 
@@ -217,6 +222,24 @@ impl Process {
     pub fn keep_counters(&mut self, other: &Self) {
         self.clock_jumps = self.clock_jumps.max(other.clock_jumps);
         self.keep_call_numbers(other);
+    }
+
+    /// Takes over the variables of `other`, but those on disk from `disk`. A crash inside a step
+    /// leaves these: the handler has run, and some of its writes are missing.
+    pub fn keep_variables(&mut self, other: &Self, disk: &[Value]) {
+        let mut variables = other.variables.to_vec();
+        for (&index, stored) in self.program().disk.iter().zip(disk) {
+            if variables[index] != *stored {
+                variables[index] = stored.unshared();
+            }
+        }
+        self.variables = variables.into();
+        self.sharing = Sharing::of(&self.variables);
+
+        // A handler that has stopped at a limit leaves variables that no run of the program has.
+        if other.failure().is_some_and(|error| error.limit.is_some()) {
+            self.failure.clone_from(&other.failure);
+        }
     }
 
     /// Takes over the numbers of the calls that `other` has made, so that their replies never answer
@@ -251,7 +274,7 @@ impl Process {
         match self.origin.supplied.clock {
             Clock::Real => self.clock,
             Clock::Stopped => 0,
-            Clock::Racing => (i64::from(self.clock_jumps) + 1) * CLOCK_JUMP_MILLIS,
+            Clock::Racing => racing_time(self.clock_jumps),
         }
     }
 
@@ -307,13 +330,16 @@ impl Process {
     }
 
     /// Halts the process with a runtime error that the caller found in an effect of `line`.
-    pub fn halt(&mut self, line: u32, why: Phrase) {
+    pub fn halt(&mut self, line: u32, why: Phrase, limit: Option<Difference>) {
         let at = SourceLocation { line, column: 1 };
-        self.fail(diagnostic!(at, "{why}", "{why}", why = why).into());
+        let mut error = diagnostic!(at, "{why}", "{why}", why = why);
+        error.limit = limit;
+        self.fail(error);
     }
 
-    fn fail(&mut self, stop: EvalStop) {
-        self.failure = self.failure.take().or(error_of(stop));
+    fn fail(&mut self, error: Diagnostic) {
+        self.observations().note_error(&error);
+        self.failure.get_or_insert(Arc::new(error));
     }
 
     /// Handles an event and returns its effects. After a runtime error, the process keeps its
@@ -372,10 +398,15 @@ impl Process {
         if done.is_ok() {
             interpreter.check_set_order(create, |other| execute(other).0.is_ok());
         }
+        // A limit may be met in a helper above the handler, which still counts as reached.
+        let is_at_limit = matches!(&done, Err(EvalStop::Error(error)) if error.limit.is_some());
+        let last_line = if is_at_limit { last_line.max(call.line) } else { last_line };
         // A loop can lead from an `await` to an earlier line.
         let lines = Some((call.line.min(last_line), call.line.max(last_line)));
-        let Interpreter { variables, effects, effect_lines, line, has_read_clock, .. } =
-            interpreter;
+        let Interpreter {
+            variables, effects, effect_lines, line, has_read_clock, dividends, ..
+        } = interpreter;
+        self.dividends = dividends;
         if has_read_clock {
             self.observations().note_clock_reading();
         }
@@ -387,7 +418,7 @@ impl Process {
                 let effect_lines = vec![line];
                 return Reaction { effects, effect_lines, lines: None };
             }
-            Err(stop) => self.fail(stop),
+            Err(EvalStop::Error(error)) => self.fail(*error),
             Ok(()) => {}
         }
 
@@ -446,7 +477,10 @@ impl Process {
         }
 
         value.map_err(|stop| match stop {
-            EvalStop::Error(diagnostic) => *diagnostic,
+            EvalStop::Error(error) => {
+                self.observations().note_error(&error);
+                *error
+            }
             EvalStop::Choice(_) => {
                 Diagnostic::new(SourceLocation::default(), format_args!(""), format_args!(""))
             }
@@ -513,10 +547,6 @@ fn has_unreduced_conditions(result: &Value, operator: TemporalOperator) -> bool 
         Value::Dict(entries) => entries.iter().any(|(_, value)| is_condition(value)),
         _ => false,
     }
-}
-
-fn error_of(stop: EvalStop) -> Option<Arc<Diagnostic>> {
-    if let EvalStop::Error(diagnostic) = stop { Some(diagnostic.into()) } else { None }
 }
 
 /// Converts a value to a consensus value or process id, which is a non-negative integer.

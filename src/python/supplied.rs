@@ -1,7 +1,15 @@
 //! The inputs that a grader supplies to a process, in place of those that its program would get.
 
-/// The time by which a racing clock jumps, in milliseconds. No timer lasts longer.
-pub(crate) const CLOCK_JUMP_MILLIS: i64 = 1_000_000;
+/// The shortest jump of a racing clock, in milliseconds. No timer lasts longer.
+const MIN_JUMP_MILLIS: i64 = 1_000_000;
+
+/// Returns the reading of a racing clock that has been read `readings` times before. Equal jumps
+/// would look like a stopped clock to a program whose period divides them.
+pub(crate) fn racing_time(readings: u32) -> i64 {
+    let nth = i64::from(readings) + 1;
+    let scrambled = (nth as u64).wrapping_pow(3).wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 32;
+    2 * MIN_JUMP_MILLIS * nth - scrambled as i64 % MIN_JUMP_MILLIS
+}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SuppliedInputs {

@@ -1,10 +1,13 @@
 //! Warnings about valid code that is probably unintended. They never change how a program runs.
 
-use crate::ast::{Block, ExpressionKind, Function, StatementKind, all_statements};
+use crate::ast::{
+    Block, Collection, Expression, ExpressionKind, Function, StatementKind, all_statements,
+};
 use crate::diagnostic::{Diagnostic, diagnostic};
 use crate::faults::declaration_warnings;
 use crate::lexer::MAX_DIAGNOSTICS;
-use crate::parse::{Reference, ReferenceKind};
+use crate::library::{Builtin, Method};
+use crate::parse::{Reference, ReferenceKind, similar_name};
 use crate::program::{Program, TemporalOperator, property_operator};
 use crate::references::ReferenceIndex;
 use crate::value::Value;
@@ -64,7 +67,7 @@ fn missing_result(function: &Function, operator: TemporalOperator) -> Option<Dia
 }
 
 fn uncalled_property(program: &Program, index: usize, uses: &ReferenceIndex) -> Option<Diagnostic> {
-    let Function { at, name, parameters, .. } = &program.functions[index];
+    let Function { at, name, parameters, body, .. } = &program.functions[index];
     if name.starts_with("on_") || uses.called[index] {
         return None;
     }
@@ -75,9 +78,12 @@ fn uncalled_property(program: &Program, index: usize, uses: &ReferenceIndex) -> 
         ReferenceKind::Attribute(name) => program.variables.iter().any(|it| it.name == *name),
         _ => false,
     };
-    let is_like_property = *parameters == ["processes"]
-        || prefixes.iter().any(|prefix| lowercase.starts_with(prefix))
+    let takes_processes = *parameters == ["processes"]
         || parameters.len() == 1 && uses.reached_from(index).iter().any(reads_process);
+    let first_word = lowercase.split('_').next().unwrap_or_default();
+    let is_like_property = prefixes.iter().any(|prefix| lowercase.starts_with(prefix))
+        || takes_processes
+            && (contains(body, &may_check) || similar_name(first_word, prefixes).is_some());
     is_like_property.then(|| {
         let at = *at;
         diagnostic!(
@@ -86,6 +92,37 @@ fn uncalled_property(program: &Program, index: usize, uses: &ReferenceIndex) -> 
             "`{name}` 从未被调用，所以不会被检查。性质函数的参数是 `processes`，名字要以 `never_`、`always_`、`eventually_`、`leads_to_` 或 `reachable_` 开头。"
         )
     })
+}
+
+/// True if a statement may check a condition. One that prints or lists values does not.
+fn may_check(statement: &StatementKind) -> bool {
+    use ExpressionKind as Kind;
+    match statement {
+        StatementKind::Assert(..) => true,
+        StatementKind::Return(value) => match &value.kind {
+            Kind::Constant(Value::None | Value::Text(_)) | Kind::FString => false,
+            Kind::Builtin(Builtin::Str | Builtin::Repr) | Kind::Method(Method::Join) => false,
+            Kind::Collection(Collection::List | Collection::Dict) | Kind::Comprehension(_) => {
+                has_condition(value)
+            }
+            _ => true,
+        },
+        _ => false,
+    }
+}
+
+/// True if an expression compares, negates, or filters the items of a comprehension.
+fn has_condition(it: &Expression) -> bool {
+    use ExpressionKind as Kind;
+    let is_condition = match &it.kind {
+        Kind::Operation(operator) => operator.is_comparison(),
+        Kind::Comparisons(_) | Kind::Not | Kind::And | Kind::Or | Kind::Call(_) => true,
+        Kind::Comprehension(_) | Kind::Generator => {
+            it.parts[1..].chunks(3).any(|clause| !matches!(clause[2].kind, Kind::Constant(_)))
+        }
+        _ => false,
+    };
+    is_condition || it.parts.iter().any(has_condition)
 }
 
 /// Returns true if any statement of a block matches, at any depth.

@@ -3,6 +3,7 @@
 mod addresses;
 mod cli;
 mod files;
+mod interpreter;
 mod programs;
 mod samples;
 mod writing;

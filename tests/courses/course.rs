@@ -399,6 +399,30 @@ fn right_commit_protocol_counts_with_fixed_votes_or_with_a_timeout() {
 
 #[test]
 #[ignore = "more"]
+fn overflow_refuses_no_right_clock_and_excuses_no_wrong_one() {
+    let shipped = include_str!("../../src/protocols/cases/lamport-clocks/program.py");
+    let graded = |line: &str| {
+        let source = shipped.replace("clock = max(clock, number) + 1", line);
+        grade("follow-the-message", &source).refused
+    };
+    for right in ["clock += number + 1", "clock = 2 * (clock + number) + 1"] {
+        assert_eq!(graded(right), None, "{right}");
+    }
+
+    for (wrong, reason) in [
+        ("clock += number", "clock condition"),
+        ("clock = 3 * number + 1", "clock condition"),
+        ("clock = 10 ** 30", "cannot be checked"),
+        ("while True: pass", "infinite loop"),
+        ("clock = max(clock, number) + 1\n    while clock > 40: pass", "infinite loop"),
+    ] {
+        let why = graded(wrong).unwrap_or_default();
+        assert!(why.contains(reason), "{wrong}: {why}");
+    }
+}
+
+#[test]
+#[ignore = "more"]
 fn hybrid_clock_counts_as_a_lamport_clock() {
     let right = include_str!("../../src/protocols/cases/lamport-clocks/program.py");
     let source = right.replace("max(clock, number) + 1", "max(clock + 1, number + 1, now())");

@@ -86,8 +86,8 @@ fn with_assertion(source: &str, condition: &str) -> String {
 }
 
 /// Adds a difference from Python on line 27.
-fn with_order_of_set(source: &str) -> String {
-    source.replace("buyers.append(sender)", "for buyer in {sender}: buyers.append(buyer)")
+fn with_difference(source: &str) -> String {
+    source.replace("buyers.append(sender)", "buyers.append(hash(sender))")
 }
 
 fn poster(check: &TextCheck, track: usize) -> String {
@@ -146,10 +146,11 @@ fn every_error_is_reported_at_its_line() {
 
 #[test]
 #[ignore = "slow"]
-fn endless_loop_at_the_start_is_an_error() {
+fn endless_loop_at_the_start_gets_no_proof_and_a_warning_at_its_line() {
     let checked = check("def on_start():\n    while True:\n        pass\n");
-    assert_eq!(checked.result, CheckResult::Error);
+    assert_eq!(checked.result, CheckResult::NotProved);
     assert!(checked.detail.to_lowercase().contains("line "), "{}", checked.detail);
+    assert!(checked.warnings[0].text.contains("infinite loop"), "{:?}", checked.warnings);
 }
 
 #[test]
@@ -198,7 +199,7 @@ fn search_reports_its_progress_before_its_answer() {
 
 #[test]
 fn warning_withholds_every_tick() {
-    let checked = check(&with_order_of_set(&repaired()));
+    let checked = check(&with_difference(&repaired()));
     assert_eq!((checked.result, checked.line), (CheckResult::NotProved, Some(27)));
     assert_eq!(Figure::of_link(&figure(&checked).link).properties, Some(Vec::new()));
 }
@@ -206,7 +207,7 @@ fn warning_withholds_every_tick() {
 #[test]
 fn counterexample_with_a_warning_says_where_python_may_differ() {
     let header = "run: counterexample\nwhat if: Twice\n  twice: on\nprogram:\n";
-    let checked = check(&format!("{header}{}", with_order_of_set(SEATS)));
+    let checked = check(&format!("{header}{}", with_difference(SEATS)));
     assert_eq!((checked.result, checked.line), (CheckResult::Counterexample, Some(31)));
     assert_eq!(checked.detail, "The fix fails too. A warning may affect this result: see line 31.");
 

@@ -485,7 +485,7 @@ fn warnings_of_a_program_name_their_line_also_beside_an_error() {
     let link = format!("#v1/own?code={}&do=pause.0&at=1", fragment::pack(ORDERS_A_SET));
     for (block, code, place) in [
         (format!("do: pause.0\nprogram:\n{ORDERS_A_SET}"), 0, "a.md:9: "),
-        (format!("run: counterexample\nprogram:\n{ORDERS_A_SET}"), 2, "a.md:9: "),
+        (format!("run: counterexample\nprogram:\n{ORDERS_A_SET}"), 2, "Line 6: "),
         (link, 0, "a.md:2: line 6 of the program: "),
     ] {
         site.write("a.md", fenced(&block));

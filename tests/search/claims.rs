@@ -409,7 +409,7 @@ fn search_that_ran_no_operation_gives_no_tick() {
 #[test]
 fn program_that_differs_from_python_gets_no_tick() {
     for (line, expected) in [
-        ("for key in {k, 8}: got.append(key)", "not_proved"),
+        ("got.append(hash(k))", "not_proved"),
         ("got.append(float('inf'))", "not_proved"),
         ("got.append(k)\ndef unused(processes):\n    return True", "not_proved"),
     ] {
@@ -433,7 +433,7 @@ fn difference_that_only_the_search_meets_withholds_the_tick() {
 
 #[test]
 fn counterexample_says_where_python_may_differ() {
-    let source = GAP.replace("got.append(k)", "for key in {k}: got.append(key)");
+    let source = GAP.replace("got.append(k)", "got.append(hash(k))");
     let sentence = "A warning may affect this result: see line 7 of the program.";
     for options in [&[][..], &["--timeouts", "0"], &["--random", "5"]] {
         let (code, out, _) = explore(&link(&source, ""), options);

@@ -451,33 +451,33 @@ fn delayed_message_that_is_delivered_early_has_no_duration() {
 }
 
 #[test]
-fn long_sleep_is_an_error_that_names_its_limit() {
+fn long_sleep_ends_the_checks_and_names_its_limit() {
     let mut run = program(&OVERTAKEN.replace("LIMIT", "19 * 24 * 3600 * 1000"));
     let properties = run.view(English).properties;
-    let error =
-        &properties.iter().find(|it| it.verdict == VerdictStatus::Violated).expect("an error").why;
+    assert!(properties.iter().all(|it| it.verdict == VerdictStatus::Unknown), "{properties:?}");
+    let error = &properties[0].why;
     assert!(error.contains("`sleep`") && error.contains("1,000,000"), "{error}");
 }
 
 #[test]
-fn counterexample_with_a_long_duration_keeps_its_advice() {
-    for (statement, name) in [
-        ("await sleep(LONG)", "`sleep`"),
-        ("await call(1, 'cancel', timeout=LONG)", "A timeout"),
-        ("await wait_until(lambda: is_late, timeout=LONG)", "A timeout"),
-        ("set_timer('retry', LONG)", "`set_timer("),
+fn long_duration_gives_no_proof_and_keeps_its_advice() {
+    for (statement, handler) in [
+        ("await sleep(LONG)", ""),
+        ("await call(1, 'cancel', timeout=LONG)", ""),
+        ("await wait_until(lambda: is_late, timeout=LONG)", ""),
+        ("set_timer('retry', LONG)", "def on_retry():\n    pass\n"),
     ] {
         let statements = format!(
             "await sleep(1)\n        try:\n            {statement}\n        \
              except TimeoutError:\n            pass"
         );
         let source = OVERTAKEN.replace("await sleep(LIMIT)", &statements);
-        let run = program(&format!("LONG = 30 * 60_000\n{source}def on_retry():\n    pass\n"));
+        let run = program(&format!("LONG = 30 * 60_000\n{source}{handler}"));
 
-        let found = search(&run).0.counterexample().expect("a counterexample").clone();
-        let cause = run.driver().refine(found, English).finding.cause;
-        assert!(cause.contains(name) && cause.contains("divide all durations"), "{cause}");
-        assert!(!cause.contains("slow message"), "{cause}");
+        let summary = search(&run).0.summary(English);
+        let text = &summary.text;
+        assert_eq!(summary.conclusion, Conclusion::Unproved, "{text}");
+        assert!(text.contains("Line 12") && text.contains("Divide all durations"), "{text}");
     }
 }
 

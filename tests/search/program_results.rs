@@ -345,3 +345,22 @@ fn overtaken_delivery_that_changes_a_variable_is_a_key_step() {
         "{lines:#?}"
     );
 }
+
+#[test]
+fn failed_line_leads_to_the_write_that_broke_it() {
+    for (write, failing, expected) in [
+        ("state = 'done'", "assert state == 'new'", "p0 sets state to 'done'"),
+        ("state = 'done'", "copy = state\n    assert is_new(copy)", "p0 sets state to 'done'"),
+        ("state = 'done'", "if state != 'new':\n        assert False", "p0 sets state to 'done'"),
+        ("state = None", "log(state.upper())", "p0 sets state to None"),
+        ("del rows['a']", "log(rows['a'])", "p0 sets rows to {}"),
+        ("count += 1", "count += 1\n    assert count < 2", "p0 sets count to 1"),
+    ] {
+        let source = format!(
+            "def on_write(sender):\n    {write}\ndef on_use(sender):\n    {failing}\n\
+            state = 'new'\nrows = {{'a': 1}}\ncount = 0\ndef is_new(it):\n    return it == 'new'\n\
+            def on_start():\n    if me == 1:\n        send(0, 'write')\n        send(0, 'use')\n"
+        );
+        assert_explains(&source, "next.1-1;next.1-2", &[&format!("2: {expected}")]);
+    }
+}

@@ -91,11 +91,31 @@ fn finds_failure(source: &str) -> [bool; 2] {
 #[test]
 fn recording_the_time_hides_no_failure() {
     for program in [LOOPS, STICKS, DEADLOCKS] {
-        for (read, stamp) in [("pass", "0"), ("log(now())", "0"), ("seen_at = now()", "now()")] {
+        for (read, stamp) in [
+            ("pass", "0"),
+            ("seen_at = now() // 1000 + me % 2", "0"),
+            ("log(now())", "0"),
+            ("seen_at = now()", "now()"),
+        ] {
             let program = program.replace("READ", read).replace("STAMP", stamp);
             let source = format!("{MODEL}seen_at = 0\n{program}");
             assert_eq!(finds_failure(&source), [true; 2], "{source}");
         }
+    }
+}
+
+#[test]
+#[ignore = "more"]
+fn waiting_for_a_phase_of_a_period_is_no_failure() {
+    for condition in [
+        "now() % 100_000 >= 50_000",
+        "now() % 86_400_000 >= 86_399_900",
+        "now() // 3_600_000 % 24 == 23",
+        "divmod(now(), 250_000)[1] >= 249_900",
+        "now() - now() // 1_000_000 * 1_000_000 >= 500_000",
+    ] {
+        let program = WAITS.replace("CONDITION", condition).replace("AGAIN", "True");
+        assert_eq!(finds_failure(&format!("{MODEL}{program}")), [false; 2], "{condition}");
     }
 }
 

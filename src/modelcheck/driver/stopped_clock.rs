@@ -10,7 +10,7 @@ use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::sim::{Action, MessageId, TimerId, Timing};
 use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
 use bivalent_protocols::AnyProtocol;
-use bivalent_protocols::python::{RACING_CLOCK, STOPPED_CLOCK, TASK_CLOCK};
+use bivalent_protocols::python::{RACING_CLOCK, STOPPED_CLOCK, TASK_CLOCK, scripts};
 use bivalent_session::{OpenRun, open_at_link_step};
 use bivalent_wire::RoundResult;
 use bivalent_wire::words::Phrase;
@@ -133,6 +133,9 @@ struct Outline {
     timers: Vec<TimerId>,
     /// The verdicts on the goals, and on the property that fails.
     verdicts: Vec<VerdictStatus>,
+    /// The numbers whose remainders each process has taken. No sample of readings could rule out
+    /// that it waits for a short phase of a period, as in `now() % 60_000 < 10`.
+    dividends: Vec<u64>,
 }
 
 impl Outline {
@@ -148,6 +151,7 @@ impl Outline {
             messages: all.buffer.iter().map(|(_, it)| it.id).collect(),
             timers: timers.collect(),
             verdicts: judged.map(|it| it.status(engine)).collect(),
+            dividends: scripts(engine).iter().map(|it| it.inner.dividends).collect(),
         }
     }
 }

@@ -393,8 +393,25 @@ impl<P: Protocol> ModelChecker<P> {
     }
 
     /// Restarts the search with the given state-space reductions. Does nothing if computing them
-    /// would take more than `max_calls` calls of the protocol.
+    /// would take more than `max_calls` calls of the protocol, or if it meets a warning of a program.
+    /// Only a search without reductions can tell whether a run meets that warning too.
     pub fn apply_reductions(&mut self, reductions: Reductions, max_calls: usize) {
+        let rules = self.rules.clone();
+        if !python::speculate(|| self.compute_reductions(reductions, max_calls)) {
+            return;
+        }
+
+        (self.rules, self.reductions, self.declared) = (rules, Reductions::NONE, None);
+        self.model = self.model.without_steps(&self.start);
+        self.tables = TransitionTables::default();
+        if let Some(initial_state) = self.model.initial_state(&mut self.tables, &self.start) {
+            self.initial_state = initial_state;
+        }
+        self.explorer =
+            Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
+    }
+
+    fn compute_reductions(&mut self, reductions: Reductions, max_calls: usize) {
         if self.needs_global_reduction() {
             if reductions.merging {
                 self.reduce_globally(max_calls);

@@ -385,10 +385,10 @@ impl<'a> DelaySearch<'a> {
         }
 
         // The model checker decides which waits for a lock a fault excuses.
-        if has_faults {
+        let scripts = python::scripts(run.engine());
+        if has_faults || python::is_at_limit(&scripts) {
             return None;
         }
-        let scripts = python::scripts(run.engine());
         let line = scripts.iter().find_map(|script| script.inner.lock_wait_line())?;
         self.options.requires_locks.then_some(Failure::Deadlock { line })
     }

@@ -1,8 +1,9 @@
 //! The properties that fail at the current step of a run.
 
 use crate::Session;
-use bivalent_engine::run::Protocol;
-use bivalent_protocols::python;
+use bivalent_engine::run::{LoggedEffect, Protocol};
+use bivalent_protocols::AnyOutput;
+use bivalent_protocols::python::{self, LimitReached, messages::Output};
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, VerdictStatus, say};
 
@@ -18,6 +19,19 @@ pub fn violated(run: &Session) -> Option<&'static str> {
 /// Returns the line of the program's assertion that has failed.
 pub fn assertion(run: &Session) -> Option<u32> {
     run.machine().state().monitors().iter().find_map(|monitor| monitor.failed_assertion())
+}
+
+/// Returns the first stop of a program at a limit of the interpreter, up to the current step.
+pub fn limit(run: &Session) -> Option<LimitReached> {
+    let log = run.machine().log();
+    (0..=run.current_step()).find_map(|step| {
+        log.effects(step).iter().find_map(|effect| match effect {
+            LoggedEffect::Output(process, AnyOutput::Python(Output::Failed(error))) => error
+                .limit
+                .map(|_| LimitReached { step, process: *process, error: (**error).clone() }),
+            _ => None,
+        })
+    })
 }
 
 /// Returns the liveness properties that are false.
@@ -37,7 +51,7 @@ pub fn missed_goals(run: &Session) -> Vec<&'static str> {
 
 /// Returns a line at which a task waits for a lock, if nothing more happens.
 pub fn blocked_line(run: &Session) -> Option<u32> {
-    if !has_ended(run) {
+    if !has_ended(run) || python::is_at_limit(&python::scripts(run.machine().engine())) {
         return None;
     }
     let all = run.machine().engine().configuration();

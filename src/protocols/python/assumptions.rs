@@ -5,10 +5,13 @@ use super::program::load_program;
 use super::{ABOUT, CODE};
 use bivalent_engine::run::{DeclaredDefaults, Scenario, ScenarioError};
 use bivalent_engine::sim::{CrashModel, Process, ProcessId, Recovery, SystemModel, Timing};
-use bivalent_python::{self as language, Clock, Count, Declarations, Program};
+use bivalent_python::{
+    self as language, Clock, Count, Declarations, Program, ProgramProperty, TemporalOperator,
+};
 use bivalent_wire::link::fragment::pack;
 use bivalent_wire::words::Language;
 use bivalent_wire::{DiagnosticView, say};
+use std::sync::Arc;
 
 /// The number of processes of a program that does not declare it.
 const DEFAULT_PROCESSES: u32 = 3;
@@ -106,22 +109,60 @@ pub fn changed_assumption(scenario: &Scenario, code: &str) -> Option<&'static st
     changes.into_iter().find_map(|(subject, is_changed)| is_changed.then_some(subject))
 }
 
-/// Warns about safety properties from which Byzantine processes cannot be left out.
-pub fn warnings(program: &Program, language: Language) -> Vec<DiagnosticView> {
-    if matches!(program.declarations.byzantine, None | Some(Count::Number(0))) {
-        return Vec::new();
-    }
-    let properties = program.properties.iter().filter(|it| {
-        !it.operator.is_liveness() && it.scope.is_positional && !it.scope.reads.byzantine
-    });
-    let warning = |property: &language::ProgramProperty| {
-        let name = &property.name;
-        let text = say!(
-            language,
-            "`{name}` may depend on the positions in its list, so it is not checked once a process that it reads is Byzantine. To check such runs, exempt that process with `p.byzantine`.",
-            "`{name}` 可能依赖进程在列表中的位置，所以它读取的进程一旦成为拜占庭节点，就不再检查它。要检查这类运行，请用 `p.byzantine` 排除该进程。"
-        );
-        DiagnosticView { line: property.at.line, column: property.at.column, text }
+/// Warns about the properties that are not checked once a process has failed.
+pub fn warnings(program: &Arc<Program>, language: Language) -> Vec<DiagnosticView> {
+    let declared = &program.declarations;
+    let may_stop = declared.crash_model == Some(language::CrashModel::Stop);
+    let may_be_byzantine = !matches!(declared.byzantine, None | Some(Count::Number(0)));
+
+    let warning = |property: &ProgramProperty| {
+        let ProgramProperty { name, operator, at, scope, .. } = property;
+        let ignores_byzantine = may_be_byzantine && !scope.reads.byzantine;
+        let text = match operator.is_liveness() {
+            true if may_stop && !scope.reads.crashed => {
+                describe_unchecked_goal(property, "crashed", language)
+            }
+            true if ignores_byzantine => describe_unchecked_goal(property, "byzantine", language),
+            false if ignores_byzantine && scope.is_positional => say!(
+                language,
+                "`{name}` may depend on the positions in its list, so it is not checked once a process that it reads is Byzantine. To check such runs, exempt that process with `p.byzantine`.",
+                "`{name}` 可能依赖进程在列表中的位置，所以它读取的进程一旦成为拜占庭节点，就不再检查它。要检查这类运行，请用 `p.byzantine` 排除该进程。"
+            ),
+            _ => return None,
+        };
+        reads_faulty_process(program, property).then_some(DiagnosticView {
+            line: at.line,
+            column: at.column,
+            text,
+        })
     };
-    properties.map(warning).collect()
+    program.properties.iter().filter_map(warning).collect()
+}
+
+fn describe_unchecked_goal(
+    property: &ProgramProperty,
+    attribute: &str,
+    language: Language,
+) -> String {
+    let name = &property.name;
+    let example = match property.operator {
+        TemporalOperator::LeadsTo => format!("(..., ... or p.{attribute})"),
+        _ => format!("... for p in processes if not p.{attribute}"),
+    };
+    say!(
+        language,
+        "`{name}` is not checked once a process that it reads has failed. To check such runs, exempt that process: `{example}`.",
+        "`{name}` 读取的进程一旦发生故障，就不再检查它。要检查这类运行，请排除故障进程：`{example}`。"
+    )
+}
+
+/// False if the program declares all processes that a property can reach `correct`.
+fn reads_faulty_process(program: &Arc<Program>, property: &ProgramProperty) -> bool {
+    let declared = &program.declarations;
+    if declared.correct.is_empty() {
+        return true;
+    }
+    let n = declared.processes.unwrap_or(DEFAULT_PROCESSES);
+    let any = language::Process::new(program, 0, n, &[]);
+    (0..n).any(|p| property.scope.covers(p, &any) && !declared.correct.contains(&p))
 }

@@ -8,7 +8,8 @@ use super::properties::is_exempt;
 use bivalent_engine::run::{Cause, KeyStep, Step, Trace, Trigger};
 use bivalent_engine::sim::ProcessId;
 use bivalent_python::{
-    Diagnostic, Effect, Faults, FlowEvent, FlowGraph, KeyEvent, Process, Program, Stimulus, Witness,
+    Diagnostic, Effect, Faults, FlowEvent, FlowGraph, KeyEvent, Process, Program, Stimulus,
+    Witness, deadlocked_waits,
 };
 use bivalent_wire::property::{AGREEMENT, NO_ERRORS, VALIDITY};
 use bivalent_wire::words::{Language, verbatim};
@@ -68,7 +69,9 @@ pub fn find_cause(run: &Run<'_>, language: Language) -> Option<Cause> {
             let (p, error) = latest.find_map(|(_, p, it)| Some((p, it.inner.failure()?)))?;
             let line = error.at.line;
             flow.check = Some(key_line(program, last, line, verbatim(error.message(language))));
-            (say!(language, "{p} stops on line {line}", "{p} 在第 {line} 行出错停止"), Vec::new())
+            let mut witnesses = graph.witnesses_of_failure(p.0, last);
+            witnesses.truncate(MAX_FOLLOWED);
+            (say!(language, "{p} stops on line {line}", "{p} 在第 {line} 行出错停止"), witnesses)
         } else {
             let witnesses = offending_calls(run, &graph)?;
             let call = |it: &Witness| {
@@ -128,10 +131,14 @@ fn cause_of_goal_error(
 
 /// Returns the `await`s at which running processes wait when the run ends at step `last`.
 fn endless_waits(run: &Run<'_>, last: u32) -> Vec<KeyEvent> {
+    let processes = (0..run.processes).map(ProcessId);
+    let states: Vec<_> = processes.clone().map_while(|p| state_after(run, last, p)).collect();
+    let deadlocked = deadlocked_waits(&states, &|_| false);
+
     let mut all = Vec::new();
-    for p in (0..run.processes).map(ProcessId).filter(|p| !run.down.contains(*p)) {
-        let Some(state) = state_after(run, last, p) else { continue };
-        let line = state.lock_wait_line().or_else(|| Some(state.waiting().first()?.line));
+    for (p, state) in processes.zip(&states).filter(|(p, _)| !run.down.contains(*p)) {
+        let is_deadlocked = deadlocked.iter().any(|(owner, _)| *owner == p.0);
+        let line = if is_deadlocked { state.lock_wait_line() } else { state.stuck_line(p.0) };
         all.extend(line.map(|line| KeyEvent {
             step: last,
             process: p.0,

@@ -14,7 +14,8 @@
 //!
 //! A runtime error violates the property *no errors*, so the model checker can find a message order
 //! that makes a program fail. The failing process halts and keeps its variables for inspection. A
-//! failed `assert` violates the same property, which then has the assertion's title.
+//! failed `assert` violates the same property, which then has the assertion's title. An error at a
+//! limit of the interpreter violates nothing, and ends all checks of its run.
 
 mod assumptions;
 pub mod bands;
@@ -28,6 +29,7 @@ mod forgery;
 mod invention;
 mod labels;
 mod late_start;
+mod limits;
 mod message_syntax;
 pub mod messages;
 mod observations;
@@ -59,6 +61,7 @@ use bivalent_wire::{
 };
 use bivalent_wire::{phrase, say};
 use errors::NoErrors;
+use limits::UpToLimit;
 use messages::{InternedName, Message, Output, Reason, ScriptInput, Timer};
 use process::{Disk, FORGED_BY_HAND, ScriptProcess};
 use program::{identifier_title, kind_title, load_program, setting_warnings, title, word_title};
@@ -67,11 +70,15 @@ use std::collections::BTreeSet;
 
 pub use assumptions::{changed_assumption, scenario_of};
 pub use bivalent_python::{
-    Value as ProgramValue, Wait, in_language as source_in_language, operation_count,
+    Difference, Value as ProgramValue, Wait, in_language as source_in_language, operation_count,
+    speculate,
 };
 pub use labels::label_of_ignored;
 pub use late_start::LATE_START;
-pub use observations::{has_read_clock, observe, run_warning, scripts, warning_line};
+pub use limits::LimitReached;
+pub use observations::{
+    has_read_clock, is_at_limit, met_limits, observe, run_warning, scripts, warning_line,
+};
 pub use program::is_changeable_setting;
 pub use programs::{exercise_on, in_language, with_equivalent_program};
 pub use task_inputs::{
@@ -178,7 +185,7 @@ impl Protocol for Python {
             Box::new(UserProperty::new(program.clone(), property.clone()))
         }));
         all.push(Box::new(NoErrors::new(Ok(program.clone()))));
-        all
+        all.into_iter().map(UpToLimit::wrap).collect()
     }
 
     /// Parses an input of the form `NAME` or `NAME.NUMBER`. Any well-formed name is accepted,

@@ -59,6 +59,16 @@ fn differences(scripts: &[&ScriptProcess]) -> BTreeSet<(u32, Difference)> {
     scripts.iter().flat_map(|it| it.inner.differences()).collect()
 }
 
+/// True if a process has stopped at a limit of the interpreter. A wait for it is no deadlock.
+pub fn is_at_limit(scripts: &[&ScriptProcess]) -> bool {
+    scripts.iter().any(|it| it.limit().is_some())
+}
+
+/// Returns each limit of the interpreter that a run or a search has met, after its line.
+pub fn met_limits(scripts: &[&ScriptProcess]) -> Vec<(u32, Difference)> {
+    differences(scripts).into_iter().filter(|(_, difference)| difference.is_limit()).collect()
+}
+
 /// Returns the warnings that only running the program has shown, in source order.
 pub(super) fn run_warnings(scripts: &[&ScriptProcess], language: Language) -> Vec<RunWarning> {
     let all = differences(scripts).into_iter();

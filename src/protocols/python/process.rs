@@ -13,7 +13,9 @@ use bivalent_engine::sim::{
     Context, Digest, EffectSource, Effects, ForgeError, GlobalState, LocalState, MessageField,
     Process, ProcessId, ProcessSet, StateSize, SystemModel, Time,
 };
-use bivalent_python::{self as language, AwaitTimer, Effect, Program, Reaction, Stimulus};
+use bivalent_python::{
+    self as language, AwaitTimer, Difference, Effect, Program, Reaction, Stimulus,
+};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use std::hash::{Hash, Hasher};
@@ -41,6 +43,11 @@ const INVALID_RESULT: Phrase = phrase!(
     "A read must respond with a non-negative integer, or with `None` for the initial value 0.",
     "读操作的结果必须是非负整数，或者用 `None` 表示初始值 0。"
 );
+
+const LARGE_RESULT: Phrase = phrase!("This number is too large.", "这个数太大了。");
+
+/// A runtime error in an effect, and the limit of the interpreter that has caused it, if one has.
+type EffectError = (Phrase, Option<Difference>);
 
 #[derive(Clone, Debug)]
 pub struct ScriptProcess {
@@ -112,6 +119,11 @@ impl ScriptProcess {
         self.inner.program()
     }
 
+    /// Returns the error at which the process has stopped, if a limit of the interpreter caused it.
+    pub fn limit(&self) -> Option<&language::Diagnostic> {
+        self.inner.failure().filter(|error| error.limit.is_some())
+    }
+
     fn react(&mut self, cx: Context, stimulus: Stimulus, fx: &mut Effects<Self>) {
         if self.inner.failure().is_some() {
             return fx.ignored(Reason::Stopped);
@@ -126,8 +138,8 @@ impl ScriptProcess {
         let events = events.into_iter().chain(std::iter::repeat(ClockEventKind::Internal));
         for ((effect, event), line) in effects.into_iter().zip(events).zip(effect_lines) {
             let bytes = self.payload_bytes(&effect);
-            if let Err(why) = self.perform(effect, event, fx) {
-                self.inner.halt(line, why);
+            if let Err((why, limit)) = self.perform(effect, event, fx) {
+                self.inner.halt(line, why, limit);
                 break;
             }
             fx.set_last_source(EffectSource { line, bytes });
@@ -161,7 +173,7 @@ impl ScriptProcess {
         effect: Effect,
         event: ClockEventKind,
         fx: &mut Effects<Self>,
-    ) -> Result<(), Phrase> {
+    ) -> Result<(), EffectError> {
         let ballot = Ballot::new(0, ProcessId(0));
         match effect {
             Effect::Send { to, message } => {
@@ -194,7 +206,7 @@ impl ScriptProcess {
             Effect::Submit(value) => fx.output(Output::Submitted(value)),
             Effect::Respond(result) => fx.output(Output::Operation(self.end_operation(&result)?)),
             Effect::Stamp(clock) => {
-                self.clock = clock.into();
+                self.clock = clock;
                 fx.output(Output::Stamped(StampedEvent { event, clock: self.clock }));
             }
             Effect::Ignore(why) => fx.ignored(Reason::Custom(why)),
@@ -204,10 +216,12 @@ impl ScriptProcess {
         Ok(())
     }
 
-    fn track_timer(&mut self, timer: Timer) -> Result<(), Phrase> {
+    fn track_timer(&mut self, timer: Timer) -> Result<(), EffectError> {
         match self.keyed_timers.binary_search(&timer) {
             Err(_) if !timer.has_keys() => {}
-            Err(_) if self.keyed_timers.len() == MAX_KEYED_TIMERS => return Err(TOO_MANY_TIMERS),
+            Err(_) if self.keyed_timers.len() == MAX_KEYED_TIMERS => {
+                return Err((TOO_MANY_TIMERS, Some(Difference::TimerLimit)));
+            }
             Err(index) => self.keyed_timers.insert(index, timer),
             Ok(_) => {}
         }
@@ -224,13 +238,15 @@ impl ScriptProcess {
     }
 
     /// Ends the client's operation with the argument of `respond`.
-    fn end_operation(&mut self, result: &language::Value) -> Result<ReadWriteEvent, Phrase> {
-        match (self.operation.take().ok_or(NO_OPERATION)?, result) {
+    fn end_operation(&mut self, result: &language::Value) -> Result<ReadWriteEvent, EffectError> {
+        match (self.operation.take().ok_or((NO_OPERATION, None))?, result) {
             (ReadWriteEvent::InvokeWrite(value), _) => Ok(ReadWriteEvent::WriteReturned(value)),
             (_, language::Value::None) => Ok(ReadWriteEvent::ReadReturned(Value(0))),
-            (_, result) => {
-                as_number(result).map(ReadWriteEvent::ReadReturned).ok_or(INVALID_RESULT)
+            (_, result) if let Some(value) = as_number(result) => {
+                Ok(ReadWriteEvent::ReadReturned(value))
             }
+            (_, language::Value::Int(1..)) => Err((LARGE_RESULT, Some(Difference::LargeArgument))),
+            _ => Err((INVALID_RESULT, None)),
         }
     }
 

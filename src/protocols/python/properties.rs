@@ -66,6 +66,8 @@ pub struct UserProperty {
     /// The goals that are still owed, as bits: those of a leads-to property whose condition was
     /// true, or that of a reachability property.
     owed: u128,
+    /// The first limit of the interpreter at which the property could not be evaluated.
+    first_limit: Option<Diagnostic>,
     /// The last step after which the property was true.
     last_true: Option<u32>,
     /// The step of the violation, with the views that violate the property or with its error.
@@ -79,6 +81,7 @@ impl UserProperty {
             program,
             title: quoted_title(property.title.as_ref().unwrap_or(&words)),
             owed: (property.operator == TemporalOperator::Reachable).into(),
+            first_limit: None,
             last_true: None,
             property: Arc::new(property),
             seen: Vec::new(),
@@ -92,6 +95,9 @@ impl UserProperty {
     /// Returns the value of the property in the current state.
     fn holds(&self) -> Result<bool, Diagnostic> {
         if self.is_suspended() && self.property.operator != TemporalOperator::Reachable {
+            return Ok(true);
+        }
+        if self.limit().is_some() {
             return Ok(true);
         }
         let is_true = self.pending_error().is_none() && self.truth_values()?.goals != 0;
@@ -109,10 +115,15 @@ impl UserProperty {
     fn pending_error(&self) -> Option<Diagnostic> {
         match self.property.operator {
             TemporalOperator::Eventually | TemporalOperator::EventuallyAlways => {
-                self.truth_values().err()
+                self.truth_values().err().filter(|error| error.limit.is_none())
             }
             _ => None,
         }
+    }
+
+    /// Returns the limit of the interpreter that hides the value of the property in this state.
+    fn limit(&self) -> Option<Diagnostic> {
+        self.truth_values().err().filter(|error| error.limit.is_some())
     }
 
     fn truth_values(&self) -> Result<TruthValues, Diagnostic> {
@@ -219,9 +230,15 @@ impl Monitor<ScriptProcess> for UserProperty {
         // All processes start in one step, and the function must not see only the first few.
         if matches!(self.property.operator, TemporalOperator::LeadsTo | TemporalOperator::Reachable)
             && self.seen.len() == process.process_count() as usize
-            && let Ok(TruthValues { conditions, goals }) = self.truth_values()
         {
-            self.owed = (self.owed | conditions) & !goals;
+            match self.truth_values() {
+                Ok(TruthValues { conditions, goals }) => {
+                    self.owed = (self.owed | conditions) & !goals
+                }
+                // Any goal may hold in a state that cannot be evaluated.
+                Err(error) if error.limit.is_some() => self.owed = 0,
+                Err(_) => {}
+            }
         }
     }
 
@@ -229,6 +246,7 @@ impl Monitor<ScriptProcess> for UserProperty {
         if self.violation.is_some() {
             return;
         }
+        self.first_limit = self.first_limit.take().or_else(|| self.limit());
         if self.holds() == Ok(true) && !self.is_suspended() {
             self.last_true = Some(engine.step_count());
         }
@@ -305,7 +323,7 @@ impl Monitor<ScriptProcess> for UserProperty {
     fn status(&self, _: &dyn GlobalState<ScriptProcess>) -> VerdictStatus {
         match (&self.violation, !self.is_safety()) {
             (Some(_), _) => VerdictStatus::Violated,
-            _ if self.is_suspended() => VerdictStatus::Unknown,
+            _ if self.is_suspended() || self.first_limit.is_some() => VerdictStatus::Unknown,
             (None, true) if self.holds() != Ok(true) => VerdictStatus::Pending,
             _ => VerdictStatus::Holds,
         }
@@ -331,6 +349,14 @@ impl Monitor<ScriptProcess> for UserProperty {
                     )
                 }
             },
+            (None, _) if let Some(error) = &self.first_limit => {
+                let description = describe_diagnostic(error, language);
+                say!(
+                    language,
+                    "Not checked, because it reaches a limit of the interpreter on {description}",
+                    "没有检查，因为它的求值达到了解释器的限制，位置在{description}"
+                )
+            }
             (None, VerdictStatus::Unknown) => {
                 let faulty = list(language, self.unhandled.iter());
                 say!(

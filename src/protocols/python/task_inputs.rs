@@ -61,8 +61,8 @@ pub const TASK_CLOCK: Parameter = Parameter::new_choice(
     "task-clock",
     phrase!("clock of a task", "题目的时钟"),
     phrase!(
-        "The clock of `now()`. A racing one jumps by 1,000 s before each step that reads it, and a fast one counts months in a millisecond.",
-        "`now()` 读取的时钟。跳跃的时钟在每个读取它的步骤之前前进 1,000 秒；飞快的时钟每毫秒走过几个月。"
+        "The clock of `now()`. A racing one jumps by at least 1,000 s before each step that reads it, and a fast one counts months in a millisecond.",
+        "`now()` 读取的时钟。跳跃的时钟在每个读取它的步骤之前前进至少 1,000 秒；飞快的时钟每毫秒走过几个月。"
     ),
     &option_names(CLOCKS),
 );

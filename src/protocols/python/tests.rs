@@ -1,7 +1,7 @@
 //! Tests of user-written programs as protocols.
 
 use super::{CODE, Python};
-use bivalent_engine::check::VerdictStatus::{self, Holds, Pending, Violated};
+use bivalent_engine::check::VerdictStatus::{self, Holds, Pending, Unknown, Violated};
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
 use bivalent_wire::link::fragment::pack;
 use bivalent_wire::words::Language;
@@ -240,5 +240,29 @@ fn keyed_timers_are_separate_and_limited() {
         )
     };
     assert_eq!(status(&run_declared(&source(3), "", 9), "eventually_both"), Some(Holds));
-    assert_eq!(status(&run_declared(&source(257), "", 0), "no-errors"), Some(Violated));
+    assert_eq!(status(&run_declared(&source(257), "", 0), "no-errors"), Some(Unknown));
+}
+
+#[test]
+fn only_a_property_that_reads_a_process_which_may_fail_has_a_warning() {
+    for (fault, property) in
+        [("crashes", "eventually_x"), ("byzantine", "eventually_x"), ("byzantine", "never_x")]
+    {
+        for (correct, read, has_warning) in [
+            ("", "processes[0].x", true),
+            ("correct: assume = 0", "processes[0].x", false),
+            ("correct: assume = 0", "processes[CLIENT].x", false),
+            ("correct: assume = 0", "processes[1].x", true),
+            ("correct: assume = 1, 2", "all(p.x for p in processes[1:])", false),
+            ("correct: assume = 1", "all(p.x for p in processes[1:])", true),
+        ] {
+            let source = format!(
+                "{fault}: assume = 1\n{correct}\nCLIENT = 0\nx = 0\ndef {property}(processes):\n    return {read}\n"
+            );
+            assert_eq!(super::compile_errors(&source, Language::English), [], "{source}");
+            let warnings = super::compile_warnings(&pack(&source), Language::English);
+            let is_warned = warnings.iter().any(|it| it.text.contains("is not checked once"));
+            assert_eq!(is_warned, has_warning, "{source}");
+        }
+    }
 }

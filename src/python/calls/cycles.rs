@@ -116,6 +116,14 @@ impl Task<'_> {
 }
 
 impl Process {
+    /// Returns the line of a task that waits for something other than a task of this process, whose
+    /// number is `me`. The others only queue behind such a task.
+    pub fn stuck_line(&self, me: u32) -> Option<u32> {
+        let tasks = tasks_of(me, self);
+        let stuck = tasks.iter().find(|task| task.awaited_tasks(&tasks, &|_| false).is_none());
+        Some(self.program().calls.site(stuck.or(tasks.first())?.number)?.at.line)
+    }
+
     /// Returns the waits for locks that can never end, whatever the other processes do.
     pub fn deadlocked_waits(&self) -> Vec<Wait> {
         deadlocked_waits(&[self], &|_| true).into_iter().map(|(_, wait)| wait).collect()

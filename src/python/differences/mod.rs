@@ -12,7 +12,6 @@ mod heaps;
 mod iterators;
 pub mod runtime;
 mod sends;
-mod sets;
 
 use crate::ast::{Collection, Expression, ExpressionKind};
 use crate::class::ClassKind;
@@ -30,7 +29,6 @@ pub fn find_differences(variables: &Variables, mentions: &Mentions) -> Vec<Diagn
     let accesses = Accesses::new(variables);
 
     let mut all = default_dicts::find(&accesses);
-    all.extend(sets::find(program));
     all.extend(closures::find(program));
     all.extend(iterators::find(&accesses));
     all.extend(heaps::find(variables, mentions));

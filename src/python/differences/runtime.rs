@@ -36,6 +36,18 @@ pub enum Difference {
     UnsupportedFormat,
     /// The result of an operation is a float, or needs more than 64 bits.
     UnsupportedNumber,
+    /// A step has run out of operations.
+    LongStep,
+    /// A value is too large or too deeply nested, or calls are.
+    LargeValue,
+    /// A timer lasts too long, or a process has too many.
+    TimerLimit,
+    /// A proposal, a decision, a result or the key of a timer needs more than 32 bits.
+    LargeArgument,
+    /// An object contains itself, a closure outlives its step, or a constant is changed.
+    UnsupportedObject,
+    /// A set is too large to try its orders.
+    TooManyOrders,
 }
 
 thread_local! {
@@ -44,7 +56,7 @@ thread_local! {
 
 impl Difference {
     /// All kinds, in the order of their declaration.
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 21] = [
         Self::EagerItems,
         Self::SharedDefault,
         Self::LostOrder,
@@ -60,7 +72,18 @@ impl Difference {
         Self::SetOrder,
         Self::UnsupportedFormat,
         Self::UnsupportedNumber,
+        Self::LongStep,
+        Self::LargeValue,
+        Self::TimerLimit,
+        Self::LargeArgument,
+        Self::UnsupportedObject,
+        Self::TooManyOrders,
     ];
+
+    /// True for a limit of the interpreter, at which a step or a property stops.
+    pub fn is_limit(self) -> bool {
+        (Self::UnsupportedNumber..=Self::UnsupportedObject).contains(&self)
+    }
 
     /// Notes a difference in code that does not know the line, such as the order of values. The
     /// interpreter collects it after the expression or the statement.
@@ -153,8 +176,38 @@ impl Difference {
             ),
             Self::UnsupportedNumber => diagnostic!(
                 at,
-                "Python would compute this, but there are only 64-bit integers here. Use smaller numbers.",
-                "Python 能算出这个结果，但这里只有 64 位整数。请改用较小的数。"
+                "Python would compute this, but there are only 64-bit integers here, so a run is not checked beyond this line. Use smaller whole numbers.",
+                "Python 能算出这个结果，但这里只有 64 位整数，所以运行到这一行之后不再检查。请改用较小的整数。"
+            ),
+            Self::LongStep => diagnostic!(
+                at,
+                "This takes more than a million operations, so a run is not checked beyond this line. Is it an infinite loop?",
+                "这里执行了一百万次以上的操作，所以运行到这一行之后不再检查。是不是死循环？"
+            ),
+            Self::LargeValue => diagnostic!(
+                at,
+                "A value grows too large here, or values or calls are nested too deeply, so a run is not checked beyond this line. Keep less data, or replace the recursion by a loop.",
+                "这里的值太大，或者值、调用嵌套得太深，所以运行到这一行之后不再检查。请少保存一些数据，或者把递归改成循环。"
+            ),
+            Self::TimerLimit => diagnostic!(
+                at,
+                "A process can have only 256 timers, of up to 1,000,000 ms, so a run is not checked beyond this line. Divide all durations by the same factor, or cancel timers.",
+                "每个进程最多有 256 个定时器，时长最多 1,000,000 毫秒，所以运行到这一行之后不再检查。请把所有时长按同一比例缩小，或者取消一些定时器。"
+            ),
+            Self::LargeArgument => diagnostic!(
+                at,
+                "Proposals, decisions, results and the numbers of timers have only 32 bits, so a run is not checked beyond this line. Use smaller numbers.",
+                "提议值、决定值、读操作的结果和定时器的编号只有 32 位，所以运行到这一行之后不再检查。请改用较小的数。"
+            ),
+            Self::UnsupportedObject => diagnostic!(
+                at,
+                "Unlike in Python, an object cannot contain itself, a nested function cannot outlive its call, and a property's constant cannot change. A run is not checked beyond this line.",
+                "与 Python 不同，对象不能包含自身，嵌套函数不能在外层调用结束后继续使用，性质读取的常量也不能修改。运行到这一行之后不再检查。"
+            ),
+            Self::TooManyOrders => diagnostic!(
+                at,
+                "This set is too large to check that its order, which is arbitrary in Python, does not matter. Iterate over `sorted(...)`.",
+                "在 Python 中集合的顺序是任意的，而这个集合太大，无法确认顺序不影响结果。请遍历 `sorted(...)`。"
             ),
         }
     }

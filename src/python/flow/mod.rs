@@ -8,7 +8,7 @@
 //! |---|---|
 //! | `replay` | adds the steps of processes to the graph |
 //! | `provenance` | follows a value back to its creation |
-//! | `witness` | finds the values on which the result of a property depends |
+//! | `witness` | finds the values on which the result of a property, or a runtime error, depends |
 //! | `key_events` | selects the lines that created, chose, discarded and stored them |
 //! | `families` | groups the variables between which values can move, from the program's text alone |
 
@@ -118,6 +118,8 @@ pub struct FlowGraph {
     pending: BTreeMap<u32, VecDeque<Option<NodeId>>>,
     /// The step, process and line of each restart.
     restarts: Vec<(u32, u32, u32)>,
+    /// The values with which each process has last stopped at a runtime error.
+    failed_operands: BTreeMap<u32, Vec<NodeId>>,
     /// The step and the process that are being recorded.
     now: (u32, u32),
     work: Cell<u32>,
@@ -133,6 +135,7 @@ impl FlowGraph {
             received: BTreeMap::new(),
             pending: BTreeMap::new(),
             restarts: Vec::new(),
+            failed_operands: BTreeMap::new(),
             now: (0, 0),
             work: Cell::new(0),
         }

@@ -17,7 +17,7 @@ impl FlowGraph {
         let node = |(index, value): (usize, &Value)| {
             let is_volatile = state.program().variables[index].storage == Storage::Memory;
             let role = match known.get(index) {
-                Some(id) if self.nodes[*id].value == *value => return *id,
+                Some(id) if self.nodes[*id].value.equals(value) => return *id,
                 Some(_) if is_volatile && !state.has_initial_value(index) => Role::Restored(index),
                 Some(_) => Role::Reset(index),
                 None => Role::Initial(index),
@@ -97,7 +97,10 @@ impl FlowGraph {
         interpreter.proposals = &before.supplied_inputs().proposals;
         interpreter.recorder = Some(Box::new(Recorder::new(self, variables, &nodes)));
         let (result, _) = call.run(program, &mut interpreter, values.into_iter());
-        let variables = interpreter.recorder.map(|it| it.variables).unwrap_or_default();
+        let Some(recorder) = interpreter.recorder else { return };
+        let failed = matches!(result, Err(EvalStop::Error(_))).then(|| recorder.last_operands());
+        let variables = recorder.variables;
+        self.failed_operands.extend(failed.map(|operands| (p, operands)));
         if let Err(EvalStop::Choice(_)) = result {
             // The handler runs again once the choice has been made.
             self.nodes.truncate(known);

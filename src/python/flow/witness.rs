@@ -1,7 +1,7 @@
-//! Finds the values on which the result of a property depends.
+//! Finds the values on which the result of a property, or a runtime error, depends.
 
 use super::provenance::{Part, child, children};
-use super::{FlowGraph, NodeId, Role, Source};
+use super::{FlowGraph, Node, NodeId, Role, Source};
 use crate::ast::Operator;
 use crate::diagnostic::SourceLocation;
 use crate::interpreter::{Interpreter, Recorder};
@@ -9,7 +9,7 @@ use crate::library::Builtin;
 use crate::process::{DECIDED, PROPOSED, Process};
 use crate::program::ProgramProperty;
 use crate::value::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 
 /// A value that takes part in a violation.
 #[derive(Clone, Debug)]
@@ -89,6 +89,46 @@ impl FlowGraph {
         (!self.is_abandoned()).then_some(finding)
     }
 
+    /// Returns the versions of variables from which process `p` computed the values of its failed
+    /// assertion or runtime error in `step`. The nearest come first.
+    pub fn witnesses_of_failure(&mut self, p: u32, step: u32) -> Vec<Witness> {
+        self.now = (step, p);
+        let mut open = VecDeque::from(self.failed_operands.remove(&p).unwrap_or_default());
+        let (mut seen, mut witnesses) = (BTreeSet::new(), Vec::new());
+        while let Some(id) = open.pop_front().filter(|_| self.spend(1)) {
+            if !seen.insert(id) {
+                continue;
+            }
+            let Node { value, source, role, operands, guard, at, step: written, .. } =
+                self.nodes[id].clone();
+
+            let variable = match role {
+                Role::Store(index, _)
+                | Role::Initial(index)
+                | Role::Reset(index)
+                | Role::Restored(index) => Some(index),
+                _ => None,
+            };
+            if let Some(index) = variable.filter(|it| !self.program.variables[*it].is_generated) {
+                let read = self.add(value, Source::Copy(id), Role::Read(index), at);
+                witnesses.extend(self.witness(Part::whole(read)));
+            }
+
+            // The history of an earlier value is the job of `key_events`.
+            if written == step {
+                open.extend(operands);
+                if let Source::Copy(from) = source {
+                    open.push_back(from);
+                }
+                // `assert False` reads nothing, so the conditions around it are the cause.
+                if witnesses.is_empty() && open.iter().all(|id| seen.contains(id)) {
+                    open.extend(guard);
+                }
+            }
+        }
+        witnesses
+    }
+
     fn add_view(&mut self, p: u32, view: &Value) -> NodeId {
         self.now.1 = p;
         let at = SourceLocation::default();
@@ -135,6 +175,11 @@ impl FlowGraph {
                 continue;
             }
             let (node, reasons) = (&self.nodes[origin.node], self.reasons(origin));
+            // `p != q` only selects the processes, and reads none of their variables.
+            let is_process = |id: &NodeId| self.nodes[*id].value.is_process();
+            if matches!(node.role, Role::Comparison(_)) && node.operands.iter().any(is_process) {
+                continue;
+            }
             if let (Role::Comparison(operator), &[a, b]) = (&node.role, &node.operands[..])
                 && std::mem::take(&mut is_first)
             {

@@ -9,6 +9,8 @@ use crate::diagnostic::SourceLocation;
 use crate::differences::runtime::{Difference, contains_dataclass};
 use crate::library::Builtin;
 use crate::value::{Callable, Identity, Measure, Missing, Value};
+use std::num::IntErrorKind::{NegOverflow, PosOverflow};
+use std::num::ParseIntError;
 use std::sync::Arc;
 
 impl Interpreter<'_> {
@@ -24,7 +26,13 @@ impl Interpreter<'_> {
         {
             return self.search(builtin, call);
         }
-        let arguments = self.arguments(&call.parts)?;
+        let arguments = match (builtin, &call.parts[..]) {
+            (Builtin::Sum, [terms]) if is_list_comprehension(terms) => {
+                let compute = |this: &mut Self| this.comprehension(Collection::List, terms, false);
+                vec![self.evaluate_with(terms, compute)?].into()
+            }
+            _ => self.arguments(&call.parts)?,
+        };
         self.builtin(builtin, &arguments, call.at)
     }
 
@@ -32,7 +40,7 @@ impl Interpreter<'_> {
     fn search(&mut self, builtin: Builtin, call: &Expression) -> EvalResult<Value> {
         let generator = &call.parts[0].parts;
         let mut found = Vec::new();
-        self.generate(&generator[0], &generator[1..], &mut |_, item| {
+        self.generate(&generator[0], &generator[1..], false, &mut |_, item| {
             let decides = builtin == Builtin::Next || item.is_true() == (builtin == Builtin::Any);
             found.extend(decides.then_some(item));
             Ok(!decides)
@@ -215,8 +223,11 @@ impl Interpreter<'_> {
         self.spend_each(text.len(), at)?;
         let base = base.first().map_or(Ok(10), |it| self.integer(it, at))?;
         match parse_integer(text, base) {
-            Some(number) => Ok(number),
-            None => {
+            Some(Ok(number)) => Ok(number),
+            Some(Err(error)) if matches!(error.kind(), PosOverflow | NegOverflow) => {
+                fail_at_limit!(UnsupportedNumber, at, "This number is too large.", "这个数太大了。")
+            }
+            _ => {
                 let text = value.to_short_string();
                 fail!(at, "\"{text}\" is not an integer.", "\"{text}\" 不是整数。")
             }
@@ -233,7 +244,7 @@ impl Interpreter<'_> {
             (Builtin::Abs, &[a]) => calculate(Operator::Times, a, a.signum(), at),
             (Builtin::DivMod, &[a, b]) => Ok(Value::tuple(vec![
                 calculate(Operator::Divide, a, b, at)?,
-                calculate(Operator::Remainder, a, b, at)?,
+                self.calculate(Operator::Remainder, a, b, at)?,
             ])),
             (Builtin::Pow, &[base, exponent]) => calculate(Operator::Power, base, exponent, at),
             (Builtin::Pow, &[base, exponent, modulus])
@@ -262,8 +273,12 @@ impl Interpreter<'_> {
     }
 }
 
+fn is_list_comprehension(it: &Expression) -> bool {
+    matches!(it.kind, ExpressionKind::Generator | ExpressionKind::Comprehension(Collection::List))
+}
+
 /// Reads an integer as `int` does. With base 0, its prefix selects the base.
-fn parse_integer(text: &str, base: i64) -> Option<i64> {
+fn parse_integer(text: &str, base: i64) -> Option<Result<i64, ParseIntError>> {
     let text = text.trim().to_ascii_lowercase();
     let (sign, rest) = text.split_at(usize::from(text.starts_with(['+', '-'])));
 
@@ -280,7 +295,7 @@ fn parse_integer(text: &str, base: i64) -> Option<i64> {
     {
         return None;
     }
-    i64::from_str_radix(&(sign.to_owned() + &digits.replace('_', "")), base as u32).ok()
+    Some(i64::from_str_radix(&(sign.to_owned() + &digits.replace('_', "")), base as u32))
 }
 
 /// Returns a power modulo the absolute value of `modulus`, or `None` if there is none.

@@ -99,7 +99,10 @@ impl Interpreter<'_> {
     ) -> EvalResult<Value> {
         let base = self.locals.len();
         self.locals.reserve(function.locals.len());
-        self.locals.extend(arguments.take(function.parameters.len()).map(Some));
+        for argument in arguments.take(function.parameters.len()) {
+            let argument = self.in_dict_order(argument);
+            self.locals.push(Some(argument));
+        }
 
         // Code outside the interpreter compares values too.
         Difference::take_noted();
@@ -152,7 +155,12 @@ impl Interpreter<'_> {
         // Built-in functions can call each other: `map(max, ...)`.
         self.height += CALLBACK_HEIGHT;
         if self.height > MAX_STACK_HEIGHT {
-            return fail!(at, "This call recurses too deeply.", "这个调用递归过深。");
+            return fail_at_limit!(
+                LargeValue,
+                at,
+                "This call recurses too deeply.",
+                "这个调用递归过深。"
+            );
         }
         let value = self.call_callable(callable, arguments, at);
         self.height -= CALLBACK_HEIGHT;
@@ -265,7 +273,12 @@ impl Interpreter<'_> {
         let height = self.height + function.height + 2;
         if height > MAX_STACK_HEIGHT {
             let name = &function.name;
-            return fail!(function.at, "`{name}` recurses too deeply.", "`{name}` 递归过深。");
+            return fail_at_limit!(
+                LargeValue,
+                function.at,
+                "`{name}` recurses too deeply.",
+                "`{name}` 递归过深。"
+            );
         }
         let caller = (self.base, self.height, self.frames.len());
         (self.base, self.height) = (base, height);
@@ -303,5 +316,6 @@ pub(super) fn escaped_function_error(at: SourceLocation) -> EvalStop {
         "A function that uses the local variables of another cannot be stored, sent or returned. Pass these values as arguments.",
         "用到外层函数局部变量的函数，不能保存、发送或作为返回值。请把这些值作为参数传入。"
     )
+    .at_limit(Difference::UnsupportedObject)
     .into()
 }

@@ -5,7 +5,8 @@ use super::operation::number;
 use super::{EvalResult, EvalStop, Interpreter};
 use crate::ast::{Collection, Expression};
 use crate::calls::{AwaitTimer, CALL_KEYWORD};
-use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
+use crate::differences::runtime::Difference;
 use crate::library::Builtin;
 use crate::process::{DECIDED, Message, N, PROPOSED, consensus_value};
 use crate::value::{Measure, Size, Value};
@@ -48,7 +49,7 @@ pub enum Effect {
     /// Delivers a broadcast message to the application.
     Deliver(Value),
     /// A logical-clock timestamp for the event being handled.
-    Stamp(u32),
+    Stamp(u64),
     /// The process ignored the event, for the given reason.
     Ignore(Arc<str>),
     Log(Arc<str>),
@@ -106,8 +107,10 @@ impl Interpreter<'_> {
                 self.emit(effect(first.clone()), at)
             }
             Builtin::Stamp => {
-                let stamp = consensus_value(first).ok_or_else(|| invalid_timestamp(first, at))?;
-                self.emit(Effect::Stamp(stamp), at)
+                let Value::Int(stamp @ 0..) = *first.plain() else {
+                    return Err(invalid_timestamp(first, at));
+                };
+                self.emit(Effect::Stamp(stamp as u64), at)
             }
             _ => {
                 self.spend(first.size().values, at)?;
@@ -235,13 +238,14 @@ impl Interpreter<'_> {
 
     fn set_timer(&mut self, all: &[Value], at: SourceLocation) -> EvalResult<Value> {
         let (name, keys) = timer(&all[0], at)?;
-        let (Some(from @ 1..), Some(to @ 1..=MAX_TIMER_MILLIS)) =
-            (number(&all[1]), number(&all[all.len() - 1]))
-        else {
-            return Err(invalid_duration(&name, at));
+        let (Some(from @ 1..), Some(to)) = (number(&all[1]), number(&all[all.len() - 1])) else {
+            return Err(invalid_duration(&name, at).into());
         };
         if from > to {
-            return Err(invalid_duration(&name, at));
+            return Err(invalid_duration(&name, at).into());
+        }
+        if to > MAX_TIMER_MILLIS {
+            return Err(invalid_duration(&name, at).at_limit(Difference::TimerLimit).into());
         }
         self.emit(Effect::SetTimer { name, keys, from: from as u32, to: to as u32 }, at)
     }
@@ -320,8 +324,8 @@ pub(super) fn nothing_to_choose_error(at: SourceLocation) -> EvalStop {
     diagnostic!(at, "There is nothing here to choose from.", "这里没有可供选择的值。").into()
 }
 
-fn invalid_duration(timer: &str, at: SourceLocation) -> EvalStop {
-    let error = match AwaitTimer::from_name(timer) {
+fn invalid_duration(timer: &str, at: SourceLocation) -> Diagnostic {
+    match AwaitTimer::from_name(timer) {
         Some(AwaitTimer::Sleep) => diagnostic!(
             at,
             "`sleep` takes a whole number of milliseconds, up to 1,000,000 (about 17 minutes). To model a longer time, divide all durations by the same factor.",
@@ -337,8 +341,17 @@ fn invalid_duration(timer: &str, at: SourceLocation) -> EvalStop {
             "A timer lasts 1 to 1,000,000 milliseconds: `set_timer(\"retry\", 100)`, or within a range: `set_timer(\"retry\", 100, 200)`. To model a longer time, divide all durations by the same factor.",
             "定时器的时长是 1 到 1,000,000 毫秒：`set_timer(\"retry\", 100)`，或者在两个时间之间：`set_timer(\"retry\", 100, 200)`。要模拟更长的时间，请把所有时长按同一比例缩小。"
         ),
-    };
-    error.into()
+    }
+}
+
+/// Returns the error for a `value` that is no number of 32 bits. If it is a larger one, the program
+/// is not at fault.
+fn invalid_number(value: &Value, error: Diagnostic) -> EvalStop {
+    if number(value).is_none_or(|number| number < u32::MAX.into()) {
+        return error.into();
+    }
+    let error = diagnostic!(error.at, "This number is too large.", "这个数太大了。");
+    error.at_limit(Difference::LargeArgument).into()
 }
 
 /// Splits `"retry"` or `("retry", peer)` into a timer's name and keys.
@@ -348,13 +361,13 @@ fn timer(value: &Value, at: SourceLocation) -> EvalResult<(Arc<str>, TimerKeys)>
     for (key, part) in keys.iter_mut().zip(&parts[1..]) {
         *key = consensus_value(part).filter(|key| *key < u32::MAX);
         if key.is_none() {
-            let part = part.to_short_string();
-            return Err(diagnostic!(
+            let text = part.to_short_string();
+            let error = diagnostic!(
                 at,
-                "Only non-negative integers can follow a timer's name, but this is {part}.",
-                "定时器名字后面只能跟非负整数，而这是 {part}。"
-            )
-            .into());
+                "Only non-negative integers can follow a timer's name, but this is {text}.",
+                "定时器名字后面只能跟非负整数，而这是 {text}。"
+            );
+            return Err(invalid_number(part, error));
         }
     }
     Ok((text(&parts[0]), keys))
@@ -385,13 +398,13 @@ fn invalid_callee(value: &Value, at: SourceLocation) -> EvalStop {
 }
 
 fn invalid_consensus_value(value: &Value, at: SourceLocation) -> EvalStop {
-    let value = value.to_short_string();
-    diagnostic!(
+    let text = value.to_short_string();
+    let error = diagnostic!(
         at,
-        "Proposals and decisions must be non-negative integers, but this is {value}. Encode it as a number, such as 1 for commit and 0 for abort.",
-        "提议值和决定值必须是非负整数，而这是 {value}。请用整数表示，例如 1 表示提交，0 表示中止。"
-    )
-    .into()
+        "Proposals and decisions must be non-negative integers, but this is {text}. Encode it as a number, such as 1 for commit and 0 for abort.",
+        "提议值和决定值必须是非负整数，而这是 {text}。请用整数表示，例如 1 表示提交，0 表示中止。"
+    );
+    invalid_number(value, error)
 }
 
 fn invalid_timestamp(value: &Value, at: SourceLocation) -> EvalStop {

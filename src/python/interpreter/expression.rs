@@ -1,7 +1,7 @@
 //! Evaluates expressions.
 
 use super::assign::{item, lacks_default_key};
-use super::operation::calculate;
+use super::set_order::is_pure;
 use super::{EvalResult, Interpreter, unassigned_error};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::calls::Routine;
@@ -89,8 +89,10 @@ impl<'a> Interpreter<'a> {
             ExpressionKind::Slice => self.slice(it),
             ExpressionKind::FString => self.f_string(it),
             ExpressionKind::Collection(kind) => self.literal(*kind, it),
-            ExpressionKind::Comprehension(kind) => self.comprehension(*kind, it),
-            ExpressionKind::Generator => self.comprehension(Collection::List, it),
+            ExpressionKind::Comprehension(kind) => {
+                self.comprehension(*kind, it, *kind != Collection::Set)
+            }
+            ExpressionKind::Generator => self.comprehension(Collection::List, it, true),
             ExpressionKind::Call(index) => self.call_function(*index, it),
             ExpressionKind::CallValue => self.call_expression(it),
             ExpressionKind::Builtin(Builtin::Len) => self.len(it),
@@ -180,7 +182,7 @@ impl<'a> Interpreter<'a> {
             && !b.follows_is
         {
             self.spend(2, it.at)?;
-            return calculate(operator, left, right, it.at);
+            return self.calculate(operator, left, right, it.at);
         }
 
         let mut left = self.evaluate(a)?;
@@ -189,7 +191,7 @@ impl<'a> Interpreter<'a> {
             return Ok(test_identity(operator, &left, &right));
         }
         if let (&Value::Int(left), &Value::Int(right)) = (&left, &right) {
-            return calculate(operator, left, right, it.at);
+            return self.calculate(operator, left, right, it.at);
         }
 
         if is_dict_view(a) || is_dict_view(b) {
@@ -265,11 +267,17 @@ impl<'a> Interpreter<'a> {
         self.collect(kind, items, it.at)
     }
 
+    /// Evaluates a comprehension. `is_ordered` is false if its use ignores the order of the elements.
     #[inline(never)]
-    fn comprehension(&mut self, kind: Collection, it: &Expression) -> EvalResult<Value> {
+    pub(super) fn comprehension(
+        &mut self,
+        kind: Collection,
+        it: &Expression,
+        is_ordered: bool,
+    ) -> EvalResult<Value> {
         let mark = self.mark();
         let mut all = Vec::new();
-        self.generate(&it.parts[0], &it.parts[1..], &mut |_, item| {
+        self.generate(&it.parts[0], &it.parts[1..], is_ordered, &mut |_, item| {
             all.push(item);
             Ok(true)
         })?;
@@ -284,19 +292,30 @@ impl<'a> Interpreter<'a> {
         &mut self,
         element: &Expression,
         clauses: &[Expression],
+        is_ordered: bool,
         visit: Visitor<'_, 'a>,
     ) -> EvalResult<bool> {
         let [variables, items, condition, rest @ ..] = clauses else { return Ok(true) };
-        let mut items = self.start_loop(items)?;
+        let mut items = self.start_unordered_loop(items)?;
         while self.advance(&mut items, variables)? {
             let goes_on = match (self.test(condition)?, rest) {
                 (false, _) => true,
                 (true, []) => self.evaluate(element).and_then(|value| visit(self, value))?,
-                (true, _) => self.generate(element, rest, visit)?,
+                (true, _) => self.generate(element, rest, is_ordered, visit)?,
             };
             if !goes_on {
+                self.note_order(&items);
                 return Ok(false);
             }
+        }
+
+        // A sum over a large set needs no repetition if no element can affect another.
+        let is_order_free = items.is_over_set
+            && !is_ordered
+            && items.start == self.mark()
+            && clauses.iter().chain([element]).all(is_pure);
+        if !is_order_free {
+            self.note_order(&items);
         }
         Ok(true)
     }

@@ -24,7 +24,12 @@ impl Interpreter<'_> {
             _ => (a * d * c.signum(), b * c.abs()),
         };
         if numerator.abs().max(denominator) > i64::MAX.into() {
-            return fail!(it.at, "This number is too large.", "这个数太大了。");
+            return fail_at_limit!(
+                UnsupportedNumber,
+                it.at,
+                "This number is too large.",
+                "这个数太大了。"
+            );
         }
         Ok((numerator, denominator))
     }

@@ -34,7 +34,8 @@ pub(super) struct Loop {
     /// The items at the start. They hold until an object changes.
     first_items: Arc<Items<Value>>,
     pub iterator: Value,
-    start: Mark,
+    pub is_over_set: bool,
+    pub start: Mark,
     /// The node of the items, if values are recorded.
     node: Option<NodeId>,
     position: usize,
@@ -43,14 +44,33 @@ pub(super) struct Loop {
 
 impl Interpreter<'_> {
     /// Evaluates the items of a loop.
-    #[inline(never)]
     pub(super) fn start_loop(&mut self, items: &Expression) -> EvalResult<Loop> {
-        let start = self.mark();
+        let it = self.start_unordered_loop(items)?;
+        self.note_order(&it);
+        Ok(it)
+    }
+
+    /// Like [`Self::start_loop`]. The caller must call [`Self::note_order`] unless the order of the
+    /// items cannot matter.
+    #[inline(never)]
+    pub(super) fn start_unordered_loop(&mut self, items: &Expression) -> EvalResult<Loop> {
+        let (start, at) = (self.mark(), items.at);
         let (value, iterator) = self.evaluate_iterable(items)?;
         let node = self.latest_node();
-        let first_items = self.items_of(&value, items.at)?;
-        let iterator = iterator.unwrap_or_else(|| self.iterator_of(&value, items.at));
-        Ok(Loop { first_items, iterator, start, node, position: 0, at: items.at })
+        let first_items = match self.is_repetition() {
+            true => self.items_of(&value, at)?,
+            false => self.unordered_items_of(&value, at)?,
+        };
+        let iterator = iterator.unwrap_or_else(|| self.iterator_of(&value, at));
+        let is_over_set = matches!(value, Value::Set(_));
+        Ok(Loop { first_items, iterator, is_over_set, start, node, position: 0, at })
+    }
+
+    /// Records that the result may depend on the order of a loop.
+    pub(super) fn note_order(&mut self, it: &Loop) {
+        if it.is_over_set {
+            self.set_order.note(it.at.line, it.first_items.len());
+        }
     }
 
     /// Assigns the next item to the loop's variables. Returns false if there is none.

@@ -10,6 +10,17 @@ macro_rules! fail {
     };
 }
 
+/// Like [`fail!`], for an operation that Python would carry out. The first argument is the
+/// [`Difference`] that names the limit.
+macro_rules! fail_at_limit {
+    ($limit:ident, $($arguments:tt)*) => {
+        Err($crate::interpreter::stop(|| {
+            $crate::diagnostic::diagnostic!($($arguments)*)
+                .at_limit($crate::differences::runtime::Difference::$limit)
+        }))
+    };
+}
+
 mod assign;
 mod builtin;
 mod call;
@@ -115,6 +126,8 @@ pub struct Interpreter<'a> {
     /// The result of `now()`.
     pub clock: i64,
     pub has_read_clock: bool,
+    /// See [`Process::dividends`](crate::Process::dividends).
+    pub dividends: u64,
     /// See [`SuppliedInputs::proposals`](crate::SuppliedInputs::proposals).
     pub proposals: &'a [u32],
     pub effects: Vec<Effect>,
@@ -155,6 +168,7 @@ impl<'a> Interpreter<'a> {
             allows_effects: true,
             clock: 0,
             has_read_clock: false,
+            dividends: 0,
             proposals: &[],
             effects: Vec::new(),
             effect_lines: Vec::new(),
@@ -416,6 +430,7 @@ fn too_long_error(at: SourceLocation) -> EvalStop {
         "This takes too long. Is it an infinite loop? A handler should do a little work, then return to wait for messages.",
         "执行时间过长，是不是死循环？处理函数每次只应做少量工作，然后返回并等待消息。"
     )
+    .at_limit(Difference::LongStep)
     .into()
 }
 
@@ -434,6 +449,7 @@ fn size_error(size: Size, at: SourceLocation) -> EvalStop {
             "这里嵌套得太深了：列表里有列表，层层相套。"
         )
     }
+    .at_limit(Difference::LargeValue)
     .into()
 }
 

@@ -130,7 +130,8 @@ impl Interpreter<'_> {
         let mut is_cyclic = false;
         new.for_each_inner_object(&mut |inner| is_cyclic |= inner == identity);
         if is_cyclic {
-            return fail!(
+            return fail_at_limit!(
+                UnsupportedObject,
                 at,
                 "This would make a collection contain itself. Store a key or a number that identifies it instead.",
                 "这会让容器包含它自己。请改为保存能标识它的键或编号。"
@@ -280,5 +281,6 @@ fn changed_constant_error(name: &str, at: SourceLocation) -> EvalStop {
         "This changes `{name}`, which a property reads as a constant. Change a copy, or read `p.{name}` of a process in the property.",
         "这里修改了 `{name}`，而性质函数把它当作常量读取。请修改它的副本，或者在性质函数里读取某个进程的 `p.{name}`。"
     )
+    .at_limit(Difference::UnsupportedObject)
     .into()
 }

@@ -5,7 +5,7 @@ use super::{EvalResult, EvalStop, Interpreter, MAX_MEMORY};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
 use crate::class::ClassKind;
 use crate::diagnostic::{SourceLocation, diagnostic};
-use crate::differences::runtime::{Difference, check_order};
+use crate::differences::runtime::check_order;
 use crate::value::{Items, Measure, Missing, Size, Value, find_dict_entry, text_size, total_size};
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<Value> {
         if let (Some(a), Some(b)) = (number(left), number(right)) {
-            let value = calculate(operator, a, b, at)?;
+            let value = self.calculate(operator, a, b, at)?;
             let is_logical = matches!((left, right), (Value::Bool(_), Value::Bool(_)))
                 && matches!(operator, Operator::Union | Operator::Intersection | Operator::Xor);
             return Ok(if is_logical { Value::Bool(value.is_true()) } else { value });
@@ -33,10 +33,27 @@ impl Interpreter<'_> {
         }
     }
 
+    /// Applies an operator to two numbers, and records the dividend of a remainder or a bit mask.
+    #[inline]
+    pub(super) fn calculate(
+        &mut self,
+        operator: Operator,
+        left: i64,
+        right: i64,
+        at: SourceLocation,
+    ) -> EvalResult<Value> {
+        if matches!(operator, Operator::Remainder | Operator::Intersection) {
+            self.dividends = self.dividends.wrapping_mul(31).wrapping_add_signed(left);
+        }
+        calculate(operator, left, right, at)
+    }
+
     fn contains(&mut self, all: &Value, item: &Value, at: SourceLocation) -> EvalResult<bool> {
         match (all.plain(), item.plain()) {
             (Value::Set(items), _) => Ok(items.binary_search(item).is_ok()),
-            (Value::Dict(entries), _) => Ok(find_dict_entry(entries, item).is_ok()),
+            (Value::Dict(entries), _) if !all.is_process() => {
+                Ok(find_dict_entry(entries, item).is_ok())
+            }
             (Value::List(items) | Value::Tuple(items), _) => {
                 self.spend(all.size().values, at)?;
                 Ok(items.iter().any(|it| it.is_same_key(item)))
@@ -376,15 +393,17 @@ pub(super) fn calculate(
         Operator::Union => Some(left | right),
         Operator::Intersection => Some(left & right),
         Operator::Xor => Some(left ^ right),
-        Operator::Power | Operator::ShiftLeft | Operator::ShiftRight if right < 0 => {
-            if operator == Operator::Power && left != 0 {
-                Difference::UnsupportedNumber.note();
-            }
-            return fail!(
+        Operator::Power if right < 0 && left != 0 => {
+            return fail_at_limit!(
+                UnsupportedNumber,
                 at,
                 "Only integers are supported, so an exponent or a shift cannot be negative.",
                 "这里只有整数，所以指数和移位的位数不能为负。"
             );
+        }
+        Operator::Power if right < 0 => return fail!(at, "Division by zero.", "除数为零。"),
+        Operator::ShiftLeft | Operator::ShiftRight if right < 0 => {
+            return fail!(at, "A shift cannot be negative.", "移位的位数不能为负。");
         }
         // Larger exponents overflow, unless the base is -1, 0 or 1 and only their parity matters.
         Operator::Power => left.checked_pow(right.min(64 + right % 2) as u32),
@@ -398,8 +417,7 @@ pub(super) fn calculate(
         Some(number) => Ok(Value::Int(number)),
         None if right == 0 => fail!(at, "Division by zero.", "除数为零。"),
         None => {
-            Difference::UnsupportedNumber.note();
-            fail!(at, "This number is too large.", "这个数太大了。")
+            fail_at_limit!(UnsupportedNumber, at, "This number is too large.", "这个数太大了。")
         }
     }
 }

@@ -118,6 +118,12 @@ impl<'a> Recorder<'a> {
         }
     }
 
+    /// Returns the values with which the call has stopped: the operands of the failing expression or
+    /// statement, and the condition under which it ran.
+    pub fn last_operands(&self) -> Vec<NodeId> {
+        self.operands().into_iter().chain(self.guard).collect()
+    }
+
     /// Adds the result of the recorded call, at its last expression.
     pub fn finish(mut self, value: &Value) -> NodeId {
         let at = self.latest().map(|id| self.graph.nodes[id].at).unwrap_or_default();

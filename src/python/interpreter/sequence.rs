@@ -36,6 +36,11 @@ impl Interpreter<'_> {
                 let pools: Vec<Sequence> = pools.into_iter().cycle().take(length).collect();
                 self.selections(builtin, &pools, at)?
             }
+            // Without a start, only numbers can be added.
+            Builtin::Sum | Builtin::Any | Builtin::All if arguments.get(1, "start").is_none() => {
+                let items = self.unordered_items_of(&all[0], at)?;
+                return self.over_items(builtin, &items, arguments, at);
+            }
             _ => {
                 let items = self.items_of(&all[0], at)?;
                 return self.over_items(builtin, &items, arguments, at);

@@ -4,7 +4,6 @@ use crate::harness::{format_diagnostics, property_holds};
 use bivalent_python::{
     Count, CrashModel, Effect, Faults, Problem, Process, Stimulus, Value, compile,
 };
-use bivalent_wire::words::Language;
 
 #[test]
 fn declarations_are_parsed_and_are_not_variables() {
@@ -82,7 +81,7 @@ fn own_names_hide_fault_attributes_and_new_builtins() {
 }
 
 #[test]
-fn liveness_property_that_ignores_crashes_has_a_scope_and_a_warning() {
+fn liveness_property_that_ignores_crashes_has_a_scope() {
     let program = compile(
         "crashes: assume = 1\nx = 0\n\
          def eventually_some(ps):\n    return all(p.x for p in ps[1:])\n\
@@ -93,8 +92,6 @@ fn liveness_property_that_ignores_crashes_has_a_scope_and_a_warning() {
     let process = Process::new(&program, 0, 3, &[]);
     assert!(some.is_positional && !some.covers(0, &process) && some.covers(1, &process));
     assert!(!all.is_positional && all.covers(0, &process) && all.reads.crashed);
-    let [warning] = &program.warnings[..] else { panic!("{:?}", program.warnings) };
-    assert!(warning.message(Language::English).starts_with("`eventually_some` is not checked"));
 }
 
 #[test]

@@ -47,24 +47,13 @@ fn in_handler(body: &str) -> String {
 
 /// Code with a warning from the compiler, a part of the warning, and the code that it advises. The
 /// assertions hold in CPython.
-const COMPILER_WARNINGS: [(&str, &str, &str); 14] = [
+const COMPILER_WARNINGS: [(&str, &str, &str); 11] = [
     (
         "def add(x=[]): ; > x.append(1) ; add()",
         "at each call",
         "def add(x): ; > x.append(1) ; add([])",
     ),
-    (
-        "x = dict.fromkeys({8, 1}) ; kept = next(iter(x))",
-        "Sets are sorted",
-        "x = dict.fromkeys(sorted({8, 1})) ; assert next(iter(x)) == 1",
-    ),
     ("kept = send(0, 'ping')", "always `None`", "send(0, 'ping')"),
-    ("kept = list({8, 1})", "Sets are sorted", "kept = sorted({8, 1}) ; assert kept == [1, 8]"),
-    (
-        "x = {'votes': {8, 1}} ; kept = x['votes'].pop()",
-        "min(...)",
-        "x = {'votes': {8, 1}} ; assert min(x['votes']) == 1",
-    ),
     ("x = rows.keys() ; log(len(x))", "list(...)", "x = list(rows.keys()) ; assert len(x) == 2"),
     (
         "x = zip(items, items) ; log(len(list(x)))",
@@ -97,7 +86,18 @@ const COMPILER_WARNINGS: [(&str, &str, &str); 14] = [
 ];
 
 /// The same for the warnings that only a run gives.
-const RUNTIME_WARNINGS: [(&str, &str, &str); 12] = [
+const RUNTIME_WARNINGS: [(&str, &str, &str); 15] = [
+    (
+        "kept = next(iter(dict.fromkeys({8, 1})))",
+        "Sets are sorted",
+        "x = dict.fromkeys(sorted({8, 1})) ; assert next(iter(x)) == 1",
+    ),
+    ("kept = list({8, 1})", "Sets are sorted", "kept = sorted({8, 1}) ; assert kept == [1, 8]"),
+    (
+        "x = {'votes': {8, 1}} ; kept = x['votes'].pop()",
+        "min(...)",
+        "x = {'votes': {8, 1}} ; assert min(x['votes']) == 1",
+    ),
     (
         "x = items ; kept = [x.pop() for i in chain(items)]",
         "in advance",
@@ -229,16 +229,4 @@ fn shipped_programs_do_not_differ_from_python() {
         count += 1;
     }
     assert!(count >= 40, "{count}");
-}
-
-#[test]
-fn order_of_a_set_is_followed_through_calls_and_messages() {
-    let head = "out = [] ; def keep(x): ; > out.append(x) ; def voters(): ; > return {8, 1}";
-    for rest in [
-        "def on_start(): ; > for x in voters(): ; > > keep(x)",
-        "def on_start(): ; > send(0, 'set', voters()) ; def on_set(sender, s): ; > keep(next(iter(s)))",
-    ] {
-        let warnings = start(&format!("{head} ; {rest}")).compiler_warnings;
-        assert!(warnings.contains("Sets are sorted"), "{rest}: {warnings}");
-    }
 }

@@ -88,7 +88,7 @@ pub struct Simulator {
     /// The values that each process has delivered.
     pub delivered: Vec<Vec<Value>>,
     /// The send and receive timestamps of each received message.
-    stamps: Vec<(u32, u32)>,
+    stamps: Vec<(u64, u64)>,
     rng: u64,
     /// One in `loss` messages is lost.
     pub loss: usize,
@@ -125,7 +125,7 @@ impl Simulator {
         };
         for effect in self.processes[p as usize].react(stimulus).effects {
             if let (Effect::Stamp(stamp), Some(Value::Int(sent))) = (&effect, &sent) {
-                self.stamps.push((*sent as u32, *stamp));
+                self.stamps.push((*sent as u64, *stamp));
             }
             self.perform(p, effect);
         }

@@ -1,6 +1,6 @@
 //! Tests that a result which depends on the order of a set gets a warning, and no other does.
 
-use bivalent_python::{Effect, Faults, Process, Stimulus, compile};
+use bivalent_python::{Difference, Effect, Faults, Process, Stimulus, compile};
 
 const HEAD: &str = "trace = ''
 last = None
@@ -31,6 +31,10 @@ def on_note(sender, x):
     pass
 def on_tick():
     pass
+def pair(x, y, z):
+    last = x
+def same(s):
+    return s
 ";
 
 /// Expressions for the set `{'a', 'b', 'c'}`, of which the source shows ever less.
@@ -78,7 +82,17 @@ fn handler_that_depends_on_the_order_has_a_warning() {
         "for x in s: pass\nlast = x",
         "for x in s:\n    saved = x == 'a'\n    greet(x)\nsaved = None",
         "for x in s:\n    assert x == 'a' or count\n    count = 1",
-        "for x in s: table[x] = 0\nsend(1, 'note', table)",
+        "for x in s: table['last'] = x",
+        "last = next(iter(dict.fromkeys(s)))",
+        "for x in same(s): keep(x)",
+        "pair(*s)",
+        "last = list(s) == list(set('cab'))",
+        "last = sum(i * ord(x) for i, x in enumerate(s))",
+        "last = sum([[x] for x in s], [])",
+        "last = sum((count := 2 * count + ord(x)) for x in s)",
+        "last = sum(is_new(x) for x in s)",
+        "last = all(x != 'a' and table[x] for x in s)",
+        "d = defaultdict(int)\ncount = sum(d[x] for x in s)\nlast = list(d)",
         "for x in list(s): keep(x)",
         "for i, x in enumerate(s): table[i] = x",
         "[keep(x) for x in s]",
@@ -107,6 +121,8 @@ fn handler_that_does_not_depend_on_the_order_has_none() {
         "for x in s: log(x)",
         "for x in s: count = max(count, ord(x))",
         "for x in s: table[x] = 0",
+        "for x in s: table[x] = 0\nsend(1, 'note', table)",
+        "saved = [{x: {y: 0 for y in s} for x in s}]",
         "for x in s: set_timer('tick', 100)",
         "count = sum(1 for x in s if x > 'a')",
         "last = any(x == 'b' for x in s), min(s), len(list(s))",
@@ -134,6 +150,27 @@ fn every_arrangement_of_three_items_is_tried() {
 fn warning_names_the_loop_that_matters() {
     let source = in_handler("for x in s: mark(x)\nfor x in s: keep(x)", SETS[0]);
     assert_eq!(warned_lines(&source), [source.lines().count() as u32]);
+}
+
+#[test]
+fn large_set_may_be_summed_but_is_never_trusted_untried() {
+    let difference = |body: &str, size: u32| {
+        let program = compile(&in_handler(body, &format!("set(range({size}))"))).expect(body);
+        let mut process = Process::new(&program, 0, 3, &[]);
+        process.react(Stimulus::Start);
+        process.differences().first().map(|(_, difference)| *difference)
+    };
+    for body in [
+        "count = sum(s)",
+        "count = sum(x for x in s if x % 3 == me)",
+        "count = sum([2 * x for x in s])",
+        "last = all(x >= 0 for x in s)",
+        "marks = {x % 7 for x in s}",
+    ] {
+        assert_eq!(difference(body, 5000), None, "{body}");
+    }
+    assert_eq!(difference("for x in s: count += x", 300), None);
+    assert_eq!(difference("for x in s: count += x", 5000), Some(Difference::TooManyOrders));
 }
 
 #[test]

@@ -21,6 +21,9 @@ fn ineffective_property_withholds_the_tick_and_names_its_line() {
         ("Never_x(nodes):\n    return False".to_owned(), "`Never_x` is never called"),
         (format!("nevr_x(processes):\n    return {condition}"), "`nevr_x` is never called"),
         ("allways_x(nodes):\n    return first(nodes)".to_owned(), "is never called"),
+        ("safe(processes):\n    return [p.x < 2 for p in processes]".to_owned(), "is never called"),
+        ("safe(processes):\n    assert processes[0].x".to_owned(), "is never called"),
+        (format!("nevr_x(processes):\n    {condition}"), "`nevr_x` is never called"),
         ("leads_to_x(nodes):\n    return True, True".to_owned(), "is never called"),
     ] {
         let rest =
@@ -38,6 +41,9 @@ fn effective_properties_and_helpers_get_no_warning() {
         "def never_x(processes):\n    for p in processes:\n        if p.x:\n            return True",
         "def never_x(processes):\n    assert not processes[0].x",
         "def some(processes):\n    return processes[0].x\ndef never_x(ps):\n    return some(ps)",
+        "def dump(processes):\n    for p in processes:\n        print(p)",
+        "def dump(processes):\n    return ', '.join(str(p) for p in processes)",
+        "def dump(processes):\n    return [p.x for p in processes]\ndef never_x(ps):\n    return ps[0].x",
         "def unused(number):\n    return number",
         "Entry = namedtuple('Entry', 'term')\ndef unused(entry):\n    return entry.term",
     ] {
@@ -105,8 +111,6 @@ fn helper_warnings(body: &str) -> String {
 #[test]
 fn differences_from_python_are_reported_with_their_line() {
     for (body, line, expected) in [
-        ("def g(k):\n    pass\ng(*set(items))", 5, "Sets are sorted"),
-        ("for k in set(items):\n    d['last'] = k", 3, "Sets are sorted"),
         ("return float('inf')", 3, "10 ** 18"),
         ("return lambda k=items: k", 3, "at each call"),
         ("keep = lambda: items\nd[1] = (0, keep)", 3, "storing it is an error"),

@@ -1,9 +1,18 @@
 //! The entries of a dict. They are sorted by key, and a permutation gives their order of insertion.
 
+use super::arbitrary::Arbitrary;
 use super::{Items, Value};
 use std::sync::Arc;
 
-type Entry = (Value, Value);
+pub(super) type Entry = (Value, Value);
+
+/// The order of insertion of a dict.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Order {
+    /// The indexes of the entries.
+    pub indexes: Box<[u32]>,
+    pub arbitrary: Option<Arbitrary>,
+}
 
 /// Binary-searches a dict for `key`. Returns the entry's index, or `Err` with the insertion point.
 pub fn find_dict_entry(entries: &[Entry], key: &Value) -> Result<usize, usize> {
@@ -40,7 +49,7 @@ impl Items<Entry> {
 
     /// Returns the index of the entry that is `nth` in order of insertion.
     pub(crate) fn index_of_nth(&self, nth: usize) -> usize {
-        let index = self.order.as_ref().and_then(|order| order.get(nth));
+        let index = self.order.as_ref().and_then(|order| order.indexes.get(nth));
         index.map_or(nth, |index| *index as usize)
     }
 
@@ -74,13 +83,14 @@ impl Items<Entry> {
         self.modify_items(Vec::clear);
     }
 
-    fn indexes(&self) -> impl Iterator<Item = u32> {
+    pub(super) fn indexes(&self) -> impl Iterator<Item = u32> {
         (0..self.len()).map(|nth| self.index_of_nth(nth) as u32)
     }
 
     /// Sets the permutation. Each order has one representation, so that equal dicts compare alike.
-    fn set_order(&mut self, order: Vec<u32>) {
-        self.order = (!order.is_sorted()).then(|| order.into());
+    fn set_order(&mut self, indexes: Vec<u32>) {
+        self.order = (!indexes.is_sorted())
+            .then(|| Box::new(Order { indexes: indexes.into(), arbitrary: None }));
     }
 }
 

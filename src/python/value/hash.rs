@@ -82,7 +82,8 @@ fn write_dict(entries: &Items<(Value, Value)>, hasher: &mut impl Hasher, purpose
         }
         if let Some(order) = &entries.order {
             hasher.write_u8(ORDERED);
-            order.iter().for_each(|index| hasher.write_u32(*index));
+            order.indexes.iter().for_each(|index| hasher.write_u32(*index));
+            order.arbitrary.iter().for_each(|arbitrary| arbitrary.hash(hasher));
         }
     }
 }

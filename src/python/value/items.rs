@@ -1,5 +1,6 @@
 //! The items of a collection, and their size.
 
+use super::dict::Order;
 use super::{Callable, Identity, Value};
 use crate::class::Class;
 use std::ops::Deref;
@@ -13,11 +14,11 @@ pub struct Items<T> {
     pub(super) size: Size,
     /// Set unless the collection is immutable.
     pub(super) identity: Option<Identity>,
-    /// The indexes of a dict's entries in order of insertion, unless that is their sorted order.
-    pub(super) order: Option<Box<[u32]>>,
+    /// A dict's order of insertion, unless that is certainly the order of its keys.
+    pub(super) order: Option<Box<Order>>,
     /// Set only in a `defaultdict` or a `Counter`.
     pub(super) missing: Option<Box<Missing>>,
-    /// Set only in a record.
+    /// Set only in a record and in a process.
     pub(super) class: Option<Arc<Class>>,
 }
 

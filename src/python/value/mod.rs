@@ -8,9 +8,11 @@
 //! |---|---|
 //! | `items` | the items of a collection, and their size |
 //! | `dict` | the entries of a dict, and their order of insertion |
+//! | `arbitrary` | the dicts whose order comes from a set |
 //! | `object` | identities, copies, and the objects that variables share |
 //! | `hash` | the hashes for searches and for the digests of runs |
 
+mod arbitrary;
 mod dict;
 mod hash;
 mod items;
@@ -66,6 +68,9 @@ impl Ord for Value {
             (Self::Tuple(a), Self::Tuple(b))
             | (Self::List(a), Self::List(b))
             | (Self::Set(a), Self::Set(b)) => a.all.cmp(&b.all),
+            (Self::Dict(_), Self::Dict(_)) if self.is_process() || other.is_process() => {
+                self.process_number().cmp(&other.process_number())
+            }
             (Self::Dict(a), Self::Dict(b)) => a.all.cmp(&b.all).then_with(|| {
                 if a.missing != b.missing {
                     Difference::KindOfDict.note();
@@ -152,7 +157,7 @@ impl Value {
                 Arc::ptr_eq(a, b)
                     || a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| a.equals(b))
             }
-            (Self::Dict(a), Self::Dict(b)) => {
+            (Self::Dict(a), Self::Dict(b)) if !self.is_process() && !other.is_process() => {
                 // In Python, two counters are equal if they differ only in counts of zero.
                 let has_zero = || a.iter().chain(b.iter()).any(|(_, count)| !count.is_true());
                 if self.is_counter() && other.is_counter() && a.all != b.all && has_zero() {
@@ -208,6 +213,7 @@ impl Value {
             Self::Tuple(_) => phrase!("a tuple", "元组"),
             Self::List(_) => phrase!("a list", "列表"),
             Self::Set(_) => phrase!("a set", "集合"),
+            Self::Dict(_) if self.is_process() => phrase!("a process", "进程"),
             Self::Dict(_) => phrase!("a dict", "字典"),
             Self::Function(_) => phrase!("a function", "函数"),
             Self::Record(_) => phrase!("a dataclass", "数据类"),
@@ -219,7 +225,7 @@ impl Value {
     pub fn length(&self) -> Option<usize> {
         match self {
             Self::Tuple(items) | Self::List(items) | Self::Set(items) => Some(items.len()),
-            Self::Dict(entries) => Some(entries.len()),
+            Self::Dict(entries) if !self.is_process() => Some(entries.len()),
             Self::Text(text) => Some(text.chars().count()),
             Self::Function(_) => self.items().map(|members| members.len()),
             _ => None,
@@ -245,7 +251,7 @@ impl Value {
     pub fn items(&self) -> Option<Arc<Items<Value>>> {
         match self {
             Self::Tuple(items) | Self::List(items) | Self::Set(items) => Some(items.clone()),
-            Self::Dict(entries) => {
+            Self::Dict(entries) if !self.is_process() => {
                 let keys = entries.in_order().map(|(key, _)| key.clone());
                 Some(Arc::new(Items::new(keys.collect())))
             }
@@ -289,6 +295,7 @@ impl Value {
             Self::Member(index, class) => {
                 write!(f, "{}.{}", class.name, class.names[*index as usize])
             }
+            _ if let Some(number) = self.process_number() => write!(f, "p{number}"),
             _ if let Some((class, fields)) = self.as_record() => {
                 write!(f, "{}(", class.name)?;
                 for (nth, (name, field)) in class.names.iter().zip(fields).enumerate() {

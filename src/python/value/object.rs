@@ -55,7 +55,7 @@ impl Value {
         self
     }
 
-    /// Returns the parts that may be objects. The items of a set and the keys of a dict never are.
+    /// Returns the parts that may be objects. The items of a set and the keys of a dict do not count.
     fn parts(&self) -> impl Iterator<Item = &Self> {
         let (items, entries): (&[Self], &[(Self, Self)]) = match self {
             _ if !self.size().has_objects => (&[], &[]),
@@ -106,7 +106,10 @@ impl Value {
         Ok(Some(value))
     }
 
-    fn replace_parts(&self, replace: &mut dyn FnMut(&Self) -> Option<Self>) -> Option<Self> {
+    pub(super) fn replace_parts(
+        &self,
+        replace: &mut dyn FnMut(&Self) -> Option<Self>,
+    ) -> Option<Self> {
         let Ok(value) = self.try_replace_parts::<Infallible>(&mut |part| Ok(replace(part)));
         value
     }
@@ -144,26 +147,35 @@ impl Value {
     /// Implements `deepcopy`: an object that occurs twice in the value does so in the copy too.
     pub(crate) fn deep_copy(&self) -> Self {
         let mut copies = BTreeMap::new();
-        self.rename(&mut |old| Some(*copies.entry(old).or_insert_with(Identity::new)))
+        self.rename(&mut |old| *copies.entry(old).or_insert_with(Identity::new))
     }
 
     /// Returns the value as it arrives from a network or a disk, where nothing is shared.
     pub(crate) fn unshared(&self) -> Self {
-        self.rename(&mut |_| Some(Identity::new()))
+        self.rename(&mut |_| Identity::new())
     }
 
     /// Freezes a value that becomes a key or an item of a set, because a change would unsort those.
     #[inline]
     pub(crate) fn into_key(self) -> Self {
-        if self.size().is_mutable() { self.rename(&mut |_| None) } else { self }
+        if self.size().is_mutable() { self.frozen() } else { self }
+    }
+
+    /// Returns the value without identities. A process keeps them, because only its number orders it.
+    fn frozen(&self) -> Self {
+        if self.is_process() {
+            return self.clone();
+        }
+        let value = self.replace_parts(&mut |part| Some(part.frozen()));
+        value.unwrap_or_else(|| self.clone()).with_identity(None)
     }
 
     /// Returns the value with each identity in it replaced.
-    fn rename(&self, new_identity: &mut dyn FnMut(Identity) -> Option<Identity>) -> Self {
+    fn rename(&self, new_identity: &mut dyn FnMut(Identity) -> Identity) -> Self {
         let value = self.replace_parts(&mut |part| Some(part.rename(new_identity)));
         let value = value.unwrap_or_else(|| self.clone());
         match self.identity() {
-            Some(old) => value.with_identity(new_identity(old)),
+            Some(old) => value.with_identity(Some(new_identity(old))),
             None => value,
         }
     }

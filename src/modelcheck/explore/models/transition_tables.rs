@@ -95,6 +95,17 @@ impl<P: Protocol> TableModel<P> {
         }
     }
 
+    /// Moves the settings of this model to one that has computed nothing yet.
+    pub fn without_steps(&mut self, start: &RunState<P>) -> Self {
+        let cache = Cache::new(start, self.cache.environment.clone(), self.cache.rules.clone());
+        Self {
+            requests: std::mem::take(&mut self.requests),
+            max_requests: self.max_requests,
+            max_bytes: self.max_bytes,
+            ..Self::new(cache, self.budget)
+        }
+    }
+
     /// Enters the initial state into the tables. Returns `None` if no monitor can reach the target.
     pub fn initial_state(
         &mut self,

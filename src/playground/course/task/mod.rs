@@ -5,6 +5,7 @@ mod checklist;
 mod goals;
 mod inputs;
 mod interventions;
+mod limits;
 mod omissions;
 mod outcome;
 mod program;

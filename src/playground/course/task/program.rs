@@ -4,9 +4,11 @@
 //! task's settings and with the defaults of its starter program.
 
 use super::NO_TASK;
+use super::limits::{is_excused, stop_before_limit};
 use super::refusal::Refusal;
 use super::rules::broken_rule;
 use super::worlds::Trial;
+use crate::what_if::failure;
 use crate::{Condition, Link, Session, open_at_link_step};
 use bivalent_engine::run::Parameter;
 use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
@@ -29,6 +31,9 @@ pub fn ordinary_run(start: &Link, solution: &Link) -> Option<Box<Session>> {
     let link = with_program(start, code, &settings_of(start, |_, value| value))?;
     let mut run = open_at_link_step(link).ok()?;
     run.seek(run.current_step() + ORDINARY_RUN_STEPS);
+    if failure::limit(&run).is_some_and(|limit| is_excused(&limit)) {
+        stop_before_limit(&mut run);
+    }
     Some(run)
 }
 
@@ -155,6 +160,7 @@ impl<'a> ProgramTask<'a> {
 
         // A racing clock is no premise of the task, so its search does not limit the result.
         searches.retain(|it| it.trial.world.kind != WorldKind::Racing);
+        searches.iter().try_for_each(|it| self.check_limits(&it.trial, &it.start))?;
         let bounds = searches.iter().map(|Search { trial, portfolio, .. }| {
             let bounds = portfolio.summarize_bounds(language);
             SearchBounds { description: trial.explain(bounds.description, language), ..bounds }
@@ -165,7 +171,7 @@ impl<'a> ProgramTask<'a> {
     fn start_search(&self, trial: Trial) -> Result<Search, Refusal> {
         let mut start = self.open(&trial.solution)?;
         if let Some(why) = start.driver().describe_existing_violations(self.language) {
-            let property = crate::what_if::failure::violated(&start).unwrap_or_default();
+            let property = failure::violated(&start).unwrap_or_default();
             return Err(Refusal::of_run(&start, property, trial.explain(why, self.language)));
         }
 

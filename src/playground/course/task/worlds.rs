@@ -5,6 +5,7 @@
 //! the student's own text.
 
 use super::inputs::{self, INPUT_SETS, Proposals};
+use super::limits::{is_excused, stop_before_limit};
 use super::program::{ProgramTask, code_of};
 use super::refusal::Refusal;
 use crate::{ConditionFacts, Link, Session};
@@ -16,7 +17,7 @@ use bivalent_wire::words::{Language, list};
 use bivalent_wire::{TaskWorlds, VerdictStatus, World, WorldKind, say};
 use std::collections::BTreeSet;
 
-/// The lead of a clock that is ahead, in milliseconds. A timestamp can still hold its reading.
+/// The lead of a clock that is ahead, in milliseconds.
 const SKEW_MILLIS: u32 = 1_000_000;
 
 /// The steps after which a world gets no further run. Short runs are thus repeated with other seeds.
@@ -259,6 +260,10 @@ impl ProgramTask<'_> {
         let is_paused = kind == WorldKind::Slow && run.act(&format!("pause.{number}")).is_ok();
         run.seek(run.current_step() + ORDINARY_RUN_STEPS);
 
+        // The resumed process must be judged too, so it does not wait beyond a limit.
+        if is_paused {
+            stop_before_limit(&mut run);
+        }
         if is_paused && run.act(&format!("resume.{number}")).is_ok() {
             run.seek(run.current_step() + STEPS_AFTER_PAUSE);
         }
@@ -273,7 +278,7 @@ impl ProgramTask<'_> {
             return Some(why.into());
         }
 
-        // A clock that outruns every wait may overflow a timestamp or a timer, so only safety is owed.
+        // A clock that outruns every wait may give a timer no valid duration, so only safety is owed.
         let is_untimed = matches!(kind, WorldKind::Slow | WorldKind::Racing);
         let counts = |name: &&str| self.requires(name) || *name == NO_ERRORS && !is_untimed;
         let violation = |run: &Session| {
@@ -285,14 +290,20 @@ impl ProgramTask<'_> {
         };
         let is_reached = |run: &mut Session| self.condition.holds(&ConditionFacts::of(run));
 
+        let mut limit = stop_before_limit(run);
         let mut is_missed = violation(run).is_none() && !is_untimed && !is_reached(run);
         // Faults may delay the goal beyond the end of an ordinary run.
-        if is_missed && !matches!(kind, WorldKind::Given | WorldKind::Alone) {
+        if is_missed && limit.is_none() && !matches!(kind, WorldKind::Given | WorldKind::Alone) {
             run.seek(run.current_step() + STEPS_TO_RECOVER - ORDINARY_RUN_STEPS);
+            limit = stop_before_limit(run);
             is_missed = !is_reached(run);
         }
 
         let violated = violation(run);
+        let owes_goal = !is_untimed && kind != WorldKind::Alone && violated.is_none();
+        if let Some(limit) = limit.filter(|it| owes_goal && (is_missed || !is_excused(it))) {
+            return Some(self.refuse_at_limit(run, &limit));
+        }
         if kind == WorldKind::Alone && violated.is_none() {
             let why = say!(
                 language,

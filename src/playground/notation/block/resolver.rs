@@ -7,7 +7,7 @@ use super::source::Source;
 use crate::notation::shortened;
 use crate::parts::HISTORIES;
 use crate::what_if::{FailureSearch, FixError, OnProgress, SearchEnd, failure, search_for_failure};
-use crate::{Document, LinkError, OpenError, Session};
+use crate::{Document, Link, LinkError, OpenError, Session};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
 use bivalent_history::lab;
@@ -173,7 +173,15 @@ impl Resolver {
                 self.show_possible_run(result.status == VerdictStatus::Holds, keeps_fixes);
                 Ok(Finding::NoFailure(result))
             }
-            SearchEnd::NoFailure(..) => Err(error(NO_COUNTEREXAMPLE.say(language).to_owned())),
+            SearchEnd::NoFailure(..) => {
+                // A warning that only the search has met may be the reason, and nothing else shows it.
+                let mut message = NO_COUNTEREXAMPLE.say(language).to_owned();
+                if let Some(warning) = self.run_warnings.first() {
+                    message += phrase!(". ", "。").say(language);
+                    message += &warning.describe(language);
+                }
+                Err(error(message))
+            }
         }
     }
 
@@ -237,6 +245,8 @@ impl Resolver {
         };
         if self.program.is_some() || !self.pending.captions.is_empty() {
             self.place_named_captions()?;
+        } else {
+            self.add_warnings_of_packed_program();
         }
 
         let figure = &mut self.block.figure;
@@ -247,6 +257,16 @@ impl Resolver {
             }
         }
         Ok(())
+    }
+
+    /// Adds the warnings that the run of a program in a link meets. Its errors are reported later.
+    fn add_warnings_of_packed_program(&mut self) {
+        let link = Link::read(&self.block.link());
+        if link.is_ok_and(|link| python::is_user_program(&link.scenario))
+            && let Ok(run) = open_at_end(&mut self.block.clone(), self.language)
+        {
+            self.run_warnings.extend(run.run_warnings(self.language));
+        }
     }
 
     /// Returns the captions that the figure would have without written ones.

@@ -276,6 +276,10 @@ impl WaitGraph<'_> {
         let processes = state.locals.iter().map(|local| &cache.process_state(*local).process);
         let scripts: Vec<_> = processes.filter_map(python::script_of).collect();
 
+        if python::is_at_limit(&scripts) {
+            return Vec::new();
+        }
+
         let Waits::Selected(must_end) = self.waits else {
             let in_transit = state.messages.iter().filter_map(|it| {
                 let envelope = cache.envelope(it.id);

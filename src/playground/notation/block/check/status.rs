@@ -250,6 +250,11 @@ fn of_run(
             say!(language, "One run, up to step {steps}.", "一次运行，到第 {steps} 步为止。");
         return Status::new(CheckResult::Shown, headline, detail);
     }
+    if let Some(limit) = failure::limit(run) {
+        let headline =
+            say!(language, "No failure found, but no proof.", "没有发现错误，但这不是证明。");
+        return Status::new(CheckResult::NotProved, headline, limit.describe(language));
+    }
     let headline = say!(language, "One run.", "一次运行。");
     if !has_property(run) {
         let detail = say!(language, "There is no property to check.", "还没有要检查的性质。");
