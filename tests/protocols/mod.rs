@@ -4,6 +4,7 @@ mod backoff;
 pub mod calls;
 mod chosen;
 mod clocks;
+mod cpython;
 mod event_lines;
 mod first_moves;
 mod outcomes;
