@@ -5,13 +5,14 @@ mod support;
 
 use bivalent::history::{DEFAULT_LIMIT, RecordedHistory, read};
 use bivalent_consistency::{
-    Bag, ConsistencyVerdict, DataModel, History, Lock, LockAction, Operation, OwnedLock, Queue,
-    QueueAction, Register, RegisterAction, Value, check_linearizability,
-    check_sequential_consistency,
+    Bag, ConsistencyVerdict, DataModel, GrowOnlySet, History, Lock, LockAction, Operation,
+    OwnedLock, Queue, QueueAction, Register, RegisterAction, SetAction, Value, WeakModel,
+    WeakVerdict, check_linearizability, check_sequential_consistency, check_weak_model,
 };
 use std::collections::VecDeque;
 use std::fs;
 use std::path::Path;
+use std::sync::Arc;
 #[allow(
     clippy::disallowed_types,
     reason = "a measurement reads the machine's clock; a run never does"
@@ -23,6 +24,9 @@ const MAX_ETCD_RATIO: f64 = 3.0;
 
 /// The factor by which ten times as many operations may take longer.
 const MAX_GROWTH: f64 = 20.0;
+
+/// The same factor for the weak models, whose check is quadratic.
+const MAX_WEAK_GROWTH: f64 = 100.0;
 
 /// Runs `work`, and returns the seconds it took and its result.
 #[allow(
@@ -94,7 +98,7 @@ fn prefix_until(history: &History<Register>, now: u64) -> History<Register> {
 fn to_edn(history: &History<Register>) -> String {
     let spell = |value: &Value| match value {
         Value::Number(number) => number.to_string(),
-        Value::Text(_) => "nil".to_owned(),
+        _ => "nil".to_owned(),
     };
 
     let mut events = Vec::new();
@@ -274,10 +278,52 @@ fn data_models() {
     }
 }
 
+/// Returns a history in which `clients` clients take turns, and no operations overlap.
+fn taking_turns<O: DataModel>(object: O, clients: u64, actions: Vec<O::Action>) -> History<O> {
+    let operation = |(time, action): (u64, O::Action)| {
+        let client = (time % clients) as u32;
+        Operation { client, object: 0, start: time, end: Some(time), action }
+    };
+    History { object, operations: (0..).zip(actions).map(operation).collect() }
+}
+
+/// Measures the five weak models on a register with one stale read.
+fn weak_models() {
+    let [short, long] = [200_i64, 2000].map(|count| {
+        let action = |number: i64| match number % 2 {
+            0 => RegisterAction::Write(number.into()),
+            _ if number == count / 2 + 1 => RegisterAction::Read(Some(Value::Number(0))),
+            _ => RegisterAction::Read(Some((number - 1).into())),
+        };
+        let history = taking_turns(Register::default(), 5, (0..count).map(action).collect());
+        let check = || WeakModel::ALL.map(|model| check_weak_model(&history, model));
+        assert!(matches!(check()[0], WeakVerdict::No(_)));
+
+        let (took, ()) = time(|| (0..REPETITIONS).for_each(|_| drop(check())));
+        took / f64::from(REPETITIONS)
+    });
+    print_time("the weak models, one stale read in 2,000 operations", long);
+    print_ratio("  against a tenth of them", long / short, MAX_WEAK_GROWTH);
+}
+
+/// Measures sequential consistency of a set whose only read lacks one of 80 values.
+fn lost_element() {
+    let found = (0..80).filter(|value| *value != 70).map(Value::Number).collect();
+    let mut actions: Vec<SetAction> = (0..80).map(Value::Number).map(SetAction::Add).collect();
+    actions.push(SetAction::Read(Some(Arc::new(found))));
+    let history = taking_turns(GrowOnlySet, 3, actions);
+
+    let (took, verdict) = time(|| check_sequential_consistency(&history, DEFAULT_LIMIT));
+    assert!(matches!(verdict, ConsistencyVerdict::No(_)));
+    print_time("sequential consistency, a set that lost an element", took);
+}
+
 fn main() {
     etcd();
     check_file();
     data_models();
+    weak_models();
+    lost_element();
 
     let [tenth, million] = [100_000, 1_000_000].map(|count| {
         let history = history(count, |number| number as i64);

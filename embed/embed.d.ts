@@ -1342,8 +1342,14 @@ export interface HistoryView {
   /** The URL fragment, including `#`, that reopens exactly this history. */
   link: string;
   object: ObjectType;
-  /** The initial value of each register. */
+  /** The initial value of the first register, and of all others if `further_initial` is empty. */
   initial: HistoryValue;
+  /** The initial values of the next registers. The last one is for all that follow. */
+  further_initial: Array<HistoryValue>;
+  /** The initial values as the edit `initial` takes them. Empty if they cannot be set. */
+  initial_text: string;
+  /** True if the verdict on an imported file depends on initial values that it does not state. */
+  asks_for_initial: boolean;
   operations: Array<OperationView>;
   /** The names of the clients, for those that are named. */
   clients: Array<string>;

@@ -12,12 +12,16 @@ use bivalent_wire::words::{Language, LocalizedError, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Map, Value, json};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 /// The number of values that the checker can store per megabyte of its memory limit.
 const VALUES_PER_MEGABYTE: usize = 250_000;
 const DEFAULT_MEGABYTES: usize = DEFAULT_LIMIT / VALUES_PER_MEGABYTE;
+
+const SPINNER_INTERVAL: Duration = Duration::from_millis(200);
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -29,9 +33,10 @@ pub struct Arguments {
     /// The data model of the operations [default: inferred from the file]
     #[arg(long, value_name = "MODEL", value_parser = model_parser())]
     model: Option<DataModelKind>,
-    /// Initial value of each register [default: the file's, or else nil or 0]
+    /// Initial value of all registers, or of some, as in x=1,y=2 [default: the file's, or else nil
+    /// or 0]
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
-    initial: Option<String>,
+    initial: Vec<String>,
     /// Also checks sequential consistency, which preserves each client's order but not real-time
     /// order
     #[arg(long)]
@@ -54,11 +59,23 @@ fn model_parser() -> impl TypedValueParser<Value = DataModelKind> {
 /// Runs `bivalent check`: checks the consistency of the operation history in a file or scenario
 /// URL.
 pub fn check_history(arguments: &Arguments, language: Language) -> CommandResult {
-    let record = read_history(&arguments.file, arguments.model, language)?;
-    let record = match &arguments.initial {
-        None => record,
-        Some(initial) => record.beginning_with(initial).map_err(|error| error.explain(language))?,
-    };
+    // The spinner must not draw over a history that the user is still typing.
+    let source = Source::read(&arguments.file, language)?;
+    let spinner = ProgressBar::new_spinner()
+        .with_style(ProgressStyle::with_template("{spinner} {elapsed} {msg}")?)
+        .with_message(say!(language, "Reading the history", "正在读取操作历史"));
+    if !spinner.is_hidden() {
+        spinner.enable_steady_tick(SPINNER_INTERVAL);
+    }
+
+    let mut record = read_history(source, &arguments.file, arguments.model, language)?;
+    if !arguments.initial.is_empty() {
+        let initial = arguments.initial.join(",");
+        record = record.beginning_with(&initial).map_err(|error| error.explain(language))?;
+    }
+    let count = group_digits(record.len() as u64);
+    spinner.set_message(say!(language, "Checking {count} operations", "正在检查 {count} 个操作"));
+
     let mut questions = record.strong_models().to_vec();
     if !arguments.sequential && !arguments.weaker {
         questions.truncate(1);
@@ -92,11 +109,11 @@ pub fn check_history(arguments: &Arguments, language: Language) -> CommandResult
 }
 
 fn read_history(
+    source: Source,
     file: &Path,
     model: Option<DataModelKind>,
     language: Language,
 ) -> Result<RecordedHistory, Box<dyn std::error::Error>> {
-    let source = Source::read(file, language)?;
     // A recorded history is read directly, because it may be too large for a link.
     if let Source::File { path, text } = &source
         && !program::is_python(path)

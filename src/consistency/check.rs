@@ -114,6 +114,27 @@ fn minimize_conflict<O: DataModel>(
     })
 }
 
+/// Checks linearizability, and keeps a client's operations in order even if their intervals touch.
+/// This always takes a search of all objects together, so try [`check_linearizability`] first.
+pub fn check_both_orders<O: DataModel>(history: &History<O>, limit: usize) -> ConsistencyVerdict {
+    let mut budget = WorkBudget::new(limit);
+    let all: Vec<u32> = (0..history.operations.len() as u32).collect();
+    let search =
+        OrderSearch::new(&Subproblem { history, all: &all, kept: &all }, OrderConstraint::Program);
+    match search.with_real_time().run(&mut budget) {
+        OrderSearchResult::Order(order) => ConsistencyVerdict::Yes {
+            order: order.into_iter().map(|index| index as usize).collect(),
+        },
+        OrderSearchResult::NoOrder(last) => ConsistencyVerdict::No(Conflict {
+            operations: vec![last as usize],
+            is_minimal: false,
+            reason: ConflictReason::LastResponse,
+            constraint: OrderConstraint::RealTime,
+        }),
+        OrderSearchResult::Unknown(_) => ConsistencyVerdict::Unknown { visited: budget.visited },
+    }
+}
+
 /// Checks sequential consistency: there must be a legal order of all operations that respects each
 /// client's program order.
 ///
@@ -131,8 +152,7 @@ pub fn check_sequential_consistency<O: DataModel>(
     parts.push(all);
     let mut found = OrderSearchResult::Unknown(0);
     for all in &parts {
-        found = OrderSearch::new(&Subproblem { history, all, kept: all }, OrderConstraint::Program)
-            .run(&mut budget);
+        found = order_by_program(&Subproblem { history, all, kept: all }, &mut budget);
         if let OrderSearchResult::NoOrder(_) = found {
             return ConsistencyVerdict::No(sequential_conflict(history, all, limit));
         }
@@ -143,6 +163,18 @@ pub fn check_sequential_consistency<O: DataModel>(
         },
         _ => ConsistencyVerdict::Unknown { visited: budget.visited },
     }
+}
+
+/// Looks for a legal order that respects program order.
+fn order_by_program<O: DataModel>(
+    part: &Subproblem<'_, O>,
+    budget: &mut WorkBudget,
+) -> OrderSearchResult {
+    let Some(found) = O::fast_sequential_check(part) else {
+        return OrderSearch::new(part, OrderConstraint::Program).run(budget);
+    };
+    budget.left = budget.left.saturating_sub(part.all.len());
+    found.map_or_else(OrderSearchResult::NoOrder, OrderSearchResult::Order)
 }
 
 /// Finds operations that have no legal order respecting program order, even if all others take
@@ -159,7 +191,7 @@ fn sequential_conflict<O: DataModel>(history: &History<O>, all: &[u32], limit: u
             let end = kept.len().min(at + size);
             let fewer = [&kept[..at], &kept[end..]].concat();
             let part = Subproblem { history, all, kept: &fewer };
-            match OrderSearch::new(&part, OrderConstraint::Program).run(&mut budget) {
+            match order_by_program(&part, &mut budget) {
                 OrderSearchResult::NoOrder(_) => kept = fewer,
                 _ => at = end,
             }
@@ -185,10 +217,7 @@ fn sequential_conflict<O: DataModel>(history: &History<O>, all: &[u32], limit: u
         let all: Vec<u32> =
             all.iter().copied().filter(|it| known.is_invoked_by(*it, *until)).collect();
         let part = Subproblem { history: &known, all: &all, kept: &all };
-        !matches!(
-            OrderSearch::new(&part, OrderConstraint::Program).run(&mut budget),
-            OrderSearchResult::NoOrder(_)
-        )
+        !matches!(order_by_program(&part, &mut budget), OrderSearchResult::NoOrder(_))
     });
     let last = ends[last.min(ends.len() - 1)].1 as usize;
     Conflict {
@@ -226,7 +255,7 @@ pub fn find_order_flaw<O: DataModel>(history: &History<O>, order: &[usize]) -> O
     let mut states: BTreeMap<u32, O::State> = BTreeMap::new();
     for (index, action) in order.iter().zip(&actions) {
         let Operation { client, object: of, .. } = all[*index];
-        let state = states.entry(of).or_insert_with(|| object.initial_state());
+        let state = states.entry(of).or_insert_with(|| object.initial_state(of));
         match object.apply(state, client, action) {
             Some(after) => *state = after,
             None => return Some(OrderFlaw::Answer(*index)),
@@ -238,7 +267,7 @@ pub fn find_order_flaw<O: DataModel>(history: &History<O>, order: &[usize]) -> O
     let is_turned = |[one, other]: &[usize; 2]| {
         let one = &all[*one];
         let other = &all[*other];
-        one.client == other.client && other.start < one.start
+        one.client == other.client && other.turn() < one.turn()
     };
     let is_late =
         |[one, other]: &[usize; 2]| all[*other].end.is_some_and(|end| end < all[*one].start);

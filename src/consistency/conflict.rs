@@ -46,7 +46,7 @@ pub(crate) fn minimal_conflict<O: DataModel>(
             RelaxedSearchResult::Order(effects) if core.len() < MAX_WORKING_SIZE => effects,
             _ => return None,
         };
-        let replay = OrderReplay::new(history, &object, &effects);
+        let replay = OrderReplay::new(history, &object, history.object_of(all), &effects);
         let ignored = candidates.iter().copied().find(|index| {
             *budget = budget.saturating_sub(1);
             core.binary_search(index).is_err() && replay.ignores(*index)
@@ -81,13 +81,18 @@ struct OrderReplay<'a, O: DataModel> {
 }
 
 impl<'a, O: DataModel> OrderReplay<'a, O> {
-    fn new(history: &'a History<O>, object: &'a O, effects: &'a [LinearizationStep]) -> Self {
+    fn new(
+        history: &'a History<O>,
+        object: &'a O,
+        of: u32,
+        effects: &'a [LinearizationStep],
+    ) -> Self {
         let mut uses: BTreeMap<u32, (usize, usize)> = BTreeMap::new();
         for (at, effect) in effects.iter().enumerate() {
             uses.entry(effect.operation).or_insert((0, at)).0 += 1;
         }
         let mut replay =
-            Self { history, states: vec![object.initial_state()], object, effects, uses };
+            Self { history, states: vec![object.initial_state(of)], object, effects, uses };
         for effect in effects {
             let before = &replay.states[replay.states.len() - 1];
             let after = replay.after(effect, before).unwrap_or_else(|| before.clone());

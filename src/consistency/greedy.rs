@@ -77,7 +77,7 @@ pub(crate) fn linearize_greedily(history: &History<Register>, all: &[u32]) -> Op
     awaited.sort_unstable();
     let mut awaited = awaited.into_iter().peekable();
     let mut pass = GreedyPass {
-        current: history.object.initial_value(),
+        current: history.object.initial_value(history.object_of(all)),
         groups: vec![WriteGroup::default()],
         since: None,
         writes: BTreeMap::new(),

@@ -20,6 +20,14 @@ pub struct Operation<A> {
     pub action: A,
 }
 
+impl<A> Operation<A> {
+    /// Returns a key that sorts a client's operations in program order. Of two that start at the
+    /// same time, the first took no time. Operations with equal keys keep their order in the history.
+    pub fn turn(&self) -> (u64, u64) {
+        (self.start, self.end.unwrap_or(u64::MAX))
+    }
+}
+
 /// A history of operations on objects of one data type.
 #[derive(Clone, Debug)]
 pub struct History<O: DataModel> {
@@ -51,6 +59,11 @@ impl<O: DataModel> History<O> {
         Self { object: self.object.clone(), operations }
     }
 
+    /// Returns the object of operations that all have the same.
+    pub(crate) fn object_of(&self, all: &[u32]) -> u32 {
+        all.first().map_or(0, |index| self.operations[*index as usize].object)
+    }
+
     pub(crate) fn is_invoked_by(&self, index: u32, time: u64) -> bool {
         self.operations[index as usize].start <= time
     }
@@ -61,21 +74,21 @@ impl<O: DataModel> History<O> {
 ///
 /// Keeping fewer operations only makes ordering easier, so a violation has a minimal set that
 /// cannot be ordered.
-pub(crate) struct Subproblem<'a, O: DataModel> {
-    pub history: &'a History<O>,
+pub struct Subproblem<'a, O: DataModel> {
+    pub(crate) history: &'a History<O>,
     /// The indexes of all operations under consideration, in increasing order.
-    pub all: &'a [u32],
+    pub(crate) all: &'a [u32],
     /// The operations that must be ordered with their recorded results; a subsequence of `all`.
-    pub kept: &'a [u32],
+    pub(crate) kept: &'a [u32],
 }
 
 impl<'a, O: DataModel> Subproblem<'a, O> {
-    pub fn kept_operations(&self) -> impl Iterator<Item = (u32, &'a Operation<O::Action>)> {
+    pub(crate) fn kept_operations(&self) -> impl Iterator<Item = (u32, &'a Operation<O::Action>)> {
         let operations = &self.history.operations;
         self.kept.iter().map(|index| (*index, &operations[*index as usize]))
     }
 
-    pub fn relaxed_operations(&self) -> impl Iterator<Item = &'a Operation<O::Action>> {
+    pub(crate) fn relaxed_operations(&self) -> impl Iterator<Item = &'a Operation<O::Action>> {
         let operations = &self.history.operations;
         let kept = self.kept;
         let all = if kept.len() == self.all.len() { &[] } else { self.all };

@@ -23,6 +23,7 @@ mod history;
 mod incremental;
 mod locks;
 mod object;
+mod precedence;
 mod queues;
 mod relaxed;
 mod search;
@@ -36,7 +37,10 @@ mod zones;
 #[cfg(test)]
 mod tests;
 
-pub use check::{OrderFlaw, check_linearizability, check_sequential_consistency, find_order_flaw};
+pub use check::{
+    OrderFlaw, check_both_orders, check_linearizability, check_sequential_consistency,
+    find_order_flaw,
+};
 pub use history::{History, Operation};
 pub use incremental::IncrementalChecker;
 pub use object::{

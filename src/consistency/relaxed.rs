@@ -109,7 +109,8 @@ pub(crate) fn find_linearization<O: DataModel>(
     events.sort_unstable();
     *budget = budget.saturating_sub(all.len() / 4 + events.len());
 
-    let start = Configuration { done: Vec::new(), state: object.initial_state(), used: Vec::new() };
+    let state = object.initial_state(history.object_of(all));
+    let start = Configuration { done: Vec::new(), state, used: Vec::new() };
     let possible = BTreeMap::from([(start, ROOT)]);
     let open = Vec::new();
     let relaxed = Vec::new();

@@ -77,6 +77,8 @@ type Chains<A> = Vec<Vec<SearchOperation<A>>>;
 pub(crate) struct OrderSearch<O: DataModel> {
     object: O,
     order: OrderConstraint,
+    /// True if an operation that returned before another was invoked must come first.
+    has_deadlines: bool,
     /// The completed operations.
     returned: Chains<O::Action>,
     /// The number of objects.
@@ -169,9 +171,26 @@ impl<O: DataModel> OrderSearch<O> {
         let fixed = returned.len() + objects.len();
         let rows = VisitedSet::new(fixed + unknown.len(), fixed);
         let mut states = StateInterner { numbers: BTreeMap::new(), all: Vec::new() };
-        let starts = vec![states.number(object.initial_state()).0; objects.len()];
+        let starts = objects.iter().map(|it| states.number(object.initial_state(*it)).0).collect();
         let objects = objects.len();
-        Self { object, order, returned, objects, starts, unknown, free, states, rows }
+        let has_deadlines = order == OrderConstraint::RealTime;
+        Self {
+            object,
+            order,
+            has_deadlines,
+            returned,
+            objects,
+            starts,
+            unknown,
+            free,
+            states,
+            rows,
+        }
+    }
+
+    /// Makes a search for program order respect real time too.
+    pub fn with_real_time(self) -> Self {
+        Self { has_deadlines: true, ..self }
     }
 
     /// Searches until a legal order is found, all search states are visited, or the budget runs
@@ -238,7 +257,7 @@ impl<O: DataModel> OrderSearch<O> {
     /// Returns the earliest end of a remaining operation. Only operations invoked by then can be
     /// next.
     fn deadline(&self, row: &[u32]) -> u64 {
-        if self.order == OrderConstraint::Program {
+        if !self.has_deadlines {
             return u64::MAX;
         }
         self.next(row).map(|step| step.end).min().unwrap_or(u64::MAX)
@@ -428,17 +447,18 @@ fn equal_chains<O: DataModel>(mut steps: Vec<SearchOperation<O::Action>>) -> Cha
 }
 
 fn by_client<A>(mut steps: Vec<SearchOperation<A>>) -> Chains<A> {
-    steps.sort_by_key(|step| (step.client, step.start));
+    steps.sort_by_key(|step| (step.client, step.start, step.end));
     grouped(steps, |a, b| a.client == b.client)
 }
 
 /// Returns the index of the list that holds the operations of `step`'s client, and how many of them
-/// precede `step`.
+/// precede `step`. Clients without a list get the index after the last, so that their operations
+/// are never grouped with those that must wait.
 fn before<A>(chains: &Chains<A>, step: &SearchOperation<A>) -> (u32, u32) {
     let chain = chains.partition_point(|chain| chain[0].client < step.client);
     let own = chains.get(chain).filter(|own| own[0].client == step.client);
-    own.map_or((0, 0), |own| {
-        let earlier = |it: &SearchOperation<A>| (it.start, it.index) < (step.start, step.index);
+    own.map_or((chains.len() as u32, 0), |own| {
+        let earlier = |it: &SearchOperation<A>| it.start <= step.start;
         (chain as u32, own.partition_point(earlier) as u32)
     })
 }

@@ -1,10 +1,10 @@
-//! Linearizability of grow-only sets without search: reads are ordered by inclusion, and each value
-//! is added between two reads.
+//! Linearizability and sequential consistency of grow-only sets without search: reads are ordered
+//! by inclusion, and each value is added between two reads.
 
 use crate::hint::ConflictHint;
-use crate::history::History;
+use crate::history::{History, Subproblem};
 use crate::object::{GrowOnlySet, SetAction, Value};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Returns a linearization, or a conflict of one or two operations.
 pub(crate) fn linearize_set(
@@ -118,4 +118,83 @@ pub(crate) fn linearize_set(
         }
     }
     Ok(order.into_iter().map(|(.., index)| index).collect())
+}
+
+/// A set while operations are put in order.
+#[derive(Default)]
+struct GrowingSet<'a> {
+    values: BTreeSet<&'a Value>,
+    /// The results of the reads that are still to come, by their size and index.
+    awaited: BTreeMap<(usize, u32), &'a BTreeSet<Value>>,
+}
+
+impl<'a> GrowingSet<'a> {
+    /// Applies an operation and returns true, unless it is illegal or would spoil a later read.
+    fn take(&mut self, index: u32, action: &'a SetAction) -> bool {
+        match action {
+            SetAction::Add(value) => {
+                let is_harmless = self.awaited.values().next().is_none_or(|it| it.contains(value));
+                self.values.extend(is_harmless.then_some(value));
+                is_harmless
+            }
+            SetAction::Read(None) => true,
+            SetAction::Read(Some(seen)) => {
+                let is_legal =
+                    seen.len() == self.values.len() && seen.iter().eq(self.values.iter().copied());
+                is_legal && self.awaited.remove(&(seen.len(), index)).is_some()
+            }
+        }
+    }
+}
+
+/// Returns a legal order of a subproblem that respects program order, or an operation that is
+/// blocked in all of them.
+///
+/// An addition must wait for each read that lacks its value, and otherwise never needs to. So it is
+/// safe to take any operation as soon as it is possible.
+pub(crate) fn order_by_program(part: &Subproblem<'_, GrowOnlySet>) -> Result<Vec<u32>, u32> {
+    let operation = |index: u32| &part.history.operations[index as usize];
+    let mut sets: BTreeMap<u32, GrowingSet> = BTreeMap::new();
+    let mut programs: BTreeMap<u32, VecDeque<u32>> = BTreeMap::new();
+    let mut kept = part.kept.to_vec();
+    kept.sort_by_key(|index| operation(*index).turn());
+    for index in kept {
+        let one = operation(index);
+        programs.entry(one.client).or_default().push_back(index);
+        if let (SetAction::Read(Some(seen)), Some(_)) = (&one.action, one.end) {
+            sets.entry(one.object).or_default().awaited.insert((seen.len(), index), seen);
+        }
+    }
+
+    let is_addition = |index: &u32| matches!(operation(*index).action, SetAction::Add(_));
+    let relaxed = part.all.iter().copied().filter(|it| part.kept.binary_search(it).is_err());
+    // The additions that may take effect from now on, but need not.
+    let mut optional: Vec<u32> = relaxed.filter(is_addition).collect();
+    let mut take = |index: u32| {
+        let one = operation(index);
+        sets.entry(one.object).or_default().take(index, &one.action)
+    };
+
+    let mut order = Vec::new();
+    loop {
+        let taken_before = order.len();
+        for program in programs.values_mut() {
+            while let Some(index) =
+                program.pop_front_if(|it| operation(*it).end.is_none() || take(*it))
+            {
+                if operation(index).end.is_some() {
+                    order.push(index);
+                } else if is_addition(&index) {
+                    optional.push(index);
+                }
+            }
+        }
+
+        programs.retain(|_, program| !program.is_empty());
+        let Some(blocked) = programs.values().next() else { return Ok(order) };
+        order.extend(optional.extract_if(.., |index| take(*index)));
+        if order.len() == taken_before {
+            return Err(blocked[0]);
+        }
+    }
 }

@@ -60,7 +60,7 @@ pub(crate) fn find_impossible_result(
         if write.is_some_and(|(_, start, _)| Some(*start) <= one.end) {
             continue;
         }
-        if value == *history.object.initial_value() {
+        if value == *history.object.initial_value(history.object_of(all)) {
             continue;
         }
 
@@ -76,7 +76,9 @@ pub(crate) fn find_impossible_result(
 
 /// Finds a read of a counter that the additions so far cannot explain.
 fn find_sum_out_of_range(history: &History<Register>, all: &[u32]) -> Option<ConflictHint> {
-    let Value::Number(initial) = history.object.initial_value() else { return None };
+    let Value::Number(initial) = history.object.initial_value(history.object_of(all)) else {
+        return None;
+    };
     let mut begun = Vec::new();
     let mut ended = Vec::new();
     let mut reads = Vec::new();
@@ -211,7 +213,7 @@ pub(crate) fn explain_conflict(
         _ => return None,
     };
     let value = observed_value(operation(read))?;
-    let is_first = *history.object.initial_value() == value;
+    let is_first = *history.object.initial_value(history.object_of(all)) == value;
     if known.is_none() && (is_first || has_increments(history, all)) {
         return None;
     }

@@ -7,7 +7,9 @@
 
 use crate::history::{History, Operation};
 use crate::object::{Register, RegisterAction, Value};
+use crate::precedence::{OperationSet, Precedence};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// The maximum number of operations in a history that is checked against a weak model. Longer
 /// histories take too long.
@@ -94,8 +96,9 @@ pub fn check_weak_model(history: &History<Register>, model: WeakModel) -> WeakVe
 
 struct WeakChecker<'a> {
     operations: &'a [Operation<RegisterAction>],
-    sources: BTreeMap<usize, ReadsFrom>,
-    initial: &'a Value,
+    register: &'a Register,
+    /// The source of each operation. `None` for a read that returned no known value.
+    sources: Vec<Option<ReadsFrom>>,
 }
 
 impl<'a> WeakChecker<'a> {
@@ -115,15 +118,15 @@ impl<'a> WeakChecker<'a> {
                 _ => return None,
             }
         }
-        let mut sources = BTreeMap::new();
+        let mut sources = vec![None; operations.len()];
         let mut unwritten = None;
-        let initial = history.object.initial_value();
+        let register = &history.object;
         for (index, one) in operations.iter().enumerate() {
             let source = match &one.action {
                 RegisterAction::Read(Some(value)) if one.end.is_some() => {
                     match writes.get(&(one.object, value)) {
                         Some(write) => ReadsFrom::Write(*write),
-                        None if value == initial => ReadsFrom::Initial,
+                        None if value == register.initial_value(one.object) => ReadsFrom::Initial,
                         None => {
                             unwritten = unwritten.or(Some(index));
                             continue;
@@ -133,37 +136,37 @@ impl<'a> WeakChecker<'a> {
                 RegisterAction::Read(_) => continue,
                 _ => ReadsFrom::Itself,
             };
-            sources.insert(index, source);
+            sources[index] = Some(source);
         }
-        Some((Self { operations, sources, initial }, unwritten))
+        Some((Self { operations, register, sources }, unwritten))
     }
 
     /// Checks a weak model, retrying with reads treated as reads of the initial value where that
     /// helps. `near` holds the operations that conflicted before the last retry, which are checked
     /// first.
     fn check(&mut self, model: WeakModel, near: &[usize], tries: &mut u32) -> WeakVerdict {
-        let all: Vec<usize> = self.sources.keys().copied().collect();
+        let all = Vec::from_iter((0..self.sources.len()).filter(|it| self.sources[*it].is_some()));
         let conflict = self.conflict(model, near).or_else(|| self.conflict(model, &all));
         let Some(conflict) = conflict else { return WeakVerdict::Yes };
         let mut known = conflict.clone();
         // Only another source for one of these reads can resolve the conflict.
         for read in conflict.iter().copied() {
-            let action = &self.operations[read].action;
-            let (RegisterAction::Read(Some(value)), source @ ReadsFrom::Write(_)) =
-                (action, self.sources[&read])
+            let Operation { object, action, .. } = &self.operations[read];
+            let (RegisterAction::Read(Some(value)), source @ Some(ReadsFrom::Write(_))) =
+                (action, self.sources[read])
             else {
                 continue;
             };
-            if value != self.initial {
+            if value != self.register.initial_value(*object) {
                 continue;
             }
             if *tries == 0 {
                 return WeakVerdict::Ambiguous;
             }
             *tries -= 1;
-            self.sources.insert(read, ReadsFrom::Initial);
+            self.sources[read] = Some(ReadsFrom::Initial);
             let kept = self.check(model, &conflict, tries);
-            self.sources.insert(read, source);
+            self.sources[read] = source;
             match kept {
                 WeakVerdict::No(more) => known.extend(more),
                 other => return other,
@@ -181,143 +184,139 @@ impl<'a> WeakChecker<'a> {
         clients.sort_unstable();
         clients.dedup();
         let broken = clients.into_iter().find(|it| self.is_violated(model, *it, all))?;
-        Some(self.minimize(model, broken, all.to_vec()))
+
+        // A write stays while it has a reader, so only the second pass can remove some writes.
+        let fewer = self.minimize(model, broken, all.to_vec());
+        Some(self.minimize(model, broken, fewer))
     }
 
     fn is_write(&self, index: usize) -> bool {
-        self.sources[&index] == ReadsFrom::Itself
+        self.sources[index] == Some(ReadsFrom::Itself)
     }
 
-    /// True if `one` precedes `other` in program order. An operation that never returned may take
-    /// effect later.
-    fn is_earlier(&self, one: usize, other: usize) -> bool {
-        let (a, b) = (&self.operations[one], &self.operations[other]);
-        a.client == b.client && a.end.is_some() && (a.start, one) < (b.start, other)
-    }
-
-    /// True if the model directly requires `one` to precede `other` in the order that `client`
-    /// sees.
-    fn must_precede(&self, model: WeakModel, client: u32, one: usize, other: usize) -> bool {
-        let is_own = |index: usize| self.operations[index].client == client;
-        let writes = self.is_write(one);
-        let reads = !self.is_write(other);
-        let is_earlier = self.is_earlier(one, other);
-        let are_own_reads = is_earlier && is_own(one) && !writes && reads;
-        match model {
-            WeakModel::Causal => is_earlier,
-            WeakModel::ReadYourWrites => is_earlier && is_own(one) && writes && reads,
-            WeakModel::MonotonicReads | WeakModel::WritesFollowReads => are_own_reads,
-            WeakModel::MonotonicWrites => are_own_reads || is_earlier && writes && !reads,
-        }
+    /// Returns the position in `all` of the write that the operation `index` reads from.
+    fn source_in(&self, all: &[usize], index: usize) -> Option<usize> {
+        let ReadsFrom::Write(write) = self.sources[index]? else { return None };
+        all.binary_search(&write).ok()
     }
 
     fn is_violated(&self, model: WeakModel, client: u32, all: &[usize]) -> bool {
         let needs_more = matches!(model, WeakModel::MonotonicWrites | WeakModel::WritesFollowReads);
-        let is_asked = !needs_more || !self.has_no_order(WeakModel::MonotonicReads, client, all);
-        is_asked && self.has_no_order(model, client, all)
+        self.has_no_order(model, client, all)
+            && !(needs_more && self.has_no_order(WeakModel::MonotonicReads, client, all))
+    }
+
+    /// Returns the order that `model` directly requires of the operations `all` in the view of
+    /// `observer`. Operations are identified by their position in `all`.
+    fn required_order(&self, model: WeakModel, observer: u32, all: &[usize]) -> Precedence {
+        let mut before = Precedence::new(all.len());
+        let operation = |at: &usize| &self.operations[all[*at]];
+        let mut positions = Vec::from_iter(0..all.len());
+        positions.sort_by_key(|at| (operation(at).client, operation(at).turn()));
+
+        for program in positions.chunk_by(|a, b| operation(a).client == operation(b).client) {
+            let is_own = operation(&program[0]).client == observer;
+            // The group of operations that the client's later ones may have to follow.
+            let mut past = None;
+            let mut last_read = None;
+            for &at in program {
+                let is_write = self.is_write(all[at]);
+                let source = self.source_in(all, all[at]);
+                let (follows_past, joins_past) = match model {
+                    WeakModel::Causal => (true, Some(at)),
+                    WeakModel::ReadYourWrites => (is_own && !is_write, is_write.then_some(at)),
+                    WeakModel::MonotonicReads => (false, None),
+                    WeakModel::MonotonicWrites => (is_write, is_write.then_some(at)),
+                    WeakModel::WritesFollowReads => (is_write, source),
+                };
+                before.add(source, at);
+                before.add(past.filter(|_| follows_past), at);
+                if is_own && !is_write && model != WeakModel::ReadYourWrites {
+                    before.add(last_read.replace(at), at);
+                }
+
+                // An operation that never returned may take effect after its client's later ones.
+                if joins_past.is_some() && operation(&at).end.is_some() {
+                    past = Some(before.add_group(past.into_iter().chain(joins_past)));
+                }
+            }
+        }
+        before
     }
 
     /// True if `client` could not have seen the operations `all` in any order that `model` allows.
     fn has_no_order(&self, model: WeakModel, client: u32, all: &[usize]) -> bool {
-        let mut before = Precedence::new(all.len());
-        let nth = |index: usize| all.binary_search(&index).ok();
+        let mut reads = Vec::new();
+        let mut writes: BTreeMap<u32, OperationSet> = BTreeMap::new();
         for (at, &index) in all.iter().enumerate() {
-            if let ReadsFrom::Write(write) = self.sources[&index] {
-                nth(write).into_iter().for_each(|write| before.add(write, at));
-                if model == WeakModel::WritesFollowReads {
-                    let later =
-                        |it: &usize| self.is_write(all[*it]) && self.is_earlier(index, all[*it]);
-                    for after in (0..all.len()).filter(later) {
-                        nth(write).into_iter().for_each(|write| before.add(write, after));
-                    }
-                }
-            }
-            for (other, _) in all
-                .iter()
-                .enumerate()
-                .filter(|(_, other)| self.must_precede(model, client, index, **other))
-            {
-                before.add(at, other);
+            let operation = &self.operations[index];
+            let writes =
+                writes.entry(operation.object).or_insert_with(|| OperationSet::new(all.len()));
+            if self.is_write(index) {
+                writes.insert(at);
+            } else if operation.client == client {
+                reads.push((at, index));
             }
         }
-        loop {
-            before.close();
-            if (0..all.len()).any(|at| before.has(at, at)) {
-                return true;
-            }
+
+        let mut before = self.required_order(model, client, all);
+        while before.close() {
             let mut is_news = false;
-            for (read, &index) in all.iter().enumerate() {
-                let source = self.sources[&index];
-                if self.operations[index].client != client || source == ReadsFrom::Itself {
-                    continue;
-                }
-                let object = self.operations[index].object;
-                for (write, &other) in all.iter().enumerate() {
-                    let is_rival = self.is_write(other)
-                        && self.operations[other].object == object
-                        && source != ReadsFrom::Write(other);
-                    if !is_rival || !before.has(write, read) {
-                        continue;
-                    }
-                    let ReadsFrom::Write(source) = source else { return true };
-                    let Some(source) = nth(source) else { continue };
-                    if !before.has(write, source) {
-                        before.add(write, source);
-                        is_news = true;
-                    }
+            for &(read, index) in &reads {
+                let rivals = &writes[&self.operations[index].object];
+                if let Some(source) = self.source_in(all, index) {
+                    is_news |= before.move_before(rivals, read, source);
+                } else if self.sources[index] == Some(ReadsFrom::Initial)
+                    && before.has_any(rivals, read)
+                {
+                    return true;
                 }
             }
             if !is_news {
                 return false;
             }
         }
+        true
     }
 
-    /// Removes the operations that the violation does not need.
+    /// Removes the operations that the violation does not need, from the last to the first. It
+    /// tries many at once, because a violation usually needs few.
     fn minimize(&self, model: WeakModel, client: u32, mut all: Vec<usize>) -> Vec<usize> {
-        let mut at = all.len();
-        while at > 0 {
-            at -= 1;
-            let one = all.remove(at);
-            let is_read = all.iter().any(|it| self.sources[it] == ReadsFrom::Write(one));
-            if is_read || !self.is_violated(model, client, &all) {
-                all.insert(at, one);
+        let mut end = all.len();
+        let mut size = end.div_ceil(2);
+        while end > 0 {
+            size = size.min(end);
+            let fewer = self.without(&all, end - size..end);
+            if self.is_violated(model, client, &fewer) {
+                all = fewer;
+                end -= size;
+                size *= 2;
+            } else if size == 1 {
+                end -= 1;
+            } else {
+                size /= 2;
             }
         }
         all
     }
-}
 
-/// A precedence relation between operations, as a bit matrix.
-struct Precedence {
-    rows: Vec<Vec<u64>>,
-}
+    /// Returns `all` without the positions in `range`, but with each write that is read before its
+    /// position or after the range.
+    fn without(&self, all: &[usize], range: Range<usize>) -> Vec<usize> {
+        let mut is_read = vec![false; all.len()];
+        for source in all[range.end..].iter().filter_map(|index| self.source_in(all, *index)) {
+            is_read[source] = true;
+        }
 
-impl Precedence {
-    fn new(count: usize) -> Self {
-        Self { rows: vec![vec![0; count.div_ceil(64)]; count] }
-    }
-
-    fn add(&mut self, one: usize, other: usize) {
-        self.rows[other][one / 64] |= 1 << (one % 64);
-    }
-
-    fn has(&self, one: usize, other: usize) -> bool {
-        self.rows[other][one / 64] >> (one % 64) & 1 == 1
-    }
-
-    /// Computes the transitive closure.
-    fn close(&mut self) {
-        for middle in 0..self.rows.len() {
-            let earlier = self.rows[middle].clone();
-            for later in 0..self.rows.len() {
-                if self.has(middle, later) {
-                    self.rows[later]
-                        .iter_mut()
-                        .zip(&earlier)
-                        .for_each(|(word, more)| *word |= more);
-                }
+        let mut kept = Vec::new();
+        for (at, &index) in all.iter().enumerate() {
+            if is_read[at] || !range.contains(&at) {
+                kept.push(index);
+            }
+            if let Some(source) = self.source_in(all, index) {
+                is_read[source] = true;
             }
         }
+        kept
     }
 }

@@ -92,7 +92,8 @@ pub struct ValueInterval {
 pub fn find_value_intervals(history: &History<Register>) -> Vec<ValueInterval> {
     let [all] = history.group_by_object().try_into().unwrap_or_default();
     let Some(mut accesses) = accesses(history, &all) else { return Vec::new() };
-    let Some(Ok(blocks)) = blocks(&mut accesses, history.object.initial_value()) else {
+    let initial = history.object.initial_value(history.object_of(&all));
+    let Some(Ok(blocks)) = blocks(&mut accesses, initial) else {
         return Vec::new();
     };
     let zones = blocks.iter().filter(|block| block.is_zone());
@@ -111,7 +112,8 @@ pub(crate) fn linearize_distinct_writes(
     all: &[u32],
 ) -> Option<Result<Vec<u32>, ConflictHint>> {
     let mut accesses = accesses(history, all)?;
-    let blocks = match blocks(&mut accesses, history.object.initial_value())? {
+    let initial = history.object.initial_value(history.object_of(all));
+    let blocks = match blocks(&mut accesses, initial)? {
         Ok(blocks) => blocks,
         Err(conflict_hint) => return Some(Err(conflict_hint)),
     };

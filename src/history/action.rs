@@ -103,12 +103,14 @@ pub fn argument_count(name: &str) -> Option<usize> {
 }
 
 /// Converts a parsed EDN or JSON value to a stored value. In key-value stores all values are
-/// strings, so that they can be appended. In other models a quoted number counts as a number.
+/// strings, so that they can be appended, and nil is the empty one. In other models a quoted number
+/// counts as a number.
 pub fn parse_value(model: DataModelKind, form: &EdnForm) -> Value {
     match form {
         EdnForm::Nil => Value::default(),
         EdnForm::Number(number) if has_string_values(model) => number.to_string().as_str().into(),
         EdnForm::Number(number) => (*number).into(),
+        EdnForm::Text(text) if text.is_empty() && !has_string_values(model) => Value::EmptyString,
         _ => {
             let text = form.as_name().map_or_else(|| form.to_text("nil").into(), Cow::Borrowed);
             let number: Option<i64> = text.parse().ok().filter(|_| !has_string_values(model));
@@ -125,6 +127,7 @@ fn has_string_values(model: DataModelKind) -> bool {
 pub fn value_to_edn(value: &Value) -> EdnForm<'_> {
     match value {
         Value::Number(number) => EdnForm::Number(*number),
+        Value::EmptyString => EdnForm::Text("".into()),
         Value::Text(text) if text.is_empty() => EdnForm::Nil,
         Value::Text(text) => EdnForm::Text((&**text).into()),
     }
@@ -159,19 +162,18 @@ impl FileCodec for RegisterAction {
             | (DataModelKind::Store, "put") => Ok(RegisterAction::Write(argument(model, raw)?)),
             (DataModelKind::Store, "append") => match argument(model, raw)? {
                 Value::Text(end) => {
-                    let before =
-                        raw.before.as_ref().map(|before| match parse_value(model, before) {
-                            Value::Text(text) => text,
-                            Value::Number(number) => number.to_string().into(),
-                        });
+                    let before = raw.before.as_ref().and_then(|it| match parse_value(model, it) {
+                        Value::Text(text) => Some(text),
+                        _ => None,
+                    });
                     Ok(RegisterAction::Append { end, before })
                 }
-                Value::Number(_) => Err(VALUE),
+                _ => Err(VALUE),
             },
             (DataModelKind::CasRegister | DataModelKind::Counter, "add") => {
                 match argument(model, raw)? {
                     Value::Number(more) => Ok(RegisterAction::Add(more)),
-                    Value::Text(_) => Err(NUMBER),
+                    _ => Err(NUMBER),
                 }
             }
             (DataModelKind::CasRegister, "cas") => {

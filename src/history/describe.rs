@@ -2,10 +2,10 @@
 
 use super::evidence::ValueAccess;
 use super::value_text::{format_value, quoted};
-use super::{Action, ConsistencyVerdict, RecordedHistory, TimeBase, TypedHistory};
+use super::{Action, ConsistencyVerdict, DataModelKind, RecordedHistory, TimeBase, TypedHistory};
 use bivalent_consistency::{
-    Conflict, ConflictReason, LockAction, Operation, PutResult, QueueAction, RegisterAction,
-    SetAction, Value, VersionedAction,
+    Conflict, ConflictReason, LockAction, Operation, OrderConstraint, PutResult, QueueAction,
+    RegisterAction, SetAction, Value, VersionedAction,
 };
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -22,9 +22,17 @@ pub(super) const ASSUMED_PAIRS: Phrase = phrase!(
     "Each written pair is read as one value, and not as [key value], because the reads have no key.",
     "读操作都没有键，所以写入的二元组按一个值处理，而不是 [键 值]。"
 );
+pub(super) const REORDERED: Phrase = phrase!(
+    "Some events were logged late, so the events are ordered by their :time and not by their lines.",
+    "有些事件记录得较晚，所以事件按 :time 排序，而不是按行的先后。"
+);
 const OTHER_INITIAL: Phrase = phrase!(
-    "If the registers start with another value, give it with `bivalent check --initial`.",
-    "如果寄存器的初始值是其他值，请用 `bivalent check --initial` 指定。"
+    "If the registers start with other values, give them in the app or with `bivalent check --initial`, as in `5` or `x=1,y=2`.",
+    "如果寄存器的初始值是其他值，请在应用中或用 `bivalent check --initial` 指定，例如 `5` 或 `x=1,y=2`。"
+);
+const KNOSSOS: Phrase = phrase!(
+    "Knossos accepts any read of nil, so Jepsen may call this history valid.",
+    "Knossos 接受任何返回 nil 的读操作，所以 Jepsen 可能判定这段历史有效。"
 );
 
 impl RecordedHistory {
@@ -100,16 +108,17 @@ impl RecordedHistory {
         if self.assumes_pairs {
             all.push(ASSUMED_PAIRS.say(language).to_owned());
         }
-        if let (TimeBase::Columns, TypedHistory::Register(history)) =
-            (&self.time_base, &self.operations)
-        {
-            let value = format_value(history.object.initial_value());
+        if self.is_reordered {
+            all.push(REORDERED.say(language).to_owned());
+        }
+        if matches!(self.time_base, TimeBase::Columns) && self.register().is_some() {
+            let value = self.initial_text();
             all.push(match self.is_initial_assumed {
                 false => say!(language, "Registers start with {value}.", "寄存器的初始值为 {value}。"),
                 true => say!(
                     language,
-                    "Registers are assumed to start with {value}. To set another value, add a line such as `initially 5`.",
-                    "假定寄存器的初始值为 {value}。要指定其他值，请加上一行，例如 `初始值为 5`。"
+                    "Registers are assumed to start with {value}. To set other values, add a line such as `initially 5` or `initially x = 1, y = 2`.",
+                    "假定寄存器的初始值为 {value}。要指定其他值，请加上一行，例如 `初始值为 5` 或 `初始 x = 1, y = 2`。"
                 ),
             });
         }
@@ -119,11 +128,16 @@ impl RecordedHistory {
     /// Explains a verdict.
     pub fn explain(&self, verdict: &ConsistencyVerdict, language: Language) -> String {
         match verdict {
-            ConsistencyVerdict::Yes { order } if self.needs_assumed_zero(order) => say!(
-                language,
-                "One order of the operations explains every result, if the initial value is 0.",
-                "存在一种操作顺序，能解释所有返回值，前提是初始值为 0。"
-            ),
+            ConsistencyVerdict::Yes { order }
+                if let Some(value) = self.needed_assumption(order) =>
+            {
+                let value = format_value(value);
+                say!(
+                    language,
+                    "One order of the operations explains every result, if the initial value is {value}.",
+                    "存在一种操作顺序，能解释所有返回值，前提是初始值为 {value}。"
+                )
+            }
             ConsistencyVerdict::Yes { .. } => say!(
                 language,
                 "One order of the operations explains every result.",
@@ -131,11 +145,14 @@ impl RecordedHistory {
             ),
             ConsistencyVerdict::No(conflict) => {
                 let why = self.explain_conflict(conflict, language);
-                let is_open = |read: &usize| self.may_have_read_initial(*read);
-                match self.is_initial_assumed && conflict.operations.iter().any(is_open) {
-                    true => [&why, OTHER_INITIAL.say(language)].join(language.gap()),
-                    false => why,
+                let mut sentences = vec![why.as_str()];
+                if self.doubts_initial_values(conflict) {
+                    sentences.push(OTHER_INITIAL.say(language));
                 }
+                if self.knossos_may_disagree(conflict) {
+                    sentences.push(KNOSSOS.say(language));
+                }
+                sentences.join(language.gap())
             }
             ConsistencyVerdict::Unknown { visited } => say!(
                 language,
@@ -145,11 +162,30 @@ impl RecordedHistory {
         }
     }
 
+    /// True if a register's history in a Jepsen file is not linearizable because of a read of nil.
+    fn knossos_may_disagree(&self, conflict: &Conflict) -> bool {
+        let nil = RegisterAction::Read(Some(Value::default()));
+        let reads_nil =
+            |it: &usize| matches!(self.operation(*it).action, Action::Register(it) if *it == nil);
+        matches!(self.model, DataModelKind::Register | DataModelKind::CasRegister)
+            && matches!(self.time_base, TimeBase::Lines(_) | TimeBase::Indices(_))
+            && conflict.constraint == OrderConstraint::RealTime
+            && conflict.operations.iter().any(reads_nil)
+    }
+
+    /// True if a conflict may be due to an initial value that was only assumed.
+    pub(crate) fn doubts_initial_values(&self, conflict: &Conflict) -> bool {
+        let is_assumed = |read: usize| self.assumed_value(self.operation(read).object).is_some();
+        conflict.operations.iter().any(|it| is_assumed(*it) && self.may_have_read_initial(*it))
+    }
+
     /// True if an operation found a value, or the beginning of a text, that no client had written.
     fn may_have_read_initial(&self, read: usize) -> bool {
         let TypedHistory::Register(history) = &self.operations else { return false };
         let Operation { object, action, .. } = &history.operations[read];
-        let Some(value) = action.observed().filter(|it| !self.is_initial(it)) else { return false };
+        let Some(value) = action.observed().filter(|it| !self.is_initial(*object, it)) else {
+            return false;
+        };
         if !self.value_existed(read, self.end(read)) {
             return true;
         }
@@ -275,7 +311,7 @@ impl RecordedHistory {
         let is_written = accesses(one).any(|index| operations[index].action.stored().is_some());
         let why_before = if !is_written {
             say!(language, "it is the initial value", "它是初始值")
-        } else if self.is_initial(&self.observed_or_stored(one)?) {
+        } else if self.is_initial(operations[one].object, &self.observed_or_stored(one)?) {
             // An initial value that is written again can be current twice.
             return None;
         } else {
@@ -380,13 +416,12 @@ impl RecordedHistory {
             RegisterAction::CompareAndSet { new, .. } if one.end.is_none() => *new == value,
             action => action.stored() == Some(&value),
         };
-        self.is_initial(&value) || all.any(writes)
+        self.is_initial(object, &value) || all.any(writes)
     }
 
-    /// Returns whether registers start with `value`.
-    fn is_initial(&self, value: &Value) -> bool {
-        let TypedHistory::Register(history) = &self.operations else { return false };
-        value == history.object.initial_value()
+    /// Returns whether a register starts with `value`.
+    fn is_initial(&self, object: u32, value: &Value) -> bool {
+        self.register().is_some_and(|register| register.initial_value(object) == value)
     }
 
     /// Explains a stale read: `read` returned a value that `known` shows to have been replaced.
@@ -419,7 +454,7 @@ impl RecordedHistory {
             one.object == object && one.end < end && one.action.stored() == Some(&value)
         };
         Some(
-            match self.is_initial(&value)
+            match self.is_initial(object, &value)
                 || !history.operations.iter().any(|it| it.end.is_some() && wrote_it(it))
             {
                 true => say!(

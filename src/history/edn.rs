@@ -51,7 +51,7 @@ impl PartialEq for EdnForm<'_> {
 #[derive(Clone, Debug, Default)]
 pub struct EdnMap<'a> {
     pub line: usize,
-    fields: Vec<(EdnForm<'a>, EdnForm<'a>)>,
+    pub fields: Vec<(EdnForm<'a>, EdnForm<'a>)>,
 }
 
 impl<'a> EdnForm<'a> {

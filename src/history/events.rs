@@ -3,7 +3,8 @@
 use super::HistoryError;
 use super::action::RawAction;
 use super::edn::{EdnForm, EdnMap};
-use super::source::{ClientIds, RawHistory, RawOperation, line_error, overlap_error};
+use super::source::{ClientIds, RawHistory, RawOperation, key_name, line_error, overlap_error};
+use super::time::Time;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use std::borrow::Cow;
@@ -14,6 +15,7 @@ pub struct JepsenEvent<'a> {
     pub line: usize,
     /// The event's `:index`.
     pub index: Option<u64>,
+    pub time: Option<Time>,
     pub process: EdnForm<'a>,
     pub kind: EventType,
     pub name: Cow<'a, str>,
@@ -45,6 +47,10 @@ const EXCERPT: Phrase = phrase!(
     "该操作之前的 :invoke（文件像是一段节选，而检查需要从头开始的完整历史）"
 );
 
+const KEY: Phrase = phrase!("a :key, as the other operations have", " :key，因为其他操作都有");
+const SAME_KEY: Phrase =
+    phrase!("the :key of the operation's :invoke", "与该操作的 :invoke 相同的 :key");
+
 impl EventType {
     /// Parses an event type in any letter case, with or without its leading colon.
     pub fn from_name(name: &str) -> Option<Self> {
@@ -73,6 +79,7 @@ impl<'a> JepsenEvent<'a> {
         Ok(Self {
             line,
             index: map.get("index").and_then(EdnForm::as_u64),
+            time: map.get("time").and_then(|time| Time::of(time).or_else(|| Time::of_date(time))),
             process,
             kind: EventType::parse_at_line(
                 kind.as_ref().and_then(EdnForm::as_name).unwrap_or_default(),
@@ -101,6 +108,16 @@ pub struct EventPairer<'a> {
     entries: Vec<RawOperation<'a>>,
     lines: Vec<usize>,
     indices: Vec<u64>,
+    /// The line and the `:index` of the latest event that had one of its own.
+    last_index: Option<(usize, u64)>,
+    /// The `:time` of the events that have one.
+    times: Vec<Time>,
+    /// The greatest `:time` so far, with its line.
+    latest: Option<(Time, usize)>,
+    /// For each client, the value of `latest` after its last invocation.
+    invoked: BTreeMap<u32, (Time, usize)>,
+    /// The first line whose `:time` is less than an earlier one, after that earlier line.
+    first_inversion: Option<[usize; 2]>,
     /// The number of events so far, including those of the nemesis (Jepsen's fault injector).
     count: u64,
 }
@@ -109,8 +126,8 @@ impl<'a> EventPairer<'a> {
     /// Adds the next event.
     ///
     /// # Errors
-    /// Returns an error if it completes an operation that was not invoked, or if its client already
-    /// has a pending operation.
+    /// Returns an error if it completes an operation that was not invoked, if its client already
+    /// has a pending operation, or if its fields contradict its place in the file.
     pub fn push(&mut self, event: JepsenEvent<'a>) -> Result<(), HistoryError> {
         let index = event.index.unwrap_or(self.count);
         self.count += 1;
@@ -118,8 +135,11 @@ impl<'a> EventPairer<'a> {
         if event.process.as_name() == Some("nemesis") {
             return Ok(());
         }
+        let client = self.clients.intern(&event.process, event.line, PROCESS)?;
+        self.check_index(&event, client)?;
+        self.check_time(&event, client)?;
+
         let JepsenEvent { line, kind, name, key, value, error, .. } = event;
-        let client = self.clients.intern(&event.process, line, PROCESS)?;
         self.lines.push(line);
         self.indices.push(index);
         let now = self.lines.len() as u64;
@@ -146,6 +166,13 @@ impl<'a> EventPairer<'a> {
         let entry = invoked
             .filter(|entry| entry.action.name == name)
             .ok_or_else(|| line_error(line, expected, Some(&EdnForm::Text(name))))?;
+        match (&entry.key, key) {
+            (_, None | Some(EdnForm::Nil)) => {}
+            (None | Some(EdnForm::Nil), key) => entry.key = key,
+            (Some(first), Some(key)) if key_name(first) == key_name(&key) => {}
+            (_, key) => return Err(line_error(line, SAME_KEY, key.as_ref())),
+        }
+
         let was_refused = kind == EventType::Fail && event.was_set == Some(false);
         entry.has_failed = kind == EventType::Fail && !was_refused;
         if kind != EventType::Info {
@@ -157,12 +184,83 @@ impl<'a> EventPairer<'a> {
         Ok(())
     }
 
+    /// Fails if an `:index` does not increase. Some files repeat that of an invocation at its
+    /// completion, which says nothing about the order.
+    fn check_index(&mut self, event: &JepsenEvent, client: u32) -> Result<(), HistoryError> {
+        let Some(index) = event.index else { return Ok(()) };
+        if self.pending.get(&client).is_some_and(|at| self.entries[*at].index == index) {
+            return Ok(());
+        }
+        match self.last_index.replace((event.line, index)) {
+            Some((line, last)) if index <= last => {
+                Err(HistoryError::OutOfOrder { field: ":index", lines: [line, event.line] })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Fails if an operation ends before the `:time` of a line up to its invocation.
+    ///
+    /// An event may be logged late, by a race or because a harness logs both events on completion.
+    /// That never explains such an end. Either logs were joined or the clocks differ, and the file
+    /// does not say whether to trust its times or its lines.
+    fn check_time(&mut self, event: &JepsenEvent, client: u32) -> Result<(), HistoryError> {
+        let Some(time) = event.time else { return Ok(()) };
+        self.times.push(time);
+        match self.latest {
+            Some((latest, line)) if time < latest => {
+                self.first_inversion.get_or_insert([line, event.line]);
+            }
+            _ => self.latest = Some((time, event.line)),
+        }
+
+        if event.kind == EventType::Invoke {
+            self.invoked.extend(self.latest.map(|latest| (client, latest)));
+        } else if let Some((invoked, line)) = self.invoked.remove(&client)
+            && time < invoked
+        {
+            return Err(HistoryError::OutOfOrder { field: ":time", lines: [line, event.line] });
+        }
+        Ok(())
+    }
+
     pub fn is_empty(&self) -> bool {
         self.lines.is_empty()
     }
 
-    pub fn into_raw_history(self) -> RawHistory<'a> {
-        let Self { clients, entries, lines, indices, .. } = self;
-        RawHistory { clients, entries, lines, indices, ..RawHistory::default() }
+    /// Returns the operations. Events that were logged late are numbered by their `:time`.
+    ///
+    /// # Errors
+    /// Returns an error if that is necessary but some events have no time, or if only some
+    /// operations have a key.
+    pub fn into_raw_history(self) -> Result<RawHistory<'a>, HistoryError> {
+        let Self { clients, entries, lines, indices, times, first_inversion, .. } = self;
+        let effective = || entries.iter().filter(|entry| !entry.is_void());
+        if effective().any(|entry| entry.key.is_some())
+            && let Some(entry) = effective().find(|entry| entry.key.is_none())
+        {
+            return Err(line_error(entry.line, KEY, None));
+        }
+
+        let mut history = RawHistory { clients, entries, lines, indices, ..RawHistory::default() };
+        let Some(lines) = first_inversion else { return Ok(history) };
+        if times.len() < history.lines.len() {
+            return Err(HistoryError::OutOfOrder { field: ":time", lines });
+        }
+
+        let mut order = Vec::from_iter(0..times.len());
+        order.sort_by_key(|event| times[*event]);
+        // Events with equal times get equal numbers, so that their operations are concurrent.
+        let renumber = |number: u64| {
+            1 + order.partition_point(|event| times[*event] < times[number as usize - 1]) as u64
+        };
+        for entry in &mut history.entries {
+            entry.start = renumber(entry.start);
+            entry.end = entry.end.map(renumber);
+        }
+        history.lines = order.iter().map(|event| history.lines[*event]).collect();
+        history.indices = order.iter().map(|event| history.indices[*event]).collect();
+        history.is_reordered = true;
+        Ok(history)
     }
 }

@@ -178,7 +178,10 @@ impl RecordedHistory {
         let end = (*end)?;
         let write = find_write(&history.operations, read);
         let is_written = write.is_some_and(|write| history.operations[write].start <= end);
-        if is_written || value == Value::default() || history.object.initial_value() == &value {
+        if is_written
+            || value == Value::default()
+            || history.object.initial_value(*object) == &value
+        {
             return None;
         }
         let failures = || self.failures.iter().filter(|it| it.object == *object);

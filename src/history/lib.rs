@@ -19,6 +19,7 @@ mod read;
 mod reason;
 mod source;
 mod textbook;
+mod time;
 mod touching;
 mod value_text;
 mod write;
@@ -29,11 +30,10 @@ pub use evidence::Evidence;
 pub use foreign::{FileKind, check_encoding};
 pub use read::{is_history, read, unknown_operations};
 
-use action::parse_value;
 use bivalent_consistency::{
     Bag, GrowOnlySet, History, Lock, LockAction, Operation, OwnedLock, Queue, QueueAction,
     Register, RegisterAction, SetAction, Value, VersionedAction, VersionedEntry,
-    check_linearizability, check_sequential_consistency, find_order_flaw,
+    check_sequential_consistency, find_order_flaw,
 };
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{phrase, say};
@@ -95,14 +95,6 @@ impl DataModelKind {
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|model| model.name() == name)
     }
-
-    /// Returns the register of this model that starts with `initial`.
-    fn register(self, initial: Value) -> Register {
-        match self == Self::Counter && [Value::default(), 0.into()].contains(&initial) {
-            true => Register::counter(),
-            false => Register::new(initial),
-        }
-    }
 }
 
 /// A history, by the type of its objects.
@@ -160,7 +152,7 @@ pub struct RecordedHistory {
     /// The index of each operation, if the file has several on one line. Otherwise empty.
     indices: Vec<u64>,
     failures: Vec<failure::FailedOperation>,
-    /// True if the registers' initial value was not stated.
+    /// True if the initial value of the registers that have none of their own was not stated.
     is_initial_assumed: bool,
     time_base: TimeBase,
     /// True if timestamps only order the operations of each client.
@@ -169,13 +161,15 @@ pub struct RecordedHistory {
     assumes_queue: bool,
     /// True if the writes could have keys, but their pairs were taken for values.
     assumes_pairs: bool,
+    /// True if the events were sorted by their `:time`.
+    is_reordered: bool,
 }
 
 /// The meaning of a history's timestamps.
 #[derive(Clone, Debug)]
 enum TimeBase {
-    /// Real times with this many decimal places.
-    Timed(u32),
+    /// Real times, or their ranks in this list if it is not empty.
+    Timed(Vec<time::Time>),
     /// Event numbers in a log, from 1. Holds the line of each event.
     Lines(Vec<usize>),
     /// Event numbers in a log with several events on one line. Holds the `:index` of each event.
@@ -216,10 +210,11 @@ impl RecordedHistory {
             indices: Vec::new(),
             failures: Vec::new(),
             is_initial_assumed: false,
-            time_base: TimeBase::Timed(0),
+            time_base: TimeBase::Timed(Vec::new()),
             is_untimed: false,
             assumes_queue: false,
             assumes_pairs: false,
+            is_reordered: false,
         }
     }
 
@@ -233,21 +228,6 @@ impl RecordedHistory {
         let history = History { object: Register::new(initial), operations };
         let record = Self::of(TypedHistory::Register(history), keys);
         Self { time_base: TimeBase::Steps(steps), ..record }
-    }
-
-    /// Sets the initial value of the registers, written as in a history file.
-    ///
-    /// # Errors
-    /// Returns an error if the objects are not registers: all other models have a fixed initial
-    /// state.
-    pub fn beginning_with(mut self, initial: &str) -> Result<Self, HistoryError> {
-        let TypedHistory::Register(history) = &mut self.operations else {
-            return Err(HistoryError::NoInitial { model: self.model });
-        };
-        let form = edn::parse_line(initial, 1).into_iter().next().unwrap_or(edn::EdnForm::Nil);
-        history.object = self.model.register(parse_value(self.model, &form));
-        self.is_initial_assumed = false;
-        Ok(self)
     }
 
     /// The number of operations in the history.
@@ -312,7 +292,7 @@ impl RecordedHistory {
         if self.is_untimed {
             return self.sequential(limit);
         }
-        with_history!(&self.operations, history => touching::check_in_program_order(history, |it| check_linearizability(it, limit)))
+        with_history!(&self.operations, history => touching::check_in_program_order(history, limit))
     }
 
     /// Checks a proposed order of the operations, and returns the reason why it is not a valid
@@ -351,6 +331,15 @@ pub enum HistoryError {
         cite(&both[0], Language::English), cite(&both[1], Language::English)
     )]
     Overlap { client: String, both: [CitedOperation; 2] },
+    #[error(
+        "the order of lines {} and {} contradicts their {field}. If all clients share one {field}, sort the events by it. If the lines are in the order in which the events happened, remove that field",
+        lines[0], lines[1]
+    )]
+    OutOfOrder { field: &'static str, lines: [usize; 2] },
+    #[error(
+        "`{0}` gives no initial values: expected one value for all registers, or keys of the history with their values, as in x=1,y=2"
+    )]
+    InitialValues(String),
     #[error("only registers can have a custom initial value, and this is a {}", model.name())]
     NoInitial { model: DataModelKind },
     #[error("{0}")]
@@ -363,6 +352,7 @@ impl HistoryError {
         match self {
             Self::Line { line, .. }
             | Self::Transactions { line }
+            | Self::OutOfOrder { lines: [_, line], .. }
             | Self::Overlap { both: [_, (line, _)], .. } => Some(*line).filter(|line| *line > 0),
             _ => None,
         }
@@ -397,6 +387,12 @@ impl LocalizedError for HistoryError {
                 "客户端 {client} 的操作有重叠，而同一客户端的操作必须串行：{} 和 {}",
                 cite(one, Language::Chinese),
                 cite(other, Language::Chinese)
+            ),
+            Self::OutOfOrder { field, lines: [one, other] } => format!(
+                "第 {one} 行和第 {other} 行的先后与它们的 {field} 矛盾。如果所有客户端共用一个 {field}，请按它给事件排序；如果各行已按事件发生的顺序排列，请删除这个字段"
+            ),
+            Self::InitialValues(text) => format!(
+                "`{text}` 不是初始值：应为所有寄存器共同的一个值，或者历史中的键及其值，例如 x=1,y=2"
             ),
             Self::OtherKind(kind) => kind.chinese(),
             Self::NoInitial { model } => {

@@ -163,6 +163,7 @@ pub fn read_events<'a>(
         events.push(JepsenEvent {
             line,
             index: None,
+            time: None,
             process,
             kind,
             name: name[1..].into(),

@@ -1,10 +1,10 @@
 //! Reads a history file: detects its format and infers its data model.
 
-use super::action::{FileCodec, argument_count, operation_names, parse_value};
+use super::action::{FileCodec, argument_count, operation_names};
 use super::edn::{EdnForm, for_each_map};
 use super::events::{EventPairer, JepsenEvent};
 use super::failure::{FailedOperation, FailureKind};
-use super::source::{JsonOperations, RawHistory, RawOperation, line_error};
+use super::source::{JsonOperations, RawHistory, RawOperation, key_name, line_error};
 use super::{
     DataModelKind, FileKind, HistoryError, MAX_FILE_BYTES, RecordedHistory, TimeBase, TypedHistory,
     log, textbook,
@@ -16,6 +16,7 @@ use bivalent_consistency::{
 use bivalent_wire::{notation, phrase};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem;
 
 /// True if the text is meant to be a history, even a malformed one.
 pub fn is_history(text: &str) -> bool {
@@ -67,7 +68,7 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
         _ => {
             let mut events = EventPairer::default();
             log::read_events(logged.as_deref().unwrap_or(&text), logged.is_some(), &mut events)?;
-            events.into_raw_history()
+            events.into_raw_history()?
         }
     };
     if source.entries.is_empty() {
@@ -84,6 +85,10 @@ fn interpret(
     source.check_overlaps()?;
     if let Some(transaction) = source.entries.iter().find(|entry| entry.is_transaction()) {
         return Err(HistoryError::Transactions { line: transaction.line });
+    }
+    // The pairs of a versioned store are values with their versions.
+    if !is_versioned(&source.entries) {
+        source.take_keys_from_results()?;
     }
     source.split_keys()?;
     take_initial(&mut source);
@@ -114,19 +119,17 @@ fn interpret(
         DataModelKind::OwnedLock => {
             build_history(TypedHistory::OwnedLock, OwnedLock, model, source)
         }
-        DataModelKind::Counter => {
-            let initial = source.initial.as_ref().map_or(0.into(), |form| parse_value(model, form));
-            build_history(TypedHistory::Register, model.register(initial), model, source)
-        }
-        DataModelKind::Register | DataModelKind::CasRegister | DataModelKind::Store => {
-            let initial = source.initial.as_ref().map(|form| parse_value(model, form));
-            let (is_stated, assumes_pairs) = (initial.is_some(), source.assumes_pairs);
-            let register = Register::new(initial.unwrap_or_default());
+        DataModelKind::Counter
+        | DataModelKind::Register
+        | DataModelKind::CasRegister
+        | DataModelKind::Store => {
+            let is_counter = model == DataModelKind::Counter;
+            let register = if is_counter { Register::counter() } else { Register::default() };
+            let (initial, assumes_pairs) = (mem::take(&mut source.initial), source.assumes_pairs);
             let mut record = build_history(TypedHistory::Register, register, model, source)?;
             record.assumes_pairs = assumes_pairs;
-            if !is_stated {
-                record.assume_initial_value();
-            }
+            record.is_initial_assumed = !is_counter;
+            record.state_initial_values(initial);
             Ok(record)
         }
     }
@@ -180,7 +183,7 @@ fn parse_maps<'a>(text: &str, rest: &'a str, line: usize) -> Result<RawHistory<'
     let head = head.map_err(|error| if is_unread { other_kind(text, error) } else { error })?;
     Ok(match events.is_empty() {
         true => own.into_raw_history(head.unwrap_or_default()),
-        false => events.into_raw_history(),
+        false => events.into_raw_history()?,
     })
 }
 
@@ -238,17 +241,11 @@ fn adds_to_a_set(entries: &[RawOperation]) -> bool {
     })
 }
 
-/// Moves the writes that only set initial values into `source.initial`, if they all write the same
-/// value.
-fn take_initial<'a>(source: &mut RawHistory<'a>) {
-    let initial = |entry: &&RawOperation<'a>| entry.is_initial;
-    let mut values =
-        source.entries.iter().filter(initial).map(|entry| entry.action.argument.clone());
-    let Some(first) = values.next().flatten() else { return };
-    if values.all(|value| value.as_ref() == Some(&first)) {
-        source.entries.retain(|entry| !entry.is_initial);
-        source.initial = Some(first);
-    }
+/// Moves the writes that only set initial values into `source.initial`.
+fn take_initial(source: &mut RawHistory) {
+    let writes = source.entries.extract_if(.., |entry| entry.is_initial);
+    let stated = writes.filter_map(|it| Some((it.key.as_ref().map(key_name), it.action.argument?)));
+    source.initial.extend(stated);
 }
 
 /// True if appends return the previous text. In other files they echo their argument.
@@ -280,7 +277,8 @@ fn build_history<O: DataModel<Action: FileCodec>>(
         entries,
         lines,
         indices,
-        decimals,
+        ranked,
+        is_reordered,
         has_rows,
         is_untimed,
         assumes_queue,
@@ -294,6 +292,7 @@ fn build_history<O: DataModel<Action: FileCodec>>(
         clients: clients.into_names(),
         is_untimed,
         assumes_queue,
+        is_reordered,
         ..RecordedHistory::empty(model)
     };
     let enqueued = entries.iter().filter(|entry| entry.action.name == "enqueue").count();
@@ -303,12 +302,8 @@ fn build_history<O: DataModel<Action: FileCodec>>(
         line, index, client, key, start, end, has_failed, action: mut raw, ..
     } in drain_and_free(entries)
     {
-        let key = match key {
-            None | Some(EdnForm::Nil) => String::new(),
-            Some(key) => key.as_name().map_or_else(|| key.to_text("nil"), str::to_owned),
-        };
         // `memcmp` is slow on the dangling pointer of an empty string, which most files have here.
-        let key = (!key.is_empty()).then_some(key);
+        let key = key.as_ref().map(key_name).filter(|key| !key.is_empty());
         let object = *numbers.entry(key).or_insert_with_key(|key| {
             record.keys.push(key.clone().unwrap_or_default());
             record.keys.len() as u32 - 1
@@ -344,7 +339,7 @@ fn build_history<O: DataModel<Action: FileCodec>>(
     }
     record.time_base = match (lines.is_empty(), shares_lines) {
         _ if has_rows => TimeBase::Columns,
-        (true, _) => TimeBase::Timed(decimals),
+        (true, _) => TimeBase::Timed(ranked),
         (false, true) => TimeBase::Indices(indices),
         (false, false) => TimeBase::Lines(lines),
     };

@@ -4,23 +4,27 @@
 use super::HistoryError;
 use super::action::{self, RawAction};
 use super::edn::{EdnForm, EdnMap};
+use super::initial::StatedValue;
+use super::time::Time;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The operations of a file.
 #[derive(Default)]
 pub struct RawHistory<'a> {
     pub model: Option<EdnForm<'a>>,
-    pub initial: Option<EdnForm<'a>>,
+    pub initial: Vec<StatedValue<'a>>,
     pub clients: ClientIds,
     pub entries: Vec<RawOperation<'a>>,
     /// The line of each event, if timestamps are event numbers.
     pub lines: Vec<usize>,
     /// The `:index` of each event, if timestamps are event numbers.
     pub indices: Vec<u64>,
-    /// The number of decimal places of the timestamps.
-    pub decimals: u32,
+    /// The file's times in increasing order, if timestamps are their ranks.
+    pub ranked: Vec<Time>,
+    /// True if the events are numbered by their `:time`, which differs from the order of their lines.
+    pub is_reordered: bool,
     /// True if the file has one line per client, and timestamps are columns.
     pub has_rows: bool,
     /// True if timestamps only order the operations of each client.
@@ -92,6 +96,15 @@ impl<'a> RawOperation<'a> {
             ([_, _, _], _) => takes_two,
             _ => false,
         }
+    }
+
+    /// Returns the `k` of a read that has no argument and returned `[k v]`.
+    fn key_in_result(&self) -> Option<&EdnForm<'a>> {
+        let RawAction { argument, result, .. } = &self.action;
+        let [key, _] = result.as_ref()?.as_list()? else { return None };
+        let has_no_key = self.key.is_none() && matches!(argument, None | Some(EdnForm::Nil));
+        // A list of two lists is what a set of pairs returns.
+        (self.is_read() && has_no_key && key.as_list().is_none()).then_some(key)
     }
 
     /// True if the operation is a transaction, by its name or by its value.
@@ -169,6 +182,41 @@ impl ClientIds {
 }
 
 impl RawHistory<'_> {
+    fn is_from_events(&self) -> bool {
+        !self.lines.is_empty()
+    }
+
+    /// Handles reads that are invoked without a key and return a pair, while all updates have pairs.
+    ///
+    /// # Errors
+    /// Returns an error if the pairs begin differently. They may then be the values of one register
+    /// or of several, which have different verdicts.
+    pub fn take_keys_from_results(&mut self) -> Result<(), HistoryError> {
+        let effective = || self.entries.iter().filter(|entry| !entry.is_void());
+        let updates = || effective().filter(|entry| !entry.is_read());
+        let Some(late) = effective().find(|entry| entry.key_in_result().is_some()) else {
+            return Ok(());
+        };
+        if !self.is_from_events() || !updates().all(RawOperation::has_key_in_value) {
+            return Ok(());
+        }
+
+        let written = updates().filter_map(|it| it.action.argument.as_ref()?.as_list()?.first());
+        let read = effective().filter_map(RawOperation::key_in_result);
+        if BTreeSet::from_iter(written.chain(read).map(key_name)).len() > 1 {
+            return Err(line_error(late.line, EARLY_KEY, Some(&EdnForm::Nil)));
+        }
+
+        if effective().all(|entry| entry.has_key_in_value() || entry.key_in_result().is_some()) {
+            for entry in &mut self.entries {
+                if let Some(key) = entry.key_in_result().cloned() {
+                    entry.action.argument = Some(EdnForm::List(vec![key, EdnForm::Nil]));
+                }
+            }
+        }
+        Ok(())
+    }
+
     /// Extracts keys from the values if every operation that matters has one there.
     ///
     /// # Errors
@@ -221,9 +269,8 @@ impl RawHistory<'_> {
     /// # Errors
     /// Returns an error that cites the first overlapping pair.
     pub fn check_overlaps(&self) -> Result<(), HistoryError> {
-        // The pairing of events has already rejected any overlap.
-        let is_from_events = !self.lines.is_empty();
-        if is_from_events {
+        // The pairing of events has already rejected any overlap of their lines.
+        if self.is_from_events() && !self.is_reordered {
             return Ok(());
         }
 
@@ -239,6 +286,14 @@ impl RawHistory<'_> {
             }
         }
         Ok(())
+    }
+}
+
+/// Returns the name of a key, which is empty for nil.
+pub fn key_name(key: &EdnForm) -> String {
+    match key {
+        EdnForm::Nil => String::new(),
+        _ => key.as_name().map_or_else(|| key.to_text("nil"), str::to_owned),
     }
 }
 
@@ -267,8 +322,12 @@ const READ_ARGUMENT: Phrase = phrase!(
     "nil as the argument of a read, or [key nil] if every other operation has a key too",
     "读操作的参数 nil；如果其他操作也都有键，则为 [键 nil]"
 );
+const EARLY_KEY: Phrase = phrase!(
+    "[key nil] as the argument of a read that returns [key value] (if each pair is one value, give all operations the same :key instead)",
+    " [键 nil]，因为这个读操作返回 [键 值]（如果每个二元组都是一个值，请改为给所有操作加上相同的 :key）"
+);
 const START: Phrase = phrase!("\"start\" with a time", " \"start\" 和一个时刻");
-const TIME: Phrase = phrase!("a non-negative time", "非负的时刻");
+const TIME: Phrase = phrase!("a time from 0 to 1e20", " 0 到 1e20 之间的时刻");
 const DO: Phrase = phrase!("\"do\" with a name", " \"do\" 和一个名称");
 const CLIENT: Phrase =
     phrase!("\"client\" with a number or a name", " \"client\" 和一个编号或名称");
@@ -279,7 +338,7 @@ pub struct JsonOperations<'a> {
     clients: ClientIds,
     entries: Vec<RawOperation<'a>>,
     /// The start and end time of each operation as written, which may have decimal places.
-    times: Vec<[Option<Decimal>; 2]>,
+    times: Vec<[Option<Time>; 2]>,
 }
 
 impl<'a> JsonOperations<'a> {
@@ -289,15 +348,16 @@ impl<'a> JsonOperations<'a> {
     /// Returns an error if a field is missing or invalid.
     pub fn push(&mut self, mut map: EdnMap<'a>) -> Result<(), HistoryError> {
         let line = map.line;
-        let time = |value: Option<&EdnForm>, expected| match value {
+        let time = |value: Option<&EdnForm>| match value {
             None | Some(EdnForm::Nil) => Ok(None),
             Some(form) => {
-                Decimal::of(form).map(Some).ok_or_else(|| line_error(line, expected, Some(form)))
+                let time = Time::of(form).filter(|time| *time >= Time::default());
+                time.map(Some).ok_or_else(|| line_error(line, TIME, Some(form)))
             }
         };
-        let start = time(map.get("start"), START)?.ok_or_else(|| line_error(line, START, None))?;
-        let end = time(map.get("end"), TIME)?;
-        if end.is_some_and(|end| end.scaled(MAX_DECIMALS) < start.scaled(MAX_DECIMALS)) {
+        let start = time(map.get("start"))?.ok_or_else(|| line_error(line, START, None))?;
+        let end = time(map.get("end"))?;
+        if end.is_some_and(|end| end < start) {
             let expected = phrase!("an end that is not before the start", "不早于开始的结束时刻");
             return Err(line_error(line, expected, map.get("end")));
         }
@@ -339,69 +399,29 @@ impl<'a> JsonOperations<'a> {
     /// Combines the operations with the file's top-level fields.
     pub fn into_raw_history(self, mut head: EdnMap<'a>) -> RawHistory<'a> {
         let Self { clients, mut entries, times } = self;
-        let decimals = times.iter().flatten().flatten().map(|time| time.decimals).max();
-        let decimals = decimals.unwrap_or_default();
+        // The checkers take integers, so other times are replaced by their ranks.
+        let mut ranked: Vec<Time> = Vec::new();
+        if times.iter().flatten().flatten().any(|time| time.whole().is_none()) {
+            ranked.extend(times.iter().flatten().flatten());
+            ranked.sort_unstable();
+            ranked.dedup();
+        }
+        let timestamp = |time: Time| match ranked.binary_search(&time) {
+            Ok(rank) => rank as u64,
+            Err(_) => time.whole().unwrap_or_default(),
+        };
         for (entry, [start, end]) in entries.iter_mut().zip(times) {
-            entry.start = start.map_or(0, |start| start.scaled(decimals));
-            entry.end = end.map(|end| end.scaled(decimals));
+            entry.start = start.map_or(0, timestamp);
+            entry.end = end.map(timestamp);
         }
+
         let model = map_model(&mut head);
-        let initial = head.take("initial");
+        let initial = Vec::from_iter(head.take("initial").map(|value| (None, value)));
         let is_untimed = head.get("times").and_then(EdnForm::as_name) == Some("none");
-        RawHistory {
-            model,
-            initial,
-            clients,
-            entries,
-            decimals,
-            is_untimed,
-            ..RawHistory::default()
-        }
+        RawHistory { model, initial, clients, entries, ranked, is_untimed, ..RawHistory::default() }
     }
 }
 
 fn map_model<'a>(head: &mut EdnMap<'a>) -> Option<EdnForm<'a>> {
     head.take("model").filter(|model| !matches!(model.as_name(), None | Some("")))
-}
-
-/// The maximum number of decimal places that are read (nanoseconds).
-const MAX_DECIMALS: u32 = 9;
-
-/// A non-negative fixed-point number: `number` / 10^`decimals`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Decimal {
-    number: u64,
-    decimals: u32,
-}
-
-impl Decimal {
-    fn of(form: &EdnForm) -> Option<Self> {
-        match form {
-            EdnForm::Number(number) => {
-                Some(Self { number: (*number).try_into().ok()?, decimals: 0 })
-            }
-            _ => Self::read(form.as_name()?.trim()),
-        }
-    }
-
-    fn read(text: &str) -> Option<Self> {
-        if text.contains(['e', 'E']) {
-            let number: f64 = text.parse().ok()?;
-            return Self::read(&format!("{number:.9}"));
-        }
-        let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-        let fraction = fraction.trim_end_matches('0');
-        let fraction = &fraction[..fraction.len().min(MAX_DECIMALS as usize)];
-        let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-        if whole.is_empty() || !is_number(whole) || !is_number(fraction) {
-            return None;
-        }
-        let number = format!("{whole}{fraction}").parse().ok()?;
-        Some(Self { number, decimals: fraction.len() as u32 })
-    }
-
-    /// Returns the number times 10^`decimals`, saturating at `u64::MAX`.
-    fn scaled(self, decimals: u32) -> u64 {
-        self.number.saturating_mul(10_u64.pow(decimals.saturating_sub(self.decimals)))
-    }
 }

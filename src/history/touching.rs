@@ -3,24 +3,34 @@
 //! one client are sequential.
 
 use super::ConsistencyVerdict;
-use bivalent_consistency::{Conflict, ConflictReason, DataModel, History};
+use bivalent_consistency::{
+    Conflict, ConflictReason, DataModel, History, check_both_orders, check_linearizability,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Checks linearizability, keeping a client's operations in order even if one ends at the timestamp
 /// at which the next starts.
 pub fn check_in_program_order<O: DataModel>(
     history: &History<O>,
-    linearizable: impl Fn(&History<O>) -> ConsistencyVerdict,
+    limit: usize,
 ) -> ConsistencyVerdict {
     let Some(Separated { history: separated, times, is_exact }) = separate_touching(history) else {
-        return linearizable(history);
+        return check_linearizability(history, limit);
     };
-    match linearizable(&separated) {
+    let verdict = match check_linearizability(&separated, limit) {
         ConsistencyVerdict::Yes { order } => ConsistencyVerdict::Yes { order },
         ConsistencyVerdict::No(conflict) if is_exact => {
             ConsistencyVerdict::No(with_original_times(conflict, &times))
         }
-        _ => linearizable(history),
+        _ => check_linearizability(history, limit),
+    };
+
+    // Timestamps cannot express every program order, so the order that they allow may break it.
+    match &verdict {
+        ConsistencyVerdict::Yes { order } if !keeps_program_order(history, order) => {
+            check_both_orders(history, limit)
+        }
+        _ => verdict,
     }
 }
 
@@ -29,7 +39,7 @@ pub fn keeps_program_order<O: DataModel>(history: &History<O>, order: &[usize]) 
     let mut latest = BTreeMap::new();
     for &index in order {
         let operation = &history.operations[index];
-        let invoked = (operation.start, index);
+        let invoked = (operation.turn(), index);
         let latest = latest.entry(operation.client).or_insert(invoked);
         if invoked < *latest && operation.end.is_some() {
             return false;
@@ -61,8 +71,12 @@ fn separate_touching<O: DataModel>(history: &History<O>) -> Option<Separated<O>>
     ends.values_mut().for_each(|ends| ends.sort_unstable());
 
     let mut touching: BTreeMap<u64, BTreeSet<u32>> = BTreeMap::new();
-    for one in history.operations.iter().filter(|one| one.end != Some(one.start)) {
-        if ends[&one.client].binary_search(&one.start).is_ok() {
+    for one in &history.operations {
+        // An operation that takes no time must not be taken to touch itself.
+        let ends = &ends[&one.client];
+        let other =
+            ends.partition_point(|end| *end < one.start) + usize::from(one.end == Some(one.start));
+        if ends.get(other) == Some(&one.start) {
             touching.entry(one.start).or_default().insert(one.client);
         }
     }
@@ -105,9 +119,7 @@ mod tests {
     use super::*;
     use bivalent_consistency::RegisterAction::{Read, Write};
     use bivalent_consistency::Value::Number;
-    use bivalent_consistency::{
-        DEFAULT_LIMIT, Operation, Register, RegisterAction, check_linearizability,
-    };
+    use bivalent_consistency::{DEFAULT_LIMIT, Operation, Register, RegisterAction};
 
     /// Offsets at which doubled timestamps would not overflow, partly overflow, and all overflow.
     const OFFSETS: [u64; 3] = [0, u64::MAX / 2 - 15, u64::MAX - 100];
@@ -123,7 +135,7 @@ mod tests {
         });
         let history =
             History { object: Register::new(Number(0)), operations: operations.collect() };
-        check_in_program_order(&history, |it| check_linearizability(it, DEFAULT_LIMIT))
+        check_in_program_order(&history, DEFAULT_LIMIT)
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::action::{ActionFields, FileCodec, value_to_edn};
 use super::edn::EdnForm;
-use super::{DataModelKind, RecordedHistory, TimeBase, TypedHistory, with_history};
+use super::{DataModelKind, RecordedHistory, TimeBase, with_history};
 use bivalent_consistency::Operation;
 use std::collections::BTreeMap;
 
@@ -10,9 +10,9 @@ impl RecordedHistory {
     /// Returns the history in Bivalent's JSON format (see `docs/exports.md`), one operation per
     /// line.
     pub fn json(&self) -> String {
-        let initial = self.initial().map(|initial| initial.to_text("null"));
-        let initial =
-            initial.map_or(String::new(), |initial| format!("  \"initial\": {initial},\n"));
+        let initial = self
+            .initial_json()
+            .map_or(String::new(), |initial| format!("  \"initial\": {initial},\n"));
         let operations =
             with_history!(&self.operations, history => self.json_lines(&history.operations));
         let times = if self.is_untimed { "  \"times\": \"none\",\n" } else { "" };
@@ -30,10 +30,19 @@ impl RecordedHistory {
         with_history!(&self.operations, history => self.edn_events(&history.operations))
     }
 
-    /// Returns the initial value of the registers, or `None` for other objects.
-    fn initial(&self) -> Option<EdnForm<'_>> {
-        let TypedHistory::Register(history) = &self.operations else { return None };
-        Some(value_to_edn(history.object.initial_value()))
+    /// Returns the registers' common initial value as JSON, or else a map from keys to values.
+    /// Returns `None` for other objects.
+    fn initial_json(&self) -> Option<String> {
+        let register = self.register()?;
+        let value = |object| value_to_edn(register.initial_value(object)).to_text("null");
+        if self.common_initial_value().is_some() {
+            return Some(value(0));
+        }
+
+        let field = |(object, key): (u32, &String)| {
+            format!("{}: {}", EdnForm::Symbol(key).to_text("null"), value(object))
+        };
+        Some(format!("{{{}}}", Vec::from_iter((0..).zip(&self.keys).map(field)).join(", ")))
     }
 
     /// Returns the client and the key of an operation as they are written in files.
@@ -102,7 +111,7 @@ impl RecordedHistory {
         };
         // At equal times invocations precede completions, so that the operations are concurrent.
         // But a client's own operations stay sequential.
-        all.sort_by_key(|(one, _)| one.start);
+        all.sort_by_key(|(one, _)| one.turn());
         let mut ends: Vec<usize> = (0..all.len()).filter(|at| all[*at].0.end.is_some()).collect();
         ends.sort_by_key(|at| all[*at].0.end);
         let mut ends = ends.into_iter().peekable();
@@ -131,7 +140,7 @@ impl RecordedHistory {
     /// Returns the events that write each register's initial value. `:initial` distinguishes them
     /// from client operations.
     fn initial_writes<A>(&self, operations: &[Operation<A>]) -> String {
-        let Some(initial) = self.initial() else { return String::new() };
+        let Some(register) = self.register() else { return String::new() };
         let clients = operations.iter().map(|one| self.client_and_key(one).0);
         let numbers = clients.filter_map(|name| match name {
             EdnForm::Number(number) => Some(number),
@@ -143,21 +152,21 @@ impl RecordedHistory {
             DataModelKind::Counter => "add",
             _ => "write",
         };
-        let value = |key: &String| match key.as_str() {
-            "" => initial.to_text("nil"),
-            key => EdnForm::List(vec![EdnForm::Text(key.into()), initial.clone()]).to_text("nil"),
-        };
-        let event = |(key, kind): (&String, &str)| {
-            let value = value(key);
-            format!(
-                "{{:process {client}, :type :{kind}, :f :{name}, :value {value}, :initial true}}\n"
-            )
-        };
-        self.keys
-            .iter()
-            .flat_map(|key| ["invoke", "ok"].map(|kind| (key, kind)))
-            .map(event)
-            .collect()
+        let has_keys = self.keys.iter().any(|key| !key.is_empty());
+        let mut lines = String::new();
+        for (object, key) in (0..).zip(&self.keys) {
+            let mut value = value_to_edn(register.initial_value(object));
+            if has_keys {
+                value = EdnForm::List(vec![EdnForm::Text(key.into()), value]);
+            }
+            let value = value.to_text("nil");
+            for kind in ["invoke", "ok"] {
+                lines += &format!(
+                    "{{:process {client}, :type :{kind}, :f :{name}, :value {value}, :initial true}}\n"
+                );
+            }
+        }
+        lines
     }
 
     fn json_lines<A: FileCodec>(&self, operations: &[Operation<A>]) -> Vec<String> {
@@ -184,11 +193,11 @@ impl RecordedHistory {
 
     /// Formats a timestamp as it is written in files.
     pub(super) fn format_time(&self, time: u64) -> String {
-        let TimeBase::Timed(decimals @ 1..) = self.time_base else { return time.to_string() };
-        let unit = 10_u64.pow(decimals);
-        let whole = time / unit;
-        let fraction = time % unit;
-        let text = format!("{whole}.{fraction:0width$}", width = decimals as usize);
-        text.trim_end_matches('0').trim_end_matches('.').to_owned()
+        match &self.time_base {
+            TimeBase::Timed(ranked) if let Some(time) = ranked.get(time as usize) => {
+                time.to_string()
+            }
+            _ => time.to_string(),
+        }
     }
 }

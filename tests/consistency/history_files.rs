@@ -98,7 +98,7 @@ fn log_layouts_of_all_jepsen_versions_are_read() {
             "jepsen.core: Running test:\n{{:name \"x\"\n :a :b :c}}\n{}\n9 :ok :read 5\n{{:valid? false}}\n",
             events.map(line).join("\n\0\n")
         );
-        assert_eq!(why(&log), "client 2 read nil after 1 had been written.", "{layout}");
+        assert!(why(&log).starts_with("client 2 read nil after 1 had been written."), "{layout}");
     }
 }
 
@@ -186,6 +186,105 @@ fn aborted_read_violates_every_model_unless_the_initial_value_is_given() {
 }
 
 #[test]
+fn empty_string_is_nil_only_in_a_key_value_store() {
+    for (operations, expected) in [
+        (&["ok write \"\"", "ok read nil"][..], "client 1 read nil after \"\" had been written."),
+        (&["ok write \"\"", "ok read \"\""], YES),
+        (&["ok read \"\"", "ok write \"a\""], "if the initial value is \"\"."),
+        (&["ok read nil", "ok read \"\""], "client 1 read \"\", which no client wrote."),
+        (&["ok get \"\"", "ok get nil", "ok append \"a\"", "ok get \"a\""], YES),
+    ] {
+        let why = why(&history(operations));
+        assert!(why.contains(expected), "{operations:?}: {why}");
+    }
+}
+
+#[test]
+fn knossos_is_named_only_if_a_read_of_nil_is_in_the_conflict() {
+    for (operations, is_named) in [
+        (&["ok write 1", "ok read nil"][..], true),
+        (&["ok write [:a 1]", "ok cas [:a [1 2]]", "ok read [:a nil]"], true),
+        (&["ok read nil", "ok write 1", "ok write 2", "ok read 1"], false),
+        (&["ok add 1", "ok read nil"], false),
+    ] {
+        assert_eq!(why(&history(operations)).contains("Knossos"), is_named, "{operations:?}");
+    }
+}
+
+#[test]
+fn fields_that_contradict_each_other_are_refused() {
+    // The events belong to a write of client 0, and then to a read of client 1.
+    let file = |fields: [&str; 4]| -> String {
+        let events = ["0 :type :invoke :f :write", "0 :type :ok :f :write"];
+        let events = events.iter().chain(&["1 :type :invoke :f :read", "1 :type :ok :f :read"]);
+        events
+            .zip(fields)
+            .map(|(event, more)| format!("{{:process {event} :value 1 {more}}}\n"))
+            .collect()
+    };
+    for (fields, expected) in [
+        ([":time 5", ":time 4", ":time 6", ":time 7"], "lines 1 and 2 contradicts their :time"),
+        ([":time 1", ":time 4", ":time 3", ""], "lines 2 and 3 contradicts their :time"),
+        (
+            [":index 0", ":index 1", ":index 0", ":index 1"],
+            "lines 2 and 3 contradicts their :index",
+        ),
+        ([":key 1", ":key 2", ":key 1", ":key 1"], "line 2: expected the :key of"),
+        ([":key 1", ":key 1", "", ""], "line 3: expected a :key"),
+    ] {
+        let error = read(&file(fields), None).expect_err(expected).to_string();
+        assert!(error.contains(expected), "{error}");
+    }
+
+    assert_eq!(why(&file([":index 0", ":index 0", ":index 1", ":index 1"])), YES);
+    let jitter = record(&file([":time -9", ":time 1001", ":time 1000", ":time 2000"]));
+    assert!(jitter.conventions(ENGLISH)[0].contains("ordered by their :time"));
+}
+
+#[test]
+fn initial_values_with_an_unknown_key_or_another_form_are_refused() {
+    let record = record(&history(&["ok read [:a 1]"]));
+    for initial in ["b=1", "a=", "=1", "1 2", "a=1, 2", "[1"] {
+        let error = record.clone().beginning_with(initial).expect_err(initial).to_string();
+        assert!(error.contains("as in x=1,y=2"), "{error}");
+    }
+}
+
+#[test]
+fn app_asks_for_the_initial_values_of_a_file_and_shows_them() {
+    let view = |document: &mut Document| {
+        let Answer::History(view) = document.view(ENGLISH) else { panic!("not a history") };
+        (view.asks_for_initial, view.initial_text, view.properties[0].status)
+    };
+    let text = history(&["ok read [:a 5000]", "ok read [:b 50]"]);
+    let mut file = Document::import(&text).expect("a history");
+    assert_eq!(view(&mut file), (true, "nil".to_owned(), VerdictStatus::Violated));
+    file.act("initial.a=5000, b=50", ENGLISH).expect("the file has these keys");
+    assert_eq!(view(&mut file), (true, "a=5000, b=50".to_owned(), VerdictStatus::Holds));
+
+    let mut drawn = Document::open("#v1/history?ops=0.r1.0-4;0.r2_b.6-9").expect("a link");
+    assert!(drawn.act("initial.5000", ENGLISH).is_err());
+    drawn.act("initial.a=1, b=2", ENGLISH).expect("the history has these keys");
+    assert_eq!(view(&mut drawn), (false, "a=1, b=2".to_owned(), VerdictStatus::Holds));
+    drawn.undo();
+    assert_eq!(view(&mut drawn), (false, "0".to_owned(), VerdictStatus::Violated));
+}
+
+#[test]
+fn lost_element_of_a_large_set_is_found_without_a_search() {
+    let add = |value: u32| {
+        let client = value % 3;
+        format!("{client} :invoke :add {value}\n{client} :ok :add {value}\n")
+    };
+    let found = Vec::from_iter((0..80).filter(|it| *it != 70).map(|it| it.to_string())).join(" ");
+    let additions: String = (0..80).map(add).collect();
+    let record = record(&format!("{additions}0 :invoke :read nil\n0 :ok :read #{{{found}}}\n"));
+
+    let ConsistencyVerdict::No(conflict) = record.sequential(10_000) else { panic!("70 is lost") };
+    assert!(conflict.is_minimal && conflict.operations.contains(&70), "{conflict:?}");
+}
+
+#[test]
 fn absent_key_has_no_initial_value() {
     for (error, is_absent) in [
         ("[:key-does-not-exist \"no key\"]", true),
@@ -235,7 +334,7 @@ fn numbers_are_equal_however_they_are_spelled() {
         assert!(!is_read_back(one, other), "{one} {other}");
     }
     let names = "1 :invoke :write [2 5]\n1.0 :ok :write [2.0 5]\n1e0 :invoke :read [2e0 nil]\n1 :ok :read [2 nil]";
-    assert_eq!(why(names), "client 1 read nil after 5 had been written.");
+    assert!(why(names).starts_with("client 1 read nil after 5 had been written."));
 }
 
 #[test]

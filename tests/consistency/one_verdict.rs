@@ -322,7 +322,9 @@ fn only_nil_or_zero_is_assumed_as_the_initial_value() {
             let all = verdicts(&text);
             if ["nil", "0"].contains(&value) {
                 assert!(all.iter().all(|it| it.status == Holds), "{text}");
-                assert_eq!(all[0].why.ends_with("if the initial value is 0."), value == "0");
+                // A key-value store holds only strings.
+                let why = all[0].why.replace('"', "");
+                assert_eq!(why.ends_with("if the initial value is 0."), value == "0");
                 continue;
             }
 

@@ -30,7 +30,7 @@ impl DataModel for Bag {
     /// The number of copies of each value.
     type State = BTreeMap<Value, usize>;
 
-    fn initial_state(&self) -> Self::State {
+    fn initial_state(&self, _: u32) -> Self::State {
         BTreeMap::new()
     }
 

@@ -23,7 +23,7 @@ impl DataModel for Lock {
     /// True if the lock is held.
     type State = bool;
 
-    fn initial_state(&self) -> bool {
+    fn initial_state(&self, _: u32) -> bool {
         false
     }
 
@@ -53,7 +53,7 @@ impl DataModel for OwnedLock {
 
     const HAS_OWNER: bool = true;
 
-    fn initial_state(&self) -> Self::State {
+    fn initial_state(&self, _: u32) -> Self::State {
         None
     }
 

@@ -16,6 +16,7 @@ pub use versioned::{PutResult, VersionedAction, VersionedEntry};
 
 use crate::History;
 use crate::hint::ConflictHint;
+use crate::history::Subproblem;
 use crate::verdict::ConflictReason;
 
 /// The sequential specification of a data type: its operations and their legal results.
@@ -28,8 +29,8 @@ pub trait DataModel: Clone {
     /// True if an operation's effect depends on its client.
     const HAS_OWNER: bool = false;
 
-    /// Returns the initial state.
-    fn initial_state(&self) -> Self::State;
+    /// Returns the initial state of an object.
+    fn initial_state(&self, object: u32) -> Self::State;
 
     /// Returns the state after an action, or `None` if its result is not legal in `state`.
     fn apply(&self, state: &Self::State, client: u32, action: &Self::Action)
@@ -96,6 +97,12 @@ pub trait DataModel: Clone {
         _history: &History<Self>,
         _all: &[u32],
     ) -> Option<Result<Vec<u32>, ConflictHint>> {
+        None
+    }
+
+    /// Checks sequential consistency without search, if the model can. Returns a legal order, or an
+    /// operation that no order can include.
+    fn fast_sequential_check(_part: &Subproblem<'_, Self>) -> Option<Result<Vec<u32>, u32>> {
         None
     }
 

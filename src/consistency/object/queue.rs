@@ -47,7 +47,7 @@ impl DataModel for Queue {
     /// The elements as indexes into `named`. Values that no dequeue returns are all `None`.
     type State = Vec<Option<usize>>;
 
-    fn initial_state(&self) -> Self::State {
+    fn initial_state(&self, _: u32) -> Self::State {
         Vec::new()
     }
 

@@ -4,6 +4,7 @@ use super::DataModel;
 use crate::hint::ConflictHint;
 use crate::verdict::ConflictReason;
 use crate::{History, greedy, stale, zones};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A value in a register, queue or set.
@@ -11,8 +12,10 @@ use std::sync::Arc;
 pub enum Value {
     /// An integer.
     Number(i64),
-    /// A text. The empty text also means "no value", since stores return either for a key that was
-    /// never written.
+    /// The string `""` as a value of its own, which a client wrote to a register or a collection.
+    EmptyString,
+    /// A text. The empty text means "no value", which is nil in a register, and `""` in a store
+    /// whose keys can be appended to.
     Text(Arc<str>),
 }
 
@@ -20,7 +23,7 @@ impl Value {
     /// Returns the length of a text in bytes; 0 for a number.
     fn length(&self) -> usize {
         match self {
-            Self::Number(_) => 0,
+            Self::Number(_) | Self::EmptyString => 0,
             Self::Text(text) => text.len(),
         }
     }
@@ -29,6 +32,7 @@ impl Value {
     pub fn plus(&self, more: i64) -> Option<Value> {
         match self {
             Self::Number(number) => number.checked_add(more).map(Self::Number),
+            Self::EmptyString => None,
             Self::Text(text) => text.is_empty().then_some(Self::Number(more)),
         }
     }
@@ -43,7 +47,7 @@ impl Value {
     /// Returns the rest of a text after the prefix `start`.
     fn after(&self, start: &str) -> Option<&str> {
         match self {
-            Self::Number(_) => None,
+            Self::Number(_) | Self::EmptyString => None,
             Self::Text(text) => text.strip_prefix(start),
         }
     }
@@ -97,7 +101,10 @@ pub enum RegisterAction {
 /// The data model of a register with read, write, append, add and compare-and-set.
 #[derive(Clone, Debug)]
 pub struct Register {
+    /// The initial value of the objects that have none of their own.
     initial: Value,
+    /// The objects' own initial values. Each search clones the register, so they are shared.
+    own_initial: Arc<BTreeMap<u32, Value>>,
     /// The values that results depend on, sorted.
     observed: Vec<Value>,
     /// The total length of these values, in bytes.
@@ -151,6 +158,7 @@ impl Register {
     pub fn new(initial: Value) -> Self {
         Self {
             initial,
+            own_initial: Arc::default(),
             observed: Vec::new(),
             length: 0,
             has_failed_cas: false,
@@ -170,9 +178,25 @@ impl Register {
         self.is_counter
     }
 
-    /// Returns the initial value.
-    pub fn initial_value(&self) -> &Value {
-        &self.initial
+    /// Gives some objects an initial value of their own.
+    #[must_use]
+    pub fn with_own_initial_values(self, values: BTreeMap<u32, Value>) -> Self {
+        Self { own_initial: Arc::new(values), ..self }
+    }
+
+    /// Returns the objects that have an initial value of their own, with that value.
+    pub fn own_initial_values(&self) -> &BTreeMap<u32, Value> {
+        &self.own_initial
+    }
+
+    /// Returns the initial value of an object.
+    pub fn initial_value(&self, object: u32) -> &Value {
+        self.own_initial.get(&object).unwrap_or(&self.initial)
+    }
+
+    /// True if an object is a counter that can first be read both as 0 and as "no value".
+    pub fn starts_absent(&self, object: u32) -> bool {
+        self.is_counter && *self.initial_value(object) == Value::Number(0)
     }
 
     fn state_of(&self, value: &Value) -> RegisterState {
@@ -198,6 +222,7 @@ impl Register {
             RegisterState::Other => false,
             RegisterState::Absent => match value {
                 Value::Number(number) => self.is_counter && *number == 0,
+                Value::EmptyString => false,
                 Value::Text(text) => text.is_empty(),
             },
             _ => *state == self.state_of(value),
@@ -235,8 +260,11 @@ impl DataModel for Register {
     type Action = RegisterAction;
     type State = RegisterState;
 
-    fn initial_state(&self) -> RegisterState {
-        if self.is_counter { RegisterState::Absent } else { self.state_of(&self.initial) }
+    fn initial_state(&self, object: u32) -> RegisterState {
+        if self.starts_absent(object) {
+            return RegisterState::Absent;
+        }
+        self.state_of(self.initial_value(object))
     }
 
     fn apply(

@@ -2,6 +2,7 @@
 
 use super::{DataModel, Value};
 use crate::hint::ConflictHint;
+use crate::history::Subproblem;
 use crate::{History, sets};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -23,7 +24,7 @@ impl DataModel for GrowOnlySet {
     type Action = SetAction;
     type State = BTreeSet<Value>;
 
-    fn initial_state(&self) -> Self::State {
+    fn initial_state(&self, _: u32) -> Self::State {
         BTreeSet::new()
     }
 
@@ -52,6 +53,10 @@ impl DataModel for GrowOnlySet {
 
     fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
         Some(sets::linearize_set(history, all))
+    }
+
+    fn fast_sequential_check(part: &Subproblem<'_, Self>) -> Option<Result<Vec<u32>, u32>> {
+        Some(sets::order_by_program(part))
     }
 
     fn state_size(state: &Self::State) -> usize {

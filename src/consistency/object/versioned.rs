@@ -46,7 +46,7 @@ impl DataModel for VersionedEntry {
     /// Value and version; 0 if there is no entry.
     type State = (Value, u64);
 
-    fn initial_state(&self) -> Self::State {
+    fn initial_state(&self, _: u32) -> Self::State {
         (Value::default(), 0)
     }
 

@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 /// An independent, minimal implementation of a data model.
 pub trait ReferenceModel: DataModel {
     type Concrete: Clone + Ord;
-    /// Returns all possible initial states.
-    fn initial_states(&self) -> Vec<Self::Concrete>;
+    /// Returns all possible initial states of an object.
+    fn initial_states(&self, object: u32) -> Vec<Self::Concrete>;
     /// Returns the states to which an action can lead; empty if its result is not legal.
     fn step(now: &Self::Concrete, client: u32, action: &Self::Action) -> Vec<Self::Concrete>;
     /// Like `step`, for an action that may take effect several times.
@@ -33,8 +33,8 @@ const NUMBERS: std::ops::RangeInclusive<i64> = -8..=12;
 impl ReferenceModel for Register {
     type Concrete = Value;
 
-    fn initial_states(&self) -> Vec<Value> {
-        vec![self.initial_value().clone()]
+    fn initial_states(&self, object: u32) -> Vec<Value> {
+        vec![self.initial_value(object).clone()]
     }
 
     fn step(now: &Value, _: u32, action: &RegisterAction) -> Vec<Value> {
@@ -53,8 +53,7 @@ impl ReferenceModel for Register {
             (RegisterAction::Add(more), Value::Number(number)) => vec![(number + more).into()],
             (RegisterAction::Add(more), _) if *now == Value::default() => vec![(*more).into()],
             // No read returns the result of these.
-            (RegisterAction::Append { .. }, Value::Number(_))
-            | (RegisterAction::Add(_), Value::Text(_)) => vec!["nonsense".into()],
+            (RegisterAction::Append { .. } | RegisterAction::Add(_), _) => vec!["nonsense".into()],
             (RegisterAction::CompareAndSet { expected, new, was_set }, _) => {
                 let is_expected = expected == now;
                 let is_right = was_set.is_none_or(|was_set| was_set == is_expected);
@@ -80,7 +79,7 @@ impl ReferenceModel for Register {
 impl ReferenceModel for Queue {
     type Concrete = Vec<Value>;
 
-    fn initial_states(&self) -> Vec<Vec<Value>> {
+    fn initial_states(&self, _: u32) -> Vec<Vec<Value>> {
         vec![Vec::new()]
     }
 
@@ -106,7 +105,7 @@ impl ReferenceModel for Queue {
 impl ReferenceModel for Bag {
     type Concrete = Vec<Value>;
 
-    fn initial_states(&self) -> Vec<Vec<Value>> {
+    fn initial_states(&self, _: u32) -> Vec<Vec<Value>> {
         vec![Vec::new()]
     }
 
@@ -140,7 +139,7 @@ impl ReferenceModel for Bag {
 impl ReferenceModel for Lock {
     type Concrete = u32;
 
-    fn initial_states(&self) -> Vec<u32> {
+    fn initial_states(&self, _: u32) -> Vec<u32> {
         vec![0]
     }
 
@@ -156,7 +155,7 @@ impl ReferenceModel for Lock {
 impl ReferenceModel for OwnedLock {
     type Concrete = Vec<u32>;
 
-    fn initial_states(&self) -> Vec<Vec<u32>> {
+    fn initial_states(&self, _: u32) -> Vec<Vec<u32>> {
         vec![Vec::new()]
     }
 
@@ -172,7 +171,7 @@ impl ReferenceModel for OwnedLock {
 impl ReferenceModel for GrowOnlySet {
     type Concrete = BTreeSet<Value>;
 
-    fn initial_states(&self) -> Vec<BTreeSet<Value>> {
+    fn initial_states(&self, _: u32) -> Vec<BTreeSet<Value>> {
         vec![BTreeSet::new()]
     }
 
@@ -188,7 +187,7 @@ impl ReferenceModel for GrowOnlySet {
 impl ReferenceModel for VersionedEntry {
     type Concrete = Option<(Value, u64)>;
 
-    fn initial_states(&self) -> Vec<Self::Concrete> {
+    fn initial_states(&self, _: u32) -> Vec<Self::Concrete> {
         vec![None]
     }
 
@@ -244,11 +243,11 @@ pub fn has_legal_order<O: ReferenceModel>(
 ) -> bool {
     let operations = &history.operations;
     let is_done = |done: u32, index: usize| done >> index & 1 == 1;
-    let firsts = history.object.initial_states();
+    let [firsts, seconds] = [0, 1].map(|object| history.object.initial_states(object));
     let mut open = Vec::new();
     for first in &firsts {
         let has_second = operations.iter().any(|one| one.object == 1);
-        let seconds = if has_second { &firsts[..] } else { &firsts[..1] };
+        let seconds = if has_second { &seconds[..] } else { &seconds[..1] };
         open.extend(seconds.iter().map(|second| (0, 0, vec![first.clone(), second.clone()])));
     }
     let mut seen: BTreeSet<(u32, u64, Vec<O::Concrete>)> = open.iter().cloned().collect();
@@ -309,7 +308,7 @@ pub fn is_legal_order<O: ReferenceModel>(
             && !later.iter().any(|later| time.is_before(&operations[*later], &operations[*it]))
     });
     let is_legal = (0..2).all(|object| {
-        let mut states = history.object.initial_states();
+        let mut states = history.object.initial_states(object);
         let own = order.iter().map(|it| &operations[*it]).filter(|it| it.object == object);
         for Operation { client, end, action, .. } in own {
             let action = if end.is_some() { action.clone() } else { O::without_result(action) };

@@ -195,6 +195,14 @@ fn registers_agree_with_brute_force() {
 }
 
 #[test]
+fn registers_with_their_own_initial_values_agree_with_brute_force() {
+    let register = Register::new(Value::from(0)).with_own_initial_values([(1, 2.into())].into());
+    for actions in [numbers, sums] {
+        compare(10_000, &register, actions);
+    }
+}
+
+#[test]
 fn stores_with_append_agree_with_brute_force() {
     compare(30_000, &Register::default(), texts);
 }

@@ -94,7 +94,8 @@ fn can_see(history: &History<Register>, client: u32, pairs: &[(usize, usize)]) -
                 match &one.action {
                     Action::Write(value) => now[object] = Some(value),
                     Action::Read(Some(value))
-                        if now[object].unwrap_or(history.object.initial_value()) != value =>
+                        if now[object].unwrap_or(history.object.initial_value(one.object))
+                            != value =>
                     {
                         return false;
                     }
@@ -185,7 +186,7 @@ fn readings(history: &History<Register>) -> Vec<History<Register>> {
     let reads = || (0..history.operations.len()).filter(|it| value(it).is_some());
     let is_unwritten = |it: usize| source(history, it).is_none();
     let mut all = Vec::new();
-    for first in [history.object.initial_value().clone(), Value::from(-1)] {
+    for first in [history.object.initial_value(0).clone(), Value::from(-1)] {
         let of_first: Vec<usize> =
             reads().filter(|it| value(it).as_ref() == Some(&first)).collect();
         for chosen in 0..1_u32 << of_first.len() {
@@ -298,5 +299,33 @@ fn each_anomaly_violates_only_its_own_models() {
             .into_iter()
             .filter(|it| check_weak_model(&history, *it) != WeakVerdict::Yes);
         assert_eq!(broken.collect::<Vec<_>>(), breaks, "{anomaly}");
+    }
+}
+
+#[test]
+fn conflict_in_a_long_history_has_only_the_operations_that_it_needs() {
+    let operation = |time: u64, client: u64, action| Operation {
+        client: client as u32,
+        object: 0,
+        start: time,
+        end: Some(time),
+        action,
+    };
+    let mut operations = Vec::new();
+    for round in 1..=300 {
+        // In round 200, client 1 reads the value of an earlier write of client 0.
+        let seen = if round == 200 { 100 } else { round };
+        operations.push(operation(2 * round, 0, Action::Write((round as i64).into())));
+        operations.push(operation(2 * round + 1, 1, Action::Read(Some((seen as i64).into()))));
+    }
+    // Textbook notation lists the operations by client, and so may list a read before its write.
+    for key in [|one: &Operation<_>| one.start, |one: &Operation<_>| u64::from(1 - one.client)] {
+        operations.sort_by_key(key);
+        let history = History { object: Register::default(), operations: operations.clone() };
+        let WeakVerdict::No(conflict) = check_weak_model(&history, WeakModel::Causal) else {
+            panic!("client 1 reads an overwritten value")
+        };
+        assert_eq!(conflict.len(), 4);
+        assert!(conflict.iter().any(|index| operations[*index].start == 401));
     }
 }

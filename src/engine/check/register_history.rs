@@ -235,7 +235,7 @@ fn operation_parts(action: &RegisterAction) -> (OperationKind, HistoryValue, His
     let item = |value: i64| HistoryValue::Number(u32::try_from(value).unwrap_or_default());
     let told = |value: &Value| match value {
         Value::Number(number) => item(*number),
-        Value::Text(_) => HistoryValue::Nothing,
+        _ => HistoryValue::Nothing,
     };
     match action {
         RegisterAction::Write(new) => (OperationKind::Write, told(new), HistoryValue::Nothing),

@@ -30,7 +30,9 @@ impl DrawnHistory {
         let all = &self.operations;
         let operations = match self.object() {
             ObjectType::Register => {
-                let object = Register::new(value(&self.initial));
+                let own = (0..).zip(self.initial.iter().map(value)).collect();
+                let object =
+                    Register::new(value(self.initial_of(u32::MAX))).with_own_initial_values(own);
                 TypedHistory::Register(History {
                     object,
                     operations: all.iter().map(register_operation).collect(),
@@ -175,7 +177,7 @@ impl DrawnHistory {
         }
         let others = self.operations.iter().filter(|it| it.of == asked.of && !it.kind.asks());
         let nothing = if asked.kind == OperationKind::Read {
-            self.initial.clone()
+            self.initial_of(asked.of).clone()
         } else {
             HistoryValue::Nothing
         };
@@ -226,7 +228,7 @@ fn register_operation(one: &OperationView) -> Operation<RegisterAction> {
         }
         OperationKind::Add => match it {
             Value::Number(more) => RegisterAction::Add(more),
-            Value::Text(_) => RegisterAction::Add(0),
+            _ => RegisterAction::Add(0),
         },
         OperationKind::Swap | OperationKind::Miss => RegisterAction::CompareAndSet {
             expected: value(&one.expected),

@@ -96,7 +96,7 @@ impl Drawing {
         }
 
         let times = ranks(some.iter().flat_map(|one| [Some(one.start), one.end]).flatten());
-        let initial = initial_value(record);
+        let initial = Vec::from_iter(objects.keys().map(|object| initial_value(record, *object)));
         let mapping = ValueMapping::of(&some, &initial)?;
         let view = |one: &&ImportedOperation| {
             let view = OperationView {
@@ -112,7 +112,8 @@ impl Drawing {
             OperationView::read(&view.text())
         };
         let operations: Option<Vec<_>> = some.iter().map(view).collect();
-        let mut history = DrawnHistory::of(operations?, mapping.item(&initial)?);
+        let initial: Option<Vec<_>> = initial.iter().map(|value| mapping.item(value)).collect();
+        let mut history = DrawnHistory::of(operations?).starting_with(initial?);
 
         let keys = Vec::from_iter(objects.keys().map(|it| record.keys[*it as usize].clone()));
         if keys.iter().all(|key| !key.is_empty()) {
@@ -126,16 +127,16 @@ impl Drawing {
     }
 }
 
-/// Returns the value with which the drawn registers start.
-fn initial_value(record: &RecordedHistory) -> Value {
+/// Returns the value with which a drawn register starts.
+fn initial_value(record: &RecordedHistory, object: u32) -> Value {
     let TypedHistory::Register(history) = &record.operations else { return Value::default() };
 
     // The editor has no counters, but it can add to an empty register.
     let reads_nil = |one: &Operation<_>| one.action == RegisterAction::Read(Some(Value::default()));
-    if history.object.is_counter() && history.operations.iter().any(reads_nil) {
+    if history.object.starts_absent(object) && history.operations.iter().any(reads_nil) {
         return Value::default();
     }
-    history.object.initial_value().clone()
+    history.object.initial_value(object).clone()
 }
 
 /// Shortens distinct names to what a link can hold, and keeps them distinct.
@@ -173,10 +174,10 @@ enum ValueMapping {
 }
 
 impl ValueMapping {
-    fn of(operations: &[&ImportedOperation], initial: &Value) -> Option<Self> {
+    fn of(operations: &[&ImportedOperation], initial: &[Value]) -> Option<Self> {
         let has = |kind| operations.iter().any(|one| one.kind == kind);
         let has_appends = has(OperationKind::Append);
-        let values = operations.iter().flat_map(|one| [&one.value, &one.expected]).chain([initial]);
+        let values = operations.iter().flat_map(|one| [&one.value, &one.expected]).chain(initial);
         let values: BTreeSet<&Value> = values.filter(|it| **it != Value::default()).collect();
 
         // The editor appends only to letters.
@@ -229,7 +230,7 @@ impl ValueMapping {
 }
 
 /// Converts a value for the editor if it can be drawn unchanged.
-fn unchanged(value: &Value) -> Option<HistoryValue> {
+pub fn unchanged(value: &Value) -> Option<HistoryValue> {
     let text = text(value);
     HistoryValue::read(&text).filter(|it| it.to_string() == text)
 }
@@ -237,6 +238,7 @@ fn unchanged(value: &Value) -> Option<HistoryValue> {
 fn text(value: &Value) -> String {
     match value {
         Value::Number(number) => number.to_string(),
+        Value::EmptyString => "\"\"".to_owned(),
         Value::Text(text) => text.to_string(),
     }
 }

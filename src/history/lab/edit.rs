@@ -1,8 +1,11 @@
 //! Edits of a history, with undo and redo.
 
+use super::drawing::unchanged;
+use super::import::check_and_draw;
 use super::link::{parse_indices, parse_operation};
 use super::{DEFAULT_INITIAL, DrawnHistory, HistoryEditor, HistoryEditorError};
 use bivalent_wire::compact::CompactSort;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::clip;
 use bivalent_wire::{HistoryValue, ObjectType, OperationKind, OperationView};
 
@@ -52,6 +55,19 @@ impl HistoryEditor {
                 next.order = parse_indices(rest)?;
                 next.order.iter().try_for_each(|it| index(&it.to_string()).map(|_| ()))?;
                 next.name = self.current.name.clone();
+            }
+            "initial" if let Some(file) = self.file() => {
+                let checked = check_and_draw(file.record().clone().beginning_with(rest)?);
+                let figure =
+                    Figure { values: checked.figure.values.clone(), ..self.figure.clone() };
+                *self = Self { figure, has_given_initial: true, ..checked };
+                return Ok(());
+            }
+            "initial" => {
+                let record = next.to_recorded().beginning_with(rest)?;
+                let value = |object| unchanged(record.register()?.initial_value(object));
+                let values: Option<Vec<_>> = (0..record.keys.len() as u32).map(value).collect();
+                next = next.starting_with(values.ok_or(HistoryEditorError::Value)?);
             }
             _ => return Err(HistoryEditorError::Act(clip(act))),
         }
@@ -127,6 +143,6 @@ impl DrawnHistory {
                 _ => {}
             }
         }
-        Self { initial: DEFAULT_INITIAL, order: Vec::new(), ..self }
+        Self { initial: vec![DEFAULT_INITIAL], order: Vec::new(), ..self }
     }
 }

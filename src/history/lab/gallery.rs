@@ -1,7 +1,7 @@
 //! The built-in example histories. Most have a verdict that people often dispute.
 
 use super::link::parse_operation;
-use super::{DEFAULT_INITIAL, DrawnHistory, NAME};
+use super::{DrawnHistory, NAME};
 use crate::ConsistencyModel;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -46,7 +46,7 @@ impl BuiltInHistory {
     }
 
     pub(super) fn to_drawn(&self) -> DrawnHistory {
-        let history = DrawnHistory::of(self.operations(), DEFAULT_INITIAL);
+        let history = DrawnHistory::of(self.operations());
         DrawnHistory { name: Some(self.name.to_owned()), ..history }
     }
 }

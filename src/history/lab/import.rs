@@ -3,8 +3,8 @@
 
 use super::drawing::{self, Drawing, ImportedOperation};
 use super::excerpt::Excerpt;
-use super::{DEFAULT_INITIAL, DrawnHistory, HistoryEditor, MAX_OPERATIONS, check};
-use crate::describe::ASSUMED_PAIRS;
+use super::{DrawnHistory, HistoryEditor, MAX_OPERATIONS, check};
+use crate::describe::{ASSUMED_PAIRS, REORDERED};
 use crate::{ConsistencyVerdict, Evidence, RecordedHistory, TimeBase};
 use bivalent_consistency::ConflictReason;
 use bivalent_wire::link::figure::Figure;
@@ -42,10 +42,15 @@ impl ImportedHistory {
 
     pub fn description(&self, language: Language) -> String {
         let extent = self.describe_extent(language);
-        match self.record.assumes_pairs {
-            true => [&extent, ASSUMED_PAIRS.say(language)].join(language.gap()),
-            false => extent,
-        }
+        let mut sentences = vec![extent.as_str()];
+        sentences.extend(self.record.assumes_pairs.then(|| ASSUMED_PAIRS.say(language)));
+        sentences.extend(self.record.is_reordered.then(|| REORDERED.say(language)));
+        sentences.join(language.gap())
+    }
+
+    /// True if other initial values may change the first verdict.
+    pub fn doubts_initial_values(&self) -> bool {
+        matches!(&self.verdicts[0], ConsistencyVerdict::No(it) if self.record.doubts_initial_values(it))
     }
 
     /// Says how much of the file is checked and drawn.
@@ -176,7 +181,7 @@ pub fn check_and_draw(record: RecordedHistory) -> HistoryEditor {
     let mut parts = parts_to_draw(&record, &all, &verdicts[0]).into_iter();
     let drawn = parts.find_map(|part| Some((Drawing::of(&record, &all, &part)?, part)));
     let (Drawing { mut history, mut figure }, drawn) = drawn.unwrap_or_else(|| {
-        let history = DrawnHistory::of(Vec::new(), DEFAULT_INITIAL);
+        let history = DrawnHistory::of(Vec::new());
         (Drawing { history, figure: Figure::default() }, BTreeSet::new())
     });
     history.is_untimed = record.is_untimed;

@@ -10,7 +10,7 @@ use bivalent_wire::link::fragment::{
     FragmentError, LinkEncoding, LinkFragment, shareable_link, write,
 };
 use bivalent_wire::words::clip;
-use bivalent_wire::{HistoryValue, OperationView};
+use bivalent_wire::{HistoryValue, MAX_OBJECTS, OperationView};
 
 impl HistoryEditor {
     /// Opens the history encoded in a URL fragment, or the first built-in history if there is none.
@@ -20,7 +20,7 @@ impl HistoryEditor {
     pub fn of_fragment(fragment: &LinkFragment) -> Result<Self, HistoryEditorError> {
         let mut name = None;
         let mut operations = None;
-        let mut initial = DEFAULT_INITIAL;
+        let mut initial = vec![DEFAULT_INITIAL];
         let mut order = Vec::new();
         let (mut objects, mut is_untimed) = (Vec::new(), false);
         let (mut clients, mut excerpt) = (Vec::new(), None);
@@ -33,7 +33,10 @@ impl HistoryEditor {
                     operations = Some(all.map(parse_operation).collect::<Result<Vec<_>, _>>()?);
                 }
                 "initial" => {
-                    initial = HistoryValue::read(value)
+                    let values =
+                        value.split(',').take(MAX_OBJECTS as usize).map(HistoryValue::read);
+                    initial = values
+                        .collect::<Option<_>>()
                         .ok_or_else(|| HistoryEditorError::Operation(clip(value)))?;
                 }
                 "order" => order = parse_indices(value)?,
@@ -58,7 +61,7 @@ impl HistoryEditor {
         }
         // Keep the name only if the operations are exactly those of the built-in history.
         let is_unchanged = |named: &&BuiltInHistory| {
-            named.operations() == operations && initial == DEFAULT_INITIAL && !is_untimed
+            named.operations() == operations && initial == [DEFAULT_INITIAL] && !is_untimed
         };
         let name = named.filter(is_unchanged).map(|it| it.name.to_owned());
         let history = DrawnHistory {
@@ -68,7 +71,7 @@ impl HistoryEditor {
             is_untimed,
             clients,
             excerpt,
-            ..DrawnHistory::of(operations, initial)
+            ..DrawnHistory::of(operations).starting_with(initial)
         };
         let history = history.validated()?;
         Ok(Self { figure, ..Self::of(history) })
@@ -85,10 +88,8 @@ impl HistoryEditor {
         };
         let texts = fragment.fields().filter(|(key, _)| *key == "ops");
         let all = texts.flat_map(|(_, value)| value.split(';'));
-        let mut history = DrawnHistory::of(
-            all.filter_map(|text| parse_operation(text).ok()).collect(),
-            DEFAULT_INITIAL,
-        );
+        let mut history =
+            DrawnHistory::of(all.filter_map(|text| parse_operation(text).ok()).collect());
         history.is_untimed = fragment.fields().any(|field| field == ("times", "none"));
         let excerpt = fragment.field("excerpt").and_then(parse_excerpt);
         history.excerpt = excerpt.map(|it| Excerpt { shows_violation: false, ..it });
@@ -114,7 +115,13 @@ impl HistoryEditor {
         } = &self.current;
         let name = name.as_ref().map(|name| format!("name={name}"));
         let operations: Vec<String> = operations.iter().map(OperationView::text).collect();
-        let initial = (*initial != DEFAULT_INITIAL).then(|| format!("initial={initial}"));
+        let values: Vec<String> = initial.iter().map(HistoryValue::to_string).collect();
+        let field = format!("initial={}", values.join(","));
+        // A list can end with a comma, which would be lost at the end of a link in a sentence.
+        let (list, initial) = match &initial[..] {
+            [only] => (None, (*only != DEFAULT_INITIAL).then_some(field)),
+            _ => (Some(field), None),
+        };
         let order: Vec<String> = order.iter().map(u32::to_string).collect();
         let order = (!order.is_empty()).then(|| format!("order={}", order.join("-")));
         let operations = Some(format!("ops={}", operations.join(";")));
@@ -124,7 +131,7 @@ impl HistoryEditor {
         // It precedes the operations, so that no cut of the link leaves them without it.
         let excerpt = excerpt.map(|excerpt| format!("excerpt={}", excerpt.text()));
         let fields: Vec<String> =
-            [name, excerpt, times, operations, initial, order, objects, clients]
+            [name, excerpt, times, list, operations, initial, order, objects, clients]
                 .into_iter()
                 .flatten()
                 .chain(self.figure.fields())
@@ -140,7 +147,7 @@ pub fn link_of(operations: Vec<OperationView>) -> Option<String> {
     if operations.is_empty() || !operations.iter().all(fits) {
         return None;
     }
-    let editor = HistoryEditor::of(DrawnHistory::of(operations, DEFAULT_INITIAL).validated().ok()?);
+    let editor = HistoryEditor::of(DrawnHistory::of(operations).validated().ok()?);
     Some(shareable_link(|form| editor.link(form)))
 }
 

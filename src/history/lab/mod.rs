@@ -2,19 +2,19 @@
 //! checkers' verdicts on it.
 //!
 //! ```text
-//! link       = "#v1/history?ops=" operation *( ";" operation ) [ "&initial=" [ value ] ] [ "&order=" indices ]
-//!              [ "&objects=" name *( "," name ) ] [ "&clients=" name *( "," name ) ] [ "&times=none" ]
+//! link       = "#v1/history?ops=" operation *( ";" operation ) [ "&initial=" [ value ] *( "," [ value ] ) ]
+//!              [ "&order=" indices ] [ "&objects=" name *( "," name ) ] [ "&clients=" name *( "," name ) ] [ "&times=none" ]
 //!              [ "&excerpt=" count [ ".violated" ] ]
 //! operation  = client "." action "." start "-" [ end ]
 //! action     = ( "w" / "r" / "a" / "p" / "e" / "d" ) [ value ] / ( "c" / "x" ) value "-" value / "l" / "u"  [ "_" object ]
 //! edit       = [ "~" ] ( "add." operation / "set." index "." operation / "remove." index / "share." object /
-//!                        "order." indices )
+//!                        "order." indices / "initial." text )
 //! indices    = index *( "-" index )
 //! ```
 //!
 //! `1.w5.10-25` means that client 1 wrote 5 between times 10 and 25. Without an end the outcome is
-//! unknown. Registers start at `initial` (default: 0). An edit prefixed with `~` joins the previous
-//! undo group, so that one undo reverts a whole drag.
+//! unknown. `initial` lists the registers' initial values (default: 0), and its last one is for all
+//! further registers. An edit prefixed with `~` joins the previous undo group, so that one undo reverts a whole drag.
 
 mod check;
 mod drawing;
@@ -60,6 +60,8 @@ pub struct HistoryEditor {
     imported: Option<ImportedHistory>,
     /// True if the imported text has `add`, which was taken for an enqueue.
     assumes_queue: bool,
+    /// True if the user has set the initial values of the imported file.
+    has_given_initial: bool,
     /// The presentation of the history in an article.
     figure: Figure,
 }
@@ -69,8 +71,9 @@ struct DrawnHistory {
     /// The name of the built-in history, if this is one.
     name: Option<String>,
     operations: Vec<OperationView>,
-    /// The initial value of the registers.
-    initial: HistoryValue,
+    /// The initial value of each register. It is never empty, and its last value is for all further
+    /// registers.
+    initial: Vec<HistoryValue>,
     /// The order that the user proposes, as operation indices.
     order: Vec<u32>,
     /// The names of the objects, in place of a, b, c and so on.
@@ -97,9 +100,11 @@ pub enum HistoryEditorError {
     )]
     Operation(String),
     #[error(
-        "`{0}` is not an edit: expected add, set, remove, share or order, as in add.1.w5.10-25"
+        "`{0}` is not an edit: expected add, set, remove, share, order or initial, as in add.1.w5.10-25"
     )]
     Act(String),
+    #[error("a drawn register holds nil, a number up to 999, or lower-case letters")]
+    Value,
     #[error("there is no operation {0}")]
     Place(usize),
     #[error("a history has objects of only one type: registers, queues or locks")]
@@ -119,8 +124,9 @@ impl LocalizedError for HistoryEditorError {
                 "`{text}` 不是操作：应依次写出客户端、操作字母加上值、开始和结束时刻，例如 1.w5.10-25"
             ),
             Self::Act(text) => format!(
-                "`{text}` 不是改动：应为 add、set、remove、share 或 order，例如 add.1.w5.10-25"
+                "`{text}` 不是改动：应为 add、set、remove、share、order 或 initial，例如 add.1.w5.10-25"
             ),
+            Self::Value => "画出的寄存器只能存放 nil、不超过 999 的数，或小写字母".to_owned(),
             Self::Place(index) => format!("没有第 {index} 个操作"),
             Self::Mixed => "一段历史只能涉及同一类对象：寄存器、队列或锁".to_owned(),
             Self::TooMany => {
@@ -131,11 +137,11 @@ impl LocalizedError for HistoryEditorError {
 }
 
 impl DrawnHistory {
-    fn of(operations: Vec<OperationView>, initial: HistoryValue) -> Self {
+    fn of(operations: Vec<OperationView>) -> Self {
         Self {
             name: None,
             operations,
-            initial,
+            initial: vec![DEFAULT_INITIAL],
             order: Vec::new(),
             objects: Vec::new(),
             is_untimed: false,
@@ -143,6 +149,18 @@ impl DrawnHistory {
             is_imported: false,
             excerpt: None,
         }
+    }
+
+    /// Sets the initial values, without those at the end that repeat their predecessor.
+    fn starting_with(self, mut initial: Vec<HistoryValue>) -> Self {
+        while matches!(&initial[..], [.., one, other] if one == other) {
+            initial.pop();
+        }
+        Self { initial, ..self }
+    }
+
+    fn initial_of(&self, object: u32) -> &HistoryValue {
+        &self.initial[(object as usize).min(self.initial.len() - 1)]
     }
 
     /// Returns the type of object that the clients share.
@@ -228,6 +246,7 @@ impl HistoryEditor {
             salvage_error: None,
             imported: None,
             assumes_queue: false,
+            has_given_initial: false,
             figure: Figure::default(),
         }
     }
@@ -245,5 +264,5 @@ impl HistoryEditor {
 
 /// Converts the operations of a run into the form that the checkers and exports take.
 pub fn to_recorded_history(operations: Vec<OperationView>) -> RecordedHistory {
-    DrawnHistory::of(operations, DEFAULT_INITIAL).to_recorded()
+    DrawnHistory::of(operations).to_recorded()
 }

@@ -75,7 +75,16 @@ impl HistoryEditor {
             scenario: self.current.name.clone(),
             link: shareable_link(|form| self.link(form)),
             object: self.current.object(),
-            initial: self.current.initial.clone(),
+            initial: self.current.initial[0].clone(),
+            further_initial: self.current.initial[1..].to_vec(),
+            initial_text: match self.file() {
+                Some(file) => file.record().initial_text(),
+                None if self.is_excerpt() => String::new(),
+                None => self.current.to_recorded().initial_text(),
+            },
+            asks_for_initial: self
+                .file()
+                .is_some_and(|it| self.has_given_initial || it.doubts_initial_values()),
             operations: operations.collect(),
             zones: self.current.current_value_intervals(&record, language),
             proposed: self.current.order.clone(),
@@ -108,7 +117,7 @@ impl HistoryEditor {
         let mut named = self.current.clone();
         let mut originals = std::collections::BTreeMap::new();
         let values = named.operations.iter_mut().flat_map(|it| [&mut it.value, &mut it.expected]);
-        for value in values.chain([&mut named.initial]) {
+        for value in values.chain(&mut named.initial) {
             let original = value.clone();
             if let Some(name) = value.number().and_then(|number| self.figure.value_name(number)) {
                 *value = HistoryValue::Text(name.to_owned());

@@ -270,7 +270,8 @@ fn only_source(problem: &Problem, read: usize) -> Option<Source> {
         return None;
     }
     let writes = peers.clone().filter(|it| problem.stored(*it) == Some(&value));
-    let initial = is_initial(problem, &value).then_some(Source::Initial);
+    let initial =
+        is_initial(problem, problem.operations[read].object, &value).then_some(Source::Initial);
     let mut sources: Vec<Source> = writes.map(Source::Operation).chain(initial).collect();
     if sources.len() > 1 {
         let earlier = peers.filter(|it| problem.precedes(*it, read));
@@ -291,8 +292,9 @@ fn only_source(problem: &Problem, read: usize) -> Option<Source> {
     sources.pop().filter(|_| sources.is_empty())
 }
 
-/// True if registers start with `value`.
-fn is_initial(problem: &Problem, value: &Value) -> bool {
+/// True if a register starts with `value`.
+fn is_initial(problem: &Problem, object: u32, value: &Value) -> bool {
     let Some(register) = problem.register() else { return false };
-    register.initial_value() == value || register.is_counter() && *value == Value::default()
+    register.initial_value(object) == value
+        || register.starts_absent(object) && *value == Value::default()
 }

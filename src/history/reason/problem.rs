@@ -1,7 +1,7 @@
 //! A history of any data model in one form, with the order that a consistency model imposes.
 
 use crate::evidence::ValueAccess;
-use crate::{Action, RecordedHistory, TypedHistory};
+use crate::{Action, RecordedHistory};
 use bivalent_consistency::{
     Operation, OrderConstraint, Register, RegisterAction, SetAction, Value, WeakModel,
 };
@@ -31,17 +31,14 @@ impl<'a> Problem<'a> {
     }
 
     pub fn register(&self) -> Option<&'a Register> {
-        match &self.record.operations {
-            TypedHistory::Register(history) => Some(&history.object),
-            _ => None,
-        }
+        self.record.register()
     }
 
     /// True if `one` must come before `other`, whatever their results.
     pub fn precedes(&self, one: usize, other: usize) -> bool {
         let (a, b) = (&self.operations[one], &self.operations[other]);
         let Some(end) = a.end else { return false };
-        let is_earlier = a.client == b.client && (a.start, one) < (b.start, other);
+        let is_earlier = a.client == b.client && (a.turn(), one) < (b.turn(), other);
         match self.constraint {
             Constraint::Total(OrderConstraint::RealTime) => {
                 end < b.start || a.client == b.client && end == b.start && b.end != Some(end)

@@ -100,7 +100,8 @@ impl<'a> Replay<'a> {
     /// Returns all states in which the operations in `results` have their recorded results.
     fn explore(&mut self, results: &[usize], probe: Option<usize>) -> Option<BTreeSet<State>> {
         let problem = self.problem;
-        let start = (0, vec![initial_content(problem); self.objects.len()], None);
+        let contents = self.objects.iter().map(|object| initial_content(problem, *object));
+        let start: State = (0, contents.collect(), None);
         let mut states: BTreeSet<State> = BTreeSet::from([start.clone()]);
         let mut open = vec![start];
         while let Some((done, contents, probed)) = open.pop() {
@@ -143,10 +144,10 @@ impl<'a> Replay<'a> {
     }
 }
 
-fn initial_content(problem: &Problem) -> Content {
+fn initial_content(problem: &Problem, object: u32) -> Content {
     match (&problem.record.operations, problem.register()) {
-        (_, Some(register)) if register.is_counter() => vec![Value::default()],
-        (_, Some(register)) => vec![register.initial_value().clone()],
+        (_, Some(register)) if register.starts_absent(object) => vec![Value::default()],
+        (_, Some(register)) => vec![register.initial_value(object).clone()],
         (TypedHistory::Versioned(_), _) => vec![Value::default(), 0.into()],
         _ => Vec::new(),
     }

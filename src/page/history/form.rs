@@ -14,6 +14,11 @@ const SHARE: Phrase = phrase!("Shared object", "共享对象");
 const REGISTER: Phrase = phrase!("a register", "寄存器");
 const QUEUE: Phrase = phrase!("a queue", "队列");
 const LOCK: Phrase = phrase!("a lock", "锁");
+const INITIAL: Phrase = phrase!("Initial values", "初始值");
+const INITIAL_HINT: Phrase = phrase!(
+    "One value for all registers, such as 5, or one for each, such as x=1, y=2",
+    "所有寄存器共同的值，例如 5；或各自的值，例如 x=1, y=2"
+);
 const REMOVE: Phrase = phrase!("Remove", "删除");
 const CLIENT: Phrase = phrase!("Client", "客户端");
 const DOES: Phrase = phrase!("operation", "操作");
@@ -95,6 +100,25 @@ fn ObjectSelect(props: &ObjectProps) -> Html {
             <select ref={field} {onchange}>
                 { for OBJECTS.iter().map(|(_, name, title)| select_option(name, title.say(page.language), false)) }
             </select>
+        </label>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct InitialProps {
+    pub text: AttrValue,
+}
+
+/// A field for the initial values of the registers.
+#[component]
+pub fn InitialField(InitialProps { text }: &InitialProps) -> Html {
+    let page = &use_page_context();
+    let field = use_field_value(text.clone());
+    let session = page.session.clone();
+    let onchange = on_text(move |text| session.apply_action_text(format!("initial.{text}")));
+    html! {
+        <label class="lab-initial" title={INITIAL_HINT.say(page.language)}>{ INITIAL.say(page.language) }
+            <input ref={field} type="text" autocapitalize="off" spellcheck="false" {onchange} />
         </label>
     }
 }

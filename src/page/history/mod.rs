@@ -6,6 +6,7 @@ mod form;
 mod moves;
 
 pub use bars::interval;
+pub use form::InitialField;
 
 use self::bars::{AxisEnd, BarContext, BarDrag};
 use self::form::{OperationForm, add_operation_button, object_select};
@@ -21,7 +22,7 @@ use crate::state::{IdentityRc, PageState};
 use crate::texts;
 use bivalent_draw::{PictureOptions, Point, Rect, Size, draw_history_board, shapes_element};
 use bivalent_wire::link::figure::{Figure, TimeDirection};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{
     ChallengeView, Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType,
     OperationKind, VerdictStatus,
@@ -390,6 +391,8 @@ fn Board(props: &BoardProps) -> Html {
 fn verdicts(editor: &Editor, language: Language) -> Html {
     let view = &editor.view;
     let entry = |property: &ConsistencyVerdictView| verdict(editor, property, language);
+    // An embed has little room, and its author has chosen the initial values.
+    let has_initial_field = !view.initial_text.is_empty() && !browser::is_embedded();
     html! {
         <>
             <ul class="plain lab-lanes">{ for view.properties.iter().map(entry) }</ul>
@@ -399,6 +402,7 @@ fn verdicts(editor: &Editor, language: Language) -> Html {
                     <ul class="plain lab-lanes">{ for view.weaker.iter().map(entry) }</ul>
                 </details>
             }
+            if has_initial_field { <InitialField text={view.initial_text.clone()} /> }
         </>
     }
 }
@@ -406,6 +410,18 @@ fn verdicts(editor: &Editor, language: Language) -> Html {
 /// Describes the initial state of the shared object.
 pub fn initial_state_text(view: &HistoryView, language: Language) -> String {
     match (view.object, &view.initial) {
+        (ObjectType::Register, _) if !view.further_initial.is_empty() => {
+            let value = |object: u32| {
+                let name = view.object_title(object).unwrap_or_default();
+                match view.initial_of(object) {
+                    HistoryValue::Nothing => format!("{name} = nil"),
+                    value => format!("{name} = {value}"),
+                }
+            };
+            let last = view.operations.iter().map(|it| it.of).max().unwrap_or_default();
+            let values = list(language, (0..=last).map(value));
+            say!(language, "Initially {values}. ", "最初 {values}。")
+        }
         // Imported files rarely state the initial value.
         (ObjectType::Register, HistoryValue::Nothing) if !view.clients.is_empty() => String::new(),
         (ObjectType::Register, HistoryValue::Nothing) => {

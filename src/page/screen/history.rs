@@ -9,8 +9,8 @@ use crate::components::{ACTIONS, IconButton, icons, labelled, on_set};
 use crate::context::use_page_context;
 use crate::figure::verdict_chip;
 use crate::history::{
-    DRAG_HINT, Editor, ORDER_HINT, challenge_board, initial_state_text, legend, use_editor,
-    verdict_word,
+    DRAG_HINT, Editor, InitialField, ORDER_HINT, challenge_board, initial_state_text, legend,
+    use_editor, verdict_word,
 };
 use crate::state::{IdentityRc, PageState};
 use crate::texts;
@@ -93,7 +93,13 @@ pub fn HistoryCard(HistoryCardProps { state, view }: &HistoryCardProps) -> Html 
         },
         pictures: picture(editor.board(true), false),
         sentence: sentence(state, editor),
-        track: html! { if let Some(form) = editor.form() { { form }{ close } } },
+        track: html! {
+            if let Some(form) = editor.form() {
+                { form }{ close }
+            } else if view.asks_for_initial {
+                <InitialField text={view.initial_text.clone()} />
+            }
+        },
         ..Card::default()
     };
 

@@ -22,8 +22,17 @@ pub struct HistoryView {
     /// The URL fragment, including `#`, that reopens exactly this history.
     pub link: String,
     pub object: ObjectType,
-    /// The initial value of each register.
+    /// The initial value of the first register, and of all others if `further_initial` is empty.
     pub initial: HistoryValue,
+    /// The initial values of the next registers. The last one is for all that follow.
+    #[serde(default)]
+    pub further_initial: Vec<HistoryValue>,
+    /// The initial values as the edit `initial` takes them. Empty if they cannot be set.
+    #[serde(default)]
+    pub initial_text: String,
+    /// True if the verdict on an imported file depends on initial values that it does not state.
+    #[serde(default)]
+    pub asks_for_initial: bool,
     pub operations: Vec<OperationView>,
     /// The names of the clients, for those that are named.
     pub clients: Vec<String>,
@@ -66,6 +75,11 @@ pub struct HistoryView {
 }
 
 impl HistoryView {
+    /// Returns the initial value of a register.
+    pub fn initial_of(&self, object: u32) -> &HistoryValue {
+        self.further_initial.iter().take(object as usize).next_back().unwrap_or(&self.initial)
+    }
+
     /// Returns the name of an object, or `None` if the history has only one, which has no name.
     pub fn object_title(&self, object: u32) -> Option<String> {
         let has_letter = self.operations.iter().any(|it| it.of > 0);

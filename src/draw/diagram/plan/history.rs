@@ -173,7 +173,8 @@ impl HistoryPlanner<'_> {
         let Some(points) = POINT_GAPS.into_iter().find_map(|gap| spread(&spans, gap)) else {
             return;
         };
-        let mut held = vec![(self.history.initial.clone(), -8.0); self.value_lines.len()];
+        let initial = |(object, _): &(u32, u32)| (self.history.initial_of(*object).clone(), -8.0);
+        let mut held: Vec<_> = self.value_lines.iter().map(initial).collect();
         for (index, position) in self.order.iter().zip(points) {
             let operation = &self.history.operations[*index as usize];
             let of = self.value_lines.partition_point(|(object, _)| *object < operation.of);

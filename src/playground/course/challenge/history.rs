@@ -117,7 +117,8 @@ impl HistoryChallenge {
     /// Returns the edits that lead from the start to a history, if the challenge allows them.
     fn moves(&self, history: &HistoryView) -> Option<Vec<String>> {
         let start = &self.start_view;
-        let settings = |of: &HistoryView| (of.operations.len(), of.initial.clone(), of.is_untimed);
+        let settings =
+            |of: &HistoryView| (of.operations.len(), of.initial_text.clone(), of.is_untimed);
         if settings(history) != settings(start) || !history.proposed.is_empty() {
             return None;
         }
