@@ -287,7 +287,7 @@ fn taking_turns<O: DataModel>(object: O, clients: u64, actions: Vec<O::Action>) 
     History { object, operations: (0..).zip(actions).map(operation).collect() }
 }
 
-/// Measures the five weak models on a register with one stale read.
+/// Measures what `check --weaker` adds, on a register with one stale read.
 fn weak_models() {
     let [short, long] = [200_i64, 2000].map(|count| {
         let action = |number: i64| match number % 2 {
@@ -296,10 +296,16 @@ fn weak_models() {
             _ => RegisterAction::Read(Some((number - 1).into())),
         };
         let history = taking_turns(Register::default(), 5, (0..count).map(action).collect());
-        let check = || WeakModel::ALL.map(|model| check_weak_model(&history, model));
-        assert!(matches!(check()[0], WeakVerdict::No(_)));
+        let check = || {
+            let sequential = check_sequential_consistency(&history, DEFAULT_LIMIT);
+            let [causal, ..] = WeakModel::ALL.map(|model| check_weak_model(&history, model));
+            assert!(matches!(
+                (sequential, causal),
+                (ConsistencyVerdict::No(_), WeakVerdict::No(_))
+            ));
+        };
 
-        let (took, ()) = time(|| (0..REPETITIONS).for_each(|_| drop(check())));
+        let (took, ()) = time(|| (0..REPETITIONS).for_each(|_| check()));
         took / f64::from(REPETITIONS)
     });
     print_time("the weak models, one stale read in 2,000 operations", long);

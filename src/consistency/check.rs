@@ -8,6 +8,9 @@ use crate::search::{OrderConstraint, OrderSearch, OrderSearchResult, WorkBudget}
 use crate::verdict::{Conflict, ConflictReason, ConsistencyVerdict};
 use std::collections::BTreeMap;
 
+/// The length up to which a search of the whole history finds a conflict in little time.
+const MAX_SHORT_HISTORY: usize = 60;
+
 /// Checks linearizability: each operation must appear to take effect at one instant between its
 /// start and its end. Operations whose intervals touch are concurrent, even those of one client.
 ///
@@ -145,6 +148,16 @@ pub fn check_sequential_consistency<O: DataModel>(
 ) -> ConsistencyVerdict {
     let mut budget = WorkBudget::new(limit);
     let all: Vec<u32> = (0..history.operations.len() as u32).collect();
+    if all.len() > MAX_SHORT_HISTORY
+        && let Some(kept) = O::sequential_suspects(history)
+        && let OrderSearchResult::NoOrder(_) = order_by_program(
+            &Subproblem { history, all: &all, kept: &kept },
+            &mut WorkBudget::new(limit / 4),
+        )
+    {
+        return ConsistencyVerdict::No(sequential_conflict(history, &all, kept, limit));
+    }
+
     let mut parts = history.group_by_object();
     // Check each object first: that is faster, and a violation on one object is a violation
     // overall. The converse does not hold.
@@ -154,7 +167,7 @@ pub fn check_sequential_consistency<O: DataModel>(
     for all in &parts {
         found = order_by_program(&Subproblem { history, all, kept: all }, &mut budget);
         if let OrderSearchResult::NoOrder(_) = found {
-            return ConsistencyVerdict::No(sequential_conflict(history, all, limit));
+            return ConsistencyVerdict::No(sequential_conflict(history, all, all.clone(), limit));
         }
     }
     match found {
@@ -177,12 +190,16 @@ fn order_by_program<O: DataModel>(
     found.map_or_else(OrderSearchResult::NoOrder, OrderSearchResult::Order)
 }
 
-/// Finds operations that have no legal order respecting program order, even if all others take
-/// effect at any time, any number of times, or never. If there are too many, returns the first
+/// Minimizes `kept`, operations that have no legal order respecting program order even if all others
+/// take effect at any time, any number of times, or never. If too many remain, returns the first
 /// operation whose response leaves no legal order.
-fn sequential_conflict<O: DataModel>(history: &History<O>, all: &[u32], limit: usize) -> Conflict {
+fn sequential_conflict<O: DataModel>(
+    history: &History<O>,
+    all: &[u32],
+    mut kept: Vec<u32>,
+    limit: usize,
+) -> Conflict {
     let mut budget = WorkBudget::new(limit);
-    let mut kept = all.to_vec();
     let mut size = kept.len();
     while size > 1 && budget.left > 0 {
         size = size.div_ceil(2);

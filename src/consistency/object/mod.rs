@@ -106,6 +106,12 @@ pub trait DataModel: Clone {
         None
     }
 
+    /// Returns the sorted indexes of a few operations that probably violate sequential consistency,
+    /// if the model can find some without search.
+    fn sequential_suspects(_history: &History<Self>) -> Option<Vec<u32>> {
+        None
+    }
+
     /// Returns a simple reason why the operations in `conflict` cannot be linearized, if there is
     /// one.
     fn explain_conflict(

@@ -3,7 +3,7 @@
 use super::DataModel;
 use crate::hint::ConflictHint;
 use crate::verdict::ConflictReason;
-use crate::{History, greedy, stale, zones};
+use crate::{History, WeakModel, WeakVerdict, check_weak_model, greedy, stale, zones};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -409,6 +409,15 @@ impl DataModel for Register {
         }
         let quick = impossible.or_else(|| zones::linearize_distinct_writes(history, all));
         quick.or_else(|| greedy::linearize_greedily(history, all).map(Ok))
+    }
+
+    /// Sequential consistency implies causal consistency, which is much faster to check.
+    fn sequential_suspects(history: &History<Self>) -> Option<Vec<u32>> {
+        match check_weak_model(history, WeakModel::Causal) {
+            WeakVerdict::No(conflict) => Some(conflict.into_iter().map(|it| it as u32).collect()),
+            WeakVerdict::NeverWritten(read) => Some(vec![read as u32]),
+            _ => None,
+        }
     }
 
     fn explain_conflict(

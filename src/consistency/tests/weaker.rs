@@ -2,7 +2,8 @@
 
 use super::random::{TestRng, random_history, with_distinct_writes};
 use crate::{
-    History, Operation, Register, RegisterAction, Value, WeakModel, WeakVerdict, check_weak_model,
+    ConsistencyVerdict, History, Operation, Register, RegisterAction, Value, WeakModel,
+    WeakVerdict, check_sequential_consistency, check_weak_model,
 };
 use bivalent_testing::sample_size;
 
@@ -327,5 +328,11 @@ fn conflict_in_a_long_history_has_only_the_operations_that_it_needs() {
         };
         assert_eq!(conflict.len(), 4);
         assert!(conflict.iter().any(|index| operations[*index].start == 401));
+
+        let ConsistencyVerdict::No(sequential) = check_sequential_consistency(&history, 100_000)
+        else {
+            panic!("sequential consistency implies causal consistency")
+        };
+        assert!(sequential.is_minimal && sequential.operations == conflict, "{sequential:?}");
     }
 }
