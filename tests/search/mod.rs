@@ -3,6 +3,7 @@
 mod adversary;
 mod claims;
 mod completeness;
+mod coverage;
 mod cross_check;
 mod delays;
 mod explore;

@@ -248,6 +248,10 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     /// `after`. The process must not reuse identifiers that it assigned in that step.
     fn interrupted(&mut self, _after: &Self) {}
 
+    /// Called after [`Process::interrupted`] if a [lasting](Effect::is_lasting) effect of that step
+    /// has happened. The process may take over what monitors should still see of the step.
+    fn keep_progress(&mut self, _after: &Self, _stable: &Self::Stable) {}
+
     /// Called with the positions of all processes after the user has moved one. A process that
     /// measures proximity keeps them, also across a reboot.
     fn positions_changed(&mut self, _positions: &[CanvasPosition]) {}
@@ -362,6 +366,13 @@ pub struct Effects<P: Process> {
 impl<P: Process> Default for Effects<P> {
     fn default() -> Self {
         Self { list: Vec::new(), sources: Vec::new() }
+    }
+}
+
+impl<P: Process> Effect<P> {
+    /// True for a message or a disk write, which shows after a crash that its step has begun.
+    pub fn is_lasting(&self) -> bool {
+        matches!(self, Self::Send { .. } | Self::Persist(_))
     }
 }
 

@@ -42,7 +42,7 @@ impl SystemModel {
 /// any subset of its receivers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CrashModel {
-    /// The maximum number of crashes, including processes that are down when a search starts.
+    /// The maximum number of crashes, including those before the start of a search.
     pub max: u8,
     /// True for crash-recovery, false for crash-stop.
     pub recovers: bool,

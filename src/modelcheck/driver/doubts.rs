@@ -1,7 +1,7 @@
 //! The reasons to withhold the tick from a program, although no searched run violates a property.
 
 use super::Driver;
-use bivalent_engine::sim::{Process, ProcessId, Recovery};
+use bivalent_engine::sim::Process;
 use bivalent_protocols::python;
 use bivalent_wire::words::Language;
 use bivalent_wire::{FaultBudget, say};
@@ -20,15 +20,11 @@ impl Driver<'_> {
     /// Returns a line of step 0 after which a crash would lose a disk write, if the search starts
     /// there. Only a search with [`python::LATE_START`] tries that crash.
     pub fn unsaved_start_line(&self) -> Option<u32> {
-        let may_restart = self.system_model().crashes.is_none_or(|it| it.max > 0 && it.recovers);
-        if self.run.current_step() > 0 || !may_restart {
+        let may_crash = self.system_model().crashes.is_none_or(|it| it.max > 0);
+        if self.run.current_step() > 0 || !may_crash {
             return None;
         }
-        let engine = self.start().engine();
-        let keeps_disk = |p: &ProcessId| engine.crash_semantics_of(*p).recovery == Recovery::Stable;
-        engine.configuration().process_ids().filter(keeps_disk).find_map(|p| {
-            let script = python::script_of(&engine.configuration().state_of(p).process);
-            script.filter(|it| it.may_crash())?.unsaved_start_line()
-        })
+        let scripts = python::scripts(self.start().engine());
+        scripts.iter().filter(|it| it.may_crash()).find_map(|it| it.unsaved_start_line())
     }
 }

@@ -187,9 +187,10 @@ impl<P: Protocol> Replay<P> {
             }
             MoveKind::Forge(forgery) => return self.forge(process, forgery),
         };
-        let Some(after) = step.crashed_after else { return self.apply(action) };
-        let torn = [Action::CrashDuring(process, after), action, Action::Recover(process, None)];
-        torn.into_iter().try_for_each(|action| self.apply(action))
+        if let Some(after) = step.crashed_after {
+            self.apply(Action::CrashDuring(process, after))?;
+        }
+        self.apply(action)
     }
 
     /// Drops the messages before this one, if links are FIFO.

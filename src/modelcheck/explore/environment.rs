@@ -17,7 +17,7 @@ pub struct Environment {
     contexts: Vec<Context>,
     /// The crash semantics of each process.
     crashes: Vec<CrashSemantics>,
-    /// The processes that the declared system model exempts from crashing.
+    /// The processes that the system model or their failure model exempts from crashing.
     never_crash: ProcessSet,
     /// The processes that the search may make Byzantine.
     pub may_be_byzantine: ProcessSet,
@@ -48,18 +48,28 @@ impl Environment {
     pub(super) fn from_engine<P: Process>(engine: &Engine<P>, target: TargetKind) -> Self {
         let configuration = engine.configuration();
         let behaviour_count = configuration.byzantine_behaviours().len() as u8;
-        let never_crash: ProcessSet = configuration
-            .process_ids()
-            .filter(|p| !configuration.state_of(*p).process.may_crash())
-            .collect();
+        let is_correct = |p: &ProcessId| {
+            engine.failure_model_of(*p) == FailureModel::Correct
+                || !configuration.state_of(*p).process.may_crash()
+        };
+        let crash_semantics = |p| {
+            let semantics = engine.crash_semantics_of(p);
+            let declared = configuration.state_of(p).process.system_model().crashes;
+            let recovers = declared.is_none_or(|it| it.recovers);
+            if recovers {
+                semantics
+            } else {
+                CrashSemantics { recovery: Recovery::Never, ..semantics }
+            }
+        };
         // Clocks stand still, as they do while a timed run replays a counterexample.
         let context =
             |p| configuration.context(p).with_clock(engine.clock(p).reading(engine.now()));
         Self {
             target,
             contexts: configuration.process_ids().map(context).collect(),
-            crashes: configuration.process_ids().map(|p| engine.crash_semantics_of(p)).collect(),
-            never_crash,
+            crashes: configuration.process_ids().map(crash_semantics).collect(),
+            never_crash: configuration.process_ids().filter(is_correct).collect(),
             may_be_byzantine: configuration
                 .process_ids()
                 .filter(|p| behaviour_count > 0 && engine.failure_model_of(*p) == FailureModel::Any)
@@ -82,6 +92,11 @@ impl Environment {
         self.reached_handlers.all.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    pub fn set_reached_handlers(&self, lines: BTreeSet<u32>) {
+        *self.reached_handlers() = lines;
+        self.reached_handlers.recent.iter().for_each(|line| line.store(0, Ordering::Relaxed));
+    }
+
     pub fn processes(&self) -> ProcessSet {
         ProcessSet::from_count(self.contexts.len() as u32)
     }
@@ -95,14 +110,16 @@ impl Environment {
         (to.0 as usize) < self.contexts.len() && !self.cuts.contains(&(from, to))
     }
 
-    /// True if the search may crash and recover this process. A permanent crash is equivalent to
-    /// delaying its messages forever. A crash that loses the process's outgoing messages is a
-    /// global move.
+    /// True if a move of this process alone may crash it. A crash that loses the process's outgoing
+    /// messages is a global move.
+    pub fn can_crash(&self, p: ProcessId) -> bool {
+        !self.never_crash.contains(p) && self.crashes[p.0 as usize].outbound == CrashRetention::Kept
+    }
+
+    /// True if a move may crash and recover this process. Between two steps, a permanent crash is
+    /// equivalent to delaying its messages forever.
     pub fn can_reboot(&self, p: ProcessId) -> bool {
-        let crashes = self.crashes[p.0 as usize];
-        !self.never_crash.contains(p)
-            && crashes.recovery != Recovery::Never
-            && crashes.outbound == CrashRetention::Kept
+        self.can_crash(p) && self.crashes[p.0 as usize].recovery != Recovery::Never
     }
 
     /// Runs a process's handler for an event, applies the effects to its state and returns them.
@@ -125,9 +142,18 @@ impl Environment {
         effects
     }
 
+    pub fn crash<P: Process>(&self, p: ProcessId, slot: &mut ProcessState<P>) {
+        let semantics = self.crashes[p.0 as usize];
+        let status = match semantics.recovery {
+            Recovery::Never => ProcessStatus::Stopped,
+            Recovery::Stable | Recovery::Amnesia => ProcessStatus::Crashed,
+        };
+        slot.crash(status, semantics.timers);
+    }
+
     /// Crashes and recovers a process. Returns the effects.
     pub fn reboot<P: Process>(&self, p: ProcessId, slot: &mut ProcessState<P>) -> Vec<Effect<P>> {
-        slot.crash(ProcessStatus::Crashed, self.crashes[p.0 as usize].timers);
+        self.crash(p, slot);
         self.recover(p, slot)
     }
 
@@ -139,40 +165,55 @@ impl Environment {
         self.step(p, slot, &LocalEvent::Recover(memory))
     }
 
-    /// Returns the possible results of a crash in the middle of a step, just before each write to
-    /// stable storage. Any other crash is equivalent to one before or after the step, with some
-    /// messages delayed.
-    pub fn mid_step_crashes<P: Process>(
+    /// Returns the numbers of effects after which a crash may interrupt a step that begins with
+    /// `stable` on disk: just before each write, if something has happened by then. Any other crash
+    /// is equivalent to one before or after the step, with some messages delayed.
+    pub fn crash_points<P: Process>(
+        &self,
+        p: ProcessId,
+        stable: &P::Stable,
+        effects: &[Effect<P>],
+    ) -> Vec<u32> {
+        let semantics = self.crashes[p.0 as usize];
+        let recovers = semantics.recovery != Recovery::Never;
+        let (mut stable, mut has_begun, mut points) = (stable, false, Vec::new());
+        for (done, effect) in (0..).zip(effects) {
+            let is_write = match effect {
+                Effect::Persist(new) => std::mem::replace(&mut stable, new) != new,
+                // Timers that survive a crash are stored like the disk.
+                Effect::SetTimer { .. } | Effect::CancelTimer(_) => {
+                    recovers && semantics.timers == CrashRetention::Kept
+                }
+                _ => false,
+            };
+            if has_begun && is_write {
+                points.push(done);
+            }
+            // An output without its write matters only if the process can repeat it.
+            let is_output = recovers && matches!(effect, Effect::Output(_));
+            has_begun |= is_write || is_output || matches!(effect, Effect::Send { .. });
+        }
+        points
+    }
+
+    /// Returns the state of a process that has crashed after the effects `done` of a step from
+    /// `before` to `after`. `fired` is the timer that has caused the step, if one has.
+    pub fn crash_during<P: Process>(
         &self,
         p: ProcessId,
         (before, after): (&ProcessState<P>, &ProcessState<P>),
-        effects: &[Effect<P>],
-    ) -> Vec<MidStepCrash<P>> {
-        let mut all = Vec::new();
-        let mut partial = before.clone();
-        let mut has_visible_effect = false;
-        for (done, effect) in effects.iter().enumerate() {
-            let is_change = matches!(effect, Effect::Persist(disk) if *disk != partial.stable);
-            if has_visible_effect && is_change {
-                let mut state = partial.clone();
-                let mut effects = effects[..done].to_vec();
-                state.process.interrupted(&after.process);
-                effects.extend(self.reboot(p, &mut state));
-                all.push(MidStepCrash { effects_done: done as u32, state, effects });
-            }
-            has_visible_effect |=
-                is_change || matches!(effect, Effect::Send { .. } | Effect::Output(_));
-            partial.apply_effect(effect);
-        }
-        all
-    }
-}
+        fired: Option<P::Timer>,
+        done: &[Effect<P>],
+    ) -> ProcessState<P> {
+        let mut state = before.clone();
+        state.timers.retain(|it| Some(it.timer) != fired);
+        done.iter().for_each(|effect| state.apply_effect(effect));
 
-/// A step that was interrupted by a crash, followed by recovery.
-pub struct MidStepCrash<P: Process> {
-    /// The number of effects performed before the crash.
-    pub effects_done: u32,
-    /// The state of the process after recovery.
-    pub state: ProcessState<P>,
-    pub effects: Vec<Effect<P>>,
+        state.process.interrupted(&after.process);
+        if done.iter().any(Effect::is_lasting) {
+            state.process.keep_progress(&after.process, &state.stable);
+        }
+        self.crash(p, &mut state);
+        state
+    }
 }

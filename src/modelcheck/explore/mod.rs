@@ -330,6 +330,11 @@ impl<P: Protocol> ModelChecker<P> {
         self.model.cache.environment.reached_handlers().clone()
     }
 
+    /// Replaces the [reached handlers](Self::reached_handlers).
+    pub(crate) fn set_reached_handlers(&self, lines: BTreeSet<u32>) {
+        self.model.cache.environment.set_reached_handlers(lines);
+    }
+
     /// True if a search from `start` can make any process Byzantine.
     pub fn has_byzantine_candidate(start: &RunState<P>) -> bool {
         let rules = Rules::new(start, FaultCounts::NONE, TargetKind::Violation);
@@ -362,7 +367,7 @@ impl<P: Protocol> ModelChecker<P> {
         let mut tables = TransitionTables::default();
         let mut environment = Environment::from_engine(start.engine(), target);
         let rules = Rules::new(start, budget, target);
-        let budget = if rules.is_default { budget } else { rules.asynchronous_budget() };
+        let budget = if rules.is_default { budget } else { rules.budget };
         if !rules.is_default {
             environment.is_lossy_fifo &= rules.is_lossy;
             environment.may_be_byzantine = rules.may_be_byzantine;

@@ -42,7 +42,7 @@ pub struct Move<P: Process> {
     pub process: ProcessId,
     pub kind: MoveKind<P>,
     /// `Some(n)` if the process crashed in the middle of this move, after `n` of its effects (such
-    /// as sends), and then recovered.
+    /// as sends). Its recovery is a move of its own.
     pub crashed_after: Option<u32>,
 }
 

@@ -9,6 +9,7 @@ use bivalent_engine::sim::{
     ProcessStatus, Recovery, SystemModel, Timing,
 };
 use bivalent_portfolio::tuning::MAX_INVENTED_MESSAGES;
+use bivalent_protocols::python;
 
 /// The count of a kind of fault that is not limited.
 pub const UNLIMITED: u8 = u8::MAX;
@@ -52,7 +53,7 @@ pub fn system_model<P: Protocol>(run: &RunState<P>) -> SystemModel {
 pub fn max_faults<P: Protocol>(run: &RunState<P>) -> FaultCounts {
     let (model, configuration) = (system_model(run), run.engine().configuration());
     let states = || configuration.process_ids().map(|p| configuration.state_of(p));
-    let down = states().filter(|it| it.status.is_down()).count() as u8;
+    let crashed = u8::try_from(run.engine().past_crashes().len()).unwrap_or(u8::MAX);
     let byzantine = states().filter(|it| it.byzantine.is_some()).count() as u8;
     let has_timeouts = match model.timing {
         Timing::Undeclared => true,
@@ -61,7 +62,7 @@ pub fn max_faults<P: Protocol>(run: &RunState<P>) -> FaultCounts {
     };
     let max_crashes = model.crashes.map(|it| it.max).filter(|max| *max < UNLIMITED);
     FaultCounts {
-        crashes: max_crashes.map_or(UNLIMITED, |max| max.saturating_sub(down)),
+        crashes: max_crashes.map_or(UNLIMITED, |max| max.saturating_sub(crashed)),
         timeouts: if has_timeouts { UNLIMITED } else { 0 },
         duplicates: if model.duplication == Some(false) { 0 } else { UNLIMITED },
         byzantine: model.byzantine.saturating_sub(byzantine),
@@ -77,12 +78,16 @@ pub fn checks_liveness<P: Protocol>(run: &RunState<P>) -> bool {
         && run.monitors().iter().any(|it| it.must_hold_eventually())
 }
 
-/// True if a crash can do more than delay a process's messages and restart it, which is all that
-/// the transition tables express.
+/// True if a crash can lose messages in transit or violate a property by itself, which the
+/// transition tables do not express.
 pub fn needs_down_states<P: Protocol>(run: &RunState<P>) -> bool {
     let engine = run.engine();
-    let mut crashes = engine.configuration().process_ids().map(|p| engine.crash_semantics_of(p));
-    crashes.any(|it| it.outbound == CrashRetention::Lost && it.recovery != Recovery::Never)
+    // A program's properties also see what a permanent crash has left of a step.
+    let is_program = run.protocol().info().name == python::ABOUT.name;
+    let loses_messages = |it: CrashSemantics| {
+        it.outbound == CrashRetention::Lost && (is_program || it.recovery != Recovery::Never)
+    };
+    engine.configuration().process_ids().any(|p| loses_messages(engine.crash_semantics_of(p)))
         || run.monitors().iter().any(|it| it.search_traits().reads_crashes)
 }
 
@@ -187,13 +192,5 @@ impl Rules {
     /// True if a lost message can be told from one that is delayed forever.
     pub fn distinguishes_loss(&self) -> bool {
         self.checks_liveness || self.is_on_time() || self.fifo && !self.is_lossy
-    }
-
-    /// Returns the budget for the searches of undeclared models, whose crashes all end in recovery.
-    pub fn asynchronous_budget(&self) -> FaultCounts {
-        FaultCounts {
-            crashes: if self.recovers() { self.budget.crashes } else { 0 },
-            ..self.budget
-        }
     }
 }

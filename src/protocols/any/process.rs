@@ -268,6 +268,15 @@ macro_rules! define_any_process {
                 }
             }
 
+            fn keep_progress(&mut self, after: &Self, stable: &AnyStable) {
+                match (self, after, stable) {
+                    $((Self::$Protocol(it), Self::$Protocol(after), AnyStable::$Protocol(stable)) => {
+                        linked!($module, it).process.keep_progress(&after.process, stable);
+                    })*
+                    _ => unreachable!("{PROTOCOL_MISMATCH}"),
+                }
+            }
+
             fn positions_changed(&mut self, positions: &[bivalent_engine::sim::CanvasPosition]) {
                 match self { $(Self::$Protocol(it) => linked!($module, it).process.positions_changed(positions),)* }
             }

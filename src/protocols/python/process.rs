@@ -385,6 +385,10 @@ impl Process for ScriptProcess {
         self.inner.keep_counters(&after.inner);
     }
 
+    fn keep_progress(&mut self, after: &Self, disk: &Disk) {
+        self.inner.keep_variables(&after.inner, disk);
+    }
+
     fn rebooted(&self) -> Self {
         Self {
             starts_late: self.starts_late,

@@ -423,6 +423,7 @@ impl<P: Process> Engine<P> {
         self.configuration.state_mut(p).crash(status, self.env.crashes.timers);
         self.env.pending_choosers.retain(|&q| q != p);
         self.env.planned_crashes.remove(&p);
+        self.env.past_crashes.push((self.env.step, p));
         p.hash(&mut self.env.digest);
         if self.env.crashes.outbound == CrashRetention::Lost {
             self.lose(|e| e.id.from == p, LossReason::SenderCrashed, observer);

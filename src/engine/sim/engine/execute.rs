@@ -124,15 +124,20 @@ impl<P: Process> Engine<P> {
         let cx = self.configuration.context(p);
         change(self.configuration.state_mut(p), cx, &mut effects);
         self.add_to_footprint(&effects);
+        let has_progress = crash_after
+            .is_some_and(|done| effects.list.iter().take(done as usize).any(Effect::is_lasting));
         self.perform(p, &mut effects, observer);
         self.effects = effects;
         // A process that crashed mid-step has not reached the state after that step.
         if let Some((done, mut before)) = before {
-            let process = &mut self.configuration.state_mut(p).process;
+            let state = self.configuration.state_mut(p);
             if done > 0 {
-                before.interrupted(process);
+                before.interrupted(&state.process);
             }
-            *process = before;
+            if has_progress {
+                before.keep_progress(&state.process, &state.stable);
+            }
+            state.process = before;
         }
         self.env.footprint.update_state_size(size, self.configuration.state_of(p).process.size());
     }

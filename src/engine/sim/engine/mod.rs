@@ -78,6 +78,8 @@ pub struct SimEnvironment {
     interventions: u32,
     /// True if a user action ever blocked a message or changed its arrival time.
     has_rescheduled: bool,
+    /// Crashes: (step, process).
+    past_crashes: Vec<(u32, ProcessId)>,
     /// Recoveries without stable storage: (step, process).
     storage_losses: Vec<(u32, ProcessId)>,
     /// Processes that became Byzantine: (step, process).
@@ -111,6 +113,7 @@ impl SimEnvironment {
             planned_crashes: BTreeMap::new(),
             interventions: 0,
             has_rescheduled: false,
+            past_crashes: Vec::new(),
             storage_losses: Vec::new(),
             byzantine_onsets: Vec::new(),
             digest: Digest::default(),
@@ -166,6 +169,11 @@ impl SimEnvironment {
             FailureModel::Omission | FailureModel::Stop | FailureModel::Correct => Recovery::Never,
         };
         CrashSemantics { recovery, ..self.crashes }
+    }
+
+    /// Returns the crashes so far, as (step, process).
+    pub fn past_crashes(&self) -> &[(u32, ProcessId)] {
+        &self.past_crashes
     }
 
     /// Returns the recoveries without stable storage, as (step, process). The process is not bound

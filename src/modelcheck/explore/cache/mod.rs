@@ -34,7 +34,7 @@ type Monitors<P> = Vec<Box<dyn Monitor<ProcessOf<P>>>>;
 
 /// The result for a [`Miss`], before it is interned.
 pub enum Computed<P: Protocol> {
-    /// A step, and its variants with a restart after some number of effects.
+    /// A step, and its variants with a crash after some number of effects.
     Step(StepResult<P>, Vec<(u32, StepResult<P>)>),
     KnownMonitors(Id),
     NewMonitors(MonitorSet<P>),
@@ -97,8 +97,8 @@ pub struct Step {
     pub timers_set: Vec<(Id, u64, u64)>,
     pub has_output: bool,
     pub event: Event,
-    /// The steps that result from a restart before a disk write, each with its number of effects.
-    pub restarts: Vec<(u32, Id)>,
+    /// The steps that end in a crash before a disk write, each with its number of effects.
+    pub crashes: Vec<(u32, Id)>,
     /// Equal for steps that look the same to the monitors.
     pub observation: Id,
     /// True if the step changes nothing.
@@ -124,6 +124,8 @@ pub struct Cache<P: Protocol> {
     pub omits_timeouts: bool,
     /// True once a process has had such a timer.
     pub has_timeouts: bool,
+    /// True once [`Self::take_step`] has met a step that a crash could tear apart.
+    pub has_torn_steps: bool,
     messages: Interner<LinkMessage<MessageOf<P>>>,
     message_infos: Vec<MessageInfo>,
     timers: Interner<<P::Process as Process>::Timer>,
@@ -188,6 +190,7 @@ impl<P: Protocol> Cache<P> {
             representatives: Vec::new(),
             omits_timeouts: false,
             has_timeouts: false,
+            has_torn_steps: false,
             invented: Vec::new(),
         };
         let fingerprint = fingerprint::<P>(&monitors);

@@ -1,12 +1,9 @@
 //! Computes the steps of processes, and interns their results.
 
 use super::{Cache, Computed, Event, Miss, Observation, Step};
-use crate::explore::environment::MidStepCrash;
 use crate::explore::moves::LinkMessage;
 use bivalent_engine::run::Protocol;
-use bivalent_engine::sim::{
-    CrashRetention, Effect, LocalEvent, Process, ProcessState, ProcessStatus, Recovery, digest_of,
-};
+use bivalent_engine::sim::{Effect, LocalEvent, Process, ProcessState, ProcessStatus, digest_of};
 use bivalent_statespace::Id;
 
 pub struct StepResult<P: Protocol> {
@@ -18,7 +15,7 @@ pub struct StepResult<P: Protocol> {
 }
 
 impl<P: Protocol> Cache<P> {
-    /// Returns a step and its variants with a restart, for a caller that stores them itself. With
+    /// Returns a step and its variants with a crash, for a caller that stores them itself. With
     /// `skips_ignored`, returns `None` if the process ignores the event.
     pub fn take_step(
         &mut self,
@@ -32,20 +29,22 @@ impl<P: Protocol> Cache<P> {
         if skips_ignored && is_ignored && state == *self.process_state(local) {
             return None;
         }
-        let restarts = self.restarts((local, event), &state, &effects);
+        let crashes = self.crashes((local, event), &state, &effects);
+        self.has_torn_steps =
+            self.has_torn_steps || !self.crash_points((local, event), &effects).is_empty();
         let step =
             self.intern_step((local, event), self.step_result((local, event), state, effects));
         let intern =
             |(effects_done, result)| (effects_done, self.intern_step((local, event), result));
-        Some((step, restarts.into_iter().map(intern).collect()))
+        Some((step, crashes.into_iter().map(intern).collect()))
     }
 
     pub fn compute(&self, miss: Miss) -> Computed<P> {
         match miss {
             Miss::Step { local, event } => {
                 let (state, effects) = self.handle(local, event);
-                let restarts = self.restarts((local, event), &state, &effects);
-                Computed::Step(self.step_result((local, event), state, effects), restarts)
+                let crashes = self.crashes((local, event), &state, &effects);
+                Computed::Step(self.step_result((local, event), state, effects), crashes)
             }
             Miss::Monitors { monitors, observation } => {
                 self.compute_monitors(monitors, &self.observations[observation as usize])
@@ -82,48 +81,59 @@ impl<P: Protocol> Cache<P> {
                 Vec::new()
             }
             Event::Crash => {
-                let semantics = self.rules.crash_semantics[p.0 as usize];
-                let status = match semantics.recovery {
-                    _ if self.rules.checks_liveness && !self.rules.recovers() => {
-                        ProcessStatus::Stopped
-                    }
-                    Recovery::Never => ProcessStatus::Stopped,
-                    Recovery::Stable | Recovery::Amnesia => ProcessStatus::Crashed,
-                };
-                state.crash(status, semantics.timers);
+                environment.crash(p, &mut state);
+                self.stop_unless_recovering(&mut state);
                 Vec::new()
             }
         };
         (state, effects)
     }
 
-    /// Returns the variants of a step with a restart after some number of its effects.
-    fn restarts(
+    /// Makes a crash permanent if this search for a missed goal injects only those.
+    fn stop_unless_recovering(&self, state: &mut ProcessState<P::Process>) {
+        if self.rules.checks_liveness && !self.rules.recovers() {
+            state.status = ProcessStatus::Stopped;
+        }
+    }
+
+    /// Returns the numbers of effects after which a crash may interrupt a step.
+    fn crash_points(
+        &self,
+        (local, event): (Id, Event),
+        effects: &[Effect<P::Process>],
+    ) -> Vec<u32> {
+        let (p, ref before) = *self.locals.values[local as usize];
+        let may_crash = self.local(local).may_crash
+            && !before.status.is_down()
+            && !matches!(event, Event::Reboot | Event::BecomeByzantine(_));
+        if may_crash {
+            self.environment.crash_points(p, &before.stable, effects)
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Returns the variants of a step that end in a crash, each with its number of effects.
+    fn crashes(
         &self,
         (local, event): (Id, Event),
         after: &ProcessState<P::Process>,
         effects: &[Effect<P::Process>],
     ) -> Vec<(u32, StepResult<P>)> {
-        let (p, ref before) = *self.locals.values[local as usize];
-        let may_restart = self.rules.budget.crashes > 0
-            && self.rules.recovers()
-            && self.rules.may_recover.contains(p)
-            && self.local(local).may_crash
-            && !before.status.is_down()
-            && !matches!(event, Event::Reboot | Event::BecomeByzantine(_));
-        if !may_restart {
+        if self.rules.budget.crashes == 0 {
             return Vec::new();
         }
-        let restarts = self.environment.mid_step_crashes(p, (before, after), effects);
-        let restart = |MidStepCrash { effects_done, state, mut effects }| {
-            if self.rules.crash_semantics[p.0 as usize].outbound == CrashRetention::Lost {
-                effects
-                    .extract_if(..effects_done as usize, |it| matches!(it, Effect::Send { .. }))
-                    .for_each(drop);
-            }
-            (effects_done, self.step_result((local, event), state, effects))
+
+        let (p, ref before) = *self.locals.values[local as usize];
+        let fired = if let Event::Fire(id) = event { Some(self.timer(id)) } else { None };
+        let crash = |count: u32| {
+            let done = &effects[..count as usize];
+            let mut state = self.environment.crash_during(p, (before, after), fired, done);
+            self.stop_unless_recovering(&mut state);
+            (count, self.step_result((local, event), state, done.to_vec()))
         };
-        restarts.into_iter().take(u8::MAX.into()).map(restart).collect()
+        let points = self.crash_points((local, event), effects);
+        points.into_iter().take(u8::MAX.into()).map(crash).collect()
     }
 
     fn step_result(
@@ -143,12 +153,12 @@ impl<P: Protocol> Cache<P> {
     pub fn insert(&mut self, miss: Miss, computed: Computed<P>) {
         self.evaluations += 1;
         match (miss, computed) {
-            (Miss::Step { local, event }, Computed::Step(result, restarts)) => {
+            (Miss::Step { local, event }, Computed::Step(result, crashes)) => {
                 let mut step = self.intern_step((local, event), result);
-                for (effects_done, result) in restarts {
-                    let restart = self.intern_step((local, event), result);
-                    step.restarts.push((effects_done, self.steps.len() as Id));
-                    self.steps.push(restart);
+                for (effects_done, result) in crashes {
+                    let torn = self.intern_step((local, event), result);
+                    step.crashes.push((effects_done, self.steps.len() as Id));
+                    self.steps.push(torn);
                 }
                 self.step_ids.get_or_insert(miss.key(), self.steps.len() as Id);
                 self.steps.push(step);
@@ -208,7 +218,7 @@ impl<P: Protocol> Cache<P> {
             timers_set,
             has_output,
             event,
-            restarts: Vec::new(),
+            crashes: Vec::new(),
             observation,
             is_idle,
         }

@@ -215,7 +215,14 @@ impl<P: Process> Run for DirectRun<'_, P> {
             (received.is_some() || timer.is_some()) && draw.percent(draw.swarm.interruption);
         let removed = received.as_ref().map_or(0, |it| 1 + rollout.messages_ahead_of(it).len());
         let before = rollout.in_transit.len() - removed;
-        let effects = rollout.apply(one.process, one.kind, may_crash);
+        let mut effects = rollout.apply(one.process, one.kind, may_crash.then_some(u32::MAX));
+        // Most bugs need the process back. The exhaustive search also lets it stay down.
+        if may_crash
+            && !rollout.reached_target
+            && rollout.process_state(one.process).status == ProcessStatus::Crashed
+        {
+            effects.extend(rollout.apply(one.process, MoveKind::Recover, None));
+        }
         Some(Step {
             received,
             timer,

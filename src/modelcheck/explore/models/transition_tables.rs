@@ -55,7 +55,7 @@ struct Transition<M> {
     process: ProcessId,
     /// `None` if the process sends its messages of [`TableModel::unsent`].
     event: Option<Event>,
-    /// `Some(n)` if the process crashed after `n` effects of the step and then recovered.
+    /// `Some(n)` if the process crashed after `n` effects of the step.
     crashed_after: Option<u32>,
     forgery: Option<Forgery<M>>,
     /// The observations of the step, and of the process becoming Byzantine after it.
@@ -141,7 +141,7 @@ impl<P: Protocol> TableModel<P> {
     }
 
     fn can_any_crash(&self) -> bool {
-        self.cache.environment.processes().iter().any(|p| self.cache.environment.can_reboot(p))
+        self.cache.environment.processes().iter().any(|p| self.cache.environment.can_crash(p))
     }
 
     /// Returns the budget without the faults that cannot occur in this model.
@@ -160,9 +160,12 @@ impl<P: Protocol> TableModel<P> {
     /// Returns the largest fault budget that an exhaustive search within `budget` has covered, with
     /// `u8::MAX` for faults that have no effect.
     pub fn covered_faults(&self, budget: FaultCounts) -> FaultCounts {
+        // Between two steps, a permanent crash is equivalent to delaying messages forever.
+        let environment = &self.cache.environment;
+        let crashes_matter = environment.processes().iter().any(|p| environment.can_reboot(p))
+            || self.can_any_crash() && self.cache.has_torn_steps;
         FaultCounts {
-            // A permanent crash is equivalent to delaying messages forever.
-            crashes: if self.can_any_crash() { budget.crashes } else { u8::MAX },
+            crashes: if crashes_matter { budget.crashes } else { u8::MAX },
             timeouts: if self.cache.has_timeouts { budget.timeouts } else { u8::MAX },
             byzantine: if self.cache.environment.may_be_byzantine.is_empty() {
                 u8::MAX
@@ -210,7 +213,7 @@ impl<P: Protocol> TableModel<P> {
                 Event::Recover => MoveKind::Recover,
                 Event::Resume => MoveKind::Resume,
                 Event::BecomeByzantine(behaviour) => MoveKind::BecomeByzantine(behaviour),
-                Event::Crash => unreachable!("in the tables, every crash is a reboot"),
+                Event::Crash => unreachable!("in the tables, a crash between steps is a reboot"),
             });
             moves.extend(kind.map(|kind| Move { process, kind, crashed_after }));
             moves
@@ -320,7 +323,7 @@ impl<P: Protocol> TableModel<P> {
         let is_request = matches!(event, Event::Request(_));
         // On FIFO links, a message without effect still holds back the next one.
         let skips_idle = is_request || !self.cache.environment.fifo && event != Event::Reboot;
-        let Some((step, restarts)) = self.cache.take_step(state.local, event, skips_idle) else {
+        let Some((step, crashes)) = self.cache.take_step(state.local, event, skips_idle) else {
             return;
         };
         let is_idle =
@@ -344,8 +347,8 @@ impl<P: Protocol> TableModel<P> {
             _ => self.forged_variants(&completed),
         };
         all.extend((!(skips_idle && is_idle)).then_some(completed));
-        if self.cache.environment.can_reboot(process) {
-            all.extend(restarts.into_iter().map(|(effects, step)| draft(step, Some(effects))));
+        if self.cache.environment.can_crash(process) {
+            all.extend(crashes.into_iter().map(|(effects, step)| draft(step, Some(effects))));
         }
         all.extend(forged);
     }

@@ -163,19 +163,19 @@ impl<P: Protocol> LocalSteps<'_, P> {
         &mut self,
         before: Id,
         step: Step,
-        restart: Option<u32>,
+        crashed_after: Option<u32>,
         mut cost: FaultCounts,
     ) -> StepOutcome {
         let Step { next, mut sent, timers_set, has_output, event, observation, is_idle, .. } = step;
         let appearance = self.appearances[next as usize];
         let is_receipt = matches!(event, Event::Receive(_));
         let is_hidden = is_receipt
-            && restart.is_none()
+            && crashed_after.is_none()
             && sent.is_empty()
             && timers_set.is_empty()
             && !has_output
             && appearance == self.appearances[before as usize];
-        let label = (event, restart, &sent, timers_set, observation, appearance, is_idle);
+        let label = (event, crashed_after, &sent, timers_set, observation, appearance, is_idle);
         let label = if is_hidden { 0 } else { digest_of(&label) as u64 };
         let cache = &self.system.cache;
         if cache.local(next).is_byzantine {
@@ -183,7 +183,7 @@ impl<P: Protocol> LocalSteps<'_, P> {
                 sent.clone().into_iter().flat_map(|id| cache.forgeries(id)).map(|it| it.message),
             );
         }
-        cost.crashes += u8::from(restart.is_some());
+        cost.crashes += u8::from(crashed_after.is_some());
         self.bytes += BYTES_PER_STEP;
         StepOutcome { after: next, sent, cost, transition: self.labels.intern(label, || label) }
     }
@@ -198,13 +198,12 @@ impl<P: Protocol> Model for LocalSteps<'_, P> {
     ) -> Vec<StepOutcome> {
         let mut all = Vec::new();
         for (event, cost) in self.events(id, message) {
-            if let Some((step, restarts)) =
-                self.system.cache.take_step(id, event, message.is_some())
+            if let Some((step, crashes)) = self.system.cache.take_step(id, event, message.is_some())
             {
                 self.copy_ids(tables);
                 all.push(self.outcome(id, step, None, cost));
                 all.extend(
-                    restarts
+                    crashes
                         .into_iter()
                         .map(|(effects, it)| self.outcome(id, it, Some(effects), cost)),
                 );

@@ -114,7 +114,7 @@ fn follow<P: Protocol>(
     let next = system.apply(state, one)?;
     next.lost.iter().try_for_each(|id| drop_message(replay, system, *id))?;
     if let Some(Interruption::BeforeWrite(nth)) = one.crash {
-        let (effects, _) = system.cache.step(next.step).restarts[usize::from(nth)];
+        let (effects, _) = system.cache.step(next.step).crashes[usize::from(nth)];
         replay.apply(Action::CrashDuring(one.process, effects))?;
     }
     apply_move(replay, system, one)?;
@@ -176,9 +176,8 @@ fn apply_move<P: Protocol>(replay: &mut Replay<P>, system: &System<P>, one: Move
         MoveKind::BecomeByzantine => replay.make_byzantine(process, 0),
     }?;
     match one.crash {
-        None => Some(()),
         Some(Interruption::WhileSending) => replay.apply(Action::Crash(process)),
-        Some(Interruption::BeforeWrite(_)) => replay.apply(Action::Recover(process, None)),
+        None | Some(Interruption::BeforeWrite(_)) => Some(()),
     }
 }
 

@@ -163,6 +163,7 @@ impl Move {
 pub enum Interruption {
     /// Any of the step's messages may not have left.
     WhileSending,
-    /// The process restarts before a write to its disk. Holds an index into the step's `restarts`.
+    /// The process crashes before a write to its disk, and any of the earlier messages may not have
+    /// left. Holds an index into the step's `crashes`.
     BeforeWrite(u8),
 }

@@ -137,16 +137,16 @@ impl<P: Protocol> System<P> {
         all.filter(|(_, it)| it.status == ProcessStatus::Up).map(|(p, _)| p).collect()
     }
 
-    /// Returns the process that makes the next random choice, and its number of options. The
+    /// Returns the processes that wait for a random choice, each with its number of options. The
     /// simulator resolves these choices before any other event.
-    fn chooser(&self, state: &State) -> Option<(ProcessId, u32)> {
-        let mut up = self.locals(state).filter(|(_, it)| it.status == ProcessStatus::Up);
-        up.find_map(|(p, it)| Some((p, it.choice?)))
+    fn choosers<'a>(&'a self, state: &'a State) -> impl Iterator<Item = (ProcessId, u32)> {
+        let up = self.locals(state).filter(|(_, it)| it.status == ProcessStatus::Up);
+        up.filter_map(|(p, it)| Some((p, it.choice?)))
     }
 
     /// Returns the processes with a random choice or a timer that precedes the next message.
     pub fn urgent_processes(&self, state: &State) -> ProcessSet {
-        match self.chooser(state) {
+        match self.choosers(state).next() {
             Some((p, _)) => ProcessSet::from_iter([p]),
             None => state.deadlines.due_processes(self.timed_processes(state)),
         }
@@ -184,26 +184,26 @@ impl<P: Protocol> System<P> {
             }
         };
         let locals = || processes.iter().map(|p| (p, self.local(state, p)));
-        let chooser = self.chooser(state);
-        match chooser {
-            Some((p, options)) => {
-                (0..options).for_each(|it| add(p, MoveKind::Choose(it), Cost::Free))
+        let mut is_choosing = false;
+        for (p, options) in self.choosers(state) {
+            is_choosing = true;
+            (0..options).for_each(|it| add(p, MoveKind::Choose(it), Cost::Free));
+        }
+        if !is_choosing {
+            if !state.deadlines.has_due_timer(self.timed_processes(state)) {
+                self.list_deliveries(state, processes, &mut add);
             }
-            None => {
-                if !state.deadlines.has_due_timer(self.timed_processes(state)) {
-                    self.list_deliveries(state, processes, &mut add);
-                }
-                for (p, local) in locals().filter(|(_, it)| !it.is_stopped) {
-                    self.list_local_moves(state, (p, local), &mut add);
-                }
+            for (p, local) in locals().filter(|(_, it)| !it.is_stopped) {
+                self.list_local_moves(state, (p, local), &mut add);
             }
         }
+
+        // A crash could as well precede the step that asks for a choice, unless the start has asked.
+        let may_crash_now = usage.crashes < rules.budget.crashes
+            && (!is_choosing || self.choosers(&self.start).next().is_some());
         let is_start = !state.has_begun;
         for (p, local) in locals().filter(|(_, it)| it.status == ProcessStatus::Up) {
-            if local.may_crash
-                && usage.crashes < rules.budget.crashes
-                && (chooser.is_none() || is_start)
-            {
+            if local.may_crash && may_crash_now {
                 add(p, MoveKind::Crash, Cost::Free);
             }
             // Becoming Byzantine later is the same as following the protocol until then.
@@ -354,14 +354,14 @@ impl<P: Protocol> System<P> {
             && !matches!(one.kind, MoveKind::Crash | MoveKind::Resume | MoveKind::BecomeByzantine)
     }
 
-    /// Returns the number of disk writes before which a restart may interrupt a move; 0 until its
+    /// Returns the number of disk writes before which a crash may interrupt a move; 0 until its
     /// step is cached.
-    pub fn restart_count(&self, state: &State, one: Move) -> u8 {
+    pub fn write_count(&self, state: &State, one: Move) -> u8 {
         if state.usage.crashes >= self.rules().budget.crashes {
             return 0;
         }
         let step = self.cache.step_id(state.locals[one.process.0 as usize], self.event(one.kind));
-        step.map_or(0, |id| self.cache.step(id).restarts.len() as u8)
+        step.map_or(0, |id| self.cache.step(id).crashes.len() as u8)
     }
 
     /// Passes a listed move to `emit`, and its variants with a forgery, a duplicate or a crash.
@@ -371,7 +371,7 @@ impl<P: Protocol> System<P> {
             if self.may_interrupt(state, one) {
                 emit(Move { kind, crash: Some(Interruption::WhileSending), ..one });
             }
-            for nth in 0..self.restart_count(state, Move { kind, ..one }) {
+            for nth in 0..self.write_count(state, Move { kind, ..one }) {
                 emit(Move { kind, crash: Some(Interruption::BeforeWrite(nth)), ..one });
             }
         };
@@ -437,8 +437,8 @@ impl<P: Protocol> System<P> {
                 }
                 (step_id, Some(cache.step_id(step.next, Event::Crash)?))
             }
-            Some(Interruption::BeforeWrite(nth)) => match step.restarts.get(usize::from(nth)) {
-                Some(&(_, restart)) => (cache.step_id(local, Event::Crash)?, Some(restart)),
+            Some(Interruption::BeforeWrite(nth)) => match step.crashes.get(usize::from(nth)) {
+                Some(&(_, torn)) => (torn, None),
                 None => return Ok(None),
             },
         };
@@ -458,9 +458,12 @@ impl<P: Protocol> System<P> {
             return Ok(None);
         }
 
-        self.perform(&mut next, p, first, one.crash == Some(Interruption::WhileSending));
+        self.perform(&mut next, p, first, one.crash.is_some() && self.rules().distinguishes_loss());
         second.into_iter().for_each(|step| self.perform(&mut next, p, step, false));
-        let is_crash = next.usage.crashes > state.usage.crashes;
+        let is_crash = one.crash.is_some() || one.kind == MoveKind::Crash;
+        if is_crash {
+            self.finish_crash(&mut next, p);
+        }
         let repetition = if is_crash || is_loss { Repetition::Never } else { repetition };
         let successor = Successor { state: next, step: step_id, lost, repetition };
         Ok(self.keeps_assumptions(&successor.state, is_crash).then_some(successor))
@@ -556,9 +559,6 @@ impl<P: Protocol> System<P> {
         for &(timer, from, to) in &step.timers_set {
             // Even the shortest timer waits for the messages in transit.
             self.set_deadline(state, (p, timer), from.max(1), to.max(from).max(1));
-        }
-        if step.event == Event::Crash {
-            self.finish_crash(state, p);
         }
     }
 

@@ -6,7 +6,7 @@
 pub(crate) mod replayer;
 
 use crate::explore::FaultCounts;
-use crate::explore::environment::{Environment, MidStepCrash};
+use crate::explore::environment::Environment;
 use crate::explore::moves::{LinkMessage, Move, MoveKind};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{Protocol, RunState};
@@ -160,12 +160,13 @@ impl<'a, P: Process> Rollout<'a, P> {
     }
 
     /// Applies a move, which must be enabled and within the fault budget, and returns its effects.
-    /// With `may_crash`, the process crashes in the middle of the step if that makes a difference.
+    /// With `crash_near`, the process crashes inside the step if that makes a difference, after the
+    /// closest possible number of effects.
     pub fn apply(
         &mut self,
         p: ProcessId,
         move_kind: MoveKind<P>,
-        may_crash: bool,
+        crash_near: Option<u32>,
     ) -> Vec<Effect<P>> {
         self.remaining_budget = self
             .remaining_budget
@@ -180,19 +181,23 @@ impl<'a, P: Process> Rollout<'a, P> {
         }
         self.request_counts[p.0 as usize] +=
             u8::from(matches!(move_kind, MoveKind::ClientRequest(_)));
-        let may_crash =
-            may_crash && self.remaining_budget.crashes > 0 && self.environment.can_reboot(p);
-        let before = may_crash.then(|| Rc::clone(&self.process_states[p.0 as usize]));
+        let may_crash = self.remaining_budget.crashes > 0 && self.environment.can_crash(p);
+        let crash = crash_near
+            .filter(|_| may_crash)
+            .map(|wanted| (wanted, Rc::clone(&self.process_states[p.0 as usize])));
         let mut effects = self.react(p, &move_kind);
-        let mut crashed_after = None;
-        let tear = |before: Rc<ProcessState<P>>| {
-            self.environment.mid_step_crashes(p, (&before, self.process_state(p)), &effects).pop()
-        };
-        if let Some(MidStepCrash { effects_done, state, effects: torn }) = before.and_then(tear) {
+        let crashed_after = crash.and_then(|(wanted, before)| {
+            let points = self.environment.crash_points(p, &before.stable, &effects);
+            let count = points.into_iter().min_by_key(|count| count.abs_diff(wanted))?;
+            effects.truncate(count as usize);
+
+            let fired = if let MoveKind::Fire(timer) = move_kind { Some(timer) } else { None };
+            let states = (&*before, self.process_state(p));
+            let state = self.environment.crash_during(p, states, fired, &effects);
+            self.process_states[p.0 as usize] = Rc::new(state);
             self.remaining_budget.crashes -= 1;
-            (self.process_states[p.0 as usize], effects, crashed_after) =
-                (Rc::new(state), torn, Some(effects_done));
-        }
+            Some(count)
+        });
         for effect in &effects {
             if let Effect::Send { to, message, .. } = effect
                 && self.environment.is_connected(p, *to)

@@ -90,7 +90,7 @@ fn apply_similar<P: Process>(rollout: &mut Rollout<'_, P>, one: &Move<P>) -> Opt
         MoveKind::Forge(forgery) => MoveKind::Forge(Rc::new(forge(rollout, p, forgery)?)),
         other => other.clone(),
     };
-    Some(1 + large_message_cost(&rollout.apply(p, move_kind, one.crashed_after.is_some())))
+    Some(1 + large_message_cost(&rollout.apply(p, move_kind, one.crashed_after)))
 }
 
 /// Returns the message in transit on `link` that best matches `message`.
