@@ -135,7 +135,7 @@ pub fn other_searches(page: &PageContext, state: &PageState, search: &SearchStat
     let close = |session: &SessionHandle| session.dispatch(PageAction::Search(None));
     html! {
         <>
-            if search.request.task.is_none() && search.status == SearchStatus::Ended {
+            if search.request.task.is_none() && search.has_ended() {
                 if step > 0 { { from(FROM_START, 0) } }
                 if ![0, step].contains(&here) { { from(FROM_HERE, here) } }
             }

@@ -24,6 +24,8 @@ const DETAILS: Phrase = phrase!("Details", "详情");
 const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住");
 const FAILED: Phrase = phrase!("The search failed.", "搜索失败。");
 const STOPPED: Phrase = phrase!("Checking was stopped.", "检查已停止。");
+const SEARCH_STOPPED: Phrase =
+    phrase!("The search was stopped, without a proof.", "搜索已停止，没有得出证明。");
 const SOLVED: Phrase = phrase!("The task is solved.", "这道题已完成。");
 
 /// Shows the current search: its outcome, then its cause or its reach, and the rest on demand.
@@ -35,7 +37,7 @@ pub fn SearchResult(StateProps { state }: &StateProps) -> Html {
     let Some(search) = &state.search else { return Html::default() };
 
     let has_details = match search.status {
-        SearchStatus::Ended => !awaits_grade(search),
+        SearchStatus::Ended | SearchStatus::Stopped => !awaits_grade(search),
         SearchStatus::Shown { .. } => true,
         _ => false,
     };
@@ -82,13 +84,13 @@ fn awaits_grade(search: &SearchState) -> bool {
 
 /// True if a search has run to its end without a counterexample.
 fn has_passed(search: &SearchState) -> bool {
-    let series = search.series.as_ref().filter(|_| search.status == SearchStatus::Ended);
+    let series = search.series.as_ref().filter(|_| search.has_ended());
     series.is_some_and(|series| series.is_over() && series.best_finding().is_none())
 }
 
 /// True if a search has ended, perhaps at its budget, with nothing to show.
 fn has_found_nothing(search: &SearchState) -> bool {
-    let series = search.series.as_ref().filter(|_| search.status == SearchStatus::Ended);
+    let series = search.series.as_ref().filter(|_| search.has_ended());
     series.is_some_and(|series| series.best_finding().is_none())
 }
 
@@ -106,10 +108,16 @@ fn describe(search: &SearchState, language: Language) -> SentenceProps {
             return lines(Tone::Open, NOT_SOLVED.say(language).to_owned(), why.clone());
         }
         SearchStatus::Shown { finding, .. } => SearchSummary::of_finding(finding),
-        SearchStatus::Ended if awaits_grade(search) => {
+        SearchStatus::Ended | SearchStatus::Stopped if awaits_grade(search) => {
             return lines(Tone::Open, STOPPED.say(language).to_owned(), String::new());
         }
         SearchStatus::Ended => summarize(search, language),
+        SearchStatus::Stopped => match summarize(search, language) {
+            summary if summary.conclusion == Conclusion::Unproved => {
+                SearchSummary { headline: SEARCH_STOPPED.say(language).to_owned(), ..summary }
+            }
+            summary => summary,
+        },
     };
     let tone = match conclusion {
         Conclusion::Refuted => Tone::Broken,
@@ -218,20 +226,31 @@ mod tests {
     use crate::state::{IdentityRc, SearchRequest, TaskSearch};
     use bivalent_wire::FaultBudget;
 
-    #[test]
-    fn stopped_grading_claims_no_result() {
+    /// Returns the two lines of a search that was stopped before its first result.
+    fn stopped(task: Option<TaskSearch>) -> (String, String) {
         let mut run = bivalent_playground::open("#v1/own").expect("a valid link");
         let request = IdentityRc::new(SearchRequest {
             view: IdentityRc::new(run.view(Language::English)),
             step: 0,
             goal: SearchGoal::Violation,
             limits: None,
-            task: Some(TaskSearch { link: String::new(), step: 0, faults: FaultBudget::default() }),
+            task,
             seconds: 1,
         });
-        let search = SearchState { request, series: None, status: SearchStatus::Ended };
+        let search = SearchState { request, series: None, status: SearchStatus::Stopped };
 
         let SentenceProps { headline, text, .. } = describe(&search, Language::English);
-        assert_eq!((&*headline, &*text), ("Checking was stopped.", ""));
+        (headline.to_string(), text.to_string())
+    }
+
+    #[test]
+    fn stopped_grading_claims_no_result() {
+        let task = TaskSearch { link: String::new(), step: 0, faults: FaultBudget::default() };
+        assert_eq!(stopped(Some(task)), ("Checking was stopped.".to_owned(), String::new()));
+    }
+
+    #[test]
+    fn stopped_search_says_so() {
+        assert_eq!(stopped(None).0, "The search was stopped, without a proof.");
     }
 }

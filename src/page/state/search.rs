@@ -36,6 +36,8 @@ pub enum SearchStatus {
         percent: u32,
     },
     Ended,
+    /// The user has stopped the search.
+    Stopped,
     Failed(String),
     /// The program does not solve its task for this reason, which no run shows.
     Refused(String),
@@ -58,6 +60,11 @@ pub struct SearchState {
 impl SearchState {
     pub fn is_running(&self) -> bool {
         matches!(self.status, SearchStatus::Running { .. })
+    }
+
+    /// True if the search has ended or was stopped, and shows no run.
+    pub fn has_ended(&self) -> bool {
+        matches!(self.status, SearchStatus::Ended | SearchStatus::Stopped)
     }
 
     /// True if `view` shows the run that the search is about. Every action starts another branch.

@@ -103,7 +103,7 @@ fn start(session: &SessionHandle, request: SearchRequest, series: Option<SearchS
 pub fn stop_search(session: &SessionHandle) {
     let search = session.state().search.clone();
     session.dispatch(PageAction::Search(
-        search.map(|search| SearchState { status: SearchStatus::Ended, ..search }),
+        search.map(|search| SearchState { status: SearchStatus::Stopped, ..search }),
     ));
 }
 
@@ -112,7 +112,8 @@ pub fn resume_search(session: &SessionHandle) {
     let Some(SearchState { request, series, status }) = session.state().search.clone() else {
         return;
     };
-    let seconds = if status == SearchStatus::Ended { LONGER_SECONDS } else { request.seconds };
+    let has_ended = matches!(status, SearchStatus::Ended | SearchStatus::Stopped);
+    let seconds = if has_ended { LONGER_SECONDS } else { request.seconds };
     session.pause();
     start(
         session,
