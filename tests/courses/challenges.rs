@@ -687,20 +687,26 @@ fn the_ring_with_three_privileges_returns_to_one() {
 
 #[test]
 fn no_move_takes_a_challenge_back_in_time() {
-    for entry in sample(all()) {
-        for wait in [0, 3, 12] {
+    for wait in [0, 3, 12] {
+        let mut accepted = 0;
+        for entry in sample(all()) {
             let mut player = Player::at_start(entry);
             player.send(Command::Step { steps: wait });
 
-            let before = player.view.step;
-            for next in sample(player.possible_moves()) {
+            let (before, earlier) = (player.view.step, accepted);
+            let solution = entry.spec.moves.first().map(|it| (*it).to_owned());
+            for next in sample(player.possible_moves()).chain(solution) {
                 let action = Move::Gesture(next.clone());
                 if let Answer::View(view) = player.ask(Command::Perform { action, rewinds: true }) {
                     assert!(view.step > before, "{next} at step {before} of {}", entry.spec.name);
                     player.send(Command::Undo);
+                    accepted += 1;
                 }
             }
+            // Only a challenge that has been played on can be too late for every move.
+            assert!(wait > 0 || accepted > earlier, "{} refuses every move", entry.spec.name);
         }
+        assert!(accepted > 0, "every move is refused after {wait} steps");
     }
 }
 

@@ -4,7 +4,7 @@
 use bivalent::export::{fix_verdicts, resolve_block};
 use bivalent::protocols::cases::CASES;
 use bivalent::protocols::python::source_in_language;
-use bivalent::wire::VerdictStatus::{self, Holds, Unknown, Violated};
+use bivalent::wire::VerdictStatus::{Holds, Unknown, Violated};
 use bivalent::wire::link::block::FixComment;
 use bivalent::wire::link::figure::Figure;
 use bivalent::wire::link::what_if::{FixCheck, FixResult, WhatIf};
@@ -26,12 +26,24 @@ const TIME_LIMITS: [&str; 5] = ["1", "4", "16", "64", "256"];
 /// The values of the settings that a fix changes, as in Python.
 type Fix = Vec<(String, String)>;
 
+/// The answer that a program gets.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Mark {
+    Proved,
+    Counterexample,
+    /// A task can wait forever on this line.
+    Deadlock(u32),
+    Unproved,
+}
+
+const DEADLOCK: &str = "It can deadlock.";
+
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
 /// Returns `None` for a program without properties, which the editor does not search.
-fn editor_mark(source: &str) -> Option<VerdictStatus> {
+fn editor_mark(source: &str) -> Option<Mark> {
     let mut worker = Worker::default();
     let mut ask = |command| {
         let mut answer = Answer::Nothing;
@@ -46,15 +58,18 @@ fn editor_mark(source: &str) -> Option<VerdictStatus> {
         check = ask(Command::CheckFurther);
     }
     match check.result {
-        CheckResult::Proved => Some(Holds),
-        CheckResult::NotProved => Some(Unknown),
-        CheckResult::Counterexample => Some(Violated),
+        CheckResult::Proved => Some(Mark::Proved),
+        CheckResult::NotProved if check.headline == DEADLOCK => {
+            Some(Mark::Deadlock(check.line.expect("a deadlock has a line")))
+        }
+        CheckResult::NotProved => Some(Mark::Unproved),
+        CheckResult::Counterexample => Some(Mark::Counterexample),
         CheckResult::NoProperty => None,
         other => panic!("{other:?}: {source}"),
     }
 }
 
-fn command_mark(source: &str, limits: &[&str]) -> VerdictStatus {
+fn command_mark(source: &str, limits: &[&str]) -> Mark {
     static FILES: AtomicU32 = AtomicU32::new(0);
     let name =
         format!("bivalent-{}-{}.py", std::process::id(), FILES.fetch_add(1, Ordering::Relaxed));
@@ -66,27 +81,30 @@ fn command_mark(source: &str, limits: &[&str]) -> VerdictStatus {
     let output = command.output().expect("the command starts");
     fs::remove_file(file).expect("the file can be removed");
 
-    // Both report a deadlock, but the editor has no mark for it other than a missing tick.
-    let is_deadlock = output.stdout.starts_with(b"It can deadlock.");
-    match output.status.code() {
-        Some(0) => Holds,
-        Some(1) if is_deadlock => Unknown,
-        Some(1) => Violated,
-        Some(4) => Unknown,
+    let text = String::from_utf8_lossy(&output.stdout);
+    let deadlock_line = text.strip_prefix(DEADLOCK).map(|rest| {
+        let mut numbers = rest.split(|c: char| !c.is_ascii_digit());
+        numbers.find_map(|it| it.parse().ok()).expect("a deadlock has a line")
+    });
+    match (output.status.code(), deadlock_line) {
+        (Some(0), None) => Mark::Proved,
+        (Some(1), Some(line)) => Mark::Deadlock(line),
+        (Some(1), None) => Mark::Counterexample,
+        (Some(4), None) => Mark::Unproved,
         _ => panic!("{output:?}"),
     }
 }
 
 /// Returns the mark of a program, after checking that the editor and the command agree on it.
-fn mark(name: &str, source: &str) -> VerdictStatus {
-    let Some(in_editor) = editor_mark(source) else { return Unknown };
+fn mark(name: &str, source: &str) -> Mark {
+    let Some(in_editor) = editor_mark(source) else { return Mark::Unproved };
     let from_command = if is_full_sample() {
         // The editor limits its rounds, and not its time.
         let (rounds, seconds) = (SEARCHES_PER_FIX_CHECK.to_string(), u32::MAX.to_string());
         Some(command_mark(source, &["--rounds", &rounds, "--seconds", &seconds]))
     } else {
         let mut marks = TIME_LIMITS.iter().map(|it| command_mark(source, &["--seconds", it]));
-        marks.find(|mark| *mark != Unknown || in_editor == Unknown)
+        marks.find(|mark| *mark != Mark::Unproved || in_editor == Mark::Unproved)
     };
     assert_eq!(from_command, Some(in_editor), "{name}");
     in_editor
@@ -135,12 +153,17 @@ fn assert_one_verdict(name: &str, source: &str, fixes: &[Fix]) {
         assert_eq!(check.result, other.result, "{name}, in another order");
 
         let adopted = mark(&name, &adopting(source, fix));
-        let is_lowered = adopted == Holds
-            && matches!(
-                check.result,
-                FixResult::Deadlocks | FixResult::SkipsAssertion | FixResult::Idle
-            );
-        assert!(check.result.status() == adopted || is_lowered, "{name}: {check}, {adopted:?}");
+        let agrees = match (adopted, check.result) {
+            // The comparison with the original may lower a tick.
+            (Mark::Proved, FixResult::Deadlocks | FixResult::SkipsAssertion | FixResult::Idle) => {
+                true
+            }
+            (Mark::Proved, result) => result.status() == Holds,
+            (Mark::Counterexample, result) => result.status() == Violated,
+            (Mark::Deadlock(_), result) => result == FixResult::Deadlocks,
+            (Mark::Unproved, result) => result.status() == Unknown,
+        };
+        assert!(agrees, "{name}: {check}, {adopted:?}");
     }
 }
 
@@ -165,6 +188,13 @@ fn is_sampled(file: &Path) -> bool {
     let names =
         ["worker", "undeclared", "fix-order-good-last", "skip-as-fix", "wait-as-fix", "expiry"];
     names.iter().any(|name| file.file_stem().is_some_and(|it| it == *name))
+}
+
+#[test]
+#[ignore = "more"]
+fn both_judges_report_a_deadlock_on_the_same_line() {
+    let mark = mark("opposite locks", include_str!("../programs/checker/opposite-locks.py"));
+    assert!(matches!(mark, Mark::Deadlock(_)), "{mark:?}");
 }
 
 #[test]
