@@ -3119,6 +3119,8 @@ export interface ScriptedFault {
 export interface SearchAssumptions {
   /** True if FIFO network links lose no message, unless the run gives them a loss rate. */
   lossless_fifo: boolean;
+  /** True if the search also starts from a run that breaks the program's assumptions. */
+  allows_any_start?: boolean;
   /** The index of the only property to check; null for all. */
   property?: number | null;
 }
@@ -3207,6 +3209,8 @@ export interface SearchScope {
   has_assertions: boolean;
   /** True if the program contains a call of `now()`. Only simulated runs advance its clocks. */
   reads_clocks: boolean;
+  /** The way in which the start breaks the program's assumptions, as sentences. Nothing is searched then. */
+  breach: string | null;
 }
 
 /** A run from which a search starts. */

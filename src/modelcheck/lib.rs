@@ -13,6 +13,6 @@ mod simulation;
 
 #[cfg(feature = "cli")]
 pub use bivalent_statespace::{Cluster, Network};
-pub use driver::{Driver, ExhaustiveSearch, PausedProof};
+pub use driver::{Driver, PausedProof};
 #[cfg(feature = "cli")]
 pub use driver::{EarlyStop, ParallelOptions, ParallelResult, SearchProgress};

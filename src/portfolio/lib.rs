@@ -329,6 +329,9 @@ impl SearchPortfolio {
     pub fn record_result(&mut self, nth: u32, mut result: RoundResult) {
         self.running.remove(&nth);
         self.scope = std::mem::take(&mut result.scope);
+        if self.scope.breach.is_some() {
+            self.last_round = 0;
+        }
         if self.scope.is_program {
             self.scope.tolerated = self.first_budget();
         }

@@ -97,7 +97,7 @@ impl SearchPortfolio {
         }
 
         let summary = self.evidence(self.table(language).as_ref()).summarize(language);
-        if has_run {
+        if has_run || self.scope.breach.is_some() {
             return summary;
         }
         let sentences = [&summary.text, self.delay_limits(), &self.describe_open_budget(language)];

@@ -128,9 +128,13 @@ pub const MAX_FAIR_STATES: usize = 10_000;
 
 // Exhaustive search.
 
-/// The memory limit for the visited states of an exhaustive search that runs on its own. It must
-/// fit on a phone.
+/// The memory limit for the visited states of a proof, and for a check of progress, on one thread.
 pub const MAX_STANDALONE_BYTES: usize = 400 * 1024 * 1024;
+
+/// The states and the random searches in which real runs must confirm that a reduced search of a
+/// program reaches a handler or changes a variable.
+pub const CONFIRMING_STATES: usize = 10_000;
+pub const CONFIRMING_SAMPLES: u64 = 8;
 
 /// The memory limit of one bounded search, in bytes. Several run at once, also on a phone.
 pub const MAX_BOUNDED_SEARCH_BYTES: u64 = 100_000_000;

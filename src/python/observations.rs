@@ -88,6 +88,11 @@ impl Observations {
         }
     }
 
+    /// Forgets the changes to a variable, because the steps that made them may belong to no run.
+    pub fn forget_changes(&self, variable: usize) {
+        self.variables[variable].store(false, Ordering::Relaxed);
+    }
+
     /// Records that a step has called `now()`.
     pub fn note_clock_reading(&self) {
         if !self.has_read_clock() {

@@ -107,7 +107,7 @@ fn search_says_only_of_a_chosen_value() {
     let chosen = result(format!("{BY_HAND}&{ONE_VOTE};next.0-6"), 1);
     assert!(chosen.starts_with("Only 1 can be decided now"), "{chosen}");
     let decided = result("#v1/paxos?n=1&proposers=1".to_owned(), 77);
-    assert!(decided.starts_with("p0 has already decided X"), "{decided}");
+    assert!(decided.starts_with("Found: p0 has already decided X"), "{decided}");
 }
 
 #[test]

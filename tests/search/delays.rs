@@ -373,6 +373,21 @@ fn simulated_goal_counts_after_earlier_faults_if_they_are_declared_and_over() {
 
 #[test]
 #[ignore = "more"]
+fn goal_counts_after_earlier_faults_only_if_they_are_declared() {
+    for (actions, conclusion) in [
+        ("crash.0;recover.0", Conclusion::Refuted),
+        ("crash.0", Conclusion::Refuted),
+        ("crash.1;recover.1;crash.0;recover.0", Conclusion::Unproved),
+        ("crash.0;recover.0;crash.0;recover.0", Conclusion::Unproved),
+    ] {
+        let mut run = program(PUBLISHES);
+        run.act(actions).expect("it is possible");
+        assert_eq!(search(&run).0.verdict().conclusion(), conclusion, "{actions}");
+    }
+}
+
+#[test]
+#[ignore = "more"]
 fn simulation_exempts_crashed_processes_like_the_model_checker() {
     let stops = PUBLISHES.replace("'recover'", "'stop'");
     for source in [

@@ -1,7 +1,7 @@
 //! Tests the model checker: it finds the injected bugs from the initial state, its counterexamples
 //! replay, and its state counts match stateright's.
 
-use crate::support::exhaustive::explore;
+use crate::support::exhaustive::{self, explore};
 use crate::support::rival;
 use bivalent::check::VerdictStatus;
 use bivalent::explore::{CounterexampleTrace, FaultCounts, ModelChecker, Reductions, SearchStatus};
@@ -11,7 +11,7 @@ use bivalent::protocols::paxos::Paxos;
 use bivalent::protocols::pbft::Pbft;
 use bivalent::protocols::raft::Raft;
 use bivalent::run::{BuiltInScenario, Protocol, Scenario, TimeMachine};
-use bivalent::session::{Link, Session, first_link, gallery, open, open_at_start};
+use bivalent::session::{Link, ParallelOptions, Session, first_link, gallery, open, open_at_start};
 use bivalent::sim::Process;
 use bivalent::wire::{ExplorationStatus, FaultBudget, SearchTarget};
 use bivalent::words::{Language, Phrase};
@@ -62,7 +62,7 @@ fn injected_paxos_bugs_are_found_at_their_shortest_lengths_and_replay() {
         ("stale-replies", TIMEOUT, 13),
         ("count-twice", FaultCounts { duplicates: 1, ..FaultCounts::NONE }, 12),
         ("count-by-value", FaultCounts { timeouts: 2, ..FaultCounts::NONE }, 26),
-        ("ballot-reuse", FaultCounts { timeouts: 1, crashes: 1, duplicates: 1, byzantine: 0 }, 20),
+        ("ballot-reuse", FaultCounts { timeouts: 1, crashes: 1, duplicates: 1, byzantine: 0 }, 19),
     ] {
         let scenario = scenario::<Paxos>(&[("n", "3"), ("learn", "off"), ("bug", bug)]);
         let mut search = search::<Paxos>(&scenario, budget, true);
@@ -101,36 +101,21 @@ fn search_continues_until_it_has_a_lower_bound_on_the_counterexample() {
     for (bug, faults, first, last) in [
         ("promise-amnesia", crash, 14, "14 steps. Within these bounds, at least 13 are"),
         ("vote-amnesia", crash, 14, "14 steps. Within these bounds, at least 13 are"),
-        ("late-persist", crash, 14, "14 steps. Within these bounds, at least 12 are"),
+        ("late-persist", crash, 14, "14 steps. Within these bounds, at least 13 are"),
         ("wrong-pick", timeout, 18, "18 steps. Within these bounds, no shorter run"),
         ("no-raise", timeout, 18, "18 steps. Within these bounds, no shorter run"),
         ("stale-replies", timeout, 13, "13 steps. Within these bounds, no shorter run"),
         ("count-twice", duplicate, 12, "12 steps. Within these bounds, at least 11 are"),
     ] {
         let run = open(&format!("#v1/paxos?n=3&learn=off&bug={bug}")).expect("it opens");
-        let mut description = Vec::new();
-        let mut paused = None;
-        loop {
-            let explored = run.driver().advance_exhaustive(
-                &mut paused,
-                SearchTarget::Violation,
-                faults,
-                200_000,
-                Language::English,
-            );
-            let ExplorationStatus { description: news, goes_on, .. } =
-                explored.expect("it is searched");
-            description.extend(news);
-            if !goes_on && !description.is_empty() {
-                break;
-            }
-        }
-        assert_eq!(
-            description[0],
-            format!("Counterexample: two values are chosen in {first} steps."),
-            "{bug}"
-        );
-        let end = &description[description.len() - 1];
+        let found = explore(&run, SearchTarget::Violation, faults).description;
+        let expected = format!("Counterexample: two values are chosen in {first} steps.");
+        assert_eq!(found, Some(expected), "{bug}");
+
+        let options = exhaustive::options(SearchTarget::Violation, faults);
+        let options = ParallelOptions { finds_shortest: true, ..options };
+        let shortest = exhaustive::search(&run, options, u64::MAX).expect("it is searched");
+        let end = shortest.description.expect("it has ended");
         assert!(
             end.starts_with(&format!("Counterexample: two values are chosen in {last}")),
             "{bug}: {end}"
@@ -428,13 +413,8 @@ fn counterexamples_from_built_in_scenarios_replay() {
             let mut run = open(&scenario.link).expect("a built-in scenario opens");
             run.seek(at);
             let faults = FaultBudget { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 };
-            let explored = run.driver().advance_exhaustive(
-                &mut None,
-                SearchTarget::Violation,
-                faults,
-                10_000,
-                Language::English,
-            );
+            let options = exhaustive::options(SearchTarget::Violation, faults);
+            let explored = exhaustive::search(&run, options, 10_000);
             let refused = |why: Phrase| {
                 let description = Some(why.say(Language::English).to_owned());
                 ExplorationStatus { description, ..ExplorationStatus::default() }
@@ -464,13 +444,8 @@ fn unsearchable_run_is_rejected_with_a_reason() {
         [("#v1/lamport", "no property"), ("#v1/paxos?n=100&proposers=100", "too many")]
     {
         let run = open(link).expect("a plain scenario opens");
-        let refused = run.driver().advance_exhaustive(
-            &mut None,
-            SearchTarget::Violation,
-            FaultBudget::default(),
-            1000,
-            Language::English,
-        );
+        let options = exhaustive::options(SearchTarget::Violation, FaultBudget::default());
+        let refused = exhaustive::search(&run, options, 1000);
         let refused = refused.expect_err(link).say(Language::English);
         assert!(refused.contains(why), "{refused}");
     }

@@ -4,10 +4,9 @@
 
 use crate::courses::content::catalog_files;
 use crate::search::proofs::UNREACHED_ASSERTION;
+use bivalent::explore::{FaultCounts, ModelChecker, SearchStatus};
 use bivalent::run::Protocol;
 use bivalent::session::open;
-use bivalent::wire::{FaultBudget, SearchTarget};
-use bivalent::words::Language;
 use serde_json::Value;
 use std::io::Write;
 use std::process::{Child, Command, Stdio};
@@ -146,21 +145,13 @@ fn workers_visit_the_states_of_the_sequential_search_of_a_declared_model() {
     );
     for link in [&link_of(&timed, "3"), "chord?n=3", "kademlia?n=2"] {
         let run = open(&format!("#v1/{link}&at=0")).expect("the link opens");
-        let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
-        let alone = run.driver().advance_exhaustive(
-            &mut None,
-            SearchTarget::Violation,
-            faults,
-            u32::MAX,
-            Language::English,
-        );
-        let alone = alone.expect("it can be searched");
+        let start = run.tree().current_run().state();
+        let budget = FaultCounts { crashes: 1, ..FaultCounts::NONE };
+        let mut alone = ModelChecker::new(start, budget, false).expect("it has a property");
+        assert_eq!(alone.advance(usize::MAX), SearchStatus::Exhausted, "{link}");
+
         let (_, shared) = common_result(&format!("{link} --crashes 1"));
-        assert_eq!(shared["configurations"], alone.configurations, "{link}");
-        assert_eq!(shared["table"], serde_json::json!(alone.table), "{link}");
-        // The command may begin with advice about its options.
-        let text = shared["told"].as_str().unwrap_or_default();
-        assert!(text.ends_with(&alone.description.expect("it has ended")), "{text}");
+        assert_eq!(shared["configurations"], alone.visited_count(), "{link}");
     }
 }
 

@@ -1,5 +1,6 @@
 //! Tests that a result claims no more than was searched, and names what it assumes.
 
+use crate::support::exhaustive::explore;
 use bivalent::session::{Session, open};
 use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{
@@ -77,9 +78,7 @@ fn search_automatically(run: &Session) -> SearchSummary {
 }
 
 fn search_within(run: &mut Session, faults: FaultBudget) -> ExplorationStatus {
-    run.driver()
-        .advance_exhaustive(&mut None, SearchTarget::Violation, faults, 100_000, English)
-        .expect("it is searched")
+    explore(run, SearchTarget::Violation, faults)
 }
 
 #[test]

@@ -249,6 +249,12 @@ fn search(
     language: Language,
 ) -> Result<Searched, Box<dyn Error>> {
     let (faults, target) = (arguments.faults(), arguments.target(run, language)?);
+    if target == SearchTarget::Violation
+        && let description @ Some(_) = run.driver().describe_breach(language)
+    {
+        let status = ExplorationStatus { description, ..ExplorationStatus::default() };
+        return Ok(SearchReport::new(status, target).into());
+    }
     if target == SearchTarget::Violation && run.driver().needs_simulation() {
         let has_limits = arguments.crashes.or(arguments.lies).is_some();
         let mut portfolio = SearchPortfolio::simulation_only(has_limits.then_some(faults));
@@ -277,7 +283,7 @@ fn search(
     }
     // More faults cannot change a decision or a chosen value.
     let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
-        if run.driver().is_final(value) || run.driver().describe_start(target, language).is_some());
+        if run.driver().is_final(value) || run.driver().describe_other_decision(value, language).is_some());
     if !arguments.is_manual() && !is_settled {
         let mut portfolio = SearchPortfolio::new(target, None)
             .with_simulated_rounds()
@@ -467,13 +473,12 @@ fn explore_automatically(
             .filter(|description| !description.is_empty())
             .unwrap_or_else(|| search.describe_early_stop(language)),
     };
+    let violations = run.driver().describe_existing_violations(language);
+    let violations = violations.filter(|_| target == SearchTarget::Violation).unwrap_or_default();
     let explored = ExplorationStatus {
         configurations: search.visited_state_count(),
         steps: finding.map_or(0, |finding| finding.steps),
-        description: Some(join_sentences(
-            &[&run.driver().describe_start(target, language).unwrap_or_default(), &description],
-            language,
-        )),
+        description: Some(join_sentences(&[&violations, &description], language)),
         is_stuck: finding.map_or(trace.is_some(), |it| {
             it.is_liveness && search.scope().has_liveness_assumptions
         }),
@@ -481,7 +486,6 @@ fn explore_automatically(
         simulated: search.simulated().cloned().map(Box::new),
         trace,
         table: search.table(language).map(Box::new),
-        goes_on: false,
         stuck_cause: search.stuck_cause().cloned(),
     };
     let is_interrupted = interrupt_flag().load(Ordering::Relaxed);

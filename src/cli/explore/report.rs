@@ -64,7 +64,9 @@ impl SearchReport {
     ) -> CommandResult {
         let ExplorationStatus { trace: way, is_stuck, .. } = &self.status;
         let seeks_violation = self.target == SearchTarget::Violation;
-        let prior = run.driver().describe_existing_violations(language).filter(|_| seeks_violation);
+        // A violation after a fault that the program rules out is no counterexample.
+        let counts_prior = seeks_violation && run.driver().describe_breach(language).is_none();
+        let prior = run.driver().describe_existing_violations(language).filter(|_| counts_prior);
         let link = match way {
             Some(trace) => Some(counterexample_link(run, trace)?),
             None => prior.as_ref().map(|_| run.link().text()),
@@ -141,7 +143,7 @@ impl SearchReport {
         if self.target != SearchTarget::Violation {
             let told = self.status.description.as_deref().unwrap_or_default();
             let (first, rest) = told.split_at(first_sentence(told).len());
-            text += &(line(first) + &line(rest.trim()));
+            text.extend([first, rest.trim()].into_iter().filter(|it| !it.is_empty()).map(line));
         } else if evidence.prior.is_none() || finding.is_some() {
             text += &result_table::format_summary(&evidence.summary);
         }

@@ -6,28 +6,13 @@ use crate::explore::{ModelChecker, Reductions, SearchStatus};
 use bivalent_portfolio::tuning::{LIVENESS_CALLS_PER_STATE, MAX_LIVENESS_BYTES, liveness_bytes};
 use bivalent_wire::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Counterexample, ExplorationStatus, FaultBudget, SearchTarget, say};
+use bivalent_wire::{Counterexample, FaultBudget, SearchTarget, say};
 
 /// The random steps that look for progress before an exhaustive search does.
 const PROBE_STEPS: u64 = 1_000;
 
 /// The number of simulated rounds that look for a trap in a program.
 const TRAP_ROUNDS: u32 = 3;
-
-/// Adds the result of [`Driver::liveness_status`] to that of the search for a safety violation.
-pub(super) fn append(
-    status: &mut ExplorationStatus,
-    liveness: ExplorationStatus,
-    language: Language,
-) {
-    if let Some(table) = &mut status.table {
-        table.record(liveness.simulated.as_deref(), liveness.finding.as_deref(), language);
-    }
-    *status.description.get_or_insert_default() += &liveness.description.unwrap_or_default();
-    status.is_stuck = liveness.trace.is_some();
-    (status.trace, status.finding, status.simulated) =
-        (liveness.trace, liveness.finding, liveness.simulated);
-}
 
 impl Driver<'_> {
     /// True if the protocol declares liveness assumptions for a property of this search.
@@ -54,31 +39,6 @@ impl Driver<'_> {
             .query(SearchTarget::Violation, FaultBudget { timeouts: 1, ..FaultBudget::default() });
         let search = self.new_search(query, false).ok()?.with_memory_limit(MAX_LIVENESS_BYTES);
         Some(self.explain(query.target, &search.find_trap(nth.into())?, language))
-    }
-
-    /// Checks the liveness of a built-in protocol after a search with explicit bounds.
-    pub(super) fn liveness_status(
-        &self,
-        query: Query,
-        max_states: usize,
-        language: Language,
-    ) -> ExplorationStatus {
-        let vacuity = self.describe_vacuity(query, max_states, language);
-        let is_simulated =
-            query.target == SearchTarget::Violation && self.has_liveness_assumptions();
-        let round = is_simulated.then(|| self.simulated_round(0, query.faults, false, language));
-        let (finding, simulated) = round.map(|it| (it.finding, it.simulated)).unwrap_or_default();
-        let result = finding.as_ref().map(|it| it.full_description(language));
-        let result = result.or(simulated.as_ref().map(|it| it.describe(language)));
-        let result = result.map(|it| language.gap().to_owned() + &it).unwrap_or_default();
-        let finding = finding.or_else(|| simulated.as_ref()?.stall.clone());
-        ExplorationStatus {
-            description: Some(vacuity + &result),
-            trace: finding.as_ref().map(|it| it.trace.clone()),
-            finding: finding.map(Box::new),
-            simulated: simulated.map(Box::new),
-            ..ExplorationStatus::default()
-        }
     }
 
     /// Returns a sentence to append if no run of a built-in protocol makes progress, so that safety

@@ -1,7 +1,7 @@
 //! Runs searches from the current step of an open run, and describes their results.
 //!
-//! A search is either *standalone* ([`Driver::advance_exhaustive`]: one fault budget, resumed until
-//! it ends) or a *search round* ([`Driver::run_search_round`]: one of a sequence of bounded
+//! A search is either one with *explicit bounds* (`Driver::search_in_parallel`, which only the
+//! command runs) or a *search round* ([`Driver::run_search_round`]: one of a sequence of bounded
 //! searches with growing budgets). [`bivalent_portfolio`] schedules the rounds, and its
 //! `tuning` module holds the budgets of both.
 //!
@@ -11,9 +11,11 @@
 //! | `plan` | the systems that the app searches |
 //! | `scope` | the assumptions of a search, and what it leaves out |
 //! | `assumptions` | the system model as text, and the runs that it leaves out |
+//! | `breach` | the faults before the start that a program's assumptions rule out |
 //! | `suggestions` | the declarations that would rule out a counterexample to a program |
 //! | `exhaustive` | the resumable exhaustive search |
-//! | `parallel` | the exhaustive search on several threads and processes |
+//! | `reduction` | reduced searches, and what they may claim to have reached |
+//! | `parallel`, `passes`, `bounded_report` | the search with explicit bounds: its workers, its restarts and its result |
 //! | `random` | guided random runs |
 //! | `rounds` | the exhaustive rounds, and the turns of a program's proof |
 //! | `progress` | the checks of a program for deadlocks and missed goals |
@@ -30,6 +32,9 @@
 //! | `errors` | why a search cannot start or continue |
 
 mod assumptions;
+#[cfg(feature = "cli")]
+mod bounded_report;
+mod breach;
 mod delays;
 mod doubts;
 mod errors;
@@ -37,11 +42,14 @@ mod exhaustive;
 mod liveness;
 #[cfg(feature = "cli")]
 mod parallel;
+#[cfg(feature = "cli")]
+mod passes;
 mod plan;
 mod progress;
 mod properties;
 mod query;
 mod random;
+mod reduction;
 mod refinement;
 mod report;
 mod rounds;
@@ -52,7 +60,6 @@ mod suggestions;
 mod timing;
 mod values;
 
-pub use exhaustive::ExhaustiveSearch;
 #[cfg(feature = "cli")]
 pub use parallel::{EarlyStop, ParallelOptions, ParallelResult, SearchProgress};
 pub use rounds::PausedProof;
@@ -60,16 +67,11 @@ pub use rounds::PausedProof;
 use crate::explore::Limits;
 use crate::simulation::delays::DelayEffort;
 use bivalent_engine::run::RunState;
-use bivalent_portfolio::tuning::MAX_LIVENESS_STATES;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{
-    ExplorationStatus, FaultBudget, Observations, RoundResult, SearchAssumptions, SearchRound,
-    SearchTarget,
-};
-use exhaustive::{Outcome, Strategy};
+use bivalent_wire::{Observations, RoundResult, SearchAssumptions, SearchRound, SearchTarget};
 
 /// Runs model-checking searches from the current step of an open run, under the given assumptions.
 #[derive(Clone)]
@@ -109,55 +111,6 @@ impl<'a> Driver<'a> {
         self.narrowed.as_ref().unwrap_or(self.run.tree().current_run().state())
     }
 
-    /// Visits about `more` states of an exhaustive search with a fixed fault budget. Resumes
-    /// `paused` if it has the same target and budget, and stores the search there unless it has
-    /// ended.
-    ///
-    /// # Errors
-    /// Returns an error if no search can start from the current step, or if a counterexample does
-    /// not replay.
-    pub fn advance_exhaustive(
-        &self,
-        paused: &mut Option<ExhaustiveSearch>,
-        target: SearchTarget,
-        faults: FaultBudget,
-        more: u32,
-        language: Language,
-    ) -> Result<ExplorationStatus, Phrase> {
-        let query = self.query(target, faults);
-        let mut search = match paused.take().filter(|search| search.query() == query) {
-            Some(search) => search,
-            None => ExhaustiveSearch::new(self, query, Strategy::Adaptive)?,
-        };
-        let progress = search.advance(self, more as usize)?;
-        let table = self.result_table(&search, &progress.outcome, language);
-        let mut explored = ExplorationStatus {
-            configurations: progress.states,
-            steps: progress.depth,
-            description: self.describe_progress(&search, &progress, table.as_deref(), language),
-            table,
-            ..ExplorationStatus::default()
-        };
-        match progress.outcome {
-            Outcome::Running => *paused = Some(search),
-            Outcome::Found { counterexample, is_final, .. } => {
-                explored.trace = Some(counterexample.actions_text());
-                explored.goes_on = !is_final;
-                *paused = explored.goes_on.then_some(search);
-            }
-            Outcome::NeedsStillClocks => {}
-            Outcome::Exhausted | Outcome::OutOfMemory if self.program().is_some() => {
-                drop(search);
-                self.append_progress(query, u64::MAX, &mut explored, language);
-            }
-            Outcome::Exhausted | Outcome::OutOfMemory => {
-                let liveness = self.liveness_status(query, MAX_LIVENESS_STATES, language);
-                liveness::append(&mut explored, liveness, language);
-            }
-        }
-        Ok(explored)
-    }
-
     /// Runs one bounded search, exhaustive or random, out of a sequence of searches with growing
     /// budgets. A turn of a proof continues `paused` if it can, and stores its search there.
     ///
@@ -171,6 +124,9 @@ impl<'a> Driver<'a> {
         round: SearchRound,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
+        if target == SearchTarget::Violation && self.describe_breach(language).is_some() {
+            return Ok(self.completed(RoundResult::default(), language));
+        }
         let mut result = self.search_round(paused, target, round, language)?;
 
         let second = match round {

@@ -8,7 +8,9 @@
 //! cycles, so threads share that search, but each process repeats it.
 
 use super::Driver;
-use super::exhaustive::{ExhaustiveSearch, Outcome, Resources, Snapshot};
+use super::bounded_report::append_liveness;
+use super::exhaustive::Outcome;
+use super::passes::{Passes, Snapshot};
 use crate::explore::{ModelChecker, Reductions, SearchStrategy};
 use bivalent_portfolio::tuning::MAX_LIVENESS_STATES;
 use bivalent_protocols::AnyProtocol;
@@ -60,7 +62,7 @@ pub enum EarlyStop {
 }
 
 /// The result of a parallel search. It is the same in all processes.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct ParallelResult {
     pub status: ExplorationStatus,
     /// The states of the last pass. `status` also counts those of the earlier passes.
@@ -112,28 +114,33 @@ impl Driver<'_> {
         language: Language,
         on_progress: &mut dyn FnMut(SearchProgress) -> bool,
     ) -> Result<ParallelResult, Phrase> {
+        if let SearchTarget::DecisionOtherThan(value) = options.target
+            && let description @ Some(_) = self.describe_other_decision(value, language)
+        {
+            let trace = Some(String::new());
+            let status = ExplorationStatus { description, trace, ..ExplorationStatus::default() };
+            return Ok(ParallelResult { status, ..ParallelResult::default() });
+        }
+
         let query = self.query(options.target, options.faults);
         let cluster = Arc::new(cluster);
         let max_bytes = options.max_bytes - (options.max_bytes / 2).min(RESERVED_BYTES);
-        let resources = Resources { cluster: cluster.clone(), max_bytes };
         let liveness = self.spawn_liveness_check(options, language);
-        let mut search =
-            ExhaustiveSearch::with_resources(self, query, options.strategy, resources)?;
+        let mut passes = Passes::new(self, query, options.strategy, cluster.clone(), max_bytes)?;
+        let needs_shortest = options.finds_shortest && query.target == SearchTarget::Violation;
         let mut breadth_first = None;
         let (mut snapshot, early_stop) = loop {
-            let mut snapshot = search.advance(self, STATES_PER_CHECK)?;
+            let mut snapshot = passes.advance(self, STATES_PER_CHECK)?;
             if snapshot.pass.completed_depth.is_some() {
                 breadth_first = Some(snapshot.pass);
             }
             let early_stop = match snapshot.outcome {
                 Outcome::Running => None,
                 Outcome::OutOfMemory => Some(EarlyStop::MemoryLimit),
-                Outcome::Found { min_steps: None, is_final, .. }
-                    if options.finds_shortest && query.target == SearchTarget::Violation =>
-                {
-                    is_final.then_some(EarlyStop::MemoryLimit)
+                Outcome::Found(_) if needs_shortest && snapshot.min_steps.is_none() => {
+                    (!passes.seeks_shorter()).then_some(EarlyStop::MemoryLimit)
                 }
-                Outcome::Found { .. } | Outcome::Exhausted | Outcome::NeedsStillClocks => {
+                Outcome::Found(_) | Outcome::Exhausted | Outcome::NeedsStillClocks => {
                     break (snapshot, None);
                 }
             };
@@ -141,7 +148,7 @@ impl Driver<'_> {
                 break (snapshot, early_stop);
             }
             let Snapshot { states, depth, .. } = snapshot;
-            let bytes = search.current().process_bytes();
+            let bytes = passes.current.checker.process_bytes();
             let wants_to_stop = !on_progress(SearchProgress { states, depth, bytes });
             if cluster.sum(states, wants_to_stop.into()) > 0 {
                 if matches!(snapshot.outcome, Outcome::Running) {
@@ -160,6 +167,7 @@ impl Driver<'_> {
             }
         }
 
+        let search = passes.current;
         let covering = breadth_first.filter(|_| early_stop.is_some()).unwrap_or(snapshot.pass);
         let completed_depth = covering.completed_depth.filter(|_| early_stop.is_some());
         snapshot.depth = completed_depth.unwrap_or(snapshot.depth);
@@ -186,7 +194,7 @@ impl Driver<'_> {
         };
         drop(search);
         result.status.description = Some(text);
-        if let Outcome::Found { counterexample, .. } = snapshot.outcome {
+        if let Outcome::Found(counterexample) = snapshot.outcome {
             result.status.trace = Some(counterexample.actions_text());
             result.status.finding =
                 Some(Box::new(self.explain(query.target, &counterexample, language)));
@@ -196,7 +204,7 @@ impl Driver<'_> {
             let liveness = liveness
                 .and_then(|report| report.recv().ok())
                 .unwrap_or_else(|| self.liveness_report(options, language));
-            super::liveness::append(&mut result.status, liveness, language);
+            append_liveness(&mut result.status, liveness, language);
         }
         Ok(result)
     }

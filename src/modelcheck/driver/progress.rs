@@ -9,14 +9,13 @@ use crate::explore::{
     Check, CounterexampleKind, CounterexampleTrace, Deadlock, FaultCounts, Limits, ModelChecker,
     Obstacle, Replay, Waits, checks_liveness,
 };
-use bivalent_engine::sim::{Action, Process};
-use bivalent_portfolio::tuning::{MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_STANDALONE_BYTES};
+use bivalent_engine::sim::Action;
 use bivalent_protocols::python::{self, Wait};
 use bivalent_wire::property::{NO_DEADLOCK, NO_ERRORS, as_noun, describe_deadlock};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{
-    ExplorationStatus, FaultBudget, Observations, PropertyResult, PropertyRow, RoundResult,
-    SearchTarget, StuckCause, say,
+    FaultBudget, Observations, PropertyResult, PropertyRow, RoundResult, SearchTarget, StuckCause,
+    say,
 };
 
 /// The way in which the checks of progress run.
@@ -63,46 +62,6 @@ impl Driver<'_> {
         if !self.has_read_clock() {
             *result = checked;
         }
-    }
-
-    /// Adds the checks of progress to the result of a search with explicit bounds.
-    pub(super) fn append_progress(
-        &self,
-        query: Query,
-        max_bytes: u64,
-        status: &mut ExplorationStatus,
-        language: Language,
-    ) {
-        let Some(table) = &mut status.table else { return };
-        let bytes = max_bytes.min(MAX_STANDALONE_BYTES as u64);
-        let options = ProgressOptions {
-            limits: Limits { states: usize::MAX, bytes, operations: u64::MAX },
-            max_presses: MAX_EXHAUSTIVE_BUTTON_PRESSES,
-            needs_whole_runs: false,
-        };
-        let outcomes = std::mem::take(&mut table.properties);
-        let mut result = RoundResult { outcomes, ..RoundResult::default() };
-        self.check_progress(query, options, &mut result, language);
-        self.clone().with_limits(options.limits).add_failure_with_stopped_clock(
-            &mut result,
-            |stopped| {
-                let query = stopped.query(query.target, query.faults);
-                stopped.proof_round(&mut None, query, u64::MAX, language)
-            },
-        );
-
-        table.properties = result.outcomes;
-        if self.has_read_clock() {
-            table.observed.has_read_clock = true;
-            table.observed.qualify(&mut table.properties, language);
-        }
-        table.observed.unanswered_call_line =
-            result.observed.and_then(|it| it.unanswered_call_line);
-        table.record(None, result.finding.as_ref(), language);
-        *status.description.get_or_insert_default() += &result.besides;
-        status.trace = result.finding.as_ref().map(|found| found.trace.clone()).or(result.stuck);
-        status.is_stuck = status.trace.is_some();
-        (status.finding, status.stuck_cause) = (result.finding.map(Box::new), result.stuck_cause);
     }
 
     /// False once a program has read its clock: it may seem to wait forever, and gets no tick anyway.
@@ -338,57 +297,6 @@ impl Driver<'_> {
             duplicates: if model.duplication == Some(true) { all.duplicates } else { 0 },
             byzantine: all.byzantine.min(model.byzantine),
         }
-    }
-
-    /// True if the faults of the run up to the current step are among those that a search would try,
-    /// so that its failure is a counterexample. Only declared faults count if it `misses_goal`.
-    pub fn keeps_assumptions(&self, misses_goal: bool) -> bool {
-        let model = self.system_model();
-        let allows = |declared: Option<bool>| declared.unwrap_or(!misses_goal);
-        let all = self.start().engine().configuration();
-
-        let mut crashed = Vec::new();
-        self.past_scenario().interventions.iter().all(|it| match it.action {
-            Action::Crash(p) | Action::CrashDuring(p, _) => {
-                crashed.push(p);
-                let may_crash = all.get(p).is_some_and(|it| it.process.may_crash());
-                may_crash && allows(model.crashes.map(|it| crashed.len() <= it.max.into()))
-            }
-            // A faulty process may fail to send a message even on a reliable link.
-            Action::Drop(id) => {
-                let is_byzantine = all.get(id.from).is_some_and(|it| it.byzantine.is_some());
-                allows(model.loss) || is_byzantine || crashed.contains(&id.from)
-            }
-            Action::Cut(..) | Action::Partition(_) | Action::Mute(_) | Action::Deafen(_) => {
-                !misses_goal && allows(model.loss)
-            }
-            Action::Pause(_) | Action::Hold(_) => !misses_goal,
-            Action::Duplicate(_) => allows(model.duplication),
-            // A new kind of fault needs an arm of its own, or it would count as assumed.
-            Action::Recover(..)
-            | Action::Resume(_)
-            | Action::Delay(..)
-            | Action::Deliver(_)
-            | Action::Release(_)
-            | Action::Fire(_)
-            | Action::Input(..)
-            | Action::Move(..)
-            | Action::SetClock(..)
-            | Action::Heal(..)
-            | Action::HealAll
-            | Action::SetLink(..)
-            | Action::SetSchedule(_)
-            | Action::SetCrashSemantics(_)
-            | Action::Hurry(..)
-            | Action::Slow(..)
-            | Action::SetBehaviour(..)
-            | Action::Forge(..)
-            | Action::Replay(..)
-            | Action::Choose(..)
-            | Action::SetFailures(..)
-            | Action::Send(..)
-            | Action::Lag(..) => true,
-        })
     }
 
     /// True if a fault may have preceded the start of the search.

@@ -1,20 +1,18 @@
 //! The result of a search for each property.
 
 use super::Driver;
-use super::exhaustive::{ExhaustiveSearch, Outcome};
+use super::exhaustive::ExhaustiveSearch;
 use super::query::Query;
-use crate::explore::{Check, CounterexampleTrace, SearchStatus, checks_liveness};
+use crate::explore::{Check, SearchStatus, checks_liveness};
 use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, Recovery};
-use bivalent_portfolio::tuning::{
-    MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK,
-};
+use bivalent_portfolio::tuning::{MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK};
 use bivalent_protocols::{AnyProcess, python};
 use bivalent_wire::PropertyResult::{self, Holds, NotChecked, NotProved, Reached, Refuted};
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Coverage, FaultBudget, PropertyRow, ResultTable, SearchTarget, phrase, say};
+use bivalent_wire::{PropertyRow, phrase, say};
 
 const ALREADY: Phrase = phrase!("It was violated before the search.", "搜索开始前就已被违反。");
 const UNSUPPORTED: Phrase = phrase!("This search does not check it.", "这项搜索不检查它。");
@@ -86,7 +84,7 @@ impl Driver<'_> {
         let dormant = self.dormant_bug_warnings(language).join(language.gap());
         let vacuous = self.vacuous_conclusion(evidence);
         let doubt = match evidence {
-            Evidence::Exhausted(search, _) => self.describe_doubt(search.query().faults, language),
+            Evidence::Exhausted(search, _) => self.describe_doubt(search.query.faults, language),
             _ => None,
         };
         let conclude = |monitor: &dyn Monitor<AnyProcess>| {
@@ -140,9 +138,9 @@ impl Driver<'_> {
             return Some((NotProved, Some(NO_REQUEST)));
         }
         let is_empty = match self.program() {
-            Some(code) => python::misses_all_handlers(code, &search.current().reached_handlers()),
+            Some(code) => python::misses_all_handlers(code, &search.checker.reached_handlers()),
             None => {
-                search.current().visited_count() <= 1
+                search.checker.visited_count() <= 1
                     && self.start().engine().configuration().buffer.is_empty()
                     && !self.ends_at_step_zero()
             }
@@ -251,7 +249,7 @@ impl Driver<'_> {
             Evidence::Exhausted(..) if !monitor.must_hold_eventually() => (Holds, None),
             // The checks of progress prove the goals that this search has left out.
             Evidence::Exhausted(..) if !checks_liveness(self.start()) => (NotProved, None),
-            Evidence::Exhausted(search, _) => match search.current().liveness() {
+            Evidence::Exhausted(search, _) => match search.checker.liveness() {
                 Check::Proved => (Holds, Some(FAIR)),
                 Check::Refuted(_) => (Refuted, None),
                 Check::GaveUp(obstacle) => (NotProved, Some(obstacle.phrase())),
@@ -270,8 +268,8 @@ impl Driver<'_> {
                 result.counterexample.flatten().map(|_| true)
             }
             Evidence::Exhausted(done, presses) => {
-                let search = self.new_search(Query { goal, ..done.query() }, false).ok()?;
-                let max_bytes = done.spare_bytes().min(MAX_LIVENESS_BYTES);
+                let search = self.new_search(Query { goal, ..done.query }, false).ok()?;
+                let max_bytes = done.spare_bytes.min(MAX_LIVENESS_BYTES);
                 let mut search = search
                     .with_button_presses(self.buttons(), presses)
                     .with_memory_limit(max_bytes);
@@ -285,66 +283,6 @@ impl Driver<'_> {
             }
         }
     }
-
-    /// Returns a table with one column of bounds.
-    pub(super) fn table_of(
-        &self,
-        evidence: Evidence,
-        column: (Coverage, FaultBudget),
-        found: Option<&CounterexampleTrace>,
-        language: Language,
-    ) -> ResultTable {
-        let mut rows = self.property_rows(evidence, language);
-        if let Some((name, title)) = found.map(|found| found.property)
-            && let Some(row) = rows.iter_mut().find(|row| row.name == name)
-        {
-            (row.result, row.note) = (Refuted, String::new());
-            // The title of *no errors* depends on what has failed.
-            title.say(language).clone_into(&mut row.title);
-        }
-
-        let observed = self.observations(language);
-        observed.qualify(&mut rows, language);
-        ResultTable {
-            observed,
-            ..ResultTable::new(&self.scope(language), rows, &[column], language)
-        }
-    }
-
-    /// Returns the table of a search with explicit bounds; `None` while it has no result.
-    pub(super) fn result_table(
-        &self,
-        search: &ExhaustiveSearch,
-        outcome: &Outcome,
-        language: Language,
-    ) -> Option<Box<ResultTable>> {
-        let (evidence, column) = match outcome {
-            _ if search.query().target != SearchTarget::Violation => return None,
-            Outcome::Running => return None,
-            Outcome::Exhausted => (
-                Evidence::Exhausted(search, MAX_EXHAUSTIVE_BUTTON_PRESSES),
-                (Coverage::Exhaustive, search.covered_faults()),
-            ),
-            _ => (
-                Evidence::None,
-                (Coverage::Partial, self.possible_faults(search.current(), search.query())),
-            ),
-        };
-        let found = match outcome {
-            Outcome::Found { counterexample, .. } => Some(counterexample),
-            _ => None,
-        };
-        let mut table = self.table_of(evidence, column, found, language);
-        table.unreached = self.unreached_handlers(&search.current().reached_handlers());
-        let requests = match self.buttons() {
-            [] => phrase!("further requests", "新的请求"),
-            _ => phrase!("a second button press at a process", "在同一进程上第二次按下按钮"),
-        };
-        table
-            .omissions
-            .extend((!self.inputs().is_empty()).then(|| requests.say(language).to_owned()));
-        Some(Box::new(table))
-    }
 }
 
 /// Says how many messages a property's monitor has checked, if it has had to ignore further ones.
@@ -354,6 +292,6 @@ fn describe_exceeded_capacity(
     language: Language,
 ) -> Option<String> {
     let Evidence::Exhausted(search, _) = evidence else { return None };
-    let count = search.current().exceeded_capacity(property)?;
+    let count = search.checker.exceeded_capacity(property)?;
     Some(say!(language, "Only the first {count} were checked.", "只检查了前 {count} 条。"))
 }

@@ -2,25 +2,16 @@
 //! sequence of searches.
 
 use super::Driver;
-use super::exhaustive::{ExhaustiveSearch, Outcome, Snapshot};
-use crate::explore::{CounterexampleKind, CounterexampleTrace, ModelChecker, Reductions};
-use bivalent_engine::check::{
-    GoalKind, Value, VerdictClaim, VerdictStatus, verdict_with_lost_disks,
-};
-use bivalent_engine::run::ProtocolText;
-use bivalent_engine::sim::{Action, Event, FailureModel, Process, Recovery};
-use bivalent_portfolio::{describe_omitted_runs, describe_unchecked_properties};
+use crate::explore::{CounterexampleKind, CounterexampleTrace, ModelChecker};
+use bivalent_engine::check::{GoalKind, VerdictStatus, verdict_with_lost_disks};
+use bivalent_engine::sim::{Action, Event, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::{Link, OpenRun, event_view};
-use bivalent_wire::describe_unreached_handlers;
 use bivalent_wire::property::{TERMINATION, is_assumption};
 use bivalent_wire::words::{
-    Language, first_sentence, group_digits, join_sentences, property_name, property_names,
+    Language, first_sentence, join_sentences, property_name, property_names,
 };
-use bivalent_wire::{
-    Counterexample, FindingKind, PropertyResult, PropertyRow, ResultTable, SearchTarget, phrase,
-    say,
-};
+use bivalent_wire::{Counterexample, FindingKind, SearchTarget, phrase, say};
 
 /// The maximum number of a counterexample's faults that are described individually.
 const MAX_DESCRIBED_FAULTS: usize = 3;
@@ -45,187 +36,6 @@ impl Driver<'_> {
             )
         });
         (!violated.is_empty()).then(|| sentences.collect::<Vec<_>>().join(language.gap()))
-    }
-
-    /// Describes the result of an exhaustive search; `None` while it is still running.
-    pub(super) fn describe_progress(
-        &self,
-        search: &ExhaustiveSearch,
-        progress: &Snapshot,
-        table: Option<&ResultTable>,
-        language: Language,
-    ) -> Option<String> {
-        let target = search.query().target;
-        let text = match &progress.outcome {
-            Outcome::Running => return None,
-            Outcome::Found { counterexample, min_steps, .. } => {
-                let min_steps = min_steps.filter(|_| search.current().depth_counts_steps());
-                describe_counterexample(self.run, target, counterexample, min_steps, language)
-                    + &self.describe_context(counterexample, language)
-            }
-            Outcome::Exhausted => self.describe_exhausted(search, table, language),
-            Outcome::OutOfMemory => self.describe_out_of_memory(search, progress, language),
-            Outcome::NeedsStillClocks => say!(
-                language,
-                "The search stopped at a run that needs a clock to stand still while a timer runs out. That is no counterexample, and no proof.",
-                "搜索找到的运行要求时钟在定时器计时期间保持不动，因此就此停止。这不是反例，也不是证明。"
-            ),
-        };
-        Some(match self.describe_start(target, language) {
-            Some(start) => start + language.gap() + &text,
-            None => text,
-        })
-    }
-
-    /// Says that the target of a search was reached before it starts, if it was.
-    pub fn describe_start(&self, target: SearchTarget, language: Language) -> Option<String> {
-        let SearchTarget::DecisionOtherThan(value) = target else {
-            return self.describe_existing_violations(language);
-        };
-        let all = self.start().engine().configuration();
-        let summaries = all.process_ids().filter_map(|p| {
-            let (state, n) = (all.state_of(p), all.process_count());
-            let summary =
-                self.run.protocol().process_summary(&state.process, &state.stable, n, language);
-            Some((p, summary.decided.filter(|it| it.0 != value)?))
-        });
-        let (p, other) = summaries.min()?;
-        let other = self.run.value_name(other.0, language);
-        let p = self.run.with_names(p.to_string());
-        Some(say!(language, "{p} has already decided {other}.", "{p} 已经决定了 {other}。"))
-    }
-
-    /// True if `value` is chosen, and no crash that a search injects can undo that.
-    pub fn is_final(&self, value: u32) -> bool {
-        let engine = self.start().engine();
-        let forgets = |p| engine.crash_semantics_of(p).recovery == Recovery::Amnesia;
-        let mut claims = self.start().monitors().iter().flat_map(|it| it.claims(engine));
-        claims.any(|claim| claim == VerdictClaim::ValueLocked { value: Value(value) })
-            && !engine.configuration().process_ids().any(forgets)
-    }
-
-    fn describe_exhausted(
-        &self,
-        search: &ExhaustiveSearch,
-        table: Option<&ResultTable>,
-        language: Language,
-    ) -> String {
-        // The states before a restart are among these, so they are not added.
-        let configurations = group_digits(search.current().visited_count() as u64);
-        let loss = if self.is_lossless() {
-            ""
-        } else {
-            phrase!(", or get lost", "或丢失").say(language)
-        };
-        let result = match search.query().target {
-            SearchTarget::Violation => {
-                let proved = table
-                    .map(|it| PropertyRow::titles(&it.properties, PropertyResult::Holds, language));
-                match proved.filter(|titles| !titles.is_empty()) {
-                    Some(titles) => {
-                        say!(language, "No run violates {titles}.", "没有运行违反{titles}。")
-                    }
-                    None => say!(
-                        language,
-                        "The search found no counterexample, but proves no property.",
-                        "没有发现反例，但也没有证明任何性质。"
-                    ),
-                }
-            }
-            SearchTarget::DecisionOtherThan(value) if self.is_final(value) => {
-                let value = self.run.value_name(value, language);
-                say!(language, "Only {value} can be decided now.", "现在只可能决定 {value}。")
-            }
-            SearchTarget::DecisionOtherThan(value) => {
-                let value = self.run.value_name(value, language);
-                say!(
-                    language,
-                    "No run within these bounds decides a value other than {value}.",
-                    "在这些限制内，没有运行会决定 {value} 以外的值。"
-                )
-            }
-        };
-        let covered = self.describe_bounds(search, language);
-        let mut text = match self.system_model().is_declared() {
-            true => say!(
-                language,
-                "{result} All {configurations} states were visited: every order of events that the assumptions allow",
-                "{result}全部 {configurations} 个状态都已检查，涵盖假设所允许的每一种事件顺序",
-            ),
-            false => say!(
-                language,
-                "{result} All {configurations} states were visited: every order in which messages can arrive{loss}",
-                "{result}全部 {configurations} 个状态都已检查，涵盖消息到达{loss}的每一种顺序",
-            ),
-        };
-        text += &say!(language, "{covered}.", "{covered}。");
-        text += &describe_reductions(search.current().reductions(), language);
-        text + &self.describe_omissions(search.current(), language)
-    }
-
-    fn describe_out_of_memory(
-        &self,
-        search: &ExhaustiveSearch,
-        progress: &Snapshot,
-        language: Language,
-    ) -> String {
-        let configurations = group_digits(progress.states);
-        let covered = self.describe_bounds(search, language);
-        let mut text = say!(
-            language,
-            "No counterexample in {configurations} states{covered}. The search was not exhaustive.",
-            "在 {configurations} 个状态中没有发现反例{covered}。搜索没有穷尽所有状态。",
-        );
-        text += &describe_reductions(search.current().reductions(), language);
-        if !search.current().is_depth_first() {
-            let steps = progress.depth;
-            text += &say!(
-                language,
-                " Runs of more than {steps} steps from here were not searched.",
-                "从这里起超过 {steps} 步的运行没有搜索。",
-            );
-        }
-        text + &self.describe_omissions(search.current(), language)
-    }
-
-    /// Describes the fault budget and workload that a search covers. Each clause starts with a comma.
-    fn describe_bounds(&self, search: &ExhaustiveSearch, language: Language) -> String {
-        let faults = search.covered_faults().describe_limits_in(&self.scope(language), language);
-        let faults = Some(faults).filter(|it| !it.is_empty());
-        let engine = self.start().engine();
-        let mut models = engine.configuration().process_ids().map(|p| engine.failure_model_of(p));
-        let models = models.any(|model| model != FailureModel::Any).then(|| {
-            say!(
-                language,
-                "each process failing only as its failure model allows",
-                "每个进程只会按各自的故障模型出错"
-            )
-        });
-        let requests = (!self.inputs().is_empty()).then(|| match self.program() {
-            Some(_) => say!(
-                language,
-                "with at most one button press at each process",
-                "每个进程最多按一次按钮"
-            ),
-            None => {
-                say!(language, "as long as no further request is made", "且不再有新的请求")
-            }
-        });
-        let clauses = [faults, models, requests].into_iter().flatten();
-        clauses.map(|it| say!(language, ", {it}", "，{it}")).collect()
-    }
-
-    /// Names the runs, properties and handlers that a search left out. Each sentence starts with
-    /// the language's sentence separator.
-    fn describe_omissions(&self, search: &ModelChecker<AnyProtocol>, language: Language) -> String {
-        let scope = self.scope(language);
-        let handlers = self.unreached_handlers(&search.reached_handlers());
-        let notes = [
-            describe_omitted_runs(&scope, language),
-            describe_unreached_handlers(&handlers, language),
-            describe_unchecked_properties(&scope, language),
-        ];
-        notes.iter().filter(|it| !it.is_empty()).flat_map(|it| [language.gap(), it]).collect()
     }
 
     /// Lists the liveness properties that are not satisfied at the start.
@@ -364,7 +174,7 @@ impl Driver<'_> {
     }
 
     /// Explains the last steps of a counterexample, unless it simply ends in the violation.
-    fn describe_ending(
+    pub(super) fn describe_ending(
         &self,
         counterexample: &CounterexampleTrace,
         language: Language,
@@ -416,20 +226,6 @@ impl Driver<'_> {
             }
         })
     }
-
-    /// Describes a counterexample's ending, assumptions and undeclared faults, as text to append.
-    pub(super) fn describe_context(
-        &self,
-        counterexample: &CounterexampleTrace,
-        language: Language,
-    ) -> String {
-        let assumptions = Some(self.describe_assumptions(language)).filter(|it| !it.is_empty());
-        let sentences =
-            self.describe_ending(counterexample, language).into_iter().chain(assumptions);
-        let suggestions = self.suggest_assumptions(counterexample, language);
-        let suggestions = suggestions.iter().map(|it| it.describe(language));
-        sentences.chain(suggestions).map(|it| language.gap().to_owned() + &it).collect()
-    }
 }
 
 /// Lists the properties that a search checks.
@@ -438,7 +234,7 @@ pub(super) fn property_list(search: &ModelChecker<AnyProtocol>, language: Langua
 }
 
 /// Describes a counterexample, and the lower bound on its length if one is known.
-fn describe_counterexample(
+pub(super) fn describe_counterexample(
     run: &OpenRun,
     target: SearchTarget,
     counterexample: &CounterexampleTrace,
@@ -501,33 +297,4 @@ fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> 
         _ => Some(run.with_names(event_view(log, step, language)?.text)),
     };
     steps.into_iter().filter_map(describe).chain(rest).collect()
-}
-
-/// Describes the state-space reductions in use.
-fn describe_reductions(reductions: Reductions, language: Language) -> String {
-    let mut text = String::new();
-    if reductions.merging {
-        text += &say!(
-            language,
-            " Indistinguishable states were counted as one.",
-            "无法区分的状态只算作一个。",
-        );
-    }
-    #[cfg(feature = "cli")]
-    if reductions.symmetry {
-        text += &say!(
-            language,
-            " Symmetry reduction: states that differ only by a permutation of processes were counted as one.",
-            "对称约简：仅仅是进程互换的状态只算作一个。",
-        );
-    }
-    #[cfg(feature = "cli")]
-    if reductions.order {
-        text += &say!(
-            language,
-            " Partial-order reduction: independent steps were explored in one order only.",
-            "偏序约简：相互独立的步骤只按一种顺序执行。",
-        );
-    }
-    text
 }

@@ -1,14 +1,14 @@
 //! The exhaustive rounds of the automatic search: single ones, and the turns of a program's proof.
 
-use super::exhaustive::{ExhaustiveSearch, Outcome, Strategy};
+use super::exhaustive::{ExhaustiveSearch, Outcome};
 use super::progress::ProgressOptions;
 use super::properties::Evidence;
 use super::query::Query;
 use super::{Driver, report};
 use crate::explore::Limits;
 use bivalent_portfolio::tuning::{
-    EXHAUSTIVE_SEARCH_LIMITS, OPERATIONS_PER_WORK, SAFETY_TO_LIVENESS_STATE_RATIO,
-    STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
+    EXHAUSTIVE_SEARCH_LIMITS, MAX_BOUNDED_SEARCH_BYTES, MAX_STANDALONE_BYTES, OPERATIONS_PER_WORK,
+    SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK, WORK_PER_CALL,
 };
 use bivalent_protocols::python;
 use bivalent_wire::DEFAULT_FAULT_BUDGET;
@@ -30,23 +30,25 @@ pub struct PausedProof {
 
 impl PausedProof {
     fn work(&self) -> u64 {
-        self.earlier.1 + self.search.current().work() + self.operations / OPERATIONS_PER_WORK
+        self.earlier.1 + self.search.checker.work() + self.operations / OPERATIONS_PER_WORK
     }
 
     /// Searches until there is an outcome, or the allowed work is done.
     fn advance(&mut self, driver: &Driver) -> Result<Outcome, Phrase> {
         let limits = driver.limits;
-        self.search.allow_operations(limits.operations.saturating_sub(self.operations));
+        self.search.checker.allow_operations(limits.operations.saturating_sub(self.operations));
 
         while self.work() < self.allowed_work {
             let before = python::operation_count();
             let more = STATES_PER_MEMORY_CHECK.min(limits.states);
-            let outcome = self.search.advance(driver, more)?.outcome;
+            let outcome = self.search.advance(driver, more)?;
             self.operations += python::operation_count() - before;
+
+            let checker = &self.search.checker;
+            let is_full =
+                checker.has_reached(limits) || checker.explorer_bytes() > MAX_STANDALONE_BYTES;
             match outcome {
-                Outcome::Running if self.search.current().has_reached(limits) => {
-                    return Ok(Outcome::OutOfMemory);
-                }
+                Outcome::Running if is_full => return Ok(Outcome::OutOfMemory),
                 Outcome::Running => {}
                 outcome => return Ok(outcome),
             }
@@ -62,10 +64,15 @@ impl Driver<'_> {
         max_states: usize,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        let mut search = ExhaustiveSearch::new(self, query, Strategy::Round { max_states })?;
+        let mut search = ExhaustiveSearch::for_round(self, query, max_states)?;
         let mut outcome = Outcome::Running;
         for _ in 0..max_states.div_ceil(STATES_PER_MEMORY_CHECK) {
-            outcome = search.advance(self, STATES_PER_MEMORY_CHECK)?.outcome;
+            outcome = match search.advance(self, STATES_PER_MEMORY_CHECK)? {
+                Outcome::Running if search.checker.total_bytes() >= MAX_BOUNDED_SEARCH_BYTES => {
+                    Outcome::OutOfMemory
+                }
+                other => other,
+            };
             if !matches!(outcome, Outcome::Running) {
                 break;
             }
@@ -104,7 +111,7 @@ impl Driver<'_> {
         language: Language,
     ) -> Result<RoundResult, Phrase> {
         let subject = (self.run.link().write(), self.assumed, query, self.limits);
-        let start = |max_calls| ExhaustiveSearch::new(self, query, Strategy::Proof { max_calls });
+        let start = |max_calls| ExhaustiveSearch::for_proof(self, query, max_calls);
         let resumed =
             paused.take().filter(|it| it.subject == subject && it.allowed_work <= allowed_work);
         let mut proof = match resumed {
@@ -124,13 +131,13 @@ impl Driver<'_> {
         let may_merge = !proof.has_tried_merging && proof.operations < self.limits.operations;
         if matches!(outcome, Outcome::OutOfMemory) && may_merge {
             proof.has_tried_merging = true;
-            let spent = (proof.search.states(), proof.search.current().work());
+            let spent = (proof.search.states(), proof.search.checker.work());
             let mut failed = self.round_result(&proof.search, &outcome, language);
 
             // The first search must free its memory.
             drop(proof.search);
             let merged = start((spent.1 / WORK_PER_CALL) as usize)?;
-            if !merged.current().reductions().merging {
+            if !merged.checker.reductions().merging {
                 drop(merged);
                 self.give_up(query, &mut failed, language);
                 return Ok(failed);
@@ -152,7 +159,7 @@ impl Driver<'_> {
                     ProgressOptions { limits: self.limits, max_presses: 0, needs_whole_runs: true };
                 self.check_progress(query, options, &mut result, language);
             }
-            Outcome::Found { .. } | Outcome::NeedsStillClocks => {
+            Outcome::Found(_) | Outcome::NeedsStillClocks => {
                 result.gave_up = result.finding.is_none()
             }
             Outcome::OutOfMemory => self.give_up(query, &mut result, language),
@@ -175,19 +182,19 @@ impl Driver<'_> {
         outcome: &Outcome,
         language: Language,
     ) -> RoundResult {
-        let query = search.query();
+        let query = search.query;
         let mut result = RoundResult {
             configurations: search.states(),
-            properties: report::property_list(search.current(), language),
-            unreached: self.unreached_handlers(&search.current().reached_handlers()),
+            properties: report::property_list(&search.checker, language),
+            unreached: self.unreached_handlers(&search.checker.reached_handlers()),
             ..RoundResult::default()
         };
         match outcome {
-            Outcome::Found { counterexample, .. } if counterexample.is_timely => {
-                result.sampled = Some(self.possible_faults(search.current(), query));
+            Outcome::Found(counterexample) if counterexample.is_timely => {
+                result.sampled = Some(self.possible_faults(&search.checker, query));
                 result.finding = Some(self.explain(query.target, counterexample, language));
             }
-            Outcome::Found { .. } | Outcome::NeedsStillClocks | Outcome::Running => {}
+            Outcome::Found(_) | Outcome::NeedsStillClocks | Outcome::Running => {}
             Outcome::OutOfMemory => result.is_full = true,
             Outcome::Exhausted => {
                 result.excluded = Some(search.covered_faults());

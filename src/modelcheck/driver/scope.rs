@@ -32,12 +32,6 @@ impl Driver<'_> {
         python::observe(&python::scripts(self.start().engine()), language)
     }
 
-    /// False while no run has reached an assertion of the program. Every reduction runs the
-    /// handlers in states that no run has, after which the assertion would count as checked.
-    pub(super) fn may_reduce(&self) -> bool {
-        self.observations(Language::English).unreached_assertions.is_empty()
-    }
-
     /// True if the run's program has called `now()`, in the run or in a search from it.
     pub(super) fn has_read_clock(&self) -> bool {
         python::has_read_clock(&python::scripts(self.start().engine()))
@@ -133,6 +127,7 @@ impl Driver<'_> {
             has_bug: self.run.scenario().settings.has_bug(),
             has_assertions: self.start().has_assertions(),
             reads_clocks: model.reads_clocks,
+            breach: self.describe_breach(language),
         }
     }
 

@@ -79,7 +79,7 @@ impl Driver<'_> {
 
 /// True if another pending timer was started no later than the timer `id`, and always runs out
 /// before it.
-fn overtakes_shorter_timer(machine: &TimeMachine<AnyProtocol>, id: TimerId) -> bool {
+pub(super) fn overtakes_shorter_timer(machine: &TimeMachine<AnyProtocol>, id: TimerId) -> bool {
     let all = machine.engine().configuration();
     let own = all.get(id.process).and_then(|it| it.timers.iter().find(|it| it.nth == id.nth));
     let Some(fired) = own else {

@@ -21,17 +21,16 @@ impl<P: Protocol> ModelChecker<P> {
         self.model.max_bytes = max_bytes.saturating_sub(others);
     }
 
-    /// Like [`Self::apply_reductions`], but gives up at about `max_bytes`. Returns true on success.
+    /// Like [`Self::apply_reductions`], but gives up at about `max_bytes`.
     pub(crate) fn reduce_within(
         &mut self,
         reductions: Reductions,
         max_calls: usize,
         max_bytes: u64,
-    ) -> bool {
+    ) {
         self.model.max_bytes = max_bytes / 2;
         let affordable = usize::try_from(max_bytes / 2 / BYTES_PER_TRANSITION);
         self.apply_reductions(reductions, max_calls.min(affordable.unwrap_or(usize::MAX)));
-        self.reductions != Reductions::NONE
     }
 
     /// Restarts the search as a breadth-first search with the same reductions.

@@ -26,6 +26,9 @@ pub enum SearchTarget {
 pub struct SearchAssumptions {
     /// True if FIFO network links lose no message, unless the run gives them a loss rate.
     pub lossless_fifo: bool,
+    /// True if the search also starts from a run that breaks the program's assumptions.
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub allows_any_start: bool,
     /// The index of the only property to check; null for all.
     #[cfg_attr(test, ts(optional = nullable))]
     pub property: Option<u32>,
@@ -33,9 +36,9 @@ pub struct SearchAssumptions {
 
 impl SearchAssumptions {
     /// Returns the search assumptions for a programming task with this fault budget. In a task's
-    /// URL, a budget of two timeouts means that messages may be lost.
+    /// URL, a budget of two timeouts means that messages may be lost, and its author has chosen the start.
     pub fn of_task(faults: FaultBudget) -> Self {
-        Self { lossless_fifo: faults.timeouts < 2, property: None }
+        Self { lossless_fifo: faults.timeouts < 2, allows_any_start: true, property: None }
     }
 }
 
@@ -112,6 +115,9 @@ pub struct SearchScope {
     /// True if the program contains a call of `now()`. Only simulated runs advance its clocks.
     #[serde(default)]
     pub reads_clocks: bool,
+    /// The way in which the start breaks the program's assumptions, as sentences. Nothing is searched then.
+    #[serde(default)]
+    pub breach: Option<String>,
 }
 
 /// The progress of a search, or its result.
@@ -130,8 +136,6 @@ pub struct ExplorationStatus {
     pub trace: Option<String>,
     /// True if the trace violates no property but ends in a state that cannot make progress.
     pub is_stuck: bool,
-    /// True if the search can continue, to look for a shorter trace.
-    pub goes_on: bool,
     /// The result of a search for a violation, once it has one.
     #[serde(default)]
     pub table: Option<Box<ResultTable>>,

@@ -68,6 +68,8 @@ pub enum Doubt {
     /// The protocol tolerates crashes, but its own assumptions rule out every one.
     NoCrash,
     InjectedBug,
+    /// The start breaks the program's assumptions; see [`SearchScope::breach`].
+    Breach,
 }
 
 impl Verdict {
@@ -85,6 +87,9 @@ impl<'a> SearchEvidence<'a> {
     /// Returns the mark and its reason. A check that has given up leaves a row that is not proved,
     /// and so prevents the tick.
     pub fn judge(&self) -> Verdict {
+        if self.scope.breach.is_some() {
+            return Verdict::Unproved(Doubt::Breach);
+        }
         if self.finding.is_some_and(Counterexample::is_conclusive) {
             return Verdict::Counterexample;
         }

@@ -273,6 +273,10 @@ impl Reach<'_> {
             Doubt::NoTimer => NO_TIMER.say(language).to_owned(),
             Doubt::NoCrash => NO_CRASH.say(language).to_owned(),
             Doubt::InjectedBug => HAS_BUG.say(language).to_owned(),
+            Doubt::Breach => {
+                let breach = self.scope.breach.clone().unwrap_or_default();
+                return SearchSummary::unproved(breach, language);
+            }
         };
         SearchSummary::unproved(join_sentences(&[&tried, &reason], language), language)
     }

@@ -261,6 +261,9 @@ fn describe_search(searched: &Searched, is_from_start: bool, language: Language)
     {
         result.text = text;
     }
+    if let Some(breach) = &portfolio.scope().breach {
+        result.text.clone_from(breach);
+    }
     SearchEnd::NoFailure(Box::new(result))
 }
 
