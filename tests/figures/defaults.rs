@@ -80,6 +80,47 @@ fn a_title_of_several_actions_names_them_and_does_not_judge_by_the_last() {
     assert_eq!(story(LIE, Some(6)).title, "PBFT: p0 sends a forged “pre-prepare” to p1 and p3");
 }
 
+/// Three messages of p0 are delayed, two of them on their way to p2.
+const THREE_DELAYS: &str = "lamport?n=3&pattern=quiet&name=opening&do=ask.0.event;ask.0.send.1;\
+    4:ask.2.send.1;6:ask.0.send.2;delay.0-2.70;ask.0.send.2;11:ask.0.send.2;delay.0-4.70;\
+    ask.0.send.2;16:ask.0.send.1;delay.0-6.70;ask.0.send.1&at=20";
+
+#[test]
+fn a_title_tells_several_delayed_messages_from_one_that_is_delayed_twice() {
+    let title = story(THREE_DELAYS, None).title;
+    assert!(title.contains("p0's messages to p1 and p2 are delayed"), "{title}");
+
+    let twice = "lamport?n=3&pattern=quiet&do=ask.0.send.1;delay.0-1.70;delay.0-1.70";
+    let title = story(twice, None).title;
+    assert!(title.contains("p0's message to p1 is delayed more than once"), "{title}");
+}
+
+#[test]
+fn the_formulas_of_a_poster_keep_apart_from_each_other_and_from_its_edge() {
+    // The width of `max(5, 3) + 1` in DejaVu Sans, the widest of the usual typefaces.
+    const WIDTH: f64 = 77.0;
+    const GAP: f64 = 6.0;
+
+    let film = Film::record(&format!("#v1/{THREE_DELAYS}"), English).expect("it plays");
+    let svg = film.bare_poster(ColourTheme::Light);
+    let coordinate = |tag: &str, name: &str| -> f64 {
+        let (_, rest) = tag.split_once(&format!(" {name}=\"")).expect(tag);
+        rest.split('"').next().expect(tag).parse().expect(tag)
+    };
+    let formulas = svg.split("<text").filter(|tag| tag.contains(">max("));
+    let mut centres: Vec<_> =
+        formulas.map(|tag| (coordinate(tag, "x"), coordinate(tag, "y"))).collect();
+    // Each text is also drawn as its own outline.
+    centres.dedup();
+    assert_eq!(centres.len(), 8);
+
+    for (index, (x, y)) in centres.iter().enumerate() {
+        assert!(x + WIDTH / 2.0 + GAP <= f64::from(film.size().0), "{centres:?}");
+        let mut beside = centres[..index].iter().filter(|(_, other)| (other - y).abs() < 11.0);
+        assert!(beside.all(|(other, _)| (other - x).abs() >= WIDTH + 2.0 * GAP), "{centres:?}");
+    }
+}
+
 #[test]
 fn a_title_says_what_was_done_and_what_came_of_it() {
     for (link, ending) in [

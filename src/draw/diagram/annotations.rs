@@ -33,6 +33,9 @@ const ARROW_DETOURS: [f64; 3] = [0.0, -11.0, 11.0];
 /// The distances by which a remark moves away from its event if the neighbours leave no room.
 const REMARK_DETOURS: [f64; 3] = [0.0, 5.0, 14.0];
 
+/// The room on each side of a formula, in pixels. Without it, two in a row would read as one.
+const FORMULA_MARGIN: f64 = 5.0;
+
 /// With at most this many arrows, each arrow of a broadcast shows its value.
 const FEW_ARROWS: usize = 6;
 
@@ -332,9 +335,12 @@ impl<'a> Annotations<'a> {
         }
         let is_bold = role != ShapeRole::Note;
         let size = if role == ShapeRole::Label { 12.0 } else { SMALL_FONT_SIZE };
-        let line = Words::new(text, size, is_bold, 240.0);
+        let mut line = Words::new(text, size, is_bold, 240.0);
         let wrapped = Words::new(text, size, is_bold, line.half.width * 1.4);
         let is_down = self.layout.camera.time.is_down();
+        if !is_down && matches!(remark, Remark::Formula(_)) {
+            line.half.width += FORMULA_MARGIN;
+        }
         let around = |words: &Words, further: f64| {
             let half = words.half.width + 2.0;
             let inside = |x: f64| x.min(plot.max.x - half - 1.0).max(plot.min.x + half + 1.0);
