@@ -17,6 +17,8 @@
 function createViewport(main, picture) {
   /** The least scale of a diagram with its names at the top, and of any other picture. A taller one scrolls. */
   const [MIN_DIAGRAM_SCALE, MIN_SCALE] = [0.85, 0.55];
+  /** The least scale in a what-if, whose comparison takes much of a phone's screen. */
+  const MIN_WHAT_IF_SCALE = 0.75;
   /** The share of the screen that a scrolling picture keeps. The title gives way to it. */
   const MIN_SHARE = 0.4;
   /** The share of the picture's room up to which a long event is shown. */
@@ -53,7 +55,8 @@ function createViewport(main, picture) {
     const roomOnScreen = part && !isDiagram ? Math.min(room, part.screen - footer) : room;
     // A picture grows only as far as it stays whole.
     const widest = Math.min(main.clientWidth / width, Math.max(roomOnScreen / height, 1));
-    const isWhole = roomOnScreen / height >= widest * (isDiagram ? MIN_DIAGRAM_SCALE : MIN_SCALE);
+    const leastScale = main.classList.contains("forked") ? MIN_WHAT_IF_SCALE : MIN_SCALE;
+    const isWhole = roomOnScreen / height >= widest * (isDiagram ? MIN_DIAGRAM_SCALE : leastScale);
     const scale = isWhole ? Math.min(widest, roomOnScreen / height) : widest;
     const kept = isDiagram ? MIN_SHARE * (part?.screen ?? 0) : Math.min(height * scale, roomOnScreen);
     const spare = Math.max(Math.floor(room - kept), 0);
