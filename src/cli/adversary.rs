@@ -4,6 +4,7 @@ use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::play_adversary;
 use bivalent_playground::{Link, open_at_link_step};
 use bivalent_wire::AdversaryResult;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 use serde_json::json;
@@ -28,7 +29,7 @@ pub fn run_adversary(arguments: &Arguments, language: Language) -> CommandResult
     if !trace.is_empty() {
         run.act(&trace)?;
     }
-    let link = run.link().text();
+    let link = seal(&run.link().text());
     let text = if arguments.format.json {
         text::format_json(&json!({
             "stages": stages,

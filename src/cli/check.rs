@@ -7,7 +7,7 @@ use bivalent_history::{
     ConsistencyModel, DEFAULT_LIMIT, DataModelKind, Evidence, RecordedHistory, read,
 };
 use bivalent_playground::Document;
-use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::link::fragment::{LinkFragment, is_cut};
 use bivalent_wire::words::{Language, LocalizedError, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -146,10 +146,11 @@ fn read_history(
     })
 }
 
-/// True if a file contains only a link.
+/// True if a file contains only a link, or the beginning of one.
 fn is_link(text: &str) -> bool {
     let is_line = text.len() < 100_000 && text.trim().lines().count() == 1;
-    is_line && !text.trim_start().starts_with(['{', '[']) && LinkFragment::read(text).is_ok()
+    let is_data = text.trim_start().starts_with(['{', '[']);
+    is_line && !is_data && (LinkFragment::read(text).is_ok() || is_cut(text))
 }
 
 fn format_verdict(

@@ -4,6 +4,7 @@ use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::course::exercises::exercises;
 use bivalent_playground::gallery;
 use bivalent_protocols::cases::{CASES, Case};
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip};
 use bivalent_wire::{ExerciseList, ExerciseTopic, ExerciseView, ProtocolView, ScenarioView};
@@ -114,7 +115,7 @@ fn format_exercises(exercises: &ExerciseList, language: Language) -> String {
         let row = |one: &ExerciseView| {
             let (kind, minutes) = (one.kind_title().say(language).to_owned(), one.minutes);
             let minutes = say!(language, "{minutes} min", "{minutes} 分钟");
-            vec![one.name.clone(), one.title.clone(), kind, minutes, one.link.clone()]
+            vec![one.name.clone(), one.title.clone(), kind, minutes, seal(&one.link)]
         };
         text += &text::align_columns(4, &exercises.iter().map(row).collect::<Vec<_>>());
     }
@@ -143,5 +144,5 @@ fn format_protocol(protocol: &ProtocolView, language: Language) -> String {
 }
 
 fn row(scenario: &ScenarioView) -> Vec<String> {
-    vec![scenario.name.clone(), scenario.title.clone(), scenario.link.clone()]
+    vec![scenario.name.clone(), scenario.title.clone(), seal(&scenario.link)]
 }

@@ -12,7 +12,7 @@ use bivalent_playground::notation::fences::Fence;
 use bivalent_playground::{Link, link_of, main_blocks};
 use bivalent_protocols::python::{compile_errors, compile_warnings, scenario_of};
 use bivalent_wire::link::block::{Block, BlockError, FixComment, is_bare_program, starts_function};
-use bivalent_wire::link::fragment::pack;
+use bivalent_wire::link::fragment::{pack, seal};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{DiagnosticView, RunWarning};
@@ -79,7 +79,7 @@ pub fn check_program(arguments: &Arguments, language: Language) -> CommandResult
     }
     let text = match arguments.format.json {
         true => text::format_json(&json!({ "link": link, "mistakes": [], "warnings": warnings }))?,
-        false => format!("{link}\n"),
+        false => format!("{}\n", seal(&link)),
     };
     let notices = warnings.iter().map(|it| program.format_warning(it, language)).collect();
     Ok(Report { text, notices, ..Report::default() })

@@ -6,6 +6,7 @@ use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};
 use bivalent_engine::run::Scenario;
 use bivalent_playground::Link;
 use bivalent_validation::refute::{CheckResult, Refutation, check_verdicts, random_run};
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -195,7 +196,7 @@ fn report(runs: u64, found: &Findings, arguments: &Arguments, language: Language
 }
 
 fn link(scenario: &Scenario) -> String {
-    Link { scenario: scenario.clone(), checks: Vec::new() }.write()
+    seal(&Link { scenario: scenario.clone(), checks: Vec::new() }.write())
 }
 
 fn format_unfinished(links: &[String], language: Language) -> String {

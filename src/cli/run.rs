@@ -3,7 +3,7 @@
 use super::stepless::report_overlay_or_history;
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::{Document, Link, LinkError, MAX_STEPS, blocked_line, open_at_start};
-use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::link::fragment::{LinkFragment, seal};
 use bivalent_wire::words::Language;
 use bivalent_wire::{OfferedSetting, Outcome, Proposal, say};
 use bivalent_wire::{
@@ -100,7 +100,7 @@ fn with_step(proposal: &Proposal) -> String {
 fn format_outcome(outcome: &Outcome, language: Language) -> String {
     let mut text = format!("\n{}\n", outcome.text(language));
     if outcome.is_forecast || outcome.assumed.is_some() {
-        text += &format!("{}\n", outcome.link);
+        text += &format!("{}\n", seal(&outcome.link));
     }
     if let Some(OfferedSetting { label, parameter }) = &outcome.setting {
         text += &say!(
@@ -148,6 +148,7 @@ fn step_notice(view: &RunView, to: u32, asked: bool, language: Language) -> Opti
 
 fn summary(view: &RunView, language: Language) -> String {
     let RunView { title, protocol, link, step, digest, happened, in_flight, .. } = view;
+    let link = seal(link);
     let now = text::format_milliseconds(view.now);
     let rules = view.broken_rules.iter().map(|rule| format!("{}\n", rule.title));
     let rules: String = rules.collect();

@@ -6,6 +6,7 @@ use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_overlay::Progress;
 use bivalent_overlay::open::OverlaySession;
 use bivalent_playground::Document;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::overlays::node_names::NodeNames;
 use bivalent_wire::overlays::overlay::{
     LookupStatsView, OverlayPropertyStatus, OverlayView, RouteView,
@@ -54,6 +55,7 @@ pub fn finish_simulation(overlay: &mut OverlaySession, language: Language) {
 
 fn format_history(view: &HistoryView, language: Language) -> String {
     let HistoryView { title, about, link, operations, properties, weaker, .. } = view;
+    let link = seal(link);
     let operation = |one: &OperationView| {
         let end = one.end.map_or_else(|| "?".to_owned(), |end| end.to_string());
         vec![format!("{}-{end}", one.start), one.description.clone()]
@@ -77,6 +79,7 @@ fn format_history(view: &HistoryView, language: Language) -> String {
 
 fn format_overlay(view: &OverlayView, names: NodeNames<'_>, language: Language) -> String {
     let OverlayView { title, about, link, measured, .. } = view;
+    let link = seal(link);
     let nodes = group_digits(view.nodes.into());
     let live = group_digits(view.live.into());
     let size = match view.arcs.is_empty() {

@@ -8,6 +8,7 @@ use super::seeds::{SeedRange, Shard, ShardResult};
 use super::{CommandResult, OutputFormat, Report, VIOLATED, text};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_playground::{Link, MAX_STEPS, OpenError, open_at_start};
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{PropertyStatus, RunView};
 use bivalent_wire::{phrase, say};
@@ -205,6 +206,7 @@ fn why<'a>(view: &'a RunView, name: &str) -> &'a str {
 impl SweepResult {
     fn heading(&self, language: Language) -> String {
         let Self { link, seeds, steps_each, totals } = self;
+        let link = seal(link);
         let [runs, steps, ended] = [totals.runs, totals.steps, totals.ended].map(group_digits);
         let steps_each = group_digits((*steps_each).into());
         say!(
@@ -270,7 +272,7 @@ fn conclusion(
             "这 {runs} 次运行均未违反任何性质。\n",
         );
     };
-    let (property, why, link) = (title(&view, property), why(&view, property), &view.link);
+    let (property, why, link) = (title(&view, property), why(&view, property), seal(&view.link));
     say!(
         language,
         "First violation, by smallest seed: {property}, seed {seed}, step {step}\n{why}\n{link}\n",

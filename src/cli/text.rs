@@ -1,5 +1,6 @@
 //! Plain-text formatting: columns, numbers and JSON.
 
+use bivalent_wire::link::fragment::seal;
 use std::borrow::Cow;
 use unicode_width::UnicodeWidthStr;
 
@@ -74,12 +75,23 @@ pub fn parse_size(text: &str) -> Result<u64, String> {
         .ok_or_else(|| "expected a size of at least 1M, as in 500M or 8G".to_owned())
 }
 
-/// Formats a value as indented JSON.
+/// Formats a value as indented JSON, with sealed links.
 ///
 /// # Errors
 /// Never fails for the views of `wire`, whose map keys are strings.
 pub fn format_json(value: &impl serde::Serialize) -> Result<String, serde_json::Error> {
-    serde_json::to_string_pretty(value).map(|text| text + "\n")
+    let json = serde_json::to_string_pretty(value)?;
+    Ok(json.lines().map(|line| with_sealed_link(line) + "\n").collect())
+}
+
+/// Seals the string in a line of indented JSON, if it is a link. Views have them under many keys.
+fn with_sealed_link(line: &str) -> String {
+    let value =
+        line.split_once(" \"#v1").and_then(|(key, rest)| Some((key, rest.rsplit_once('"')?)));
+    match value.filter(|(_, (link, _))| !link.contains([' ', '\\'])) {
+        Some((key, (link, comma))) => format!("{key} \"{}\"{comma}", seal(&format!("#v1{link}"))),
+        None => line.to_owned(),
+    }
 }
 
 #[cfg(test)]

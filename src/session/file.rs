@@ -38,7 +38,7 @@ use crate::{LoadError, OpenRun, open_at_link_step};
 use bivalent_history::FileKind;
 use bivalent_protocols::python;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::link::fragment::FragmentError;
+use bivalent_wire::link::fragment::{FragmentError, seal};
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventView, PropertyStatus, RunView, StepNote};
 use serde::{Deserialize, Serialize};
@@ -150,7 +150,7 @@ pub fn export_run_json(
         line("title", to_json(title)),
         line("about", to_json(about)),
         line("broken_rules", to_json(broken_rules)),
-        line("link", to_json(link)),
+        line("link", to_json(&seal(link))),
         line("scenario", to_json(&stored)),
         line("step", step.to_string()),
         line("time", now.to_string()),

@@ -248,7 +248,7 @@ test("attributes and properties say what an embed is like", async (t) => {
   assert.equal(step, 7, "the run goes on where it was");
 
   const full = await second.locator("a.in-full").getAttribute("href");
-  assert.equal(full.startsWith(`${home.url}#v1/paxos?n=3&at=4`), true, full);
+  assert.equal(full.startsWith(`${home.url}#v1/paxos?begin&n=3&at=4`), true, full);
 });
 
 test("an overlay is embedded with its ring, its lookups and the way on", async (t) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { OPENING_LINK } from "../../tools/site/opening.mjs";
 import { accessible } from "./support/axe.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, ready, sample, until } from "./support/support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, ready, sample, unsealed, until } from "./support/support.mjs";
 
 /** Opens the home page and holds back the files that match `held`. Returns the page and a function that lets them load. */
 async function openLoading(open, options = {}, held = "**/*.wasm") {
@@ -67,7 +67,7 @@ test("the opening animation shows the run that the app plays", async (t) => {
   const page = await open("", { reducedMotion: "reduce" });
   await page.locator('[data-process="0"]').waitFor();
   const fields = (link) => link.slice(link.indexOf("#")).split(/[?&]/).filter((field) => !/^(at|d)=/.test(field)).sort();
-  assert.deepEqual(fields(await page.evaluate(() => bivalent.link())), fields(OPENING_LINK));
+  assert.deepEqual(fields(unsealed(await page.evaluate(() => bivalent.link()))), fields(OPENING_LINK));
 });
 
 test("the opening animation moves before any program has loaded, unless motion is reduced", async (t) => {

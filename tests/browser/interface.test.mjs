@@ -38,7 +38,7 @@ for (const [name, options] of [["Chromium", {}], ["Firefox", inFirefox]]) {
       return told;
     });
     assert.deepEqual([told.stepped.step, told.sought.step, told.sought.steps], [3, 1, 3]);
-    assert.ok(told.link.startsWith(`${home.url}#v1/paxos?n=3&seed=7&at=1`), told.link);
+    assert.ok(told.link.startsWith(`${home.url}#v1/paxos?begin&n=3&seed=7&at=1`), told.link);
     assert.equal(told.view.processes.length, 3);
     assert.equal(told.act.view.processes[2].status, "crashed");
     assert.deepEqual(told.judged.judged.map(({ met }) => met), [true, false]);

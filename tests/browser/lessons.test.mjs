@@ -6,7 +6,7 @@ import { accessible } from "./support/axe.mjs";
 import { click } from "./support/hand.mjs";
 import { IPHONE, beat, beats, goToPart, idle, openTab, part, playPart, step, stepIs, switchScreen } from "./support/lesson.mjs";
 import { chooseTab, headerTab, openList } from "./support/navigation.mjs";
-import { NOT_IN_DRAFT, chromium, firefox, patience, sample, until } from "./support/support.mjs";
+import { NOT_IN_DRAFT, chromium, firefox, patience, sample, unsealed, until } from "./support/support.mjs";
 
 const completed = (page) => page.locator(".lesson-turn option", { hasText: "✓" });
 const lastStep = (lesson, name) => Number(/^until: (\d+)/m.exec(part(lesson, name).source)[1]);
@@ -151,7 +151,7 @@ for (const [viewport, device, lesson, language] of sample([
     await page.locator(".lesson-turn select").selectOption(String(written.indexOf(some)));
     await beat(page, some.title);
     const settings = (link) => link.slice(link.indexOf("#")).split("&")[0];
-    const opened = async () => settings(await page.evaluate(() => globalThis.bivalent.link()));
+    const opened = async () => settings(unsealed(await page.evaluate(() => globalThis.bivalent.link())));
     await until(async () => (await opened()) === settings(some.run), "the run of the beat");
     await switchScreen(page);
     await page.locator(".lesson-screen").waitFor({ state: "detached" });

@@ -106,6 +106,17 @@ test("a link from Share or the address bar says that it is incomplete if it is c
     await reader.release();
   }
 
+  // Without a whole move, this link opens in Free play, which writes to the address bar.
+  const cut = "#v1/pbft?begin&n=6&clients=2&name=opening&do=turn.0.equivocate";
+  const early = await open(cut, options);
+  await early.getByText(/truncated it/).first().waitFor();
+  await chooseTab(early, "Workbench");
+  await until(() => early.url().includes("tab=play"), "the address of the workbench");
+  assert.equal(new URL(early.url()).hash, cut);
+  await early.reload();
+  await early.getByText(/truncated it/).first().waitFor();
+  await early.release();
+
   const history = await open("#v1/history?begin&ops=0.w1.0-40;1.r1.5-12", options);
   await history.locator(".toast", { hasText: "link is incomplete" }).waitFor();
 });

@@ -193,7 +193,7 @@ def never_forgotten(processes):
   await find(student);
   await result(student).locator(".sentence", { hasText: "An ordinary run does not satisfy “eventually all heard”" }).waitFor();
   await type(student, right);
-  await until(async () => !(await student.evaluate(() => globalThis.bivalent.link())).includes(unsealed(task).slice(url.length, -200)), "the program to run");
+  await until(async () => !unsealed(await student.evaluate(() => globalThis.bivalent.link())).includes(unsealed(task).slice(url.length, -200)), "the program to run");
   await find(student);
   await student.locator(".question .met").waitFor();
   const handed = await student.locator(".question .link-field").inputValue();

@@ -1,6 +1,7 @@
 //! Tests that the command opens the addresses that the app opens.
 #![cfg(feature = "cli")]
 
+use super::files::Folder;
 use bivalent::session::Link;
 use bivalent::wire::link::fragment::LinkEncoding;
 use std::process::Command;
@@ -38,6 +39,41 @@ fn punctuation_after_a_link_is_ignored() {
         }
     }
     assert_eq!(run("#v1/commit?n=3&do=3:crash."), None, "a truncated link is still refused");
+}
+
+#[test]
+fn every_printed_link_has_both_marks() {
+    let folder = Folder::new("marks");
+    let (run, broken) = ("#v1/commit?n=3&do=crash.0&at=1", "#v1/commit?n=2&bug=impatient");
+    folder.write("a.py", "twice: setting = False\ndef on_start():\n    pass\n");
+    let mut lines = Vec::new();
+    for (line, code) in [
+        (format!("run {run}"), 0),
+        ("run #v1/register?n=3&at=30".to_owned(), 0),
+        ("run #v1/history?ops=0.w1.0-4;1.r1.6-10".to_owned(), 0),
+        ("run #v1/chord?nodes=50&do=lookups.3".to_owned(), 0),
+        (format!("explore {broken} --timeouts 1"), 1),
+        (format!("explore {broken} --timeouts 1 --random 50"), 1),
+        ("sweep #v1/attempts?n=3&rule=own&at=9 --seeds 0..2".to_owned(), 1),
+        ("adversary #v1/paxos?n=3 --stages 1".to_owned(), 0),
+        ("program a.py".to_owned(), 0),
+        ("list commit".to_owned(), 0),
+    ] {
+        lines.extend([(format!("{line} --json"), code), (line, code)]);
+    }
+    for format in ["text", "mermaid", "plantuml", "json", "html"] {
+        lines.push((format!("export {run} --format {format}"), 0));
+    }
+
+    for (line, code) in lines {
+        let printed = folder.run(&line, code).replace("&amp;", "&");
+        let words = printed.split([' ', '\n', '"', '<', '>']);
+        let links: Vec<_> = words.filter(|it| it.starts_with("#v1/") && it.contains('?')).collect();
+        assert!(!links.is_empty(), "{line}: {printed}");
+        for link in links {
+            assert!(link.contains("?begin&") && link.ends_with("&.end"), "{line}: {link}");
+        }
+    }
 }
 
 #[test]

@@ -317,9 +317,10 @@ fn mismatched_check_digest_gives_a_warning() {
     let good = json(&["run", "#v1/paxos", "--to", "20", "--json"], 0);
     let link = text(&good["link"]);
     assert_eq!(json(&["run", link, "--json"], 0)["warnings"], Value::Array(Vec::new()));
+    let link = link.strip_suffix("&.end").expect("a printed link has its marks");
     let (start, digest) = link.split_at(link.len() - 4);
     let other = if digest == "0000" { "0001" } else { "0000" };
-    let view = json(&["run", &format!("{start}{other}"), "--json"], 0);
+    let view = json(&["run", &format!("{start}{other}&.end"), "--json"], 0);
     assert!(view["warnings"].to_string().contains("another version"), "{}", view["warnings"]);
 }
 

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 
 const RUN: &str = "#v1/commit?n=3&do=3:crash.0&at=5";
+const SEALED_START: &str = "#v1/commit?begin&n=3&do=3:crash.0&at=5";
 const DIAGRAM: &str = "sequenceDiagram\n    Shop->>Bank: charge\n";
 const PROGRAM: &str = "def on_start():\n    send(0, \"ping\")\ndef on_ping(sender):\n    pass\n";
 
@@ -54,8 +55,8 @@ fn run_and_export_open_what_import_opens() {
     let folder = Folder::new("inputs");
     let exported = folder.run(&format!("export {RUN} --format json"), 0);
     for (name, text, expected) in [
-        ("run.json", &*exported, RUN),
-        ("link.txt", RUN, RUN),
+        ("run.json", &*exported, SEALED_START),
+        ("link.txt", RUN, SEALED_START),
         ("post.md", &format!("# Post\n\n```bivalent\n{RUN}\n3: A crash.\n```\n"), "3:crash.0"),
         ("a.py", PROGRAM, "(own)"),
         ("a.mmd", DIAGRAM, "charge"),

@@ -150,7 +150,10 @@ fn only_blocks_are_replaced() {
         site.read("out/a.md")
     };
     let figure = convert("```bivalent\n@\n```");
-    assert!(figure.starts_with("<div><bivalent-run src=\"#v1/commit?n=2&amp;at=1\""), "{figure}");
+    assert!(
+        figure.starts_with("<div><bivalent-run src=\"#v1/commit?begin&amp;n=2&amp;at=1&amp;.end\""),
+        "{figure}"
+    );
     for (source, expected) in changed.into_iter().chain(unchanged.map(|it| (it, it))) {
         for newline in ["\n", "\r\n", "\r"] {
             let result = convert(&source.replace('\n', newline)).replace(&figure, "@");
@@ -210,7 +213,8 @@ fn gif_links_to_its_run() {
     site.write("a.md", fenced(&format!("{LINK}\n1: [One]")));
     site.run("a.md --out out --format gif --narrow --home https://a.example --figures-url /f", 0);
     let [file] = &site.figures()[..] else { panic!("one file") };
-    let end = format!("](/f/{file})](https://a.example/{LINK}&notes=1:%5BOne%5D)\n");
+    let link = fragment::seal(&format!("{LINK}&notes=1:%5BOne%5D"));
+    let end = format!("](/f/{file})](https://a.example/{link})\n");
     assert!(site.read("out/a.md").ends_with(&end), "{}", site.read("out/a.md"));
     assert!(site.read(&format!("out/figures/{file}")).starts_with("GIF89a"));
 }

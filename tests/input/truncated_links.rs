@@ -14,6 +14,21 @@ const TEXTS: &str = "&fig-title=A%3B%20b%3Dc%2E&fig-if=Why%3D%3F/1/do=3:crash.1;
 const HISTORY: &str = "#v1/history?ops=0.w1.0-40;1.r1.5-12;2.r7.18-30&initial=7&fig-title=Old";
 const OVERLAY: &str = "#v1/chord?nodes=100&seed=12&do=kill.30.4;lookups.20";
 
+/// Texts that link detectors and mail programs take for a part of the link before them.
+const ENDINGS: [&str; 11] = [
+    ").",
+    "\n",
+    "。很好",
+    "%E3%80%82%E5%BE%88",
+    "这个",
+    "%E8%BF%99",
+    "（好）",
+    ">",
+    "*",
+    "/",
+    "%20look%20at%20this",
+];
+
 fn packed(link: &str) -> String {
     Document::open(link).expect(link).link(LinkEncoding::Packed)
 }
@@ -128,7 +143,9 @@ fn seal_and_encoded_separators_leave_every_link_as_it_was() {
 #[test]
 fn sealed_link_survives_its_sentence_and_edits_by_hand() {
     let sealed = format!("https://example.org/?lang=en{}", seal(RUN));
-    for ending in [").", "\n", "。很好", "%E3%80%82%E5%BE%88", "?utm_source=x&fbclid=y"] {
+    for ending in
+        ENDINGS.into_iter().chain(["#话题#", "看Q&A", "&gt;", "-x", "?utm_source=x&fbclid=y"])
+    {
         let received = sealed.replace('&', "&amp;") + ending;
         assert_eq!(Link::read(&received), Link::read(RUN), "{received}");
     }
@@ -143,6 +160,25 @@ fn sealed_link_survives_its_sentence_and_edits_by_hand() {
         let expected = Link::read(&edit(RUN)).expect("a valid link");
         assert_eq!(Link::read(&edit(&sealed)), Ok(expected));
     }
+}
+
+#[test]
+fn every_kind_of_link_survives_the_words_after_it() {
+    for link in documents().into_iter().chain(tasks_and_solutions()) {
+        for ending in ENDINGS {
+            let received = seal(&link) + ending;
+            assert_eq!(LinkFragment::read(&received), LinkFragment::read(&link), "{received}");
+            assert_eq!(Question::of_link(&received), Question::of_link(&link), "{received}");
+        }
+    }
+}
+
+#[test]
+fn link_that_ends_at_its_question_mark_arrives_as_truncated() {
+    for link in ["#v1/pbft?", "https://example.org/?lang=en#v1/chord?", "#v1/history?"] {
+        assert!(notices(&unseal(link)).contains("truncated"), "{link}");
+    }
+    assert_eq!(unseal("#v1/pbft?fig-title=Why?"), "#v1/pbft?fig-title=Why?");
 }
 
 #[test]

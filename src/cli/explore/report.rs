@@ -5,6 +5,7 @@ use crate::program::ProgramText;
 use crate::text::{format_json, replace_controls};
 use crate::{CommandResult, Report, VIOLATED, cause};
 use bivalent_playground::Session;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::property::{as_noun, describe_difference};
 use bivalent_wire::words::{Language, first_sentence};
 use bivalent_wire::{
@@ -166,6 +167,7 @@ impl SearchReport {
         if let Some(link) = &evidence.link {
             let found = finding.filter(|found| found.last_step == run.current_step());
             let link = found.map_or_else(|| link.clone(), |found| found.shared_link(link));
+            let link = seal(&link);
             text += &format!("\n{}{link}\n", line(&self.introduce_link(run, language)));
         }
         text
@@ -242,5 +244,5 @@ pub fn counterexample_link(run: &mut Session, trace: &str) -> Result<String, Box
     if !trace.is_empty() {
         run.act(trace)?;
     }
-    Ok(run.link().text())
+    Ok(seal(&run.link().text()))
 }

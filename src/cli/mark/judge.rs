@@ -4,6 +4,7 @@ use super::tasks::Task;
 use bivalent_playground::course::task::{LinkInterventions, grade};
 use bivalent_playground::{Document, Link};
 use bivalent_protocols::python;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, join_sentences, list};
@@ -173,7 +174,7 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
                 (judged.steps, judged.interventions, judged.means) = (steps, interventions, means);
                 let unmet = (!solved).then(|| NOT_MET.say(language).to_owned());
                 judged.why = refused.or(unmet).or(bounds.map(|it| it.description)).or(warning);
-                judged.failing_run = failure.map(|it| it.link);
+                judged.failing_run = failure.map(|it| seal(&it.link));
                 judged.canonical_form = match task.means.program {
                     Some(_) => program(way).unwrap_or_default().into(),
                     None => format!("{} {:?}", parsed.settings, parsed.acts).into(),

@@ -12,6 +12,7 @@ use crate::scene::styles::shapes::{ShapeRole, ShapeTone};
 use crate::scene::svg::{SvgDocument, render_svg};
 use crate::scene::wrap::{max_text_width, wrap_text};
 use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
@@ -337,6 +338,6 @@ fn describe_position(view: &RunView, language: Language) -> String {
 fn about(view: &RunView) -> String {
     match view.program.is_some() || view.trace.is_some() {
         true => view.about.clone(),
-        false => format!("{} {}", view.about, view.link),
+        false => format!("{} {}", view.about, seal(&view.link)),
     }
 }

@@ -3,6 +3,7 @@
 use crate::components::{text_button, use_drawing};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{
@@ -115,7 +116,7 @@ fn answers(page: &PageContext, question: &Question) -> Html {
 
 /// Renders a URL as a QR code. Returns `None` if it is too long.
 fn qr_code(address: &str) -> Option<Html> {
-    let code = QrCode::encode_text(address, QrCodeEcc::Low).ok()?;
+    let code = QrCode::encode_text(&seal(address), QrCodeEcc::Low).ok()?;
     let size = code.size();
     let dark = |(x, y): (i32, i32)| code.get_module(x, y).then(|| format!("M{x} {y}h1v1h-1z"));
     let path: String =

@@ -35,6 +35,7 @@ use crate::state::{Document, PageAction, PageState, Version};
 use crate::{script, texts};
 use bivalent_draw::Size;
 use bivalent_wire::link::figure::{Figure, FigureViews};
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::link::what_if::FixCheck;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, Story, VerdictStatus, phrase};
@@ -340,7 +341,7 @@ impl EmbedParts {
                     { title(embed) }
                     { to_fixes.or(back) }
                     { head_tabs }
-                    <a class="tool in-full" href={browser::page_url() + query + document.scenario_url()} target="_blank"
+                    <a class="tool in-full" href={browser::page_url() + query + &seal(document.scenario_url())} target="_blank"
                         rel="noopener" title={full} aria-label={full}>{ icons::maximize() }</a>
                 </div>
                 // The injected bugs may give away the answer.

@@ -3,9 +3,10 @@
 
 use super::{SessionHandle, layout};
 use crate::platform::browser::{self, HistoryEntry};
-use crate::state::address::{self, Address, EXERCISE, LessonAddress, STORY, TAB};
+use crate::state::address::{self, Address, CutLink, EXERCISE, LessonAddress, STORY, TAB};
 use crate::state::{Screen, TabAction};
-use bivalent_wire::link::fragment::seal;
+use bivalent_wire::link::fragment::{is_cut, seal};
+use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
@@ -27,6 +28,7 @@ pub(super) struct UrlState {
     /// Counts scheduled writes to the address bar. Only the latest one takes effect.
     writes: Cell<u32>,
     entry: Cell<HistoryEntry>,
+    pub(super) cut: RefCell<Option<CutLink>>,
 }
 
 /// Returns the path, query and fragment of an address. Other parameters, such as `lang`, stay.
@@ -96,6 +98,23 @@ impl SessionHandle {
         turn
     }
 
+    /// Remembers the link that `answer` has opened, if it was truncated.
+    pub(super) fn remember_cut(&self, link: &str, answer: &Answer) {
+        let opened = match answer {
+            Answer::View(view) => view.link.clone(),
+            Answer::Overlay(OverlayAnswer::View(view)) => view.link.clone(),
+            _ => return,
+        };
+        self.address.cut.replace(is_cut(link).then(|| CutLink { received: link.into(), opened }));
+    }
+
+    /// Returns the address of the open run, whose link is `link`.
+    fn address_of_run(&self, link: &str) -> Address {
+        let cut = self.address.cut.borrow();
+        let cut = cut.as_ref().filter(|cut| cut.stands_for(link));
+        self.state().address_of_run(cut.map_or(link, |cut| &cut.received))
+    }
+
     fn write_url(&self, link: &str) {
         let state = self.state();
         // While a question is open, the URL stays that of the question, so a reload restarts it.
@@ -114,7 +133,7 @@ impl SessionHandle {
             Screen::Editor | Screen::Home | Screen::Embed => return,
             Screen::Lesson => {}
             Screen::Play | Screen::Workbench => {
-                let address = state.address_of_run(link);
+                let address = self.address_of_run(link);
                 self.dispatch(TabAction::Remember(address.clone()));
                 if address != *self.address.shown.borrow() {
                     self.replace_address(&address);
@@ -160,7 +179,7 @@ impl SessionHandle {
         if state.course.open_question.is_some() {
             return self.push_entry(&current_url(&[(TAB, address::tab_of(state.screen))]), false);
         }
-        self.push_opened(&state.address_of_run(&self.current_scenario_url()));
+        self.push_opened(&self.address_of_run(&self.current_scenario_url()));
     }
 
     fn push_entry(&self, url: &str, is_arrival: bool) {
@@ -190,11 +209,12 @@ impl SessionHandle {
 
     /// Saves the run's branch tree under the current URL fragment.
     fn save_branches(&self) {
-        if self.state().run_view().is_none() {
+        // A saved run would reopen without the warning of its truncated link.
+        let link = browser::url_fragment();
+        if self.state().run_view().is_none() || is_cut(&link) {
             return;
         }
         let session = self.clone();
-        let link = browser::url_fragment();
         self.send_request_then(Command::Save, move |answer| {
             if let Answer::Saved(tree) = answer {
                 session.saved_runs.borrow_mut().save(&link, tree.clone());
@@ -231,7 +251,7 @@ impl SessionHandle {
 
     /// Returns the address that opens `link` and searches it for a counterexample.
     pub fn search_address(link: &str) -> String {
-        format!("{}?{SEARCH}=1{link}", browser::page_url())
+        format!("{}?{SEARCH}=1{}", browser::page_url(), seal(link))
     }
 
     /// Returns the address that opens a challenge, with the link of an attempt unless that is empty.

@@ -3,6 +3,7 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::script::{RELOAD_SETTINGS_EVENT, RunPosition, to_js};
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::{Answer, Command, unpack};
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::{JsValue, closure::Closure};
@@ -93,8 +94,8 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
         }
         "settings" => browser::dispatch_window_event(RELOAD_SETTINGS_EVENT),
         "link" => {
-            return reply
-                .resolve_with(&(browser::page_url() + &session.current_scenario_url()).into());
+            let address = browser::page_url() + &seal(&session.current_scenario_url());
+            return reply.resolve_with(&address.into());
         }
         "step" => {
             let step = Command::Step { steps: number };

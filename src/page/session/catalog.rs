@@ -210,8 +210,8 @@ impl SessionHandle {
                 let name = clip(&name);
                 return session.fall_back(say!(
                     language,
-                    "There is no algorithm named “{name}”. Open Algorithms to see them all.",
-                    "没有名为“{name}”的算法。打开“算法”可以看到全部算法。"
+                    "There is no algorithm named “{name}”. If you followed a link, it may have been truncated. Open Algorithms to see them all.",
+                    "没有名为“{name}”的算法。如果你是通过链接打开的，链接可能被截断了。打开“算法”可以看到全部算法。"
                 ));
             };
             if algorithm.link.is_empty() && catalog.lacks_examples {

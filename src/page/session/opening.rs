@@ -334,6 +334,7 @@ impl SessionHandle {
         let plays = autoplay && !browser::prefers_reduced_motion();
         let then = if plays { AfterAnswer::Autoplay } else { AfterAnswer::Resume };
         self.send_and_wait(open, then, move |answer| {
+            session.remember_cut(&link, answer);
             enter(answer);
             match answer {
                 Answer::View(view) => {
@@ -359,6 +360,7 @@ impl SessionHandle {
 
     /// Stops playback and clears the state of the current run.
     pub(super) fn leave_run(&self) {
+        self.address.cut.take();
         self.dispatch(PlaybackAction::Leave);
         self.dispatch(FigureAction::Leave);
         self.dispatch(TabAction::ForgetOrigin);

@@ -2,6 +2,7 @@
 
 use super::{Dialog, Menu, Screen};
 use bivalent_wire::EditorLink;
+use bivalent_wire::link::fragment::LinkFragment;
 
 /// The query parameters that say what to show.
 pub const LESSON: &str = "lesson";
@@ -160,6 +161,27 @@ impl Address {
     }
 }
 
+/// A truncated link whose readable part is open. It stays in the address bar until the user changes
+/// the run, because the link of that part would pass for the author's.
+pub struct CutLink {
+    pub received: String,
+    /// The link of the part that was opened.
+    pub opened: String,
+}
+
+impl CutLink {
+    /// True if `link` is the part that was opened, at any step.
+    pub fn stands_for(&self, link: &str) -> bool {
+        let (Ok(opened), Ok(now)) = (LinkFragment::read(&self.opened), LinkFragment::read(link))
+        else {
+            return false;
+        };
+        let is_of_run = |(key, _): &(&str, &str)| !["at", "d"].contains(key);
+        opened.name() == now.name()
+            && opened.fields().filter(is_of_run).eq(now.fields().filter(is_of_run))
+    }
+}
+
 /// Returns the value of `tab` that opens a screen, if it needs one.
 pub fn tab_of(screen: Screen) -> Option<&'static str> {
     (screen == Screen::Workbench).then_some(WORKBENCH)
@@ -221,6 +243,18 @@ mod tests {
         let pair = |(name, value): (&str, Option<String>)| Some(format!("{name}={}", value?));
         let pairs: Vec<_> = address.query().into_iter().filter_map(pair).collect();
         format!("?{}{}", pairs.join("&"), address.link)
+    }
+
+    #[test]
+    fn cut_link_stands_for_its_run_until_that_changes() {
+        let received = "#v1/pbft?begin&n=6&do=turn.0.equivocate".to_owned();
+        let cut = CutLink { received, opened: "#v1/pbft?n=6".to_owned() };
+        for link in ["#v1/pbft?n=6", "#v1/pbft?n=6&at=9&d=5f3c"] {
+            assert!(cut.stands_for(link), "{link}");
+        }
+        for link in ["#v1/pbft?n=6&do=crash.0&at=1", "#v1/pbft", "#v1/raft?n=6"] {
+            assert!(!cut.stands_for(link), "{link}");
+        }
     }
 
     #[test]

@@ -33,6 +33,7 @@ use crate::{OpenError, Session};
 use bivalent_draw as draw;
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::OverlaySession;
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{
@@ -324,9 +325,10 @@ fn history_file_stem(view: &HistoryView) -> String {
     }
 }
 
-/// Returns the view of a run, under the title that its author has given it, if any.
+/// Returns the view of a run with a sealed link, under the title that its author has given it, if any.
 fn titled_view(session: &mut Session, language: Language) -> RunView {
-    let view = session.view(language);
+    let mut view = session.view(language);
+    view.link = seal(&view.link);
     match session.link().scenario.figure.title {
         Some(title) => RunView { title: single_line(&title), ..view },
         None => view,

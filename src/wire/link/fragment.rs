@@ -115,7 +115,7 @@ impl LinkFragment {
         match version {
             "v1" => Ok(Self::readable(rest)),
             "v1z" => {
-                let body = unpack(without_final_punctuation(rest))?;
+                let body = unpack(without_following_words(rest))?;
                 Ok(Self { form: LinkEncoding::Packed, body })
             }
             _ if version.starts_with('v') && version.len() <= 8 => {
@@ -229,6 +229,17 @@ pub fn without_last_part(text: &str) -> &str {
 /// Removes the punctuation of the sentence from which a link was copied.
 pub fn without_final_punctuation(text: &str) -> &str {
     text.trim_end_matches(|c| ".,:;!?'\")]>。，：；！？、”）".contains(c))
+}
+
+/// Removes the words after a packed text. Its last letter shows its end, so it needs no mark.
+pub(crate) fn without_following_words(packed: &str) -> &str {
+    let is_outside = |c: char| !c.is_ascii_alphanumeric() && !"-_&".contains(c);
+    packed.split(is_outside).next().unwrap_or_default()
+}
+
+/// True if a link lacks its last mark, or the end of its packed text.
+pub fn is_cut(link: &str) -> bool {
+    matches!(LinkFragment::read(link), Err(FragmentError::CutOff | FragmentError::Damaged))
 }
 
 /// True if a scenario URL ends before the value of its last field or user action.

@@ -8,12 +8,12 @@
 //! A link with `begin` is whole only if it has `.end` or a question, which has a terminator of its
 //! own. Unlike a length or a checksum, the marks let people edit and append fields by hand.
 //!
-//! Only the address bar and the links that users copy are sealed, and the marks are removed on
-//! arrival. Storage keys, editions and hashes therefore never contain them.
+//! Every link that leaves Bivalent is sealed, and the marks are removed on arrival. Storage keys
+//! and editions therefore never contain them.
 
 const BEGIN: &str = "begin";
 /// The last field. No key starts with a dot, so no truncated field looks like it.
-pub(super) const END: &str = ".end";
+const END: &str = ".end";
 const QUESTION: &str = "&ask=";
 /// The fields whose value is packed, and so reveals its own truncation.
 const PACKED_FIELDS: [&str; 2] = ["text=", "of="];
@@ -46,6 +46,23 @@ pub(super) fn without_marks(link: &str) -> Option<String> {
     let is_whole = fields.contains(QUESTION) || fields.split('&').any(|field| field == END);
     let kept: Vec<&str> = fields.split('&').filter(|field| *field != END).collect();
     is_whole.then(|| [head, &kept.join("&")].concat())
+}
+
+/// Gives the first mark back to a link that ends at its question mark, where no whole link ends.
+pub(super) fn with_lost_mark(link: &str) -> String {
+    let is_cut = link.ends_with('?') && split_before_fields(link) == Some((link, ""));
+    if is_cut { format!("{link}{BEGIN}") } else { link.to_owned() }
+}
+
+/// Removes whatever follows the last mark, unless it is a field that was appended by hand. Link
+/// detectors include the following words in languages that have no spaces.
+pub(super) fn until_last_mark(link: &str) -> &str {
+    let Some((before, after)) = link.split_once(&format!("&{END}")) else { return link };
+    let is_key = |c: char| c.is_ascii_alphanumeric() || "&-_".contains(c);
+    let after_key = after.strip_prefix('&').map(|field| field.trim_start_matches(is_key));
+    let has_field = after_key.is_some_and(|rest| rest.starts_with('=') || rest.starts_with("%3"));
+    // A file that quotes a link is not that link.
+    if has_field || after.contains('\n') { link } else { &link[..before.len() + 1 + END.len()] }
 }
 
 /// True if a link has the first mark, or ends inside it.

@@ -2,6 +2,7 @@
 
 use crate::link::block::Attribute;
 use crate::link::figure::FigureFiles;
+use crate::link::fragment::seal;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
@@ -79,7 +80,7 @@ impl Snippet<'_> {
     }
 
     fn write_element(&self, home: Option<&str>) -> String {
-        let [link, title] = [self.link, self.title].map(escape);
+        let [link, title] = [&seal(self.link), self.title].map(escape);
         let mut attributes = String::new();
         for (name, value) in self.attributes {
             attributes += &match value.as_str() {
@@ -123,7 +124,7 @@ impl Snippet<'_> {
 
     /// Returns Markdown for a picture that links to the run. Its file name ends in `extension`.
     pub fn markdown(&self, extension: &str) -> String {
-        let run = address(&[self.home, self.query(), self.link].concat());
+        let run = address(&[self.home, self.query(), &seal(self.link)].concat());
         match self.recording {
             Some(Recording { name, description, .. }) => {
                 let (text, folder) = (escape(description), address(self.folder));
@@ -145,7 +146,7 @@ impl Snippet<'_> {
 
 /// Returns an iframe of any address.
 pub fn iframe(address: &str, title: &str, width: &str, height: u32) -> String {
-    let [address, title, width] = [address, title, width].map(escape);
+    let [address, title, width] = [&seal(address), title, width].map(escape);
     format!(
         "<iframe src=\"{address}\" title=\"{title}\" width=\"{width}\" \
          height=\"{height}\" frameborder=\"0\" loading=\"lazy\" \
@@ -239,18 +240,20 @@ mod tests {
             recording: Some(&recording),
         };
         let alt = "&#123;&#123;x&#125;&#125; &#91;y&#93;";
-        let run = "https://bivalent.example/?lang=zh-Hans#v1/paxos?n=3";
+        let run = "https://bivalent.example/?lang=zh-Hans#v1/paxos?begin";
         let element = format!(
-            "<bivalent-run src=\"#v1/paxos?n=3&amp;at=4\" label=\"&#34;Duel&#34; &#60;b&#62;\" \
+            "<bivalent-run src=\"#v1/paxos?begin&amp;n=3&amp;at=4&amp;.end\" \
+             label=\"&#34;Duel&#34; &#60;b&#62;\" \
              lang=\"zh-Hans\" theme=\"dark\" autoplay width=\"640\" player=\"./duel.html\" \
              height=\"480\" narrow-height=\"600\" captions=\"&#60;a&#62;&#10;b\">\
-             <a href=\"{run}&amp;at=4\">\
+             <a href=\"{run}&amp;n=3&amp;at=4&amp;.end\">\
              <picture><source media=\"(max-width: 529px)\" srcset=\"./duel.narrow.svg\" />\
              <img src=\"./duel.svg\" width=\"100%\" alt=\"{alt}\" /></picture></a></bivalent-run>"
         );
         assert_eq!(snippet.element(), element);
-        assert_eq!(snippet.markdown("gif"), format!("[![{alt}](./duel.gif)]({run}&at=4)"));
-        let frame = "embed.html?lang=zh-Hans&amp;theme=dark&amp;autoplay=#v1/paxos?n=3&amp;at=4\"";
+        assert_eq!(snippet.markdown("gif"), format!("[![{alt}](./duel.gif)]({run}&n=3&at=4&.end)"));
+        let frame = "embed.html?lang=zh-Hans&amp;theme=dark&amp;autoplay=#v1/paxos?\
+                     begin&amp;n=3&amp;at=4&amp;.end\"";
         assert!(snippet.iframe().contains(frame), "{}", snippet.iframe());
     }
 }

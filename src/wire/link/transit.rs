@@ -10,8 +10,7 @@ const TRACKING: [&str; 4] = ["utm_", "fbclid=", "gclid=", "spm="];
 
 /// The fields that often end a link, and whose values never end in punctuation. That of a title may,
 /// and a list of actions that does was truncated.
-const PLAIN_FIELDS: [&str; 8] =
-    [seal::END, "at=", "d=", "fig-view=", "n=", "seed=", "name=", "bug="];
+const PLAIN_FIELDS: [&str; 7] = ["at=", "d=", "fig-view=", "n=", "seed=", "name=", "bug="];
 
 /// Chinese puts no space after these, so a link detector takes the following words too.
 const CHINESE_PUNCTUATION: [char; 9] = ['。', '，', '：', '；', '！', '？', '、', '”', '）'];
@@ -23,14 +22,17 @@ pub fn as_written(link: &str) -> String {
     seal::without_marks(&link).unwrap_or(link)
 }
 
-/// Like [`as_written`], but only changes a sealed link that is whole. Any other link may be a
-/// storage key as it stands.
+/// Like [`as_written`], but only changes a sealed link that is whole, and one that was cut just
+/// before its first mark. Any other link may be a storage key as it stands.
 pub fn unseal(link: &str) -> String {
-    seal::without_marks(&repaired(link)).unwrap_or_else(|| link.to_owned())
+    seal::without_marks(&repaired(link)).unwrap_or_else(|| seal::with_lost_mark(link))
 }
 
 fn repaired(link: &str) -> String {
-    let link = percent_decoded(link.trim()).replace("&amp;", "&");
+    // The words after a link may contain `#`, and the mark itself may be percent-encoded.
+    let link = link.trim().replace("&amp;", "&");
+    let link = percent_decoded(seal::until_last_mark(&link)).replace("&amp;", "&");
+    let link = seal::until_last_mark(&link);
     let (page, fragment) = link.split_at(link.rfind('#').map_or(0, |hash| hash + 1));
     let fragment = with_separators(fragment);
     [page, without_sentence(without_tracking(&fragment))].concat()

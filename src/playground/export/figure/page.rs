@@ -8,6 +8,7 @@ use super::{Film, HOMEPAGE, Layout, Moment, WIDTHS, still};
 use base64ct::{Base64UrlUnpadded, Encoding};
 use bivalent_draw::{escape_markup as escape, max_text_width, wrap_text};
 use bivalent_wire::link::figure::{CaptionPause, LOOP_PAUSE_MS};
+use bivalent_wire::link::fragment::seal;
 use bivalent_wire::link::what_if::{
     Alternative, BACK_TO_ORIGINAL, CHECKED_EARLIER, ComparedEnding, JudgedFix, NOW, ORIGINAL,
     SEARCH_AGAIN,
@@ -229,7 +230,7 @@ fn public_address(homepage: &str, link: &str, language: Language) -> Option<Stri
         return None;
     }
     let query = if language == Language::Chinese { "?lang=zh-Hans" } else { "" };
-    Some(format!("{}/{query}{link}", homepage.trim_end_matches('/')))
+    Some(format!("{}/{query}{}", homepage.trim_end_matches('/'), seal(link)))
 }
 
 fn attack(alternative: &Alternative) -> Option<(&str, String)> {
@@ -342,7 +343,7 @@ mod tests {
 
         for homepage in ["https://a.example/b", "https://a.example/b/"] {
             let address = public_address(homepage, &film.link, Language::Chinese).expect("a link");
-            assert!(address.starts_with("https://a.example/b/?lang=zh-Hans#v1/commit?n=2&at=1"));
+            assert!(address.starts_with("https://a.example/b/?lang=zh-Hans#v1/commit?begin&n=2"));
         }
     }
 }

@@ -31,7 +31,7 @@ use super::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
     Submission, TaskRestrictions, TaskSpec, World,
 };
-use crate::link::fragment::{as_written, unseal};
+use crate::link::fragment::{as_written, unseal, without_following_words};
 use crate::{AnswerOption, FaultBudget};
 use base64ct::{Base64UrlUnpadded, Encoding};
 
@@ -195,8 +195,8 @@ impl Question {
     /// Returns an error if the question is malformed or truncated.
     pub fn of_link(link: &str) -> Result<Option<Self>, QuestionError> {
         let link = as_written(link);
-        let question = split_question(&link).map(|(_, text)| Self::read(text).ok_or(QuestionError));
-        question.transpose()
+        let encoded = split_question(&link).map(|(_, text)| without_following_words(text));
+        encoded.map(|text| Self::read(text).ok_or(QuestionError)).transpose()
     }
 
     /// Appends this question to the scenario URL `link`. Returns `None` if the question is
