@@ -1053,6 +1053,10 @@ export interface FigureFiles {
   what_ifs: Array<Alternative>;
   /** The warnings of the run and of its what-ifs. */
   warnings: Array<string>;
+  /** The link to publish with the files. It holds only what they show. */
+  link: string;
+  /** True if the figure's source holds events or names that `link` does not. */
+  omits: boolean;
 }
 
 /** Options for drawing a space-time diagram. */

@@ -3,8 +3,9 @@
 use super::export::open_document;
 use super::{CommandResult, atomic, files};
 use bivalent_draw::{MAX_VISIBLE_STEPS, render_history_svg, render_sketch_svg};
-use bivalent_playground::export::{export_overlay, session_svg};
+use bivalent_playground::export::{export_overlay, session_svg, shown_document};
 use bivalent_playground::{Document, recent_events};
+use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     ColourTheme, DiagramAxis, ExportFormat, FigureOptions, FileContent, ShownClocks, say,
@@ -51,8 +52,12 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
     let file = arguments.svg.clone().flatten().unwrap_or_else(|| "-".into());
     check_output(&file, language)?;
 
+    let mut document = open_document(&arguments.link, arguments.to, language)?;
+    let step = document.run(language).map_or(0, |run| run.current_step());
+    let shown = shown_document(&document.link(LinkEncoding::Readable), step)?;
+
     let mut notices = Vec::new();
-    let picture = match open_document(&arguments.link, arguments.to, language)? {
+    let picture = match shown.unwrap_or(document) {
         Document::Run(mut run) if arguments.sketch => {
             let events = recent_events(run.as_mut(), MAX_VISIBLE_STEPS + 1, language);
             render_sketch_svg(&run.view(language), events, shade)

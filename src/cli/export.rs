@@ -1,6 +1,8 @@
 //! `export`: writes the run, overlay network, history or figure that a link describes to a file.
 
 use super::draw::{axis_parser, theme_parser};
+use super::markdown::relative;
+use super::replaced::{self, Hashes};
 use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
 use super::{CommandResult, Report, files};
@@ -8,7 +10,7 @@ use bivalent_playground::export::{
     ExportWarning, Film, export, export_figure, export_history, export_overlay, export_slides,
     figure_warnings, rasterize, run_warnings,
 };
-use bivalent_playground::{Document, Link, without_hidden_events};
+use bivalent_playground::{Document, Link};
 use bivalent_wire::link::figure::GifSummary;
 use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::say;
@@ -19,6 +21,7 @@ use bivalent_wire::{
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use indicatif::ProgressBar;
 use std::error::Error;
+use std::fs;
 use std::path::{Path, PathBuf, is_separator};
 
 #[derive(clap::Args)]
@@ -112,8 +115,13 @@ fn format_parser() -> impl TypedValueParser<Value = Format> {
     })
 }
 
-/// Runs `bivalent export`: writes a file in the requested format.
-pub fn export_run(arguments: &Arguments, language: Language) -> CommandResult {
+/// Runs `bivalent export`: writes a file in the requested format. `source` is the file that the
+/// link comes from.
+pub fn export_run(
+    arguments: &Arguments,
+    source: Option<&Path>,
+    language: Language,
+) -> CommandResult {
     let out = arguments.out.as_deref().unwrap_or(Path::new("-"));
     let format = arguments.format.or_else(|| Format::of_file(out)).ok_or_else(|| {
         let name = out.display();
@@ -152,10 +160,20 @@ pub fn export_run(arguments: &Arguments, language: Language) -> CommandResult {
         files::create_folder(out)?;
     }
     let mut report = Report { notices, ..Report::default() };
+    let mut written = Hashes::new();
     for file in made {
+        written.insert(file.name.clone(), replaced::hash(file.content.bytes()));
         let path = if is_folder { out.join(file.name) } else { out.to_owned() };
         report.notices.extend(file.remark);
         report = files::write_result(&path, file.content, report.notices, language)?;
+    }
+
+    // Only a file tells a new version of a figure from another figure. A pipe has no such name.
+    if let Some(source) = source.filter(|source| is_slides && source.is_file()) {
+        let source = relative(&fs::canonicalize(out)?, &fs::canonicalize(source)?);
+        let layout = if arguments.narrow { "narrow" } else { "wide" };
+        let deck = say!(language, "{source} ({layout}, en)", "{source} ({layout}, zh-Hans)");
+        replaced::replace_slides(out, deck, written)?;
     }
     Ok(report)
 }
@@ -187,7 +205,7 @@ fn make_files(
     warnings: &mut Vec<ExportWarning>,
 ) -> Result<Vec<ExportedFile>, Box<dyn Error>> {
     let Arguments { axis, theme: shade, to, .. } = *arguments;
-    let link = &without_hidden_events(&arguments.link, to, language)?;
+    let link = &arguments.link;
     let open = || open_document(link, to, language);
     let figure_link = || match to {
         Some(_) => open().map(|document| document.link(LinkEncoding::Readable)),

@@ -42,6 +42,7 @@ mod portfolio;
 mod previews;
 mod program;
 mod refute;
+mod replaced;
 mod run;
 mod seeds;
 mod start;
@@ -229,9 +230,12 @@ fn execute(mut command: Command, lang: Language, embed_script: &str) -> CommandR
         Command::Export(it) => it.to.is_none(),
         _ => false,
     };
-    let mut program = None;
+    let (mut program, mut file) = (None, None);
     if let Some(link) = command.link_mut() {
         let source = input::Source::read(Path::new(link), lang)?;
+        if let input::Source::File { path, .. } = &source {
+            file = Some(path.clone()).filter(|path| !files::is_standard_stream(path));
+        }
         let options = input::Options { run, finds_figure, warns, part: 0 };
         match input::resolve(source, options, lang)? {
             input::Input::Program(resolved, text) => (*link, program) = (resolved, Some(text)),
@@ -255,7 +259,7 @@ fn execute(mut command: Command, lang: Language, embed_script: &str) -> CommandR
         Command::Adversary(arguments) => adversary::run_adversary(&arguments, lang),
         Command::Check(arguments) => check::check_history(&arguments, lang),
         Command::Draw(arguments) => draw::draw_diagram(&arguments, lang),
-        Command::Export(arguments) => export::export_run(&arguments, lang),
+        Command::Export(arguments) => export::export_run(&arguments, file.as_deref(), lang),
         Command::Markdown(arguments) => markdown::convert_files(&arguments, lang, embed_script),
         Command::Import(arguments) => import::import_run(&arguments, lang),
         Command::Program(arguments) => program::check_program(&arguments, lang),

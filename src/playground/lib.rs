@@ -36,7 +36,7 @@ pub use error::OpenError;
 #[cfg(feature = "cli")]
 pub use gallery::failure_tables;
 pub use gallery::{catalog, first_link, gallery, plain_link, read_glossary, search_indexes};
-pub use notation::block::{main_blocks, to_block, without_hidden_events};
+pub use notation::block::{main_blocks, to_block};
 pub use opened::Document;
 pub use session::{
     Session, import, json, open, open_at_link_step, open_at_start, open_leniently, restore,

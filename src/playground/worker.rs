@@ -534,41 +534,12 @@ impl Worker {
         let raster = self.raster.clone();
         let raster = raster.as_deref();
 
-        let mut redacted = self.redacted_trace(format)?;
-        let document = match &mut redacted {
-            Some(document) => document,
-            None => self.opened()?,
-        };
-        let file = match document {
+        let file = match self.opened()? {
             Document::Run(run) => export(run.as_mut(), format, figure, language, raster),
             Document::Overlay(overlay) => export_overlay(overlay, format, figure, language, raster),
             Document::History(editor) => export_history(editor, format, figure, language, raster),
         };
         file.map(Answer::File).map_err(|error| error.explain(language))
-    }
-
-    /// Returns a copy of the open trace without the events that an export in `format` must not
-    /// quote: those that its figure hides, and those after the current step.
-    fn redacted_trace(&mut self, format: ExportFormat) -> Result<Option<Document>, String> {
-        let language = self.language;
-        let Document::Run(run) = self.opened()? else { return Ok(None) };
-        if run.trace().is_none() || format.is_figure() {
-            return Ok(None);
-        }
-
-        let view = run.view(language);
-        let last = (!view.quiescent).then_some(view.step);
-        let link = self.link()?;
-        let redacted = crate::without_hidden_events(&link, last, language)?;
-        if redacted == link {
-            return Ok(None);
-        }
-
-        let mut copy = Document::open(&redacted).map_err(|error| error.explain(language))?;
-        if let Document::Run(run) = &mut copy {
-            run.seek(view.step);
-        }
-        Ok(Some(copy))
     }
 
     fn judge(&mut self, conditions: &[String]) -> Result<Answer, String> {

@@ -41,8 +41,14 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
         0 => message,
         _ => say!(language, "line {line}: {message}", "第 {line} 行：{message}"),
     };
-    let ResolvedBlock { block, link, language: own_language, warnings, .. } =
-        resolve_block(text, language, &|_| without_files(language)).map_err(located)?;
+    let ResolvedBlock {
+        block,
+        source_link: link,
+        outgoing_link,
+        language: own_language,
+        warnings,
+        ..
+    } = resolve_block(text, language, &|_| without_files(language)).map_err(located)?;
     let mut recording = Recording {
         attributes: block.attributes.clone(),
         warnings: warnings.into_iter().map(located).collect(),
@@ -67,7 +73,7 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
         }
     }
     recording.attributes.extend(title.map(|title| ("label", title)));
-    Ok(Recording { link, ..recording })
+    Ok(Recording { link: outgoing_link, ..recording })
 }
 
 fn text_of(file: &ExportedFile) -> String {

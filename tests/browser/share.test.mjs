@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { append, editorText, paste, says, type } from "./support/editor.mjs";
 import { useTool } from "./support/frame.mjs";
 import { click } from "./support/hand.mjs";
@@ -287,6 +288,26 @@ test("a story shows its struck clause, and Share sends the failure during the re
   assert.match(await sharedText(page), /bug=ignore-votes.*&at=16&.*fig-view=stage,grid/);
   await page.locator(".share-notice", { hasText: "fails without the rule" }).waitFor();
   assert.equal((await runView(page)).off_rule, null);
+});
+
+test("the code of a figure holds only what it shows, and says if that is a program", async (t) => {
+  const { open } = await chromium(t);
+  const text = encodeURIComponent("sequenceDiagram\nWeb->>Auth: login\nAuth->>Hush: hush\n%% hush");
+  const page = await open(`?lang=en&tab=play#v1/diagram?text=${text}&at=2`);
+  const sourceIn = (code) => inflateRawSync(Buffer.from(/text=([\w-]+)/.exec(code)[1], "base64url")).toString();
+
+  for (const place of ["Any web page", "Markdown", "Files"]) {
+    const code = await sharedText(page, "Embed", place);
+    assert.match(code, /\?begin&.*\.end/);
+    assert.match(sourceIn(code), /login/);
+    assert.doesNotMatch(code + sourceIn(code), /hush/i, place);
+  }
+  assert.equal(await page.getByText("contains the whole program").count(), 0);
+  assert.match(sourceIn(await sharedText(page)), /%% hush/, "the link to the run keeps its source");
+
+  const code = deflateRawSync("def on_start():\n    pass\n").toString("base64url");
+  const program = await open(`?lang=en&tab=play#v1/own?n=2&code=${code}`);
+  await (await openShare(program, "Embed")).getByText("contains the whole program").waitFor();
 });
 
 test("a move in an iframe of the app adds nothing to the post's history", async (t) => {

@@ -1,7 +1,9 @@
 //! Tests how the commands read and write files.
 #![cfg(feature = "cli")]
 
-use bivalent::wire::link::fragment::unpack;
+use bivalent::export::export_slides;
+use bivalent::wire::FigureOptions;
+use bivalent::words::Language;
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -151,6 +153,39 @@ fn output_name_gives_the_format() {
 }
 
 #[test]
+fn slides_sort_in_their_order() {
+    let captions: Vec<String> = (1..=10).map(|step| format!("{step}:Step")).collect();
+    let link = format!("#v1/lamport?n=2&at=10&fig-view=network&notes={}", captions.join(";"));
+    let slides = export_slides(&link, FigureOptions::default(), Language::English, None);
+    let names: Vec<String> = slides.expect("a figure").into_iter().map(|it| it.name).collect();
+    assert!(names.len() == 10 && names.is_sorted(), "{names:?}");
+}
+
+#[test]
+fn slides_delete_only_the_unedited_ones_that_they_replace() {
+    let folder = Folder::new("replaced-slides");
+    let export = |file: &str, caption: &str| -> Vec<String> {
+        folder.write(file, &format!("#v1/commit?n=2&at=1\n1: {caption}\n"));
+        let printed = folder.run(&format!("export {file} --format slides --narrow -o deck/"), 0);
+        printed.lines().filter_map(|line| Some(line.strip_prefix("wrote ")?.to_owned())).collect()
+    };
+    let exist =
+        |names: &[String]| Vec::from_iter(names.iter().map(|it| folder.0.join(it).exists()));
+
+    let first = export("a.txt", "One");
+    assert_eq!(export("b.txt", "One"), first);
+    let second = export("a.txt", "Two");
+    assert_eq!(exist(&first), [true, true], "the other file has the same slides");
+
+    folder.write(&second[0], "Retouched");
+    let third = export("a.txt", "Three");
+    assert_eq!(
+        [exist(&first), exist(&second), exist(&third)],
+        [[true, true], [true, false], [true, true]]
+    );
+}
+
+#[test]
 fn slides_are_posters_of_one_size_for_each_caption() {
     let folder = Folder::new("slides");
     let link = "#v1/commit?n=2&at=4&notes=1:First;3:Second";
@@ -275,42 +310,6 @@ fn output_is_written_through_a_symbolic_link_or_to_a_device() {
     folder.run(&format!("draw {RUN} --svg b.svg"), 0);
     assert!(folder.read("a.svg").starts_with("<svg"));
     assert!(folder.run(&format!("draw {RUN} --svg /dev/stdout"), 0).starts_with("<svg"));
-}
-
-/// Returns a text, followed by the source of each trace whose link it quotes.
-fn with_unpacked_traces(text: &str) -> String {
-    let is_packed = |c: char| c.is_ascii_alphanumeric() || "-_".contains(c);
-    let packed =
-        text.split("text=").skip(1).filter_map(|rest| rest.split(|c| !is_packed(c)).next());
-    text.to_owned() + &packed.filter_map(|it| unpack(it).ok()).collect::<String>()
-}
-
-#[test]
-fn hidden_events_are_in_no_link_and_no_export() {
-    let folder = Folder::new("hidden");
-    let diagram =
-        "sequenceDiagram\n%% secret\nA->>B: login\nB->>C: token secret\nNote over C: ok\n";
-    let log = "a {\"a\":1}\nlogin\nb {\"a\":1,\"b\":1}\nreceived\nb {\"a\":1,\"b\":2}\ntoken secret\n\
-               c {\"a\":1,\"b\":2,\"c\":1}\nok\n";
-    for trace in [diagram, log] {
-        let mut lines = vec!["import a.txt".to_owned()];
-        lines.extend(["text", "html"].map(|format| format!("export a.txt --format {format}")));
-        for setting in ["to: 2", "hide: token", "hide: p2"] {
-            folder.write("a.txt", &format!("{setting}\n{trace}"));
-            for line in &lines {
-                let all = with_unpacked_traces(&folder.run(line, 0));
-                assert!(all.contains(": login") && !all.contains("secret"), "{setting}, {line}");
-            }
-        }
-
-        folder.write("a.txt", trace);
-        for format in ["text", "mermaid", "plantuml", "json", "html", "svg", "poster"] {
-            let all = with_unpacked_traces(
-                &folder.run(&format!("export a.txt --to 2 --format {format}"), 0),
-            );
-            assert!(all.contains("login") && !all.contains("secret"), "{format}");
-        }
-    }
 }
 
 #[test]

@@ -363,7 +363,10 @@ fn pasted_documents_links_and_logs_become_blocks() {
     assert_eq!(converted(DIAGRAM), None);
     assert_eq!(converted(&format!("# Post\n\n{}", fenced(SEATS))).as_deref(), Some(SEATS));
     assert_eq!(converted(&EditorLink::write(SEATS, None)).as_deref(), Some(SEATS));
-    assert_eq!(converted(&figure(&check(DIAGRAM)).link).as_deref(), Some(DIAGRAM));
+    let diagram = check(DIAGRAM);
+    assert_eq!(converted(&figure(&diagram).tracks[0].link).as_deref(), Some(DIAGRAM));
+    let published = converted(&figure(&diagram).link).expect("a diagram");
+    assert!(published.starts_with("sequenceDiagram") && published.contains("pong"), "{published}");
     let log = converted("a {\"a\":1}\nping\nb {\"a\":1, \"b\":1}\npong\n").expect("a diagram");
     assert!(log.starts_with("sequenceDiagram"), "{log}");
 

@@ -180,8 +180,41 @@ fn only_changed_figures_are_made_again() {
     site.write("out/figures/photo.svg", "");
     site.write("a.md", titled("Three"));
     site.run("a.md --out out", 0);
-    assert_eq!(site.figures().len(), 10, "no file is deleted");
+    assert_eq!(site.figures().len(), 7, "only the figure Two is deleted");
     assert!(site.run("a.md --out out --lang zh-Hans", 0).contains("生成 1 张"));
+}
+
+#[test]
+fn replaced_figure_is_deleted_unless_it_is_used_or_edited() {
+    let site = Site::new("replaced");
+    let convert = |posts: &[(&str, &str)]| {
+        for (file, title) in posts {
+            site.write(file, fenced(&format!("{LINK}\ntitle: {title}")));
+        }
+        let files: Vec<&str> = posts.iter().map(|(file, _)| *file).collect();
+        site.run(&format!("{} --out out --home /", files.join(" ")), 0);
+    };
+    let holders = |title: &str| {
+        let mut files = site.figures();
+        files.push(".bivalent.json".to_owned());
+        files.retain(|file| site.read(&format!("out/figures/{file}")).contains(title));
+        files
+    };
+
+    convert(&[("a.md", "Alpha")]);
+    convert(&[("a.md", "Beta"), ("b.md", "Alpha")]);
+    assert_eq!(holders("Alpha").len(), 4, "the figure has moved to another post");
+
+    // A post that was published elsewhere still uses its figure.
+    fs::remove_file(site.0.join("out/b.md")).expect("a file");
+    convert(&[("a.md", "Alpha")]);
+    convert(&[("a.md", "Gamma")]);
+    assert_eq!([holders("Alpha").len(), holders("Beta").len()], [4, 0]);
+
+    let retouched = holders("Gamma").remove(0);
+    site.write(&format!("out/figures/{retouched}"), "Gamma, retouched");
+    convert(&[("a.md", "Delta")]);
+    assert_eq!(holders("Gamma"), [retouched]);
 }
 
 #[test]
@@ -229,6 +262,8 @@ fn errors_name_their_file_and_line() {
         ("@\nview: logs", 6, "not available"),
         ("@\ntime: up", 6, "`time` must be across or down"),
         ("@\nshow: luck", 6, "no property `luck`"),
+        ("@\nhide: p1, commit, comit", 6, "no `comit` to hide"),
+        ("@\nhide: p2", 6, "no `p2` to hide"),
         ("@\n1: A\n1: B", 7, "twice"),
         ("title: T\nsequenceDiagram\nA->>B: hi\nnonsense", 8, "nonsense"),
         ("@\n@", 6, "one link"),
@@ -435,8 +470,7 @@ fn warnings_of_runs_are_repeated_by_markdown_and_export() {
         ("@&d=1234", 2, "differs", &["text", "poster", "player --to 2"][..]),
         ("@&do=drop.0-9\nlang: zh-Hans", 2, "not possible", &["json", "panels"]),
         ("#v1/commit?n=2&do=3:drop.0-9\nto: 1", 2, "not possible", &["animated-svg"]),
-        ("@\nhide: p1, commit, comit", 3, "`comit`", &["svg"]),
-        ("@\nhide: p2", 3, "`p2`", &["poster"]),
+        ("@\nhide: p1\nnames: p1, p2", 3, "hides “p2”", &["svg", "poster"]),
         ("@\nwhat if: Q\n  do: drop.0-9", 3, "“Q”: Step 1 was not possible", &["player"]),
     ] {
         let lines = lines.replace('@', LINK);

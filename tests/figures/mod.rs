@@ -11,6 +11,7 @@ mod named_items;
 mod notations;
 mod program_blocks;
 mod sample_post;
+mod secrets;
 mod stills;
 pub mod story;
 mod svg_version;

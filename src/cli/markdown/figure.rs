@@ -18,7 +18,10 @@ use std::path::Path;
 /// A block with the options that its files depend on.
 pub struct Figure {
     pub block: Block,
+    /// The link to publish.
     pub link: String,
+    /// The link with all that the author wrote.
+    source_link: String,
     pub lines: BlockLines,
     /// The warnings about the block's program.
     program_warnings: Vec<BlockError>,
@@ -43,14 +46,16 @@ impl Figure {
         arguments: &Arguments,
         default: Language,
     ) -> Result<Self, BlockError> {
-        let ResolvedBlock { mut block, lines, link, language, warnings } =
-            resolve_block(text, default, &|file| program_file::read(page, file, default))?;
+        let ResolvedBlock {
+            mut block, lines, source_link, outgoing_link, language, warnings, ..
+        } = resolve_block(text, default, &|file| program_file::read(page, file, default))?;
         if block.attribute("lang").is_none() {
             block.attributes.push(("lang", say!(default, "en", "zh-Hans")));
         }
         block.attributes.push(("data-markdown", String::new()));
         Ok(Self {
-            link,
+            link: outgoing_link,
+            source_link,
             lines,
             program_warnings: warnings,
             format: arguments.format,
@@ -78,7 +83,7 @@ impl Figure {
     /// Records the figure. Messages are in `language`.
     pub fn record(&self, language: Language) -> Result<Recorded, BlockError> {
         let locate = |error| locate_figure_error(&self.block, &self.lines, &error, language);
-        let film = Film::record(&self.link, self.language).map_err(locate)?;
+        let film = Film::record(&self.source_link, self.language).map_err(locate)?;
         let all = film.files(self.theme, None);
         let recording = Recording { name: self.name(), ..Recording::from(&all) };
         let files = match self.format {
@@ -88,8 +93,12 @@ impl Figure {
             Format::Gif => {
                 let (shade, small) = (self.theme, self.is_narrow);
                 let options = FigureOptions { shade, small, ..FigureOptions::default() };
-                let svg =
-                    export_figure(&self.link, ExportFormat::AnimatedSvg, options, self.language);
+                let svg = export_figure(
+                    &self.source_link,
+                    ExportFormat::AnimatedSvg,
+                    options,
+                    self.language,
+                );
                 let file = gif(svg.map_err(locate)?, language);
                 vec![("gif", file.map_err(|why| BlockError { line: 0, message: why.to_string() })?)]
             }
@@ -109,8 +118,13 @@ impl Figure {
 
     /// Returns the problems that do not prevent the figure from being shown.
     pub fn warnings(&self, entry: &Entry, language: Language) -> Vec<BlockError> {
-        let of_figure =
-            located_figure_warnings(&self.block, &self.lines, &self.link, entry.steps, language);
+        let of_figure = located_figure_warnings(
+            &self.block,
+            &self.lines,
+            &self.source_link,
+            entry.steps,
+            language,
+        );
         let remark = entry.remark.clone().map(|message| BlockError { line: 0, message });
         self.program_warnings.iter().cloned().chain(of_figure).chain(remark).collect()
     }

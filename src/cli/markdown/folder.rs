@@ -1,17 +1,16 @@
 //! The output folder, with an index of the files that earlier calls wrote to it.
 //!
-//! No file is deleted: a page that the index does not know may use any figure.
+//! A figure is deleted only when a page stops using it, and no other page of the index does.
 
 use super::paths::relative;
 use crate::atomic;
-use base64ct::{Base64, Encoding};
+use crate::replaced::{delete_unedited, hash, read};
 use bivalent_playground::notation::fences::Blocks;
 use bivalent_wire::link::snippet::{FIGURES, Recording};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::{io, mem};
@@ -47,12 +46,15 @@ pub struct Output {
 }
 
 /// A file as it was written.
-#[derive(Serialize, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 struct Written {
     hash: String,
     /// The path from the output folder to a page's source.
     #[serde(skip_serializing_if = "Option::is_none")]
     source: Option<String>,
+    /// The names of a page's figures.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    figures: BTreeSet<String>,
 }
 
 #[derive(Default, Serialize, Deserialize)]
@@ -75,7 +77,9 @@ impl Index {
             let figures = mem::take(&mut index.figures);
             for name in pages.into_keys().chain(figures.values().flat_map(Entry::paths)) {
                 if let Some(content) = read(&folder.join(&name)) {
-                    index.files.insert(name, Written { hash: hash(&content), source: None });
+                    index
+                        .files
+                        .insert(name, Written { hash: hash(&content), ..Written::default() });
                 }
             }
         }
@@ -160,7 +164,51 @@ impl Folder {
     pub fn add_file(&mut self, Output { name, content, source }: &Output) -> io::Result<()> {
         write(&self.path.join(name), content)?;
         let source = source.as_ref().map(|source| relative(&self.path, source));
-        self.index.files.insert(name.clone(), Written { hash: hash(content), source });
+        self.index
+            .files
+            .insert(name.clone(), Written { hash: hash(content), source, ..Written::default() });
+        Ok(())
+    }
+
+    /// Writes a page that uses `figures`, and returns those that it no longer uses.
+    pub fn add_page(
+        &mut self,
+        page: &Output,
+        figures: &BTreeSet<String>,
+    ) -> io::Result<BTreeSet<String>> {
+        let earlier = self.figures_of(&page.name);
+        self.add_file(page)?;
+        self.index.files.entry(page.name.clone()).or_default().figures.clone_from(figures);
+        Ok(&earlier - figures)
+    }
+
+    /// Returns the figures that a page was written with, and any others that its text names now.
+    fn figures_of(&self, page: &str) -> BTreeSet<String> {
+        let content = read(&self.path.join(page)).unwrap_or_default();
+        let text = String::from_utf8_lossy(&content);
+        let named = self.index.figures.keys().filter(|name| text.contains(name.as_str()));
+        let written = self.index.files.get(page).into_iter().flat_map(|it| &it.figures);
+        named.chain(written).cloned().collect()
+    }
+
+    /// Deletes those of `figures` that no page uses. A file that was edited stays.
+    pub fn delete_unused(&mut self, mut figures: BTreeSet<String>) -> io::Result<()> {
+        let is_figure = |name: &str| Path::new(name).starts_with(FIGURES);
+        for (name, written) in &self.index.files {
+            let is_page = written.source.is_some() || !is_figure(name);
+            if is_page && !figures.is_empty() {
+                figures = &figures - &self.figures_of(name);
+            }
+        }
+
+        let folder = self.path.join(FIGURES);
+        for entry in figures.iter().filter_map(|name| self.index.figures.remove(name)) {
+            for (file, path) in entry.files.iter().zip(entry.paths()) {
+                if let Some(written) = self.index.files.remove(&path) {
+                    delete_unedited(&folder, file, &written.hash)?;
+                }
+            }
+        }
         Ok(())
     }
 
@@ -171,17 +219,6 @@ impl Folder {
     pub fn save_index(&self) -> io::Result<()> {
         write(&self.path.join(FIGURES).join(INDEX), &serde_json::to_vec_pretty(&self.index)?)
     }
-}
-
-/// Hashes a file without its carriage returns, which Git may add or remove.
-fn hash(content: &[u8]) -> String {
-    let parts = content.split(|byte| *byte == b'\r');
-    Base64::encode_string(&parts.fold(Sha256::new(), Sha256::chain_update).finalize())
-}
-
-/// Reads a regular file.
-fn read(path: &Path) -> Option<Vec<u8>> {
-    path.is_file().then(|| fs::read(path).ok())?
 }
 
 /// Replaces a file atomically. An unchanged file keeps its time, so that watchers do not rebuild.

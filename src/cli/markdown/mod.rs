@@ -7,6 +7,8 @@ pub mod program_file;
 mod render;
 mod script;
 
+pub use self::paths::relative;
+
 use self::figure::{Figure, Recorded};
 use self::folder::{Entry, Folder, Output};
 use super::diagnostic::{self, BlockText};
@@ -20,7 +22,7 @@ use bivalent_wire::link::snippet::{FIGURES, Snippet, is_local_address};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, phrase, say};
 use indicatif::{ProgressBar, ProgressIterator};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -126,6 +128,8 @@ struct Conversion<'a> {
 struct Page {
     output: Output,
     block_count: usize,
+    /// The names of all its figures.
+    figures: BTreeSet<String>,
     /// The figures that the folder lacked.
     new_figures: Vec<Rc<Recorded>>,
     /// The copy of `embed.js`, if the figures have no host.
@@ -150,8 +154,11 @@ impl Conversion<'_> {
             return Ok(());
         }
         let _lock = self.folder.lock()?;
-        let written = pages.iter().try_for_each(|page| self.write(page));
-        written.and(self.folder.save_index())
+        // A figure may move from one page to a later one, so nothing is deleted before the end.
+        let mut replaced = BTreeSet::new();
+        let written = pages.iter().try_for_each(|page| self.write(page, &mut replaced));
+        let deleted = written.and_then(|()| self.folder.delete_unused(replaced));
+        deleted.and(self.folder.save_index())
     }
 
     /// Converts a file, or reports its errors.
@@ -206,11 +213,12 @@ impl Conversion<'_> {
         let is_standalone = home.is_none() && arguments.format == Format::Embed;
         let script =
             (is_standalone && !figures.is_empty()).then(|| script::standalone(self.embed_script));
+        let names = figures.iter().map(|(.., entry)| entry.recording.name.clone()).collect();
         let text = render::replace(source, &self.replacements(&name, home.as_deref(), figures));
         let text = if arguments.html { render::to_html(&text) } else { text };
         let output =
             Output { name, content: text.into_bytes(), source: fs::canonicalize(path).ok() };
-        Some(Page { output, block_count, new_figures, script })
+        Some(Page { output, block_count, figures: names, new_figures, script })
     }
 
     /// Returns the blocks to convert, and warns of those that are skipped.
@@ -281,7 +289,8 @@ impl Conversion<'_> {
         true
     }
 
-    fn write(&mut self, page: &Page) -> io::Result<()> {
+    /// Writes a page with its figures, and adds those that it no longer uses to `replaced`.
+    fn write(&mut self, page: &Page, replaced: &mut BTreeSet<String>) -> io::Result<()> {
         if !self.may_write(page) {
             return Ok(());
         }
@@ -293,12 +302,22 @@ impl Conversion<'_> {
                 made += 1;
             }
         }
+
+        let out = self.arguments.out.join(&page.output.name);
+        let (out, kept) = (out.display(), page.block_count - made);
+        if page.figures.iter().any(|name| self.folder.figure(name).is_none()) {
+            self.fail(&say!(
+                self.language,
+                "{out} needs a figure that another call has just deleted: run this command again",
+                "{out} 需要的一张插图刚被另一次调用删除：请重新运行本命令"
+            ));
+            return Ok(());
+        }
+
         if let Some(script) = &page.script {
             self.folder.add_file(script)?;
         }
-        self.folder.add_file(&page.output)?;
-        let out = self.arguments.out.join(&page.output.name);
-        let (out, kept) = (out.display(), page.block_count - made);
+        replaced.extend(self.folder.add_page(&page.output, &page.figures)?);
         self.report.text += &say!(
             self.language,
             "{out} (figures: {made} made, {kept} unchanged)\n",

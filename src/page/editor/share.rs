@@ -53,7 +53,7 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
     let language = page.language;
     let omits_editor = use_state_eq(|| false);
     let figure = use_memo((editor.clone(), check.clone(), language), |(editor, check, _)| {
-        shared_figure(editor, check, language)
+        shared_figure(editor, check, language).without_hidden_text()
     });
 
     let start = check.answer.as_ref().and_then(|answer| answer.start.as_deref());

@@ -4,7 +4,7 @@ use super::SharePanel;
 use super::assignment::{Assignment, addressed_challenge, captions_of_win, heading};
 use super::content::{OpenViews, ShareTarget};
 use super::data::DataTab;
-use super::figure::{SharedFigure, Shot, use_recorded};
+use super::figure::{SharedFigure, Shot, outgoing_link, use_recorded};
 use super::link::{OfferedLink, state_checkbox};
 use super::poster::{picture_choice, title_field};
 use super::presentation::{Presentation, use_is_settled};
@@ -146,11 +146,12 @@ pub fn DocumentShare(
         None => (of_run.title.clone(), of_figure.apply(&fragment)),
     };
     let pictured = AttrValue::from(pictured);
-    let fragment = question.map_or_else(|| pictured.clone(), AttrValue::from);
     let figure_shot = Shot { link: pictured.clone(), frame: None };
     let is_same_shot = figure_shot == link_shot;
     let files = use_recorded((is_settled && !is_same_shot).then_some(figure_shot));
     let files = if is_same_shot { thumbnail.clone() } else { files.filter(|_| is_settled) };
+    // A question needs its whole run, which goes on after the answer.
+    let fragment = question.map_or_else(|| outgoing_link(&files, &pictured), AttrValue::from);
     let figure = SharedFigure {
         title,
         link: fragment.clone(),

@@ -164,7 +164,6 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
     let is_files = place == Place::Files;
     let files = figure.recorded();
 
-    // A figure that cannot be recorded, such as a very long one, still works in a frame.
     let has_frame = figure.files.is_some() && !figure.link.is_empty();
     let code = figure.code(|snippet| match (place, files) {
         (Place::Frame, _) if needs_app => page_iframe(&link.address, &link.title, language),
@@ -172,7 +171,9 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
             page_iframe(snippet.link, snippet.title, figure.language())
         }
         (Place::Frame, _) if has_frame => snippet.iframe(),
-        (Place::Markdown, _) => format!("{}\n{}\n", fenced(&figure.block), snippet.script()),
+        (Place::Markdown, _) if !figure.link.is_empty() => {
+            format!("{}\n{}\n", fenced(&figure.block), snippet.script())
+        }
         (Place::Files, Some(files)) => standalone_code(&snippet, files, &typed_folder),
         _ => String::new(),
     });
@@ -211,6 +212,7 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
                     { folder_field(&typed_folder, language) }
                 }
                 { copy.field.clone() }
+                { figure.program_notice(language) }
                 <>{ choice.clone() }</>
                 if let Some(error) = error { <p class="warning" role="alert">{ error }</p> }
                 if !is_files { { local_notice(language) } }

@@ -6,12 +6,18 @@ use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
 use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::link::block::{Attribute, Block, leading_settings};
-use bivalent_wire::link::figure::{Figure, FigureFiles};
+use bivalent_wire::link::figure::{Figure, FigureFiles, may_exceed_figure};
+use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::link::snippet::{Recording, Snippet};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, ColourTheme, Command, ExportedFile};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Answer, ColourTheme, Command, ExportedFile, phrase};
 use yew::prelude::*;
+
+const HAS_PROGRAM: Phrase = phrase!(
+    "The figure contains the whole program, with its comments, so that readers can run it.",
+    "插图包含完整的程序（含注释），以便读者运行。"
+);
 
 /// The files of a figure, or the reason why it has none. `None` while they are being made.
 pub type Recorded = Option<Result<IdentityRc<FigureFiles>, String>>;
@@ -19,7 +25,7 @@ pub type Recorded = Option<Result<IdentityRc<FigureFiles>, String>>;
 #[derive(Clone, PartialEq)]
 pub struct SharedFigure {
     pub title: AttrValue,
-    /// The link that opens the figure. It is empty while the editor has none.
+    /// The link to publish. It is empty until the engine has written it.
     pub link: AttrValue,
     /// The link from which its pictures are drawn. That of a question has a title too.
     pub pictured: AttrValue,
@@ -32,7 +38,33 @@ pub struct SharedFigure {
     pub page_language: Language,
 }
 
+/// Returns the link to publish for the figure of `source`, or an empty text if there is none yet.
+pub fn outgoing_link(files: &Recorded, source: &AttrValue) -> AttrValue {
+    match files {
+        Some(Ok(files)) => files.link.clone().into(),
+        // A figure that cannot be recorded, such as a very long one, still works in a frame.
+        Some(Err(_)) if !may_exceed_figure(source) => source.clone(),
+        _ => AttrValue::default(),
+    }
+}
+
 impl SharedFigure {
+    /// Replaces the text of the block by its link, if the text holds what the figure leaves out.
+    pub fn without_hidden_text(self) -> Self {
+        if !self.recorded().is_some_and(|files| files.omits) {
+            return self;
+        }
+        let mut block = Block::of_link(&self.link, self.page_language).unwrap_or_default();
+        block.attributes = self.attributes();
+        Self { block: block.to_string().into(), ..self }
+    }
+
+    /// Renders the notice that the figure's link contains a program, if it does.
+    pub(super) fn program_notice(&self, language: Language) -> Html {
+        let has_program = LinkFragment::read(&self.link).is_ok_and(|it| it.field("code").is_some());
+        html! { if has_program { <p class="quiet">{ HAS_PROGRAM.say(language) }</p> } }
+    }
+
     pub(super) fn recorded(&self) -> Option<&FigureFiles> {
         self.files.as_ref()?.as_deref().ok()
     }
@@ -85,7 +117,8 @@ impl SharedFigure {
 
     /// Returns the Markdown for a GIF of the run that is shown.
     pub(super) fn markdown_for(&self, gif: &ExportedFile) -> String {
-        let link = self.what_if.as_ref().map_or(&self.link, |(link, _)| link);
+        let own = self.recorded().map_or("", |files| &files.link);
+        let link = self.what_if.as_ref().map_or(own, |(link, _)| link);
         let name = gif.name.trim_end_matches(".gif").to_owned();
         let recording = self.recorded().map(|files| Recording { name, ..Recording::from(files) });
         self.code(|snippet| {

@@ -147,7 +147,7 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
             { theme_chips(&shade, language) }
             if kind == GIF { { state_checkbox(NARROW.say(language), &is_narrow) } }
             if kind == GIF && is_animating { { renderer_notice(language) } }
-            if has_markdown { { copy.field }{ copy.status } }
+            if has_markdown { { copy.field }{ figure.program_notice(language) }{ copy.status } }
         </FilePanel>
     }
 }

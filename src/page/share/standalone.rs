@@ -62,7 +62,7 @@ pub fn lends_engine() -> bool {
 }
 
 /// Returns the lines to paste into a page, for the unpacked archive at the address `folder`.
-/// `snippet` gives the link, the title, the attributes and the app's address.
+/// `snippet` gives the title, the attributes and the app's address.
 pub fn standalone_code(snippet: &Snippet<'_>, files: &FigureFiles, folder: &str) -> String {
     let mut attributes = snippet.attributes.to_vec();
     attributes.push(("data-markdown", String::new()));
@@ -72,6 +72,7 @@ pub fn standalone_code(snippet: &Snippet<'_>, files: &FigureFiles, folder: &str)
 
     let recording = Recording { name: unique_name(files), ..Recording::from(files) };
     let snippet = Snippet {
+        link: &files.link,
         attributes: &attributes,
         folder: &folder_address(folder),
         recording: Some(&recording),

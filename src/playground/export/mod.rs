@@ -3,7 +3,8 @@
 //! Every format depends only on the run's scenario link, the language and the drawing options, so
 //! the page and the CLI write the same bytes. `text`, `mermaid` and `plantuml` list the events, `figure`
 //! builds self-contained HTML pages with the network animation from `film`, and `picture` draws an
-//! SVG. JSON is written by `session`, which also reads it.
+//! SVG. JSON is written by `session`, which also reads it. `gate` takes out of a link what its
+//! figure does not show.
 //!
 //! The rasterizer for PNG, with its font, is the crate in `raster/`. It is larger than everything
 //! else together, so the caller passes it in: the CLI links it, and the page fetches it when a PNG
@@ -12,6 +13,7 @@
 mod animation;
 mod figure;
 mod film;
+mod gate;
 mod mermaid;
 mod picture;
 mod plantuml;
@@ -26,10 +28,11 @@ pub use figure::{
     ExportWarning, FigureFrame, Film, FilmError, HOMEPAGE, WarningSubject, figure_warnings,
     run_warnings,
 };
+pub use gate::{Extent, OutgoingLink, outgoing_link, shown_document};
 pub use picture::{link_svg, session_svg};
 
 use crate::notation::NotationError;
-use crate::{OpenError, Session};
+use crate::{Document, OpenError, Session};
 use bivalent_draw as draw;
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::OverlaySession;
@@ -121,11 +124,12 @@ impl LocalizedError for ExportError {
     }
 }
 
-/// Exports the open run up to its current step. `raster` is needed only for PNG.
+/// Exports the open run up to its current step, without what its figure hides. `raster` is needed
+/// only for PNG.
 ///
 /// # Errors
 /// Returns an error if the run's own scenario link does not open, EDN is requested for a run
-/// without client operations, or a PNG cannot be rasterized.
+/// without client operations, `hide` names nothing, or a PNG cannot be rasterized.
 pub fn export(
     session: &mut Session,
     format: ExportFormat,
@@ -133,6 +137,14 @@ pub fn export(
     language: Language,
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
+    // The data of other runs lists every event, whatever their pictures hide.
+    let hides = format.is_picture() || format == ExportFormat::Html || session.trace().is_some();
+    let mut shown = match hides && !format.is_figure() {
+        true => shown_document(&session.link().write(), session.current_step())?,
+        false => None,
+    };
+    let session = if let Some(Document::Run(run)) = &mut shown { run.as_mut() } else { session };
+
     let content = match format {
         ExportFormat::Json => FileContent::Text(session.json_with(figure.clocks, language)),
         ExportFormat::Text => {
@@ -274,6 +286,10 @@ pub fn export_history(
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
+    let view = match shown_document(&view.link, 0)? {
+        Some(Document::History(shown)) => shown.view(language),
+        _ => view,
+    };
     let svg = draw::render_history_svg(&view, figure, language);
     image_file(svg, name, format, language, raster)
 }

@@ -5,7 +5,7 @@
 //!       / "fig-names=" name *( "," name )    ; percent-encoded; an empty name keeps the default
 //!       / "fig-title=" text / "fig-about=" text
 //!       / "fig-values=" value ":" name *( "," value ":" name )
-//!       / "fig-hide=" item *( "," item )     ; a kind of message, or a process such as p4
+//!       / "fig-hide=" item *( "," item )     ; a kind of message, or a process: p4 or its name
 //!       / "fig-time=" ( "across" / "down" )
 //!       / "fig-from=" step / "fig-to=" step / "fig-poster=" step
 //!       / "fig-loop=" ( "0" / "1" )
@@ -22,6 +22,7 @@ use crate::link::what_if::{MAX_WHAT_IFS, WhatIf};
 use crate::presentation::ViewKind;
 use crate::property::main_properties;
 use crate::view::card::select_properties;
+use crate::view::trace::TEXT_FIELD;
 use crate::words::{Language, LocalizedError, Phrase, clip};
 use crate::{
     ExportedFile, PropertyStatus, RunView, StepNote, Stop, Story, VerdictStatus, phrase, say,
@@ -609,6 +610,13 @@ impl Figure {
     }
 }
 
+/// True if a link may hold words that its figure does not show. Only the engine can remove them.
+pub fn may_exceed_figure(link: &str) -> bool {
+    let is_selective = |key| [TEXT_FIELD, "fig-hide", "fig-to", "fig-values"].contains(&key);
+    let fragment = LinkFragment::read_leniently(link);
+    fragment.as_ref().is_some_and(|fragment| fragment.fields().any(|(key, _)| is_selective(key)))
+}
+
 /// The files that an author publishes for a figure.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -639,6 +647,12 @@ pub struct FigureFiles {
     /// The warnings of the run and of its what-ifs.
     #[serde(default)]
     pub warnings: Vec<String>,
+    /// The link to publish with the files. It holds only what they show.
+    #[serde(default)]
+    pub link: String,
+    /// True if the figure's source holds events or names that `link` does not.
+    #[serde(default)]
+    pub omits: bool,
 }
 
 pub(crate) fn encode(text: &str) -> String {

@@ -25,9 +25,11 @@ pub use warnings::{ExportWarning, WarningSubject, figure_warnings, run_warnings}
 use super::ExportError;
 use super::animation::Animation;
 use super::film::{StageDelta, SvgNode};
+use super::gate::{Extent, OutgoingLink, outgoing_link};
 use bivalent_wire::link::figure::{
     CaptionPause, FigureFiles, FigureViews, LOOP_PAUSE_MS, TimeDirection,
 };
+use bivalent_wire::link::fragment::unseal;
 use bivalent_wire::link::what_if::Alternative;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, LocalizedError};
@@ -54,6 +56,8 @@ pub struct Film {
     pub poster: usize,
     /// The link of the run; empty in the HTML export, which prints it.
     link: String,
+    /// The link to publish with the figure; empty in a what-if.
+    outgoing: OutgoingLink,
     language: Language,
     views: FigureViews,
     /// The description without the messages, which the player lists separately.
@@ -148,6 +152,8 @@ pub enum FilmError {
     Length(u32),
     #[error("there is no property `{name}`; there are: {known}")]
     Property { name: String, known: String },
+    #[error("there is no `{word}` to hide; there are: {known}")]
+    Hidden { word: String, known: String },
     #[error("this overlay network takes too long to simulate: choose fewer nodes or actions")]
     Work,
     /// A what-if cannot be played, for the given reason.
@@ -166,6 +172,7 @@ impl LocalizedError for FilmError {
                 format!("插图最多 {MAX_STEPS} 步，而这里有 {steps} 步：请缩短范围")
             }
             Self::Property { name, known } => format!("没有性质 `{name}`；可用的有：{known}"),
+            Self::Hidden { word, known } => format!("没有可隐藏的 `{word}`；可用的有：{known}"),
             Self::WhatIf(why) => why.clone(),
             Self::Work => "模拟这个覆盖网络耗时过长：请减少节点或操作".to_owned(),
         }
@@ -185,8 +192,10 @@ impl Film {
 
     /// Records a link whose results this process has written.
     pub(crate) fn record_judged(link: &str, language: Language) -> Result<Self, ExportError> {
+        let outgoing = outgoing_link(link, Extent::Figure)?;
+        let link = &unseal(&outgoing.link);
         let film = record::record(link, language, None)?;
-        Ok(Self { what_ifs: what_if::record_all(link, &film)?, ..film })
+        Ok(Self { what_ifs: what_if::record_all(link, &film)?, outgoing, ..film })
     }
 
     pub(crate) fn what_ifs(&self) -> &[(Alternative, Film)] {
@@ -305,9 +314,11 @@ impl Film {
     /// Returns the SVG and the file stem of a poster for each caption. All have one size and are
     /// aligned.
     pub(super) fn slides(&self, theme: ColourTheme) -> impl Iterator<Item = (String, String)> {
+        // With leading zeros, the names sort in the order of the slides.
+        let digits = self.key_frames().count().to_string().len();
         (1..).zip(self.key_frames()).map(move |(number, index): (u32, usize)| {
             let svg = still::render(self, &self.layouts[0], index, StillKind::Poster, theme);
-            (svg, format!("{}-{number}", self.name))
+            (svg, format!("{}-{number:0digits$}", self.name))
         })
     }
 
@@ -345,6 +356,8 @@ impl Film {
             captions: self.printed_captions(),
             what_ifs: self.what_ifs.iter().map(|(what_if, _)| what_if.clone()).collect(),
             warnings: Vec::new(),
+            link: self.outgoing.link.clone(),
+            omits: self.outgoing.omits,
         }
     }
 

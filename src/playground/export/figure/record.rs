@@ -1,6 +1,6 @@
 //! Replays a link and records the frames of its figure.
 
-use super::super::{ExportError, MAX_NODES, single_line};
+use super::super::{ExportError, MAX_NODES, OutgoingLink, single_line};
 use super::key::Key;
 use super::pictures::{self, Canvas, Picture};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
@@ -135,6 +135,7 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
     let mut film = Film {
         name: subject,
         link: String::new(),
+        outgoing: OutgoingLink::default(),
         title: single_line(figure.title.as_ref().unwrap_or(&title)),
         description: String::new(),
         summary: String::new(),

@@ -25,21 +25,21 @@ pub enum WarningSubject {
     },
 }
 
-/// Returns the warnings of a run, and one for each hidden item that the run does not have.
+/// Returns the warnings of a run, and one for each hidden `p2` that is the name of another process.
 pub fn run_warnings(run: &RunView, language: Language) -> Vec<ExportWarning> {
-    let kinds: Vec<&str> = run.kinds.iter().map(|(kind, _)| kind.as_str()).collect();
-    let is_process = |item: &str| run.processes.iter().any(|it| item == format!("p{}", it.id));
     let of_run = |text| ExportWarning { subject: WarningSubject::Run, text };
     let mut warnings: Vec<_> = run.warnings.iter().cloned().map(of_run).collect();
-    for item in Figure::of_link(&run.link).hidden {
-        if kinds.contains(&item.as_str()) || is_process(&item) {
+    for word in Figure::of_link(&run.link).hidden {
+        let numbered = run.processes.iter().find(|it| word == format!("p{}", it.id));
+        let named = run.processes.iter().find(|it| word == it.name);
+        let Some((numbered, named)) = numbered.zip(named).filter(|(a, b)| a.id != b.id) else {
             continue;
-        }
-        let (item, kinds) = (clip(&item), kinds.join(", "));
+        };
+        let (hidden, id) = (clip(&numbered.name), named.id);
         let text = say!(
             language,
-            "There is no `{item}` to hide. Name a process, such as p0, or a kind of message: {kinds}.",
-            "没有可隐藏的 `{item}`。请填写进程（例如 p0）或消息类型：{kinds}。"
+            "`{word}` counts the processes from 0, and so hides “{hidden}”. To hide “{word}”, write `p{id}`.",
+            "`{word}` 按从 0 开始的编号指代进程，因此隐藏的是“{hidden}”。要隐藏“{word}”，请写 `p{id}`。"
         );
         warnings.push(ExportWarning { subject: WarningSubject::Hidden, text });
     }

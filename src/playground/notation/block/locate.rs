@@ -22,6 +22,7 @@ pub fn locate_figure_error(
     let line = lines.line_of(|key| match error {
         ExportError::Figure(FilmError::View(_)) => key == "view",
         ExportError::Figure(FilmError::Property { .. }) => key == "show",
+        ExportError::Figure(FilmError::Hidden { .. }) => key == "hide",
         ExportError::Figure(FilmError::Order { .. } | FilmError::Length(_)) => key == "from",
         ExportError::Figure(FilmError::WhatIf(why)) => why.contains(&format!("“{key}”")),
         _ => false,

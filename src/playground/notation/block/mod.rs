@@ -8,7 +8,6 @@ mod imported;
 mod locate;
 mod pasted;
 mod program;
-mod redact;
 mod resolver;
 mod source;
 
@@ -17,13 +16,14 @@ pub use convert::to_block;
 pub use locate::{locate_figure_error, located_figure_warnings};
 pub use pasted::main_blocks;
 pub(super) use pasted::read_pasted;
-pub use redact::without_hidden_events;
 pub(crate) use resolver::has_property;
 
 use self::resolver::{Finding, ReadFile, Resolver};
+use crate::export::{Extent, outgoing_link};
 use crate::what_if::judge_all;
 use bivalent_wire::link::block::{Block, BlockError, BlockLines};
 use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::fragment::unseal;
 use bivalent_wire::words::{Language, join_sentences};
 use bivalent_wire::{RunWarning, SearchSummary, StuckCause, say};
 
@@ -32,8 +32,13 @@ use bivalent_wire::{RunWarning, SearchSummary, StuckCause, say};
 pub struct ResolvedBlock {
     pub block: Block,
     pub lines: BlockLines,
-    /// The fragment of the link that opens the figure, with the judgements of its fixes.
+    /// The fragment of the link that opens the figure, with the judgements of its fixes. It has the
+    /// source of a trace only if the figure shows all of it.
     pub link: String,
+    /// The link with all that the author wrote, which the warnings are about.
+    pub source_link: String,
+    /// The link to publish.
+    pub outgoing_link: String,
     /// The language of the figure.
     pub language: Language,
     /// The warnings about the program or the notation.
@@ -74,10 +79,14 @@ pub fn resolve_block(
         warnings.push(BlockError { line: 0, message });
     }
     let lines = resolver.source.locate_all(&resolver.lines);
+    let outgoing = outgoing_link(&link, Extent::Figure)
+        .map_err(|error| locate_figure_error(&resolver.block, &lines, &error, language))?;
     Ok(ResolvedBlock {
         block: resolver.block,
         lines,
-        link,
+        link: if outgoing.omits { unseal(&outgoing.link) } else { link.clone() },
+        source_link: link,
+        outgoing_link: outgoing.link,
         language: resolver.figure_language,
         warnings,
     })

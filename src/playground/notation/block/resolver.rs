@@ -2,7 +2,6 @@
 
 use super::captions::Steps;
 use super::program::{Program, link_warnings};
-use super::redact::redact;
 use super::source::Source;
 use crate::notation::shortened;
 use crate::parts::HISTORIES;
@@ -131,12 +130,10 @@ impl Resolver {
         Ok(())
     }
 
-    /// Finds the figure's run, places its captions, and removes the events that it hides.
+    /// Finds the figure's run, and places its captions.
     pub fn find_run(&mut self, on_progress: OnProgress<'_>) -> Result<Finding, BlockError> {
         let finding = self.search(on_progress).and_then(|finding| {
             self.place_captions()?;
-            let last = self.block.figure.to;
-            redact(&mut self.block, last, self.language).map_err(|why| self.at_run(why))?;
             Ok(finding)
         });
         finding.map_err(|error| self.source.locate(error))

@@ -1,7 +1,7 @@
 //! Reads the arrows of a sequence diagram.
 
 use super::syntax::split_text;
-use bivalent_wire::view::trace::ArrowHead;
+use bivalent_wire::view::trace::{ArrowHead, ArrowStyle};
 
 /// The arrows, without the second hyphen of dashed ones. Those that end in a hyphen point to the
 /// left. A name may contain `-x`, so it comes last.
@@ -20,6 +20,13 @@ const SIGNS: [(&str, ArrowHead); 13] = [
     (" -x", ArrowHead::Filled),
     ("-x", ArrowHead::Filled),
 ];
+
+/// Returns the sign of an arrow from left to right.
+pub fn sign(style: &ArrowStyle, is_crossed: bool) -> String {
+    let of_head = SIGNS.into_iter().find(|(_, head)| *head == style.head && !is_crossed);
+    let dash = if style.is_dashed { "-" } else { "" };
+    format!("{dash}{}", of_head.map_or("-x", |(sign, _)| sign))
+}
 
 #[derive(Clone, Copy)]
 pub struct Arrow<'a> {

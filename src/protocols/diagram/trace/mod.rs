@@ -9,12 +9,13 @@ mod build;
 mod colour;
 mod edit;
 mod error;
-mod redact;
+mod shown;
 mod syntax;
 mod write;
 
 pub use branches::Causality;
 pub use error::TraceError;
+pub use shown::Hidden;
 pub use syntax::is_header;
 pub use write::{Fate, TraceWriter};
 
@@ -43,6 +44,8 @@ pub struct Trace {
     pub title: Option<String>,
     /// The display names of the participants.
     pub names: Vec<String>,
+    /// The identifiers of the participants in the source.
+    pub ids: Vec<String>,
     pub steps: Vec<TraceStep>,
     pub messages: BTreeMap<MessageId, TraceMessage>,
     pub sections: Vec<TraceSection>,
@@ -60,8 +63,6 @@ pub struct Trace {
     pub kinds: Vec<(String, u32)>,
     /// The defects of the log from which the trace was made, if it was made from one.
     pub log: Option<LogDefects>,
-    /// The texts of the messages and the events, in the order of the source.
-    texts: Vec<redact::TextSpan>,
 }
 
 #[derive(Debug, Default)]

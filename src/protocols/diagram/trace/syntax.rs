@@ -86,15 +86,6 @@ pub fn is_header(line: &str) -> bool {
     after_header(line.trim()).is_some()
 }
 
-/// True for a line that is only a comment, and no directive or configuration.
-pub fn is_comment(line: &str) -> bool {
-    let line = line.trim();
-    let is_configuration = line.starts_with("%%{") || line.ends_with("}%%");
-    line.starts_with("%%")
-        && !is_configuration
-        && matches!(statement(line), Some(Statement::Ignored))
-}
-
 /// Returns the statements that follow the header on its line.
 fn after_header(line: &str) -> Option<&str> {
     let rest = strip_word(line, HEADER).filter(|_| first_word(line).0.len() == HEADER.len())?;

@@ -1,4 +1,4 @@
-//! Writes events as a sequence diagram, for converted logs and for exported runs.
+//! Writes events as a sequence diagram, for converted logs, exported runs and figures.
 
 /// The way in which a message ends.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -20,6 +20,15 @@ pub struct TraceWriter {
 
 impl TraceWriter {
     pub fn new(title: &str, names: &[String]) -> Self {
+        let mut writer = Self::undeclared(title, names);
+        for (p, name) in (0..).zip(names) {
+            writer.line(writer.declaration(p, name, ""));
+        }
+        writer
+    }
+
+    /// Begins a diagram whose participants the caller declares.
+    pub(super) fn undeclared(title: &str, names: &[String]) -> Self {
         // A name with a digit is no keyword.
         let is_id = |(index, name): (usize, &String)| {
             name.bytes().all(|it| it.is_ascii_alphanumeric())
@@ -33,11 +42,26 @@ impl TraceWriter {
         };
         let mut lines = vec!["sequenceDiagram".to_owned()];
         lines.extend((!title.is_empty()).then(|| format!("title {}", escape(title))));
-        lines.extend(ids.iter().zip(names).map(|(id, name)| match id == name {
-            true => format!("participant {id}"),
-            false => format!("participant {id} as {}", escape(name)),
-        }));
         Self { lines, ids, current: None, delayed: None }
+    }
+
+    pub(super) fn id(&self, p: u32) -> &str {
+        &self.ids[p as usize]
+    }
+
+    /// Returns the statement that declares a participant. An ordinary one has an empty `kind`.
+    pub(super) fn declaration(&self, p: u32, name: &str, kind: &str) -> String {
+        let id = self.id(p);
+        let head = match kind {
+            "" => format!("participant {id}"),
+            "actor" => format!("actor {id}"),
+            _ => format!("participant {id}@{{ \"type\": \"{}\" }}", escape(kind)),
+        };
+        match name {
+            _ if name == id => head,
+            "" => format!("{head} as \"\""),
+            _ => format!("{head} as {}", escape(name)),
+        }
     }
 
     pub fn finish(self) -> String {
@@ -49,7 +73,7 @@ impl TraceWriter {
         self.current = None;
     }
 
-    fn line(&mut self, line: String) {
+    pub(super) fn line(&mut self, line: String) {
         self.delayed = None;
         self.lines.push(line);
     }
@@ -58,7 +82,7 @@ impl TraceWriter {
         self.line(format!("%% @{name} {}", escape(argument)).trim_end().to_owned());
     }
 
-    fn continue_at(&mut self, p: u32) {
+    pub(super) fn continue_at(&mut self, p: u32) {
         if self.current.replace(p) == Some(p) {
             self.directive("also", "");
         }
@@ -86,6 +110,11 @@ impl TraceWriter {
         };
         let [sender, receiver] = [from, to].map(|p| &self.ids[p as usize]);
         self.line(format!("{sender}{arrow}{receiver}: {}", escape(text)));
+        self.delay(message, (from, to));
+    }
+
+    /// Keeps the message of the last arrow in flight.
+    pub(super) fn delay(&mut self, message: usize, (from, to): (u32, u32)) {
         self.directive("delay", &format!("m{message}"));
         self.delayed = (from != to).then_some(message);
     }

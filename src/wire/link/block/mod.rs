@@ -161,6 +161,11 @@ impl Block {
         self.is_packed
     }
 
+    /// True if the link asks a question or sets a task.
+    pub fn has_question(&self) -> bool {
+        !self.question.is_empty()
+    }
+
     /// Returns the step at which the link opens, if it names one.
     pub fn at(&self) -> Option<u32> {
         self.fields.iter().find_map(|field| field.strip_prefix("at=")?.parse().ok())
@@ -208,5 +213,7 @@ pub fn program_file(line: &str) -> Option<&str> {
 
 /// True if `text` starts like a Mermaid diagram: with its keyword, front matter or a comment.
 fn starts_trace(text: &str) -> bool {
-    ["sequenceDiagram", "---", "%%"].iter().any(|start| text.trim_start().starts_with(start))
+    let beginning = |start: &str| text.trim_start().get(..start.len());
+    let starts_with = |start| beginning(start).is_some_and(|it| it.eq_ignore_ascii_case(start));
+    ["sequenceDiagram", "---", "%%"].into_iter().any(starts_with)
 }

@@ -13,7 +13,7 @@ use crate::what_if::{Effort, FixError, OnProgress, judge, with_what_ifs};
 use bivalent_protocols::python;
 use bivalent_wire::link::block::BlockError;
 use bivalent_wire::link::figure::Figure;
-use bivalent_wire::link::fragment::unpack;
+use bivalent_wire::link::fragment::{unpack, unseal};
 use bivalent_wire::link::what_if::{FixResult, WhatIf};
 use bivalent_wire::words::Language;
 use bivalent_wire::worker::check::{CheckedFigure, TextCheck};
@@ -152,6 +152,7 @@ impl TextChecker {
         }
 
         let tracks = tracks::of_figure(&film, &link, resolver, theme);
+        let link = unseal(&files.link);
         let check = TextCheck {
             warnings: diagnostics(warnings),
             figure: Some(CheckedFigure { title: film.title, link, files, tracks }),

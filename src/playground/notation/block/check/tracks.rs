@@ -4,6 +4,7 @@ use super::Resolver;
 use crate::Document;
 use crate::export::Film;
 use crate::notation::shortened;
+use bivalent_protocols::diagram::trace::Trace;
 use bivalent_wire::ColourTheme;
 use bivalent_wire::link::block::KEEP_CAPTIONS;
 use bivalent_wire::link::figure::{Figure, MAX_CAPTION_CHARS};
@@ -105,7 +106,14 @@ fn steps(film: &Film, is_original: bool, resolver: &Resolver) -> Vec<CheckedStep
     // Words follow their event when the program changes, but a what-if knows only numbers.
     let named = resolver.steps.as_ref().filter(|_| is_original && resolver.program.is_some());
 
+    // The film has the lines of a trace that was written anew.
+    let trace = resolver.block.trace.as_deref().and_then(|text| Trace::parse(text).ok());
+
     let step = |(number, lines): (u32, Option<(u32, u32)>)| {
+        let lines = match &trace {
+            Some(trace) => trace.step(number).map(|step| (step.line, step.line)),
+            None => lines,
+        };
         let words = named.and_then(|steps| steps.name_of(number));
         let words = words.map_or_else(|| number.to_string(), str::to_owned);
         let lines = lines.and_then(|(first, last)| {

@@ -2,9 +2,10 @@
 
 mod marks;
 
+pub use marks::Numbering;
+
 use super::arrow::Arrow;
 use super::branches::causality;
-use super::redact::TextSpan;
 use super::syntax::{self, Declaration, Statement, first_word, plain_text};
 use super::{MAX_STEPS, OTHER_KIND, Trace, TraceError, TraceMessage, TraceStep};
 use bivalent_engine::run::MAX_PROCESSES;
@@ -82,7 +83,6 @@ enum OpenArrow<'a> {
 
 #[derive(Default)]
 struct Builder<'a> {
-    source: &'a str,
     trace: Trace,
     participants: Vec<Participant<'a>>,
     line: u32,
@@ -97,7 +97,7 @@ struct Builder<'a> {
 }
 
 pub fn build(source: &str) -> Outcome<Trace> {
-    let mut builder = Builder { source, ..Builder::default() };
+    let mut builder = Builder::default();
     syntax::read(source, &mut |line, statement| {
         if !matches!(statement, Statement::Directive("delay", _) | Statement::UnknownDirective(_)) {
             builder.end_arrow();
@@ -195,6 +195,7 @@ impl<'a> Builder<'a> {
         let index = self.participants.iter().position(|it| it.id == id).unwrap_or_else(|| {
             self.participants.push(Participant { id, ..Participant::default() });
             self.trace.names.push(one_line(id));
+            self.trace.ids.push(id.to_owned());
             self.trace.participant_types.push(String::new());
             self.participants.len() - 1
         });
@@ -242,17 +243,7 @@ impl<'a> Builder<'a> {
         Ok(index)
     }
 
-    /// Records the place of a text, which is a slice of the source unless it is empty.
-    fn locate(&mut self, text: &'a str, step: usize, message: Option<MessageId>) {
-        let text = text.trim();
-        if !text.is_empty() {
-            let start = text.as_ptr().addr() - self.source.as_ptr().addr();
-            self.trace.texts.push(TextSpan { bytes: start..start + text.len(), step, message });
-        }
-    }
-
     fn annotate(&mut self, step: usize, text: &'a str) {
-        self.locate(text, step, None);
         let note = &mut self.trace.steps[step].note;
         note.push_str(if note.is_empty() { "" } else { "\n" });
         note.push_str(&plain_text(text));
@@ -303,7 +294,6 @@ impl<'a> Builder<'a> {
         sender.sent += 1;
         let id = MessageId { from, nth: sender.sent, copy: 0 };
         self.trace.steps[step].receivers.push(to);
-        self.locate(arrow.text, step, Some(id));
         let text = plain_text(arrow.text);
         let (kind, line, is_crossed) = (self.count_kind(&text), self.line, arrow.is_crossed);
         let sent = step as u32 + 1;
