@@ -5,6 +5,7 @@ mod command;
 mod compare;
 mod kademlia;
 mod keys;
+mod leaf_repair;
 mod one_hop;
 mod pastry;
 mod pictures;

@@ -119,7 +119,7 @@ fn pastry_tables_grow_like_n_log_n_and_lookups_like_log_n() {
     }
 }
 
-fn converged(count: u32, settings: Settings) -> Pastry {
+pub fn converged(count: u32, settings: Settings) -> Pastry {
     let mut pastry = Pastry::all_down(settings, count);
     pastry.start(|_| true);
     pastry.converged()
@@ -131,13 +131,13 @@ fn find_misdelivery(pastry: &mut Pastry, count: u64) -> Option<Lookup> {
     pastry.take_stats().misrouted.pop_front()
 }
 
-fn leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
+pub fn leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
     let nodes = pastry.members().iter();
     nodes.map(|node| Side::BOTH.map(|side| pastry.tables(node).side(side).to_vec())).collect()
 }
 
 /// Returns the correct leaf sets of the live nodes.
-fn ideal_leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
+pub fn ideal_leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
     leaf_sets(&pastry.with_empty_tables().converged())
 }
 

@@ -210,6 +210,7 @@ impl PastryNode {
     fn learn(&mut self, cx: Cx<'_>, other: Node) {
         let may_extend = Side::BOTH.map(|side| self.may_extend(cx, side));
         if !self.is_suspected(cx, other) && self.tables.insert(cx, other, may_extend) {
+            self.tables.close_gaps(cx);
             self.leaves_changed(cx);
         }
     }
@@ -313,7 +314,7 @@ impl PastryNode {
             Message::LeafSetRequest(side) => {
                 out.reply(Message::LeafSetReply(side, self.tables.leaves().collect()));
             }
-            Message::LeafSetReply(side, leaves) => self.on_leaf_set(cx, side, leaves, out),
+            Message::LeafSetReply(side, leaves) => self.on_leaf_set(cx, from, side, &leaves, out),
             Message::EntryRequest(search) => {
                 out.reply(Message::EntryReply(
                     self.tables.entry(search.row, search.column),
@@ -329,7 +330,7 @@ impl PastryNode {
             }
             Message::Ping(purpose) => self.on_ping(cx, from, purpose, out),
             Message::Pong(purpose) => {
-                self.on_pong(cx, from, &purpose);
+                self.on_pong(cx, from, purpose, out);
                 self.check_admitted(from, out);
             }
             Message::Probe(leaves) => {

@@ -119,9 +119,21 @@ impl PastryNode {
     }
 
     /// Receives `L'`, and pings the first of its nodes that belongs on this side of the leaf set.
-    pub(super) fn on_leaf_set(&self, cx: Cx<'_>, side: Side, mut named: Vec<Node>, out: &mut Out) {
+    pub(super) fn on_leaf_set(
+        &self,
+        cx: Cx<'_>,
+        from: Node,
+        side: Side,
+        all: &[Node],
+        out: &mut Out,
+    ) {
         let leaves = self.tables.side(side);
         let distance = |node: &Node| side.distance(cx.my_id(), cx.id(*node));
+
+        // The other half of L' reaches back past this node. Taken as leaves on this side, the nodes
+        // there would make the leaf set cover the whole ring.
+        let mut named = side_of_leaf_set(cx, from, all, side).to_vec();
+        named.extend(all.iter().filter(|node| distance(node) < distance(&from)));
 
         // The two leaf sets overlap. Only the new nodes matter, in their order on the ring.
         named.retain(|node| !leaves.contains(node) && self.is_candidate(cx, *node));
@@ -141,6 +153,34 @@ impl PastryNode {
         named.truncate(fitting);
 
         ping_leaf(side, named, out);
+    }
+
+    /// Takes a candidate leaf that has answered its ping, and goes on until the side is full.
+    fn take_leaf(&mut self, cx: Cx<'_>, side: Side, leaf: Node, out: &mut Out) {
+        // An arbitrary node must not extend a side after a failure, because unknown nodes could lie
+        // before it. This one may, because L' has shown what lies in between.
+        let may_extend = true;
+        if !self.tables.insert_leaf(cx, side, leaf, may_extend) {
+            return;
+        }
+        self.leaves_changed(cx);
+
+        // The repairs of simultaneous failures all find the same node, so the first to take it
+        // goes on for the others.
+        if self.tables.has_vacancy(side) {
+            self.repair_leaves(cx, side, out);
+        }
+    }
+}
+
+/// Returns one side of a node's leaf set. `all` has the larger leaves and then the smaller ones, of
+/// which the first lies furthest clockwise from that node.
+fn side_of_leaf_set<'a>(cx: Cx<'_>, owner: Node, all: &'a [Node], side: Side) -> &'a [Node] {
+    let clockwise = |index: &usize| cx.id(owner).clockwise(cx.id(all[*index]));
+    let (larger, smaller) = all.split_at((0..all.len()).max_by_key(clockwise).unwrap_or(0));
+    match side {
+        Side::Larger => larger,
+        Side::Smaller => smaller,
     }
 }
 
@@ -252,19 +292,16 @@ impl PastryNode {
 
 // Finishing or continuing any of the three repairs.
 impl PastryNode {
-    /// Takes a candidate that has answered its ping.
-    pub(super) fn on_pong(&mut self, cx: Cx<'_>, from: Node, purpose: &Purpose) {
-        if *purpose == Purpose::KeepAlive {
-            return;
-        }
-
-        // An arbitrary node must not extend a side after a failure, because unknown nodes could lie
-        // before it. This one may, because L' has shown what lies in between.
-        if let Purpose::Leaf(side, _) = purpose {
-            let may_extend = true;
-            if self.tables.insert_leaf(cx, *side, from, may_extend) {
-                self.leaves_changed(cx);
+    /// Takes a candidate that has answered its ping, and continues its repair if a vacancy is left.
+    pub(super) fn on_pong(&mut self, cx: Cx<'_>, from: Node, purpose: Purpose, out: &mut Out) {
+        match purpose {
+            Purpose::KeepAlive => return,
+            Purpose::Leaf(side, _) => self.take_leaf(cx, side, from, out),
+            Purpose::Neighbour(_, sources) if !self.tables.neighbours().contains(&from) => {
+                self.tables.insert_neighbour(cx, from);
+                self.repair_neighbours(cx, [vec![from], sources].concat(), out);
             }
+            Purpose::Neighbour(..) | Purpose::Entry(_) => {}
         }
 
         self.learn(cx, from);
@@ -287,6 +324,12 @@ impl PastryNode {
 
         match message {
             Message::LeafSetRequest(side) => self.repair_leaves(cx, side, out),
+            // L' may name further candidates, for which there was no room beside the failed ones.
+            Message::Ping(Purpose::Leaf(side, candidates))
+                if candidates.is_empty() && self.tables.has_vacancy(side) =>
+            {
+                self.repair_leaves(cx, side, out);
+            }
             Message::Ping(Purpose::Leaf(side, candidates)) => ping_leaf(side, candidates, out),
             Message::EntryRequest(search) | Message::Ping(Purpose::Entry(search)) => {
                 self.repair_entry(cx, search, out);

@@ -164,6 +164,21 @@ impl Tables {
         insert(&mut self.slots[range], other, distance)
     }
 
+    /// Fills each side from the other, if they overlap. Any node may then take a vacancy, and would
+    /// otherwise leave out those that lie before it.
+    pub fn close_gaps(&mut self, cx: Cx<'_>) {
+        if !self.spans_ring(cx) {
+            return;
+        }
+
+        let may_extend = true;
+        for leaf in Vec::from_iter(self.leaves()) {
+            for side in Side::BOTH {
+                self.insert_leaf(cx, side, leaf, may_extend);
+            }
+        }
+    }
+
     pub fn insert_neighbour(&mut self, cx: Cx<'_>, other: Node) {
         let range = self.neighbours_range();
         insert(&mut self.slots[range], other, |node| proximity(cx, node));
