@@ -440,7 +440,7 @@ fn reasons_are_omitted_where_they_may_be_false() {
         "paxos?proposers=1&backoff=on&bug=vote-amnesia&do=15:crash.0",
         "paxos?proposers=1&backoff=on&q1=2&q2=2&do=12:crash.0",
         "raft?crashes=amnesia&do=32:crash.3;52:ask.0.command.901",
-        "pbft?n=6&clients=2&do=turn.0-1.collude",
+        "pbft?n=6&clients=2&do=lag.1.300;turn.0-1.collude",
     ] {
         visit.open(&format!("#v1/{link}&name=opening"));
         let view = visit.view();

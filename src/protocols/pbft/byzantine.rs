@@ -160,6 +160,7 @@ pub struct Misbehaviour {
     /// The sent messages available for replay. `replayed` selects the next one.
     replay_buffer: Vec<Message>,
     replayed: usize,
+    /// The PRE-PREPAREs whose rivals an accomplice has yet to receive.
     colluding_proposals: Vec<Signed<Vote>>,
 }
 
@@ -361,15 +362,16 @@ impl ReplicaStep<'_> {
         {
             return false;
         }
-        let plots = &mut self.byzantine.colluding_proposals;
-        plots.retain(|plot| {
-            plot.view == vote.view && plot.sequence == vote.sequence && *plot != vote
-        });
-        plots.push(vote);
-        if plots.len() < 2 {
+
+        // The proposals for different sequence numbers can arrive in any order.
+        let waiting = &mut self.byzantine.colluding_proposals;
+        waiting.retain(|other| other.view == vote.view && *other != vote);
+        let Some(index) = waiting.iter().position(|other| other.sequence == vote.sequence) else {
+            waiting.push(vote);
             return true;
-        }
-        let mut both = std::mem::take(plots);
+        };
+
+        let mut both = [waiting.remove(index), vote];
         both.sort_by_key(|vote| vote.digest);
         let (first, second) = self.halves();
         for (proposal, half) in both.into_iter().zip([first, second]) {

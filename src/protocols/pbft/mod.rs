@@ -200,7 +200,6 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     presentation: Presentation::new(ViewKind::Phases, ViewKind::Quorums)
         .with_behaviours(byzantine::EXPLANATIONS)
         .with_phases(picture::PHASES)
-        // An accomplice needs the primary's proposals in order, which jitter would prevent.
         .with_quorum_attack(
             "#v1/pbft?n={n+2}&jitter=0&clients=2&f={f}&quorum=live&do=turn.{byzantine}.collude",
         )
