@@ -186,6 +186,43 @@ fn assumptions_fail_before_agreement_is_violated() {
 }
 
 #[test]
+fn accomplice_votes_at_each_sequence_number_however_the_proposals_interleave() {
+    for seed in 0..sample_size(8, 100) {
+        let colluders = scenario(&[("n", "9"), ("clients", "2")], "1:turn.0-1.collude");
+        let machine = machine(&Scenario { seed, ..colluders }, 60);
+
+        // It has its proposals long before the first timeout, which would make the primary repeat them.
+        let mut votes = BTreeMap::new();
+        for effect in (0..=machine.step()).flat_map(|step| machine.log().effects(step)) {
+            if let LoggedEffect::Sent { id, message: Message::Vote(vote), .. } = effect
+                && id.from == ProcessId(1)
+            {
+                *votes.entry(vote.sequence).or_insert(0) += 1;
+            }
+        }
+        assert_eq!(
+            votes,
+            BTreeMap::from([(1, 10), (2, 10)]),
+            "two votes for each of five victims: {seed}"
+        );
+    }
+}
+
+#[test]
+fn stall_with_fast_reads_is_called_a_known_flaw() {
+    let sentence = |link: &str| {
+        let run = open(&format!("#v1/pbft?{link}")).expect(link);
+        run.outcome(Language::English).expect(link).text(Language::English)
+    };
+
+    let attacked = sentence("reads=on&do=turn.0.exclude");
+    assert!(attacked.contains("known flaw") && !attacked.contains("slow"), "{attacked}");
+    for link in ["do=turn.0.exclude", "reads=on&do=turn.3.silent", "reads=on&do=split.4"] {
+        assert!(!sentence(link).contains("known flaw"), "{link}");
+    }
+}
+
+#[test]
 fn request_survives_f_consecutive_faulty_primaries() {
     for faults in 1..=3u32 {
         for behaviour in ["silent", "digest", "starve"] {

@@ -8,7 +8,7 @@ use crate::outcome::remedy::network_repairs;
 use crate::outcome::request::RequestStatus;
 use crate::perform::is_request;
 use bivalent_engine::check::{VerdictStatus, link_works};
-use bivalent_engine::run::{Epoch, ProtocolText, Purpose, Quorum};
+use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose, Quorum};
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, agreeing, capitalize, duration};
 use bivalent_wire::{LogEntryView, RoleKind, phrase, say};
@@ -251,7 +251,9 @@ impl Wording<'_> {
         let cut_off = self.join([cuts, self.needed_byzantine()]);
         let proof = self.impossibility().or_else(|| self.split_votes());
         let has_hint = slowness.is_some() || !cut_off.is_empty() || proof.is_some();
-        let is_open = !has_hint && self.broken_assumption().is_none();
+        let lacks_reason = !has_hint && self.broken_assumption().is_none();
+        let flaw = self.known_flaw().filter(|_| lacks_reason);
+        let is_open = lacks_reason && flaw.is_none();
         // A proof, or the headline of a forecast, already says that the wait goes on.
         let is_told =
             is_explained || self.impossibility().is_some() || self.scope == Scope::Forecast;
@@ -267,10 +269,19 @@ impl Wording<'_> {
             cause,
             cure,
             wait,
+            flaw,
             proof,
             self.overwriting(),
         ];
         Sentence { headline, reason: self.join(reason) }
+    }
+
+    /// Returns the protocol's known flaw, if the run has the faulty server that it needs.
+    fn known_flaw(&self) -> Option<String> {
+        let now = self.now;
+        let has_faulty_server = !now.goal.quorum?.servers.without(now.running()).is_empty();
+        let flaw = now.protocol().guarantees(&now.scenario).iter().find_map(|it| it.flaw)?;
+        has_faulty_server.then(|| flaw.say(self.language).to_owned())
     }
 
     /// True if a run in which processes keep waiting has a decision or an answer.
