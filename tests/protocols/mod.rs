@@ -1,6 +1,7 @@
 //! Tests of the protocols and their verdicts, in whole runs.
 
 mod backoff;
+mod badges;
 pub mod calls;
 mod chosen;
 mod clocks;

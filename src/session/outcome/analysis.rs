@@ -24,7 +24,7 @@ use crate::{Link, OpenRun, open_at_start};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Intervention, Parameter, Protocol, Purpose};
 use bivalent_engine::sim::{Action, MessageId, ProcessId, ProcessSet, Time};
-use bivalent_wire::overlays::identifiers::LookupStatus;
+use bivalent_wire::overlays::identifiers::{LookupStatus, LookupTrace};
 use bivalent_wire::words::Language;
 use bivalent_wire::{OutcomeKind, RepairResult};
 
@@ -67,6 +67,8 @@ pub(super) struct Analysis {
     /// True if that property was violated before the action. A service is instead judged by its
     /// next request.
     pub was_violated: bool,
+    /// The lookup that a healing has interrupted, if it ends at the wrong node and is repeated.
+    pub misdelivery: Option<LookupTrace>,
     pub obstacle: Option<Obstacle>,
     pub remedy: Option<Vec<Action>>,
     pub disruption: Option<Disruption>,
@@ -101,7 +103,9 @@ impl Analysis {
         let unjudged = Self::unjudged(actions, &before, after, trial.watched());
         // The wrong end of a lookup that is repeated belongs to the fault, and not to its healing.
         let known = interrupted_end.as_ref().unwrap_or(&before);
-        let mut analysis = Self { assumed, ..unjudged.judged(known) };
+        let interrupted = interrupted_end.as_ref().and_then(Lookup::at).map(|it| it.trace);
+        let misdelivery = interrupted.filter(|it| it.status == LookupStatus::Misdelivered);
+        let mut analysis = Self { assumed, misdelivery, ..unjudged.judged(known) };
         // A value that is lost with its node needs no request to show that.
         if !analysis.assumed.is_empty()
             && let Some(index) = analysis.start.unpromised_failure_since(&before)
@@ -249,6 +253,7 @@ impl Analysis {
             side_effects: SideEffects::default(),
             violated: None,
             was_violated: false,
+            misdelivery: None,
             obstacle: None,
             remedy: None,
             disruption: None,

@@ -78,6 +78,14 @@ impl RunView {
             name.clone_from(&ring.name);
         }
 
+        // An overlay's properties fail independently, so no violation stands for another.
+        if self.overlay.is_some() && !is_passing {
+            let violated =
+                self.properties.iter().filter(|it| it.verdict == VerdictStatus::Violated);
+            let names = violated.map(|it| it.name.clone());
+            main.extend(names.filter(|name| !RING_INVARIANTS.contains(&name.as_str())));
+        }
+
         let impossible = self.properties.iter().find(|it| it.verdict == VerdictStatus::Impossible);
         let failed = self.failure().or(impossible).filter(|_| !is_passing);
 

@@ -6,6 +6,7 @@ mod achievement;
 mod clocks;
 mod context;
 mod equivocation;
+mod failures;
 mod forecast;
 mod join;
 mod latest_move;
@@ -123,7 +124,14 @@ impl<'a> Wording<'a> {
             headline = say!(self.language, "{label}: {headline}", "{label}：{headline}");
         }
 
-        let reason = [Some(reason), self.added_request(), self.doubt(), self.removed_moves()];
+        let reason = [
+            self.earlier_misdelivery(),
+            Some(reason),
+            self.other_failures(),
+            self.added_request(),
+            self.doubt(),
+            self.removed_moves(),
+        ];
 
         let requests: Vec<String> = assumed.iter().map(ToString::to_string).collect();
         Outcome {
@@ -138,6 +146,7 @@ impl<'a> Wording<'a> {
             is_unproved: self.run.is_unproved()
                 || self.may_repeat_violation()
                 || self.is_value_lost()
+                || self.analysis.misdelivery.is_some()
                 || self.failed_join().is_some(),
             setting: self.setting(),
             is_forecast: false,

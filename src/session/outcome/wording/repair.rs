@@ -10,7 +10,7 @@ use bivalent_engine::sim::{Action, ProcessSet};
 use bivalent_wire::overlays::identifiers::PeerView;
 use bivalent_wire::property::ONE_LEADER;
 use bivalent_wire::words::{Clause, agreeing};
-use bivalent_wire::{OutcomeKind, RepairResult, say};
+use bivalent_wire::{OutcomeKind, RepairResult, VerdictStatus, say};
 
 impl Wording<'_> {
     /// Adds the result of maintenance to the sentence about a lookup.
@@ -118,7 +118,9 @@ impl Wording<'_> {
         // The partition has done so little harm only because maintenance was paused.
         let risk = upkeep.risk.say(language);
         let has_healed = self.analysis.action() == Some(&Action::HealAll);
-        let caveat = (has_healed && !self.states_assumption()).then(|| {
+        let is_harmless =
+            self.untold_properties(VerdictStatus::Violated).is_empty() && !self.states_assumption();
+        let caveat = (has_healed && is_harmless).then(|| {
             say!(
                 language,
                 "Maintenance during a partition can {risk}.",

@@ -141,7 +141,7 @@ impl Wording<'_> {
         Some(Sentence { headline, reason })
     }
 
-    fn noun(&self, monitor: &dyn Monitor<AnyProcess>) -> String {
+    pub(super) fn noun(&self, monitor: &dyn Monitor<AnyProcess>) -> String {
         verbatim(as_noun(monitor.name(), monitor.title().say(self.language), self.language))
     }
 
