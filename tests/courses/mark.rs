@@ -43,6 +43,11 @@ fn solution(p: u32, clock: usize, by: &str) -> String {
         .expect("it is a task")
 }
 
+/// Returns the link of the task that [`solution`] solves.
+fn task(p: u32) -> String {
+    Question::unsolved_link(&solution(p, 2, "")).expect("it is a task")
+}
+
 fn archive(parts: &[(&str, &str)]) -> Vec<u8> {
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, text) in parts {
@@ -165,7 +170,9 @@ fn totals_count_each_task_once_per_student() {
     ];
     let rows: String = rows.map(|(name, id, link)| format!("{name},{id},{link}\n")).concat();
     let file = format!("Name,Student number,Solution\n{rows}");
-    let marks = marked(&file, &["--totals"]);
+    let sheet = Worksheet { title: String::new(), tasks: vec![task(0), task(1)] }.link();
+    let sheet = sheet.expect("it has tasks");
+    let marks = marked(&file, &["--totals", "--task", &sheet]);
     let expected =
         json!([["José", "1", 2, 2, [1, 2]], ["José", "2", 1, 2, [2]], ["=Bo", "3", 0, 2, []]]);
     assert_eq!(pick(&marks["totals"], &["name", "id", "solved", "of", "tasks"]), expected);
@@ -174,8 +181,8 @@ fn totals_count_each_task_once_per_student() {
         marks["solutions"][5]["why"].as_str().is_some_and(|why| why.contains("no solution link"))
     );
     let csv = "\u{feff}name,id,solved,of,solved tasks\nJosé,1,2,2,1 2\nJosé,2,1,2,2\n'=Bo,3,0,2,\n";
-    assert_eq!(mark(&file, &["--totals", "--csv"]).1, csv);
-    assert!(mark(&file, &["--totals"]).1.contains("José  1   2       2   1 2\n"));
+    assert_eq!(mark(&file, &["--totals", "--csv", "--task", &sheet]).1, csv);
+    assert!(mark(&file, &["--totals", "--task", &sheet]).1.contains("José  1   2       2   1 2\n"));
 }
 
 #[test]
@@ -186,7 +193,7 @@ fn csv_carries_the_other_columns_and_totals_show_equal_sheets() {
     );
     let expected = "\u{feff}name,id,solved,of,solved tasks,same as line,Timestamp,Why\n\
         Ann,,1,1,1,5,9:00,'=one two\nBo,,0,1,,,9:05 | 9:15,guess | later\nCy,,1,1,1,2,9:10,\n";
-    assert_eq!(mark(&file, &["--totals", "--csv"]).1, expected);
+    assert_eq!(mark(&file, &["--totals", "--csv", "--task", &task(1)]).1, expected);
 
     let csv = mark(&file, &["--csv"]).1;
     let lines: Vec<&str> = csv.lines().collect();
@@ -206,16 +213,15 @@ fn row_of_totals_is_no_student() {
 }
 
 #[test]
-fn totals_refuse_different_tasks_with_the_same_text() {
+fn task_that_a_student_has_made_easier_earns_no_point() {
     let easier = Question::task("Count at p1", "step >= 0").in_link(START).expect("it is complete");
     let easier = Question::solution(&easier, START, "", "").expect("it is a task");
     let honest = solution(1, 2, "");
     let file = format!("Name,Answer\nAnn,{honest}\nBo,{easier}\n");
 
-    let (found, err) = totals(&file, &[]);
-    assert!(found == "refused" && err.contains("--task"), "{found}\n{err}");
-    let task = Question::unsolved_link(&honest).expect("it is a task");
-    assert_eq!(totals(&file, &["--task", &task]).0, "Ann//1; Bo//0");
+    assert_eq!(totals(&file, &[]).0, "Ann//1; Bo//0");
+    let (_, _, err) = mark(&file, &[]);
+    assert!(err.contains("different versions") && err.contains("--task"), "{err}");
 }
 
 #[test]
@@ -272,7 +278,8 @@ fn with_solutions(table: &str) -> String {
 
 /// Returns the totals as `NAME/ID/SOLVED; ...`, and standard error.
 fn totals(file: impl AsRef<[u8]>, options: &[&str]) -> (String, String) {
-    let (code, out, err) = mark(file, &[options, &["--totals", "--json"]].concat());
+    let (code, out, err) =
+        mark(file, &[options, &["--totals", "--json", "--task", &task(1)]].concat());
     let marks: Value = serde_json::from_str(&out).unwrap_or_default();
     let total =
         |it: &Value| format!("{}/{}/{}", it["name"], it["id"], it["solved"]).replace('"', "");

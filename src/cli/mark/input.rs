@@ -33,7 +33,9 @@ pub fn read_files(
                 failures.push(format!("{name}: {}", error.describe(language)));
                 continue;
             }
-            Ok(None) => table::parse_submissions(bytes, chosen).map(|it| vec![(name.clone(), it)]),
+            Ok(None) => {
+                table::parse_submissions(bytes, chosen, language).map(|it| vec![(name.clone(), it)])
+            }
             Ok(Some(sheets)) => read_sheets(&name, sheets, chosen, &mut notices, language),
         };
         let read = read.map_err(|MissingColumn { column, titles }| {

@@ -58,7 +58,8 @@ pub struct Arguments {
     /// Prints CSV, for spreadsheets, with the input's other columns appended
     #[arg(long, conflicts_with = "json")]
     csv: bool,
-    /// Prints the number of solved tasks per student, instead of a row per solution; JSON has both
+    /// Prints the number of solved tasks per student, instead of a row per solution; JSON has both.
+    /// Needs --task
     #[arg(long)]
     totals: bool,
     #[command(flatten)]
@@ -138,6 +139,15 @@ struct TaskSummary {
 pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandResult {
     let mut tasks = assigned_tasks(arguments.task.as_deref(), language)?;
     let is_assigned = !tasks.is_empty();
+    if arguments.totals && !is_assigned {
+        return Err(say!(
+            language,
+            "--totals needs the assigned link as --task, because a student can change the task in a submitted link",
+            "--totals 需要用 --task 指定布置的链接，因为学生可以改动所提交链接里的题目"
+        )
+        .into());
+    }
+
     let chosen = ChosenColumns { name: arguments.name.as_deref(), id: arguments.id.as_deref() };
     let (tables, mut notices) =
         input::read_files(&arguments.files, chosen, arguments.totals, language)?;
@@ -153,18 +163,16 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
         )
     });
     let ambiguous = tables.iter().filter_map(|(file, table)| table.layout.refusal(file, language));
-    let mut refuse_totals = |why: String| match arguments.totals {
-        true => Err(say!(language, "cannot total: {why}", "无法统计：{why}")),
-        false => {
-            notices.push(why);
-            Ok(())
+    for why in ambiguous.chain(overused) {
+        if arguments.totals {
+            return Err(say!(language, "cannot total: {why}", "无法统计：{why}").into());
         }
-    };
-    ambiguous.chain(overused).try_for_each(&mut refuse_totals)?;
+        notices.push(why);
+    }
 
     let marks = grade_all(&submissions, &class, &mut tasks, is_assigned, language);
     if !is_assigned && let Some(why) = find_lookalike(&tasks, language) {
-        refuse_totals(why)?;
+        notices.push(why);
     }
     notices.extend(class.doubts(&claims, language));
     let notices = notices.iter().map(|notice| text::replace_controls(notice)).collect();

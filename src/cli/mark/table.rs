@@ -4,6 +4,7 @@ use super::columns::{ChosenColumns, Columns, Layout};
 use super::header::Header;
 use super::ids::Id;
 use super::links::{self, FoundLink, LinkKind};
+use bivalent_wire::words::Language;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -99,22 +100,29 @@ impl Row {
 }
 
 /// Decodes Unicode, or else the legacy encoding in which Excel saves plain CSV.
-fn decode(bytes: Vec<u8>) -> String {
+fn decode(bytes: Vec<u8>, language: Language) -> String {
     if let (text, _, false) = encoding_rs::UTF_8.decode(&bytes) {
         return text.into_owned();
     }
 
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(&bytes, true);
-    detector.guess(None, Utf8Detection::Allow).decode(&bytes).0.into_owned()
+
+    // A few Chinese names are too little text to tell GBK from the encodings of Japanese and Korean.
+    let region = (language == Language::Chinese).then_some(b"cn".as_slice());
+    detector.guess(region, Utf8Detection::Allow).decode(&bytes).0.into_owned()
 }
 
 /// Parses a text file of submissions.
 ///
 /// # Errors
 /// Returns an error if a chosen column does not exist.
-pub fn parse_submissions(bytes: Vec<u8>, chosen: ChosenColumns) -> Result<Table, MissingColumn> {
-    let mut text = decode(bytes);
+pub fn parse_submissions(
+    bytes: Vec<u8>,
+    chosen: ChosenColumns,
+    language: Language,
+) -> Result<Table, MissingColumn> {
+    let mut text = decode(bytes, language);
     if !text.contains('\n') {
         text = text.replace('\r', "\n");
     }
@@ -225,6 +233,10 @@ mod tests {
         ChosenColumns { name: Some(column), id: None }
     }
 
+    fn parse(bytes: Vec<u8>, chosen: ChosenColumns) -> Result<Table, MissingColumn> {
+        parse_submissions(bytes, chosen, Language::English)
+    }
+
     fn task() -> String {
         Question::task("Stop it", "decided = 0").in_link("#v1/paxos?n=3").expect("it is complete")
     }
@@ -244,7 +256,7 @@ mod tests {
         let wrapped =
             format!("<a href=\"https://example.org/{}\">x</a>", link.replace('&', "&amp;"));
         let text = format!("{link}\r\n\r\n  \"https://example.org/{link}\" \n{wrapped}\n");
-        let table = parse_submissions(text.into(), INFERRED).expect("it is a list");
+        let table = parse(text.into(), INFERRED).expect("it is a list");
         assert_eq!(table.entries.iter().map(|it| it.line).collect::<Vec<_>>(), [1, 3, 4]);
         assert!(
             table.entries.iter().all(|entry| entry.links == [link.as_str().into()]),
@@ -266,7 +278,7 @@ mod tests {
             format!("Name,Answer,Group\nAnn,{link},2\n"),
             format!("Name;Answer;Group\nAnn;{link};2\n"),
         ] {
-            let table = parse_submissions(text.clone().into(), INFERRED).expect("it is a table");
+            let table = parse(text.clone().into(), INFERRED).expect("it is a table");
             assert_eq!(table.entries.len(), 1, "{text}");
             assert_eq!(table.entries[0].links, [link.as_str().into()], "{text}");
         }
@@ -299,7 +311,7 @@ mod tests {
                     text.replace('\n', "\r\n").into_bytes(),
                 ];
                 for (form, file) in files.into_iter().enumerate() {
-                    let table = parse_submissions(file, INFERRED).expect("it is a table");
+                    let table = parse(file, INFERRED).expect("it is a table");
                     assert_eq!(names(&table), expected, "{separator:?} {title:?} {form}");
                     let line = 2 + title.lines().count();
                     assert_eq!(table.entries[0].line, line, "{separator:?} {title:?} {form}");
@@ -309,19 +321,32 @@ mod tests {
     }
 
     #[test]
+    fn short_legacy_table_is_decoded_with_the_hint_of_its_language() {
+        let link = solution();
+        let chinese =
+            ["王伟", "李娜", "张敏", "刘洋", "陈静", "杨磊", "赵军", "黄丽", "周杰", "吴芳"];
+        let chinese = chinese.map(|name| (name, encoding_rs::GBK));
+        let western = ("Müller Ana", encoding_rs::WINDOWS_1252);
+
+        for (name, encoding) in chinese.into_iter().chain([western]) {
+            let file = encoding.encode(&format!("Name,Link\n{name},{link}\n")).0.into_owned();
+            let language =
+                if encoding == encoding_rs::GBK { Language::Chinese } else { Language::English };
+            let table = parse_submissions(file, INFERRED, language).expect("it is a table");
+            assert_eq!(names(&table), [(name, 1)]);
+        }
+    }
+
+    #[test]
     fn headerless_table_keeps_its_first_row() {
         let link = solution();
-        let table = parse_submissions(format!("张伟,\n李娜,{link}\n").into(), INFERRED)
-            .expect("it is a table");
+        let table = parse(format!("张伟,\n李娜,{link}\n").into(), INFERRED).expect("it is a table");
         assert_eq!(names(&table), [("张伟", 0), ("李娜", 1)]);
         let text = format!("学号,姓名,答案\n1,张伟,{link}\n");
-        assert_eq!(
-            names(&parse_submissions(text.clone().into(), INFERRED).expect("a table")),
-            [("张伟", 1)]
-        );
+        assert_eq!(names(&parse(text.clone().into(), INFERRED).expect("a table")), [("张伟", 1)]);
         let gbk = encoding_rs::GBK.encode(&text).0.into_owned();
-        assert_eq!(names(&parse_submissions(gbk, named("学号")).expect("a table")), [("1", 1)]);
-        assert!(parse_submissions(text.into(), named("Nobody")).is_err());
+        assert_eq!(names(&parse(gbk, named("学号")).expect("a table")), [("1", 1)]);
+        assert!(parse(text.into(), named("Nobody")).is_err());
     }
 
     #[test]
@@ -340,13 +365,12 @@ mod tests {
             format!("```csv\nName,Solution\nAnn,{link}\nBo,\n```\n"),
             format!("Name,Solution\rAnn,For {task} see {link}\rBo,\r"),
         ] {
-            let table = parse_submissions(text.clone().into(), INFERRED).expect("it is a table");
+            let table = parse(text.clone().into(), INFERRED).expect("it is a table");
             assert_eq!(names(&table), [("Ann", 1), ("Bo", 0)], "{text}");
             assert!(!table.entries[1].has_text, "{text}");
         }
         for titles in ["", "Name,Solution\n"] {
-            let table =
-                parse_submissions(format!("{titles}Bo,{task}\nAnn,{link}\n").into(), INFERRED);
+            let table = parse(format!("{titles}Bo,{task}\nAnn,{link}\n").into(), INFERRED);
             assert_eq!(names(&table.expect("it is a table")), [("Bo", 1), ("Ann", 1)]);
         }
     }
