@@ -256,7 +256,14 @@ fn log_warnings(trace: &Trace, language: Language) -> Vec<String> {
             "向量时钟引用了日志中没有的事件，涉及主机：{hosts}。如果每台主机各有一个文件，请一起打开。"
         )
     });
-    skipped.chain(missing).collect()
+    let incomplete = log.incomplete.iter().map(|lines| {
+        say!(
+            language,
+            "The clocks in these lines omit entries, which were taken from earlier events: {lines}.",
+            "这些行的向量时钟省略了部分分量，已根据先前的事件补全：{lines}。"
+        )
+    });
+    skipped.chain(missing).chain(incomplete).collect()
 }
 
 fn sentence<'a>(

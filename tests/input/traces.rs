@@ -5,6 +5,7 @@ use bivalent::export::export;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Document, Link, Session, link_of, open};
+use bivalent::sim::KeyedRng;
 use bivalent::wire::link::figure::Figure;
 use bivalent::wire::{EventKind, EventView, ExportFormat, FigureOptions, FileContent};
 use bivalent::words::Language::English;
@@ -130,6 +131,21 @@ fn errors_name_their_line_in_the_file() {
 }
 
 #[test]
+fn error_in_other_markup_names_the_line_of_the_diagram() {
+    for (before, indent, after) in [
+        ("Joining\n=======\n\n.. mermaid::\n\n", "    ", "\nMore text.\n"),
+        ("= Joining\n\n[mermaid]\n----\n", "", "----\n"),
+        ("* Joining\n#+begin_src mermaid\n", "", "#+end_src\n"),
+        ("---\nlayout: post\n---\n<Mermaid chart={`\n", "  ", "`} />\n"),
+        ("```\nls\n```\ntitle of the post\n", "", ""),
+    ] {
+        let why = error(&format!("{before}{indent}sequenceDiagram\n{indent}A->>B: x\n{after}"));
+        let line = before.lines().count() + 1;
+        assert!(why.starts_with(&format!("line {line}: a diagram begins here")), "{why}");
+    }
+}
+
+#[test]
 fn unknown_directive_is_a_comment_with_a_warning() {
     let text = diagram("A->>B: x|%% @see the notes|%% @delay m");
     let view = part(&format!("%% @author Ann\n{text}"), 0).view(English);
@@ -231,6 +247,62 @@ fn log_is_sorted_and_its_messages_come_from_the_clocks() {
     }
     let warnings = part(&lines[..6].join("\n"), 0).view(English).warnings;
     assert!(warnings[0].contains("the log lacks, at b."), "{warnings:?}");
+}
+
+/// Returns the lines of a random log, in full and without some entries that their events inherit.
+fn logs_with_omissions(seed: u64) -> [Vec<String>; 2] {
+    const HOSTS: usize = 4;
+    let mut rng = KeyedRng::new(seed, 0);
+    let mut clocks = [[0; HOSTS]; HOSTS];
+    let mut sent: Vec<(usize, [u32; HOSTS])> = Vec::new();
+    let mut logs = [Vec::new(), Vec::new()];
+
+    for event in 0..20 {
+        let host = rng.below(HOSTS as u32) as usize;
+        let message = sent.get(rng.below(2 * sent.len() as u32 + 1) as usize).copied();
+        let (sender, stamp) = message.unwrap_or((host, [0; HOSTS]));
+        let clock = &mut clocks[host];
+        *clock = std::array::from_fn(|p| clock[p].max(stamp[p]) + u32::from(p == host));
+        sent.push((host, *clock));
+
+        for (log, omits) in logs.iter_mut().zip([false, true]) {
+            let is_written = |p: &usize| !omits || [host, sender].contains(p) || rng.below(2) == 0;
+            let written = (0..HOSTS).filter(|p| clock[*p] > 0).filter(is_written);
+            let entries: Vec<String> = written.map(|p| format!("\"h{p}\":{}", clock[p])).collect();
+            log.push(format!("h{host} {{{}}}\nevent {event}\n", entries.join(", ")));
+        }
+    }
+    logs
+}
+
+#[test]
+fn omitted_entry_of_a_clock_is_inherited_with_a_warning() {
+    for seed in 0..sample_size(12, 500) {
+        let mut logs = logs_with_omissions(seed);
+        if seed % 2 == 1 {
+            logs.iter_mut().for_each(|log| log.reverse());
+        }
+
+        let [full, short] = logs.map(|log| log.concat());
+        let (mut expected, mut run) = (part(&full, 0), part(&short, 0));
+        assert_eq!(sentences(&run), sentences(&expected), "{short}");
+        assert_eq!(expected.view(English).warnings, [""; 0], "{full}");
+
+        let warnings = run.view(English).warnings;
+        assert_eq!(warnings.iter().any(|it| it.contains("omit entries")), short != full, "{short}");
+    }
+}
+
+#[test]
+fn contradiction_between_clocks_names_its_entry() {
+    for (log, expected) in [
+        (r#"a {"a":1} x|a {"a":2} x|b {"a":2,"b":1} x|b {"a":1,"b":2} x"#, r#"line 3 ("a": 2)"#),
+        (r#"a {"a":1,"b":1} x|b {"a":1,"b":1} x"#, r#"line 2 ("a": 1)"#),
+        (r#"a {"a":1,"c":1} x|b {"a":1,"b":1} x|c {"b":1,"c":1} x"#, "contradicts the one in line"),
+    ] {
+        let why = error(&log.replace('|', "\n"));
+        assert!(why.contains(expected) && !why.contains("executions"), "{why}");
+    }
 }
 
 /// Returns the lines of a log in a layout with the words HOST, TEXT and CLOCK.

@@ -71,6 +71,8 @@ pub struct LogDefects {
     pub skipped: Option<String>,
     /// The hosts that appear only in the clocks of others.
     pub missing: Option<String>,
+    /// The numbers of the lines whose clocks omit entries that their events know.
+    pub incomplete: Option<String>,
 }
 
 #[derive(Debug)]

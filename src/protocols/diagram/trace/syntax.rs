@@ -29,6 +29,10 @@ const ENTITIES: [(&str, char); 9] = [
 
 const NO_HEADER: Phrase =
     phrase!("a diagram begins with `sequenceDiagram`", "时序图应以 `sequenceDiagram` 开头");
+const TEXT_ABOVE: Phrase = phrase!(
+    "a diagram begins here, but `…` above it is no part of it. Copy the diagram by itself, or put it in a `mermaid` block of Markdown",
+    "时序图从这里开始，但上面的 `…` 不是它的一部分。请单独复制这张图，或者把它放进 Markdown 的 `mermaid` 代码块"
+);
 const UNSUPPORTED: Phrase = phrase!(
     "unsupported syntax `…`. Write a message as `A->>B: text`, and a note as `Note over A: text`",
     "不支持的语法 `…`。消息应写成 `A->>B: 文字`，注释应写成 `Note over A: 文字`"
@@ -147,7 +151,9 @@ pub fn read<'a>(
         if line.len() > MAX_LINE_BYTES && !matches!(statement(line), Some(Statement::Ignored)) {
             return Err(error(LONG_LINE, ""));
         }
-        let unknown = || error(if has_header { UNSUPPORTED } else { NO_HEADER }, line);
+        let unknown = || {
+            if has_header { error(UNSUPPORTED, line) } else { before_header(source, number, line) }
+        };
         for statement in statements(line).ok_or_else(unknown)? {
             match statement {
                 Statement::Ignored => {}
@@ -155,11 +161,20 @@ pub fn read<'a>(
                 Statement::Header if has_header => return Err(error(UNSUPPORTED, line)),
                 Statement::Header => has_header = true,
                 _ if has_header => visit(number, statement).map_err(|it| it.at(number))?,
-                _ => return Err(error(NO_HEADER, "")),
+                _ => return Err(before_header(source, number, line)),
             }
         }
     }
     if has_header { Ok(()) } else { Err(TraceError::new(NO_HEADER, "").at(1)) }
+}
+
+/// Returns the error for a line that precedes the header. If a header follows, the text may be in
+/// another markup, and its reader needs the line of the diagram.
+fn before_header(source: &str, number: u32, text: &str) -> TraceError {
+    match (1..).zip(source.lines()).find(|(_, line)| is_header(line)) {
+        Some((header, _)) => TraceError::new(TEXT_ABOVE, text).at(header),
+        None => TraceError::new(NO_HEADER, "").at(number),
+    }
 }
 
 fn is_blank(letter: char) -> bool {

@@ -365,6 +365,7 @@ impl<'a> Builder<'a> {
                 let defects = self.trace.log.get_or_insert_default();
                 match first_word(argument) {
                     ("skipped", lines) => defects.skipped = Some(one_line(lines)),
+                    ("incomplete", lines) => defects.incomplete = Some(one_line(lines)),
                     ("missing", hosts) => defects.missing = Some(one_line(hosts)),
                     _ => {}
                 }
