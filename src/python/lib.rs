@@ -110,7 +110,7 @@ pub use flow::{
 };
 pub use interpreter::{Effect, MAX_MEMORY, MAX_OPERATIONS, TimerKeys, operation_count};
 pub use observations::{Observations, speculate};
-pub use parse::{Storage, Variable};
+pub use parse::{Storage, Variable, similar_name};
 pub use process::{Message, Process, Quorum, Reaction, Stimulus};
 pub use program::{Handler, Program, ProgramProperty, TemporalOperator, TruthValues, compile};
 pub use show::Shown;

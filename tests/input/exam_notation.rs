@@ -221,32 +221,114 @@ fn idle_row_is_an_acceptor_or_an_error_that_says_how_to_mark_it() {
     }
 }
 
+/// The role of a line at the edge of a table.
+#[derive(Clone, Copy, PartialEq)]
+enum Role {
+    /// It looks like an idle row, wherever it stands.
+    Doubtful,
+    /// It is doubtful only if it touches the table.
+    DoubtfulIfAdjacent,
+    Heading,
+}
+
 #[test]
-fn label_at_the_edge_is_an_error_unless_a_blank_line_sets_it_apart() {
-    for label in ["Given:", "Athens: none", "Athens", "Part 2:", "St. Louis: p1", "情况如下："]
-    {
-        for names in [["Ann", "Bob", "Cy"], ["S1", "S2", "S3"]] {
+fn label_at_the_edge_is_an_error_unless_it_cannot_be_an_acceptor() {
+    use Role::{Doubtful, DoubtfulIfAdjacent, Heading};
+    for (label, beside_names, beside_series) in [
+        ("west1:", Doubtful, Doubtful),
+        ("Q:", Doubtful, Doubtful),
+        ("S7:", Doubtful, Doubtful),
+        ("Given:", Doubtful, Doubtful),
+        ("情况如下：", Doubtful, Doubtful),
+        ("Athens: none", Doubtful, Doubtful),
+        ("New York: (nothing yet)", Doubtful, Doubtful),
+        ("Athens", DoubtfulIfAdjacent, DoubtfulIfAdjacent),
+        ("Hint: count the votes", DoubtfulIfAdjacent, DoubtfulIfAdjacent),
+        ("St. Louis: p1", DoubtfulIfAdjacent, DoubtfulIfAdjacent),
+        ("Case 2:", Doubtful, Heading),
+        ("The second run", DoubtfulIfAdjacent, Heading),
+        ("Consider the following execution:", DoubtfulIfAdjacent, Heading),
+    ] {
+        for (names, role) in [
+            (["Ann", "Bob", "Cy"], beside_names),
+            (["S1", "S2", "S3"], beside_series),
+            (["A", "B", "C"], beside_series),
+        ] {
             let rows = names.map(|name| format!("{name}: p1 a1X"));
             let (single, double) = (rows.join("\n"), rows.join("\n\n"));
-            for (table, line) in [
-                (format!("{label}\n{single}"), 1),
-                (format!("{single}\n{label}"), 4),
-                (format!("{label}\n\n{double}"), 1),
-                (format!("{double}\n\n{label}"), 7),
+            for (table, line, is_adjacent) in [
+                (format!("{label}\n{single}"), 1, true),
+                (format!("{single}\n{label}"), 4, true),
+                (format!("{label}\n\n{double}"), 1, true),
+                (format!("{double}\n\n{label}"), 7, true),
+                (format!("{label}\n\n{single}"), 1, false),
+                (format!("{single}\n\n{label}"), 5, false),
+                (format!("{single}\n---\nThe others follow.\n{label}"), 6, false),
             ] {
+                if role == Heading || role == DoubtfulIfAdjacent && !is_adjacent {
+                    assert_eq!(acceptors(&table), names, "{table}");
+                    continue;
+                }
+
                 let why = error(&table);
                 assert!(why.starts_with(&format!("line {line}:")) && why.contains("`#`"), "{why}");
                 assert_eq!(acceptors(&table.replace(label, &format!("# {label}"))), names);
             }
-            assert_eq!(acceptors(&format!("{label}\n\n{single}\n\n{label}")), names, "{label}");
         }
     }
 }
 
 #[test]
+fn only_the_next_or_previous_name_continues_a_series() {
+    let series = [
+        ["S1", "S2", "S3", "S4", "S5"],
+        ["A", "B", "C", "D", "E"],
+        ["node08", "node09", "node10", "node11", "node12"],
+        ["Server 1", "Server 2", "Server 3", "Server 4", "Server 5"],
+    ];
+    for (names, present) in series.iter().flat_map(|it| (0..32_u32).map(move |set| (it, set))) {
+        if present & 0b100 == 0 {
+            continue;
+        }
+
+        let listed: Vec<&str> =
+            (0..names.len()).filter(|p| present >> p & 1 == 1).map(|p| names[p]).collect();
+        let row = |name: &&str| format!("{name}: {}\n", if *name == names[2] { "p1" } else { "" });
+        let table: String = listed.iter().map(row).collect();
+
+        let has_no_hole =
+            (present >> present.trailing_zeros()).trailing_ones() == present.count_ones();
+        match has_no_hole {
+            true => assert_eq!(acceptors(&table), listed, "{table}"),
+            false => assert!(error(&table).contains("idle acceptor"), "{table}"),
+        }
+    }
+}
+
+#[test]
+fn one_error_lists_all_doubtful_lines() {
+    let why = error("veiw: grid / Given: / Ann: p1 a1X / Bob: p1 /  / west1: / west2:");
+    let expected = "line 1: `veiw` is a misspelt setting: write `view`. \
+        `Given` (line 2), `west1` (line 6) and `west2` (line 7) may be idle acceptors or headings.";
+    assert!(why.starts_with(expected), "{why}");
+    assert!(error("title: T / veiw: grid / A: p1").contains("misspelt setting"));
+}
+
+#[test]
+fn remark_can_confirm_its_entry() {
+    for remark in ["(chosen)", "(ok)", "(OK)", "（已选定）"] {
+        let table = format!("S1: p1 {remark} a1X / S2: p1 a1X {remark} / S3:");
+        assert_eq!(still_possible(&mut run(&table)), "Only X", "{table}");
+    }
+    for remark in ["(not chosen)", "(ok?)", "(ok) (in flight)"] {
+        let why = error(&format!("S1: p1 a1X / S2: p1 a1X {remark} / S3:"));
+        assert!(why.contains("would change the result"), "{why}");
+    }
+}
+
+#[test]
 fn heading_of_a_table_is_no_acceptor() {
-    for heading in ["Acceptors:", "Question 3:", "状态：", "Homework: / ", "| Name | | / |---|---|"]
-    {
+    for heading in ["Acceptors:", "Question 3:", "状态：", "| Name | | / |---|---|"] {
         for rows in ["Ann: - / Bob: p1 a1X / Cy: p1", "Ann: / Bob: / Cy: p1"] {
             let table = format!("{heading} / {rows}");
             assert_eq!(acceptors(&table), ["Ann", "Bob", "Cy"], "{table}");

@@ -9,6 +9,7 @@
 //! The table leaves out the proposers' steps. `replay` supplies them and runs the real protocol,
 //! which thus decides whether an entry is possible. `refusal` only words the reason.
 
+mod doubts;
 mod promises;
 mod refusal;
 mod remarks;

@@ -49,6 +49,10 @@ const DENIALS: [&str; 17] = [
     "没收",
 ];
 
+/// The remarks that confirm their entry.
+const CONFIRMATIONS: [&str; 7] =
+    ["(chosen)", "(ok)", "(accepted)", "(promised)", "(选定)", "(已选定)", "(已接受)"];
+
 /// An entry whose ballot and value are still text. The value `?` is left to the protocol.
 type Written<'a> = Event<&'a str, &'a str>;
 
@@ -208,11 +212,15 @@ fn rejects_next(mut scanner: Scanner<'_>, is_lower: impl FnOnce(&str) -> bool) -
         || bare_accept(&mut scanner).is_some()
 }
 
-/// Skips the gap before an entry, and the remarks in it. Returns the first of them.
+/// Skips the gap before an entry, and the remarks in it. Returns the first that is no confirmation.
 fn skip_remarks(scanner: &mut Scanner<'_>) -> Option<String> {
     let mut first = None;
     loop {
         scanner.gap();
+        if scanner.take_any(&CONFIRMATIONS) {
+            continue;
+        }
+
         let Some(end) = scanner.rest.strip_prefix('(').and_then(|rest| rest.find(')')) else {
             return first;
         };

@@ -20,7 +20,7 @@ mod settings;
 mod write;
 
 pub use bare::{FixComment, Subject, first_comment, is_bare_program, starts_function};
-pub use parse::unknown_setting;
+pub use parse::{own_keys, unknown_setting};
 pub use pending::{CaptionLine, FieldLine, Pending, ProgramLine, ProgramSource, StepName};
 pub use settings::{
     is_key, is_numbered, is_setting, key_and_value, leading_settings, mark_items,

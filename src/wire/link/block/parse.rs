@@ -305,7 +305,7 @@ fn change(
 }
 
 /// Returns the keys that mean the same in every block.
-pub(super) fn own_keys() -> impl Iterator<Item = &'static str> {
+pub fn own_keys() -> impl Iterator<Item = &'static str> {
     FIGURE_KEYS.into_iter().chain(ATTRIBUTES.map(|it| it.0)).chain([RUN, END, WHAT_IF])
 }
 
