@@ -279,6 +279,7 @@ test("Play in the iframe that Share offers replays an endless run, and stops at 
   const page = await open("post.html", { viewport: { width: 716, height: 800 } });
   const play = page.frameLocator("iframe").getByRole("button", { name: "Play", exact: true });
   await play.waitFor();
+  assert.ok((await page.locator("iframe").boundingBox()).height <= PHONE.viewport.height, "it fits a phone's screen");
   const inside = page.frames()[1];
   await inside.evaluate(() => {
     globalThis.steps = [];

@@ -12,8 +12,8 @@ pub const FIGURES: &str = "figures";
 /// The name of the script that defines the element.
 pub const SCRIPT_FILE: &str = "embed.js";
 
-/// The height in pixels at which a picture gets about half of an iframe on a phone.
-const MIN_IFRAME_HEIGHT: u32 = 600;
+/// The height of an iframe in pixels. It fits a phone's screen, and its picture gets about half.
+const IFRAME_HEIGHT: u32 = 640;
 
 /// The characters that would end an address in Markdown or in `srcset`.
 const NOT_IN_ADDRESS: &AsciiSet =
@@ -118,8 +118,7 @@ impl Snippet<'_> {
         let settings = self.attributes.iter().filter(|(name, _)| *name != "width");
         let query: Vec<String> = settings.map(|(name, value)| format!("{name}={value}")).collect();
         let address = format!("{}embed.html?{}{}", self.home, query.join("&"), self.link);
-        let height = self.recording.map_or(0, |it| it.heights.0).max(MIN_IFRAME_HEIGHT);
-        iframe(&address, self.title, self.attribute("width").unwrap_or("100%"), height)
+        iframe(&address, self.title, self.attribute("width").unwrap_or("100%"), IFRAME_HEIGHT)
     }
 
     /// Returns Markdown for a picture that links to the run. Its file name ends in `extension`.
