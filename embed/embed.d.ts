@@ -3123,8 +3123,8 @@ export interface ScriptedFault {
 export interface SearchAssumptions {
   /** True if FIFO network links lose no message, unless the run gives them a loss rate. */
   lossless_fifo: boolean;
-  /** True if the search also starts from a run that breaks the program's assumptions. */
-  allows_any_start?: boolean;
+  /** True for a task, whose author has chosen the start and the program's declarations. */
+  is_task?: boolean;
   /** The index of the only property to check; null for all. */
   property?: number | null;
 }

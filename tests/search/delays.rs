@@ -578,6 +578,15 @@ fn goal_counts_under_loss_only_with_declared_crashes() {
 }
 
 #[test]
+fn task_gives_no_advice_to_change_a_declaration() {
+    let mut run = program(&RETRY.replace("crashes: assume = 0\n", ""));
+    run.assume(bivalent::wire::SearchAssumptions::of_task(Default::default()));
+
+    let text = search(&run).0.summary(English).text;
+    assert!(text.contains("Not checked") && !text.contains("declares"), "{text}");
+}
+
+#[test]
 fn unreached_assertion_is_listed_beside_a_tick_for_another_property() {
     let source =
         format!("{SKIPS}\ndef never_three(processes):\n    return len(processes[0].sold) > 2\n");

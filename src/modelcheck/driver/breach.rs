@@ -28,7 +28,7 @@ const EARLY_TIMER: Phrase = phrase!("a timer that is not on time", "有定时器
 impl Driver<'_> {
     /// Says how the run up to the current step breaks the program's assumptions, if it does.
     pub fn describe_breach(&self, language: Language) -> Option<String> {
-        let breach = self.breach().filter(|_| !self.assumed.allows_any_start)?.say(language);
+        let breach = self.breach().filter(|_| !self.assumed.is_task)?.say(language);
         Some(say!(
             language,
             "Nothing was searched, because this run already breaks the program's assumptions: it has {breach}. Search from before that, or declare the fault.",

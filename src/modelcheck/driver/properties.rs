@@ -208,7 +208,8 @@ impl Driver<'_> {
         } else if is_liveness && !monitor.must_hold_eventually() {
             if self.buttons().is_empty() { UNSUPPORTED } else { AWAITS_BUTTONS }
         } else if is_liveness && let Some(reason) = self.why_goals_are_unchecked() {
-            reason
+            // The grader refuses a solution that follows advice to change a declaration.
+            if self.assumed.is_task { UNSUPPORTED } else { reason }
         } else if !is_liveness && monitor.is_violated() != Some(false) {
             UNSUPPORTED
         } else if traits.is_suspended_by_crashes && (may_stop || is_down) {

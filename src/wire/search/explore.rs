@@ -26,9 +26,9 @@ pub enum SearchTarget {
 pub struct SearchAssumptions {
     /// True if FIFO network links lose no message, unless the run gives them a loss rate.
     pub lossless_fifo: bool,
-    /// True if the search also starts from a run that breaks the program's assumptions.
+    /// True for a task, whose author has chosen the start and the program's declarations.
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
-    pub allows_any_start: bool,
+    pub is_task: bool,
     /// The index of the only property to check; null for all.
     #[cfg_attr(test, ts(optional = nullable))]
     pub property: Option<u32>,
@@ -36,9 +36,9 @@ pub struct SearchAssumptions {
 
 impl SearchAssumptions {
     /// Returns the search assumptions for a programming task with this fault budget. In a task's
-    /// URL, a budget of two timeouts means that messages may be lost, and its author has chosen the start.
+    /// URL, a budget of two timeouts means that messages may be lost.
     pub fn of_task(faults: FaultBudget) -> Self {
-        Self { lossless_fifo: faults.timeouts < 2, allows_any_start: true, property: None }
+        Self { lossless_fifo: faults.timeouts < 2, is_task: true, property: None }
     }
 }
 
