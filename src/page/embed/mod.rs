@@ -218,6 +218,7 @@ pub fn Embed() -> Html {
         played_end,
         usual_views: screen_views.or(story_views),
         width,
+        height,
     };
     let parts = state.document.as_ref().map(|document| {
         let parts = match document {
@@ -267,6 +268,8 @@ struct EmbedContext<'a> {
     usual_views: Option<FigureViews>,
     /// The width of the frame, in pixels.
     width: f64,
+    /// The height of the frame, in pixels.
+    height: f64,
 }
 
 /// The rendered parts of an embedded run, overlay network or history of operations.

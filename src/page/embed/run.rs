@@ -39,6 +39,9 @@ const BIT_HINT: Phrase = phrase!("Click a bit to flip it.", "点击一个比特�
 const TRACE_HINT: Phrase =
     phrase!("Drag an arrowhead to delay its message.", "拖动箭头的尖端，可以延迟这条消息。");
 
+/// The height in pixels that a frame needs for one picture above another.
+const MIN_STACKED_HEIGHT: f64 = 700.0;
+
 /// Returns the pictures that the player showed, or else the author's, or else the usual ones.
 fn own_views(embed: &EmbedContext<'_>, view: &RunView) -> FigureViews {
     let played = embed.options.played_views;
@@ -60,8 +63,11 @@ fn arrange(
 ) -> (Html, Vec<ViewKind>) {
     let (options, language) = (embed.options, embed.state.language);
     let all: Vec<ViewKind> = own.iter().collect();
-    // Without a player before it, a frame on a phone has the height of one picture.
-    let has_room = options.is_invited || embed.width > NARROW_WIDTH;
+    // Without a player before it, a frame on a phone has the height of one picture. So has a low
+    // frame that cannot grow.
+    let is_low = options.is_plain && embed.height < MIN_STACKED_HEIGHT;
+    let fits_both = embed.width > NARROW_WIDTH && (own.are_side_by_side(view) || !is_low);
+    let has_room = options.is_invited || fits_both;
     let mut tabbed = if has_room { vec![own.first] } else { all.clone() };
     // Only the network has all the actions.
     if !options.readonly && !own.contains(ViewKind::Network) {
