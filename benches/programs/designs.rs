@@ -1,5 +1,10 @@
 //! Measures how soon the command's default search proves designs that need over 100 MB, and how the
 //! time of an animation grows.
+//!
+//! On one thread, the automatic search takes 0.9 to 1.6 times as long as the best explicit bounds for
+//! a lock, an election and a nightly job, and 2.0 to 2.1 times for a job queue with ten million
+//! states. With five, eight and nine replicas, the nightly job takes under 0.01, 0.3 and 0.4 times
+//! as long as Spin with its compilation.
 
 use super::{print_ratio, print_row, spin};
 use bivalent::session;
