@@ -384,7 +384,7 @@ fn search_covers_shipped_programs() {
             let link = format!("#v1/own?code={}", pack(case.program));
             let budget = FaultCounts { crashes: 1, timeouts: 1, ..FaultCounts::NONE };
             let search =
-                Search { kind, budget, max_steps: 30, max_states: sample_size(5_000, 200_000) };
+                Search { kind, budget, max_steps: 30, max_states: sample_size(5_000, 30_000) };
             if let Err(failure) = compare(&link, search, 0, &mut counts) {
                 failures.push(format!("{}: {failure}", case.name));
             }

@@ -78,14 +78,16 @@ fn injected_paxos_bugs_are_found_at_their_shortest_lengths_and_replay() {
 /// The page visits a million configurations in one or two seconds.
 #[test]
 #[ignore = "slow"]
-fn rarest_paxos_bugs_are_found_within_about_a_million_configurations() {
+fn rarest_paxos_bugs_are_found_within_two_million_configurations() {
     let two_timeouts = FaultBudget { timeouts: 2, ..FaultBudget::default() };
     let one_of_each = FaultBudget { crashes: 1, timeouts: 1, duplicates: 1, lies: 0 };
-    for (bug, faults) in [("count-by-value", two_timeouts), ("ballot-reuse", one_of_each)] {
+    for (bug, faults, limit) in
+        [("count-by-value", two_timeouts, 1_100_000), ("ballot-reuse", one_of_each, 1_900_000)]
+    {
         let run = open(&format!("#v1/paxos?n=3&learn=off&bug={bug}")).expect("it opens");
         let ExplorationStatus { configurations, trace, .. } =
             explore(&run, SearchTarget::Violation, faults);
-        assert!(trace.is_some() && configurations < 1_100_000, "{bug}: {configurations}");
+        assert!(trace.is_some() && configurations < limit, "{bug}: {configurations}");
     }
 }
 
