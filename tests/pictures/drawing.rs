@@ -7,6 +7,7 @@ use bivalent::draw::{
 };
 use bivalent::export::{link_svg, session_svg};
 use bivalent::session::{Session, open};
+use bivalent::wire::link::fragment::seal;
 use bivalent::wire::{Answer, ColourTheme, Command, DiagramAxis, FigureOptions, Request, RunView};
 use bivalent::words::Language;
 use bivalent::worker::Worker;
@@ -289,7 +290,7 @@ fn diagram_depends_only_on_its_link() {
     assert_eq!(link_svg(&link, None, how, Language::English).as_ref(), Ok(&ours));
     assert!(ours.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\""));
     assert!(ours.contains("step 20") && ours.contains("#1c1f23"));
-    assert!(ours.contains(&link.replace('&', "&amp;")), "it says which run it shows");
+    assert!(ours.contains(&seal(&link).replace('&', "&amp;")), "it says which run it shows");
 }
 
 #[test]
