@@ -67,6 +67,7 @@ fn action() -> impl Strategy<Value = Action<String>> {
     let faults = prop_oneof![
         process().prop_map(Action::Crash),
         (process(), any::<u32>()).prop_map(|(p, after)| Action::CrashDuring(p, after)),
+        (process(), any::<u32>()).prop_map(|(p, after)| Action::CrashDuringRestart(p, after)),
         (process(), memory).prop_map(|(p, memory)| Action::Recover(p, memory)),
         process().prop_map(Action::Pause),
         process().prop_map(Action::Resume),

@@ -27,7 +27,7 @@ type Verb = (&'static str, &'static str, &'static str);
 #[rustfmt::skip]
 const RUN_VERBS: &[Verb] = &[
     ("crash.P", "crash.0", "Crashes P under the current crash semantics."),
-    ("crashduring.P.N", "crashduring.0.1", "Crashes P during its next event, after N of that event's effects, such as sends and disk writes."),
+    ("crashduring.P.N[.restart]", "crashduring.0.1", "Crashes P during its next event, after N of that event's effects, such as sends and disk writes. With `restart`, P is down, and the event is its restart."),
     ("recover.P[.stable|.nothing]", "recover.0.nothing", "Restarts a crashed process with its disk (`stable`) or an empty one (`nothing`). Default: as the crash semantics say."),
     ("pause.P", "pause.0", "Pauses P. It keeps its state, and messages to it wait."),
     ("resume.P", "resume.0", "Resumes a paused process."),

@@ -19,7 +19,9 @@ const MAX_STATES: usize = 30_000;
 /// Adds the faults of an action to a budget. Returns `None` for one that results name as not searched.
 fn charge<I>(mut budget: FaultCounts, action: &Action<I>) -> Option<FaultCounts> {
     match action {
-        Action::Crash(_) | Action::CrashDuring(..) => budget.crashes += 1,
+        Action::Crash(_) | Action::CrashDuring(..) | Action::CrashDuringRestart(..) => {
+            budget.crashes += 1
+        }
         Action::Fire(_) => budget.timeouts += 1,
         Action::Duplicate(_) => budget.duplicates += 1,
         Action::Forge(..) => budget.byzantine += 1,

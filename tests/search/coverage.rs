@@ -17,6 +17,7 @@ use bivalent::sim::{
     Action, GlobalState, KeyedRng, LocalState, Process, ProcessId, SystemModel, TimerId, Timing,
     digest_of,
 };
+use bivalent::wire::ActionKind;
 use bivalent::wire::link::fragment::pack;
 use bivalent::words::{Language, Phrase};
 use bivalent_testing::sample_size;
@@ -143,6 +144,9 @@ fn claimed_actions(run: &Run, budget: FaultCounts) -> Vec<Action> {
         if budget.crashes > 0 && state.process.may_crash() {
             actions.push(Action::Crash(p));
             actions.extend((0..5).map(|effects| Action::CrashDuring(p, effects)));
+            if model.crashes.is_none_or(|it| it.recovers) {
+                actions.extend((0..5).map(|effects| Action::CrashDuringRestart(p, effects)));
+            }
         }
         if model.crashes.is_none_or(|it| it.recovers) {
             actions.push(Action::Recover(p, None));
@@ -185,7 +189,7 @@ fn play(start: &Run, search: &Search, rng: &mut KeyedRng, states: &mut BTreeMap<
         possible.retain(|it| run.engine().check_action(&typed(it.clone())).is_ok());
         // Most runs save their crash for a later step.
         if rng.chance(700) {
-            possible.retain(|it| !matches!(it, Action::Crash(_) | Action::CrashDuring(..)));
+            possible.retain(|it| it.kind() != Some(ActionKind::Crash));
         }
 
         if is_on_time && (possible.is_empty() || rng.chance(500)) {
@@ -194,7 +198,7 @@ fn play(start: &Run, search: &Search, rng: &mut KeyedRng, states: &mut BTreeMap<
         } else if !possible.is_empty() {
             let action = rng.pick(&possible).clone();
             match action {
-                Action::Crash(_) | Action::CrashDuring(..) => left.crashes -= 1,
+                _ if action.kind() == Some(ActionKind::Crash) => left.crashes -= 1,
                 Action::Fire(_) => left.timeouts -= 1,
                 Action::Duplicate(_) => left.duplicates -= 1,
                 _ => {}

@@ -58,3 +58,19 @@ fn permanent_crash_interrupts_the_first_start() {
     let (code, result) = explore(&link(&source, ""), &[]);
     assert!(code == 1 && is_violated(result["link"].as_str().unwrap_or_default()), "{result}");
 }
+
+const TICKET_AT_RESTART: &str = include_str!("../programs/checker/ticket-restart.py");
+
+#[test]
+fn second_crash_interrupts_a_restart() {
+    let lossy = TICKET_AT_RESTART.replace("links: assume = \"reliable\"\n", "");
+    let undeclared = lossy.replace("crashes: assume = 2, \"recover\"\n", "");
+    for source in [TICKET_AT_RESTART, &lossy, &undeclared] {
+        let (code, result) = explore(&link(source, ""), &["--crashes", "2"]);
+        let found = result["link"].as_str().unwrap_or_default();
+        assert!(code == 1 && found.contains("crashduring.0.1.restart"), "{source}: {result}");
+        assert!(is_violated(found), "{found}");
+
+        assert_eq!(explore(&link(source, ""), &["--crashes", "1"]).0, 0, "{source}");
+    }
+}

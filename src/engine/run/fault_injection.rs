@@ -54,7 +54,7 @@ fn crash_stop_filter(processes: u32) -> impl FnMut(&Intervention) -> bool {
     let most = processes.saturating_sub(1) / 3;
     let mut crashed = ProcessSet::default();
     move |one| match one.action {
-        Action::Crash(p) | Action::CrashDuring(p, _) => {
+        Action::Crash(p) | Action::CrashDuring(p, _) | Action::CrashDuringRestart(p, _) => {
             if crashed.len() < most {
                 crashed.insert(p);
             }

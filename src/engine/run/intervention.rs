@@ -65,6 +65,16 @@ pub fn describe_action<P: ProtocolText>(
             "{p} will crash during its next event, after {after} actions",
             "{p} 将在下一个事件中完成 {after} 个动作后崩溃",
         ),
+        Action::CrashDuringRestart(p, 1) => say!(
+            language,
+            "{p} will crash again during its restart, after one action",
+            "{p} 将在重启时完成 1 个动作后再次崩溃",
+        ),
+        Action::CrashDuringRestart(p, after) => say!(
+            language,
+            "{p} will crash again during its restart, after {after} actions",
+            "{p} 将在重启时完成 {after} 个动作后再次崩溃",
+        ),
         Action::Recover(p, None) => say!(language, "{p} restarts", "{p} 重启"),
         Action::Recover(p, Some(RecoveredState::Stable)) => {
             say!(language, "{p} restarts with its disk", "{p} 重启，磁盘数据保留")

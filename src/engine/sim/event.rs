@@ -43,6 +43,7 @@ impl<P: Process> Event<P> {
             Event::Intervention(action) => match **action {
                 Action::Crash(p)
                 | Action::CrashDuring(p, _)
+                | Action::CrashDuringRestart(p, _)
                 | Action::Recover(p, _)
                 | Action::Pause(p)
                 | Action::Resume(p)

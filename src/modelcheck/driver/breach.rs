@@ -41,7 +41,9 @@ impl Driver<'_> {
     pub fn keeps_assumptions(&self, misses_goal: bool) -> bool {
         let model = self.system_model();
         let excuses_any_wait = |action: &Action| match action {
-            Action::Crash(_) | Action::CrashDuring(..) => model.crashes.is_none(),
+            Action::Crash(_) | Action::CrashDuring(..) | Action::CrashDuringRestart(..) => {
+                model.crashes.is_none()
+            }
             Action::Drop(id) => model.loss.is_none() && !self.has_failed_since(id.from, 0),
             Action::Duplicate(_) => model.duplication.is_none(),
             Action::Cut(..) | Action::Partition(_) | Action::Mute(_) | Action::Deafen(_) => true,

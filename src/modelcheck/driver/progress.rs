@@ -335,7 +335,7 @@ impl Driver<'_> {
         let (mut faults, mut losses) = (Vec::new(), 0);
         for intervention in past.chain(&run.trace) {
             match intervention.action {
-                Action::Crash(p) | Action::CrashDuring(p, _) => {
+                Action::Crash(p) | Action::CrashDuring(p, _) | Action::CrashDuringRestart(p, _) => {
                     faults.push(self.run.with_names(say!(language, "{p} crashes", "{p} 崩溃")));
                 }
                 Action::Drop(_) => losses += 1,

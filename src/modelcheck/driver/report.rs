@@ -122,7 +122,10 @@ impl Driver<'_> {
                 let has_fault = counterexample.trace.iter().any(|it| {
                     matches!(
                         it.action,
-                        Action::Crash(_) | Action::CrashDuring(..) | Action::Drop(_)
+                        Action::Crash(_)
+                            | Action::CrashDuring(..)
+                            | Action::CrashDuringRestart(..)
+                            | Action::Drop(_)
                     )
                 });
                 if has_fault && self.program().is_some() {

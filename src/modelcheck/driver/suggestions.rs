@@ -50,7 +50,9 @@ impl Faults {
             }
             Action::Drop(id) => self.loss |= !is_byzantine(id) && !self.crashed.contains(id.from),
             Action::Duplicate(_) => self.duplicate = true,
-            Action::Crash(p) | Action::CrashDuring(p, _) => _ = self.crashed.insert(p),
+            Action::Crash(p) | Action::CrashDuring(p, _) | Action::CrashDuringRestart(p, _) => {
+                _ = self.crashed.insert(p)
+            }
             Action::Recover(..) => self.restart = true,
             Action::Fire(_) => self.early_timer |= in_transit(engine).next().is_some(),
             _ => {}

@@ -46,7 +46,9 @@ impl Driver<'_> {
                 Action::Deliver(id) | Action::Hurry(id, _) => {
                     has_true_times &= !latencies.contains_key(&id);
                 }
-                Action::Crash(_) | Action::CrashDuring(..) => crashes += 1,
+                Action::Crash(_) | Action::CrashDuring(..) | Action::CrashDuringRestart(..) => {
+                    crashes += 1
+                }
                 Action::Drop(_) => losses += 1,
                 Action::Duplicate(_) => duplicates += 1,
                 Action::Choose(..) | Action::Input(..) | Action::Recover(..) => {}

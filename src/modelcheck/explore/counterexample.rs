@@ -188,9 +188,18 @@ impl<P: Protocol> Replay<P> {
             MoveKind::Forge(forgery) => return self.forge(process, forgery),
         };
         if let Some(after) = step.crashed_after {
-            self.apply(Action::CrashDuring(process, after))?;
+            self.plan_crash(process, after)?;
         }
         self.apply(action)
+    }
+
+    /// Lets a process crash after some effects of its next step, which may be its restart.
+    pub fn plan_crash(&mut self, process: ProcessId, effects: u32) -> Option<()> {
+        if self.run.engine().configuration().state_of(process).status.is_down() {
+            self.apply(Action::CrashDuringRestart(process, effects))
+        } else {
+            self.apply(Action::CrashDuring(process, effects))
+        }
     }
 
     /// Drops the messages before this one, if links are FIFO.

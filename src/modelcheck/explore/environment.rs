@@ -165,9 +165,27 @@ impl Environment {
         self.step(p, slot, &LocalEvent::Recover(memory))
     }
 
+    /// Returns the state in which a process begins to restart: it is down, and amnesia has emptied
+    /// its disk. A crash inside the restart keeps a prefix of the effects on top of this state.
+    pub fn before_restart<P: Process>(
+        &self,
+        p: ProcessId,
+        state: &ProcessState<P>,
+    ) -> ProcessState<P> {
+        let mut state = state.clone();
+        self.crash(p, &mut state);
+        if self.crashes[p.0 as usize].recovery == Recovery::Amnesia {
+            state.stable = state.process.empty_storage();
+        }
+        state
+    }
+
     /// Returns the numbers of effects after which a crash may interrupt a step that begins with
     /// `stable` on disk: just before each write, if something has happened by then. Any other crash
     /// is equivalent to one before or after the step, with some messages delayed.
+    ///
+    /// A crash just before an output withholds nothing that a program owes: its decision is a disk
+    /// write, and a process that has crashed need not deliver.
     pub fn crash_points<P: Process>(
         &self,
         p: ProcessId,

@@ -13,7 +13,7 @@ pub(super) fn first_fault(run: &OpenRun, events: &[EventView]) -> Option<u32> {
     let log = run.tree().current_run().log();
     let is_fault = |event: &&EventView| {
         let cause = log.step_record(event.step).map(|record| &record.event);
-        matches!(cause, Some(Event::Intervention(action)) if matches!(**action, Action::CrashDuring(..)))
+        matches!(cause, Some(Event::Intervention(action)) if matches!(**action, Action::CrashDuring(..) | Action::CrashDuringRestart(..)))
             || event.turn == Some(StatusChange::Crash)
             || !event.turned.is_empty()
             || event.received.iter().chain(&event.sends).any(|message| message.lost.is_some())

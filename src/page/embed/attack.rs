@@ -43,7 +43,11 @@ fn ruled_out(action: &Action, check: FixCheck) -> Option<Explanation> {
     match action {
         Action::Drop(_) | Action::Partition(_) if check.losses == 0 => Some(LOST),
         Action::Duplicate(_) if check.duplicates == 0 => Some(DUPLICATED),
-        Action::Crash(_) | Action::CrashDuring(..) if check.crashes == 0 => Some(CRASHED),
+        Action::Crash(_) | Action::CrashDuring(..) | Action::CrashDuringRestart(..)
+            if check.crashes == 0 =>
+        {
+            Some(CRASHED)
+        }
         _ => None,
     }
 }

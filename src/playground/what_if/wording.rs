@@ -13,14 +13,17 @@ pub fn fault(action: &Action, run: &RunView, language: Language) -> Option<(Stri
         Some(say!(language, "the {kind} to {to}", "发给 {to} 的“{kind}”"))
     };
     let subject = match action {
-        Action::Crash(p) | Action::CrashDuring(p, _) | Action::Pause(p) => run.name(p.0),
+        Action::Crash(p)
+        | Action::CrashDuring(p, _)
+        | Action::CrashDuringRestart(p, _)
+        | Action::Pause(p) => run.name(p.0),
         Action::Partition(group) | Action::SetBehaviour(group, _) => {
             list(language, group.iter().map(|p| run.name(p.0)))
         }
         _ => message(&action.affected_message()?)?,
     };
     let (label, question) = match action {
-        Action::Crash(_) | Action::CrashDuring(..) => (
+        Action::Crash(_) | Action::CrashDuring(..) | Action::CrashDuringRestart(..) => (
             say!(language, "Crash {subject}", "让 {subject} 崩溃"),
             say!(language, "What if {subject} crashes?", "如果 {subject} 崩溃呢？"),
         ),

@@ -38,6 +38,7 @@ pub(super) fn affected(action: &Action) -> ProcessSet {
     match action {
         Action::Crash(p)
         | Action::CrashDuring(p, _)
+        | Action::CrashDuringRestart(p, _)
         | Action::Recover(p, _)
         | Action::Pause(p)
         | Action::Resume(p)

@@ -53,7 +53,10 @@ fn replaces(later: &Action, earlier: &Action) -> bool {
         (Action::Move(p, _), Action::Move(q, _))
         | (Action::Lag(p, _), Action::Lag(q, _))
         | (Action::SetClock(p, _), Action::SetClock(q, _))
-        | (Action::Recover(p, _), Action::Crash(q) | Action::CrashDuring(q, _))
+        | (
+            Action::Recover(p, _),
+            Action::Crash(q) | Action::CrashDuring(q, _) | Action::CrashDuringRestart(q, _),
+        )
         | (Action::Resume(p), Action::Pause(q)) => p == q,
         (Action::Slow(ours, _), Action::Slow(theirs, _))
         | (Action::SetLink(ours, _), Action::SetLink(theirs, _)) => ours == theirs,
@@ -125,7 +128,7 @@ impl OpenRun {
         let status = |p| all.get(p).map(|process| process.status);
         match action {
             // A random fault may have restarted or crashed the process.
-            Action::Crash(p) | Action::CrashDuring(p, _) => {
+            Action::Crash(p) | Action::CrashDuring(p, _) | Action::CrashDuringRestart(p, _) => {
                 status(*p).is_some_and(ProcessStatus::is_down)
             }
             Action::Pause(p) => status(*p) == Some(ProcessStatus::Paused),

@@ -242,6 +242,7 @@ impl OpenRun {
         match action {
             Action::Crash(p)
             | Action::CrashDuring(p, _)
+            | Action::CrashDuringRestart(p, _)
             | Action::Recover(p, _)
             | Action::Pause(p)
             | Action::Resume(p)

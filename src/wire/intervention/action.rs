@@ -84,6 +84,8 @@ pub enum Action<I = String> {
     Send(ProcessId, ProcessId, String),
     /// Sets the extra latency of all messages to and from the process, including those in transit.
     Lag(ProcessId, Time),
+    /// Crashes a crashed process again during its restart, after the given number of effects.
+    CrashDuringRestart(ProcessId, u32),
     // New variants come last: their indexes are part of digests.
 }
 
@@ -97,6 +99,7 @@ impl<I> Action<I> {
             Action::Input(p, input) => Action::Input(p, read(input)?),
             Action::Crash(p) => Action::Crash(p),
             Action::CrashDuring(p, after) => Action::CrashDuring(p, after),
+            Action::CrashDuringRestart(p, after) => Action::CrashDuringRestart(p, after),
             Action::Recover(p, memory) => Action::Recover(p, memory),
             Action::Pause(p) => Action::Pause(p),
             Action::Resume(p) => Action::Resume(p),
@@ -145,6 +148,7 @@ impl<I> Action<I> {
             | Action::Release(id) => Some(*id),
             Action::Crash(_)
             | Action::CrashDuring(..)
+            | Action::CrashDuringRestart(..)
             | Action::Recover(..)
             | Action::Pause(_)
             | Action::Resume(_)

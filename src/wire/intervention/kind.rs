@@ -21,7 +21,10 @@ impl<I> Action<I> {
             Self::SetLink(_, quality) if *quality == LinkQuality::default() => ActionKind::Repair,
             Self::SetBehaviour(_, behaviour) if behaviour == HONEST_BEHAVIOUR => ActionKind::Repair,
 
-            Self::Crash(_) | Self::CrashDuring(..) | Self::Pause(_) => ActionKind::Crash,
+            Self::Crash(_)
+            | Self::CrashDuring(..)
+            | Self::CrashDuringRestart(..)
+            | Self::Pause(_) => ActionKind::Crash,
             Self::SetBehaviour(..) | Self::Forge(..) | Self::Replay(..) | Self::Send(..) => {
                 ActionKind::Byzantine
             }

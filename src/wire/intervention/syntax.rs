@@ -173,6 +173,9 @@ impl fmt::Display for Action {
         match self {
             Action::Crash(p) => write!(f, "crash.{}", p.0),
             Action::CrashDuring(p, after) => write!(f, "crashduring.{}.{after}", p.0),
+            Action::CrashDuringRestart(p, after) => {
+                write!(f, "crashduring.{}.{after}.restart", p.0)
+            }
             Action::Recover(p, None) => write!(f, "recover.{}", p.0),
             Action::Recover(p, Some(RecoveredState::Stable)) => write!(f, "recover.{}.stable", p.0),
             Action::Recover(p, Some(RecoveredState::Nothing)) => {
@@ -254,6 +257,9 @@ fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
         ("pause", [p]) => Action::Pause(process(p)?),
         ("resume", [p]) => Action::Resume(process(p)?),
         ("crashduring", [p, after]) => Action::CrashDuring(process(p)?, after.parse().ok()?),
+        ("crashduring", [p, after, "restart"]) => {
+            Action::CrashDuringRestart(process(p)?, after.parse().ok()?)
+        }
         ("recover", [p]) => Action::Recover(process(p)?, None),
         ("recover", [p, "stable"]) => Action::Recover(process(p)?, Some(RecoveredState::Stable)),
         ("recover", [p, "nothing"]) => Action::Recover(process(p)?, Some(RecoveredState::Nothing)),

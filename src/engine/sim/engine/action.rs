@@ -24,6 +24,7 @@ impl<P: Process> Engine<P> {
                 self.check_up(*p)?;
                 self.check_failure_model(*p, FailureModel::Stop)
             }
+            Action::CrashDuringRestart(p, _) => self.check_action(&Action::Recover(*p, None)),
             Action::Recover(p, memory) => match self.status(*p)? {
                 ProcessStatus::Crashed if *memory == Some(RecoveredState::Nothing) => {
                     self.check_failure_model(*p, FailureModel::Amnesia)
@@ -154,7 +155,7 @@ impl<P: Process> Engine<P> {
     ) {
         match action {
             Action::Crash(p) => self.crash(p, observer),
-            Action::CrashDuring(p, after) => {
+            Action::CrashDuring(p, after) | Action::CrashDuringRestart(p, after) => {
                 self.env.planned_crashes.insert(p, after);
             }
             Action::Recover(p, memory) => self.recover(p, memory, observer),

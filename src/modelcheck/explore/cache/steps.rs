@@ -5,6 +5,7 @@ use crate::explore::moves::LinkMessage;
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Effect, LocalEvent, Process, ProcessState, ProcessStatus, digest_of};
 use bivalent_statespace::Id;
+use std::borrow::Cow;
 
 pub struct StepResult<P: Protocol> {
     state: ProcessState<P::Process>,
@@ -30,8 +31,8 @@ impl<P: Protocol> Cache<P> {
             return None;
         }
         let crashes = self.crashes((local, event), &state, &effects);
-        self.has_torn_steps =
-            self.has_torn_steps || !self.crash_points((local, event), &effects).is_empty();
+        self.has_torn_steps = self.has_torn_steps
+            || event != Event::Reboot && !self.crash_points((local, event), &effects).is_empty();
         let step =
             self.intern_step((local, event), self.step_result((local, event), state, effects));
         let intern =
@@ -102,14 +103,20 @@ impl<P: Protocol> Cache<P> {
         (local, event): (Id, Event),
         effects: &[Effect<P::Process>],
     ) -> Vec<u32> {
-        let (p, ref before) = *self.locals.values[local as usize];
-        let may_crash = self.local(local).may_crash
-            && !before.status.is_down()
-            && !matches!(event, Event::Reboot | Event::BecomeByzantine(_));
-        if may_crash {
-            self.environment.crash_points(p, &before.stable, effects)
-        } else {
-            Vec::new()
+        let info = self.local(local);
+        if !info.may_crash || effects.len() < 2 || matches!(event, Event::BecomeByzantine(_)) {
+            return Vec::new();
+        }
+        let stable = &self.state_before((local, event)).stable;
+        self.environment.crash_points(info.process, stable, effects)
+    }
+
+    /// Returns the state to which the effects of a step apply.
+    fn state_before(&self, (local, event): (Id, Event)) -> Cow<'_, ProcessState<P::Process>> {
+        let (p, ref state) = *self.locals.values[local as usize];
+        match event {
+            Event::Reboot | Event::Recover => Cow::Owned(self.environment.before_restart(p, state)),
+            _ => Cow::Borrowed(state),
         }
     }
 
@@ -120,15 +127,16 @@ impl<P: Protocol> Cache<P> {
         after: &ProcessState<P::Process>,
         effects: &[Effect<P::Process>],
     ) -> Vec<(u32, StepResult<P>)> {
-        if self.rules.budget.crashes == 0 {
+        // A reboot has spent one crash already.
+        if self.rules.budget.crashes <= u8::from(event == Event::Reboot) {
             return Vec::new();
         }
 
-        let (p, ref before) = *self.locals.values[local as usize];
+        let (p, before) = (self.local(local).process, self.state_before((local, event)));
         let fired = if let Event::Fire(id) = event { Some(self.timer(id)) } else { None };
         let crash = |count: u32| {
             let done = &effects[..count as usize];
-            let mut state = self.environment.crash_during(p, (before, after), fired, done);
+            let mut state = self.environment.crash_during(p, (&before, after), fired, done);
             self.stop_unless_recovering(&mut state);
             (count, self.step_result((local, event), state, done.to_vec()))
         };

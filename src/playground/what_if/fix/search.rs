@@ -37,7 +37,9 @@ impl OriginalFailure {
             let count = match &record.event {
                 Event::Fire { .. } => &mut faults.timeouts,
                 Event::Intervention(action) => match **action {
-                    Action::Crash(_) | Action::CrashDuring(..) => &mut faults.crashes,
+                    Action::Crash(_) | Action::CrashDuring(..) | Action::CrashDuringRestart(..) => {
+                        &mut faults.crashes
+                    }
                     Action::Duplicate(_) => &mut faults.duplicates,
                     _ => continue,
                 },

@@ -581,7 +581,7 @@ fn joined(clauses: &[Clause], language: Language) -> String {
 /// Describes an action without the details that a title has no room for.
 fn brief(told: &ToldAction, language: Language) -> Clause {
     Clause::new(match told.action {
-        Action::CrashDuring(p, _) => {
+        Action::CrashDuring(p, _) | Action::CrashDuringRestart(p, _) => {
             return Clause::about(p, say!(language, "is set to crash mid-step", "将中途崩溃"));
         }
         Action::Slow(..) if told.is_repair() => {

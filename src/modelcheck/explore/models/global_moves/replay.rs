@@ -115,7 +115,7 @@ fn follow<P: Protocol>(
     next.lost.iter().try_for_each(|id| drop_message(replay, system, *id))?;
     if let Some(Interruption::BeforeWrite(nth)) = one.crash {
         let (effects, _) = system.cache.step(next.step).crashes[usize::from(nth)];
-        replay.apply(Action::CrashDuring(one.process, effects))?;
+        replay.plan_crash(one.process, effects)?;
     }
     apply_move(replay, system, one)?;
     Some(next.state)

@@ -186,7 +186,10 @@ impl<'a, P: Process> Rollout<'a, P> {
             .filter(|_| may_crash)
             .map(|wanted| (wanted, Rc::clone(&self.process_states[p.0 as usize])));
         let mut effects = self.react(p, &move_kind);
-        let crashed_after = crash.and_then(|(wanted, before)| {
+        let crashed_after = crash.and_then(|(wanted, mut before)| {
+            if matches!(move_kind, MoveKind::Reboot | MoveKind::Recover) {
+                before = Rc::new(self.environment.before_restart(p, &before));
+            }
             let points = self.environment.crash_points(p, &before.stable, &effects);
             let count = points.into_iter().min_by_key(|count| count.abs_diff(wanted))?;
             effects.truncate(count as usize);
