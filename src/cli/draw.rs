@@ -1,15 +1,13 @@
 //! `draw`: draws a run's space-time diagram, an overlay network's ring or a history's timeline.
 
-use super::export::open_document;
+use super::export::{figure_link, open_document};
 use super::{CommandResult, atomic, files};
-use bivalent_draw::{MAX_VISIBLE_STEPS, render_history_svg, render_sketch_svg};
-use bivalent_playground::export::{export_overlay, session_svg, shown_document};
+use bivalent_draw::{MAX_VISIBLE_STEPS, render_sketch_svg};
+use bivalent_playground::export::{link_svg, poster_svg, shown_document};
 use bivalent_playground::{Document, recent_events};
 use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::words::Language;
-use bivalent_wire::{
-    ColourTheme, DiagramAxis, ExportFormat, FigureOptions, FileContent, ShownClocks, say,
-};
+use bivalent_wire::{ColourTheme, DiagramAxis, FigureOptions, FileContent, ShownClocks, say};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::fs::File;
 use std::io::Read;
@@ -22,8 +20,7 @@ pub struct Arguments {
     /// Writes SVG to FILE, or to standard output if FILE is - or omitted
     #[arg(long, value_name = "FILE", required = true, num_args = 0..=1)]
     svg: Option<Option<PathBuf>>,
-    /// The last step to draw [default: the link's `at`, or else the end of the run, up to step
-    /// 1000]
+    /// The last step to draw [default: the link's `at`, or else the end of its figure]
     #[arg(long, value_name = "STEP")]
     pub to: Option<u32>,
     /// Colour theme
@@ -52,26 +49,24 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
     let file = arguments.svg.clone().flatten().unwrap_or_else(|| "-".into());
     check_output(&file, language)?;
 
-    let mut document = open_document(&arguments.link, arguments.to, language)?;
-    let step = document.run(language).map_or(0, |run| run.current_step());
-    let shown = shown_document(&document.link(LinkEncoding::Readable), step)?;
+    let (link, to) = (&arguments.link, arguments.to);
+    let mut document = open_document(link, to, language)?;
+    let run = document.run(language).ok();
+    let step = run.as_ref().map_or(0, |run| run.current_step());
+    let notices = run.and_then(|run| run.memory_limit_warning(language)).into_iter().collect();
+    if !small && !arguments.sketch {
+        let poster = poster_svg(&figure_link(link, to, language)?, figure, language)?;
+        return files::write_result(&file, FileContent::Text(poster), notices, language);
+    }
 
-    let mut notices = Vec::new();
+    let shown = shown_document(&document.link(LinkEncoding::Readable), step)?;
     let picture = match shown.unwrap_or(document) {
         Document::Run(mut run) if arguments.sketch => {
             let events = recent_events(run.as_mut(), MAX_VISIBLE_STEPS + 1, language);
             render_sketch_svg(&run.view(language), events, shade)
         }
         _ if arguments.sketch => return Err("--sketch needs the link of a run".into()),
-        Document::Run(mut run) => {
-            notices.extend(run.memory_limit_warning(language));
-            session_svg(run.as_mut(), figure, language)
-        }
-        Document::Overlay(overlay) => {
-            let file = export_overlay(&overlay, ExportFormat::Svg, figure, language, None)?;
-            String::from_utf8_lossy(file.content.bytes()).into_owned()
-        }
-        Document::History(editor) => render_history_svg(&editor.view(language), figure, language),
+        shown => link_svg(&shown.link(LinkEncoding::Readable), None, figure, language)?,
     };
     files::write_result(&file, FileContent::Text(picture), notices, language)
 }

@@ -7,12 +7,11 @@ use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
 use super::{CommandResult, Report, files};
 use bivalent_playground::export::{
-    ExportWarning, Film, export, export_figure, export_history, export_overlay, export_slides,
-    figure_warnings, rasterize, run_warnings,
+    ExportWarning, Film, export, export_figure, export_history, export_overlay, export_poster,
+    export_slides, figure_warnings, rasterize, run_warnings,
 };
 use bivalent_playground::{Document, Link};
 use bivalent_wire::link::figure::GifSummary;
-use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
@@ -29,7 +28,7 @@ pub struct Arguments {
     /// The run, overlay or history: a URL, the part after its #, or a file. Without --to, a
     /// program stands for the figure that the editor shows
     pub link: String,
-    /// File format. gif, animated-svg, player, poster, panels and slides show the figure that the link describes
+    /// File format. svg, png, gif, animated-svg, player, poster, panels and slides show the figure that the link describes
     /// [default: by the extension of --out]
     #[arg(long, value_name = "FORMAT", value_parser = format_parser(), required_unless_present = "out")]
     format: Option<Format>,
@@ -38,7 +37,7 @@ pub struct Arguments {
     #[arg(short, long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// The last step of a run to export; a figure's own range takes precedence [default: the link's
-    /// `at`, or else the end of the run, up to step 1000]
+    /// `at`, or else the end of the figure or of the run, up to step 1000]
     #[arg(long, value_name = "STEP")]
     pub to: Option<u32>,
     /// Colour theme of images and HTML pages
@@ -198,6 +197,21 @@ pub fn open_document(
     Ok(document)
 }
 
+/// Returns the link of the figure to export, which ends at step `to` unless it has its own end.
+pub fn figure_link(
+    link: &str,
+    to: Option<u32>,
+    language: Language,
+) -> Result<String, Box<dyn Error>> {
+    let Some(to) = to else { return Ok(link.to_owned()) };
+    let Document::Run(run) = open_document(link, Some(to), language)? else {
+        return Ok(link.to_owned());
+    };
+    let mut link = run.link();
+    link.scenario.figure.to.get_or_insert(run.current_step());
+    Ok(link.write())
+}
+
 fn make_files(
     arguments: &Arguments,
     format: Format,
@@ -207,12 +221,9 @@ fn make_files(
     let Arguments { axis, theme: shade, to, .. } = *arguments;
     let link = &arguments.link;
     let open = || open_document(link, to, language);
-    let figure_link = || match to {
-        Some(_) => open().map(|document| document.link(LinkEncoding::Readable)),
-        None => Ok(link.clone()),
-    };
+    let figure_link = || figure_link(link, to, language);
     let options = FigureOptions { shade, small: arguments.narrow, ..FigureOptions::default() };
-    if !matches!(format, Format::Engine(format) if !format.is_figure()) {
+    if !matches!(format, Format::Engine(format) if !format.is_figure() && !format.is_picture()) {
         *warnings = figure_warnings(link, to, language);
     }
 
@@ -235,6 +246,9 @@ fn make_files(
         Format::Engine(format) => {
             let figure = FigureOptions { axis, shade, ..FigureOptions::default() };
             match open()? {
+                Document::Run(_) if format.is_picture() => {
+                    export_poster(&figure_link()?, format, figure, language, Some(&rasterize))?
+                }
                 Document::Run(mut run) => {
                     *warnings = run_warnings(&run.view(language), language);
                     export(run.as_mut(), format, figure, language, Some(&rasterize))?

@@ -33,7 +33,7 @@ const digest = async (page) => (await page.evaluate(() => bivalent.view())).dige
 const link = (page) => page.evaluate(() => location.hash).then(unsealed);
 
 /** A run with notes in two languages, and one character that the font of pictures has not. */
-const NOTED = `${RUN};12:它落后了，于是重来 🎉;20:π ≥ 3 → «да»`;
+const NOTED = `${RUN};12:它落后了;20:于是重来 🎉 π ≥ 3 → «да»`;
 const THEMES = ["light", "dark"];
 const LOOKS = [["en", "light"], ["zh-Hans", "dark"]];
 
@@ -98,19 +98,17 @@ test("slides are an archive with an SVG and a PNG for each caption", async (t) =
   assert.deepEqual(archive.match(/>First<|>Second<|\x89PNG/g), [">First<", ">Second<", "\x89PNG", "\x89PNG"]);
 });
 
-test("the stage is saved at the current step, with its styles and without what only the page needs", NOT_IN_DRAFT, async (t) => {
+test("the poster of the network is saved with its styles, and without what only the page needs", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const link of [RUN, "#v1/paxos?n=50&proposers=6&at=30"]) {
-    const page = await open(`?tab=play${link}`);
-    await openShare(page, "Data", "Network (SVG)");
-    const svg = await download(page);
-    assert.match(svg.name, /^paxos-step30-stage\.svg$/);
-    const text = svg.bytes.toString();
+    const page = await open(`?tab=play${link}&fig-view=stage`);
+    await openShare(page, "Data", "Diagram (SVG)");
+    const text = (await download(page)).bytes.toString();
     assert.match(text, /^<svg [^>]*xmlns=/);
     assert.match(text, /fill="#/);
     assert.match(text, />p0</);
     assert.doesNotMatch(text, /class=|data-message|tabindex/);
-    await openShare(page, "Data", "Network (PNG)");
+    await openShare(page, "Picture", "PNG");
     await page.locator('.share-preview img[src^="data:image/png"]').waitFor();
     const png = await download(page);
     const width = Number(/ width="([\d.]+)"/.exec(text)[1]);

@@ -1,7 +1,7 @@
 //! Tests that exported files describe their run correctly, and that JSON imports as the same run.
 
 use bivalent::export::{ExportError, export, rasterize};
-use bivalent::export::{Film, export_figure};
+use bivalent::export::{Film, export_figure, export_slides, poster_svg};
 use bivalent::session::{Session, gallery, import, open};
 use bivalent::wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions, FileContent};
 use bivalent::words::Language;
@@ -243,7 +243,7 @@ fn png(session: &mut Session, theme: ColourTheme, language: Language) -> Exporte
 #[cfg(feature = "cli")]
 #[test]
 fn png_export_matches_its_golden_digest() {
-    let noted = format!("{CRASHED};9:它落后了，于是重来;12:π ≥ 3 🎉");
+    let noted = format!("{CRASHED};12:它落后了，于是重来 π ≥ 3 🎉");
     let looks = [(ColourTheme::Light, Language::English), (ColourTheme::Dark, Language::Chinese)];
     let digests = looks.map(|(theme, language)| {
         let file = png(run(&noted, 12).as_mut(), theme, language);
@@ -377,16 +377,37 @@ fn letters_on_the_progress_bar_stay_apart() {
 }
 
 #[test]
-fn verdicts_stay_inside_the_picture() {
-    for language in [Language::English, Language::Chinese] {
-        let mut session = run("#v1/pbft", 3);
-        let svg = file(session.as_mut(), ExportFormat::Svg, language);
-        let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit_once('>'));
-        let texts: Vec<&str> = texts.map(|(_, text)| text).collect();
-        assert!(svg.contains(" width=\"800\""));
-        for property in session.view(language).properties {
-            let line = texts.iter().find(|text| text.contains(&property.title)).expect("a verdict");
-            assert!(bivalent::draw::max_text_width(line, 12.0) < 800.0, "{line}");
+fn svg_of_a_link_that_names_its_view_is_the_poster() {
+    let more = ["#v1/commit?n=2&fig-view=stage&fig-show=validity", "#v1/raft?at=30&fig-view=logs"];
+    for link in FIGURES.into_iter().chain(more) {
+        let svg = poster_svg(link, FigureOptions::default(), Language::English).expect(link);
+        let film = Film::record(link, Language::English).expect(link);
+        assert_eq!(svg.as_bytes(), film.poster_file(ColourTheme::Light).content.bytes(), "{link}");
+    }
+}
+
+#[test]
+fn svg_of_a_link_without_a_view_is_the_poster_of_its_diagram() {
+    let svg = file(run("#v1/raft?n=3", 20).as_mut(), ExportFormat::Svg, Language::English);
+    let film = Film::record("#v1/raft?n=3&at=20&fig-view=diagram", Language::English);
+    let poster = film.expect("a figure").poster_file(ColourTheme::Light);
+    assert_eq!(svg.as_bytes(), poster.content.bytes());
+}
+
+#[cfg(feature = "cli")]
+#[test]
+fn every_slide_has_1920_by_1080_pixels() {
+    for link in [
+        "#v1/commit?n=2&at=3&notes=1:One;3:Two",
+        "#v1/paxos?at=30&fig-view=diagram&fig-time=down&notes=30:Tall",
+    ] {
+        let options = FigureOptions::default();
+        let slides = export_slides(link, options, Language::English, Some(&rasterize)).expect(link);
+        let pngs: Vec<_> = slides.iter().filter(|slide| slide.media == "image/png").collect();
+        assert_eq!(2 * pngs.len(), slides.len());
+        for png in pngs {
+            let size = [1920_u32, 1080].map(u32::to_be_bytes).concat();
+            assert_eq!(png.content.bytes()[16..24], size, "{}", png.name);
         }
     }
 }

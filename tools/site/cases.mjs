@@ -206,9 +206,7 @@ async function writeCase(one, next, language) {
 
   const link = source.replaceAll("&amp;", "&");
   const image = previewFile(name, language);
-  // With captions, the export would draw every step instead of the figure's diagram.
-  const withoutCaptions = link.replace(/&notes=[^&]*/, "");
-  if (flags.previews) await bivalent("export", withoutCaptions, "--format", "png", "--lang", language, "--out", `${FOLDER}/${image}`);
+  if (flags.previews) await bivalent("export", link, "--format", "png", "--lang", language, "--out", `${FOLDER}/${image}`);
   // A sketch has no words, so the two languages' processes share the work.
   const theme = THEMES[LANGUAGES.indexOf(language)];
   await bivalent("draw", link, "--sketch", "--theme", theme, "--svg", `${FOLDER}/${pictureFile(name, theme)}`);

@@ -29,7 +29,7 @@ pub use cut::{CrossingMessages, Cut};
 pub use delivery::{DeliveryObstacle, MovableDelivery};
 pub use drag::{DiagramGrip, DragEffect, DrawnMessage};
 pub use event_cache::{CausalCone, CausalCounts, CausalRelation, EventCache, STEPS_PER_CHUNK};
-pub use figure::{render_history_svg, render_run_svg};
+pub use figure::{MAX_PLANNED_STEPS, render_history_svg, render_run_svg};
 pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
 pub use layout::{ArrowEnd, CutReordering, DiagramInput, DiagramLayout, LayoutCache};
 pub use paint::{DiagramHighlights, DragPreview, draw_diagram, word_areas};

@@ -131,7 +131,8 @@ async fn pack_slides<T>(slides: Vec<ExportedFile>, listener: Listener, export: W
     }
 
     let files: Vec<&ExportedFile> = slides.iter().chain(&pngs).collect();
-    let name = slides[0].name.replace("-1.svg", "-slides.zip");
+    let (stem, _number) = slides[0].name.rsplit_once('-').unwrap_or_default();
+    let name = format!("{stem}-slides.zip");
     listener.file.set(Some(Ok(zip(name, &files))));
 }
 

@@ -3,7 +3,6 @@
 use super::content::ShareTarget;
 use super::download::{ExportResult, FilePanel, kind_chips, theme_chips};
 use super::renderer::renderer_notice;
-use super::still::{Still, use_still};
 use crate::components::choice_chip;
 use crate::context::use_page_context;
 use crate::platform::theme::Theme;
@@ -25,24 +24,13 @@ const RING_PNG: Phrase = phrase!(
 #[derive(Clone, Copy)]
 struct ExportKind {
     format: ExportFormat,
-    source: Source,
     title: Phrase,
     about: Phrase,
 }
 
-/// The subject of an export.
-#[derive(Clone, Copy, PartialEq)]
-enum Source {
-    /// The open run, overlay network or history.
-    Document,
-    /// The network at the current step.
-    Stage,
-}
-
-const KINDS: [ExportKind; 10] = [
+const KINDS: [ExportKind; 8] = [
     ExportKind {
         format: ExportFormat::Html,
-        source: Source::Document,
         title: phrase!("Web page", "网页"),
         about: phrase!(
             "A single file that works offline: play, pause, step, scrub.",
@@ -51,13 +39,11 @@ const KINDS: [ExportKind; 10] = [
     },
     ExportKind {
         format: ExportFormat::Svg,
-        source: Source::Document,
         title: phrase!("Diagram (SVG)", "示意图（SVG）"),
         about: phrase!("The space-time diagram, sharp at every size.", "时空图，任意放大都清晰。"),
     },
     ExportKind {
         format: ExportFormat::Png,
-        source: Source::Document,
         title: phrase!("Diagram (PNG)", "示意图（PNG）"),
         about: phrase!(
             "The space-time diagram in pixels. The first one downloads about 2 MB of drawing code and fonts.",
@@ -65,32 +51,12 @@ const KINDS: [ExportKind; 10] = [
         ),
     },
     ExportKind {
-        format: ExportFormat::Svg,
-        source: Source::Stage,
-        title: phrase!("Network (SVG)", "网络视图（SVG）"),
-        about: phrase!(
-            "The network at the current step, sharp at every size.",
-            "网络视图现在的样子，任意放大都清晰。"
-        ),
-    },
-    ExportKind {
-        format: ExportFormat::Png,
-        source: Source::Stage,
-        title: phrase!("Network (PNG)", "网络视图（PNG）"),
-        about: phrase!(
-            "The network at the current step, in pixels, for slides.",
-            "网络视图现在样子的位图，适合放进幻灯片。"
-        ),
-    },
-    ExportKind {
         format: ExportFormat::Text,
-        source: Source::Document,
         title: phrase!("Text", "文本"),
         about: phrase!("One line per event, then the verdicts.", "每个事件一行，最后是各项判定。"),
     },
     ExportKind {
         format: ExportFormat::Mermaid,
-        source: Source::Document,
         title: phrase!("Mermaid", "Mermaid"),
         about: phrase!(
             "A sequence diagram for Markdown: GitHub, GitLab, Notion and others draw it.",
@@ -99,13 +65,11 @@ const KINDS: [ExportKind; 10] = [
     },
     ExportKind {
         format: ExportFormat::Plantuml,
-        source: Source::Document,
         title: phrase!("PlantUML", "PlantUML"),
         about: phrase!("A sequence diagram for PlantUML.", "用于 PlantUML 的时序图。"),
     },
     ExportKind {
         format: ExportFormat::Json,
-        source: Source::Document,
         title: phrase!("JSON", "JSON"),
         about: phrase!(
             "Everything, for scripts: scenario, events, verdicts. You can open it here again.",
@@ -114,7 +78,6 @@ const KINDS: [ExportKind; 10] = [
     },
     ExportKind {
         format: ExportFormat::Edn,
-        source: Source::Document,
         title: phrase!("Jepsen (EDN)", "Jepsen（EDN）"),
         about: phrase!(
             "The operations of the clients, for Jepsen, Porcupine and other checkers. You can open it here again.",
@@ -128,7 +91,7 @@ impl ExportKind {
         match self.format {
             ExportFormat::Edn => target.has_history,
             _ if target.run.is_some() => true,
-            format => format.is_picture() && self.source == Source::Document,
+            format => format.is_picture(),
         }
     }
 }
@@ -148,29 +111,21 @@ pub fn DataTab(DataTabProps { theme, target }: &DataTabProps) -> Html {
     let chosen = use_state_eq(|| 0);
 
     let kinds: Vec<ExportKind> = KINDS.into_iter().filter(|kind| kind.fits(target)).collect();
-    let ExportKind { format, source, about, .. } = kinds[*chosen];
+    let ExportKind { format, about, .. } = kinds[*chosen];
     let about = match format {
         ExportFormat::Svg if target.is_overlay => RING_SVG,
         ExportFormat::Png if target.is_overlay => RING_PNG,
         _ => about,
     };
 
-    let is_stage = source == Source::Stage;
     let last = if *is_whole { target.later_end } else { None };
-    let of_document = use_exported_file(target, last, (!is_stage).then_some(format), *shade);
-    let stage = match &target.run {
-        Some(run) if is_stage => Some(Still::Stage(run.clone())),
-        _ => None,
-    };
-    let of_stage = use_still(stage, format, *shade, language);
-
-    let result = if is_stage { of_stage } else { of_document };
-    let awaits_renderer = format == ExportFormat::Png && !is_stage && result.is_none();
+    let result = use_exported_file(target, last, format, *shade);
+    let awaits_renderer = format == ExportFormat::Png && result.is_none();
     html! {
         <FilePanel {result}>
             { kind_chips(kinds.iter().map(|kind| kind.title), &chosen, language) }
             <p>{ about.say(language) }</p>
-            if !is_stage { { extent_chips(target, &is_whole, language) } }
+            { extent_chips(target, &is_whole, language) }
             if format.is_picture() || format == ExportFormat::Html { { theme_chips(&shade, language) } }
             if awaits_renderer { { renderer_notice(language) } }
             if let Some(run) = &target.run {
@@ -201,13 +156,12 @@ fn extent_chips(
     })
 }
 
-/// Exports `target` up to step `last` as a file, and again whenever it changes. Does nothing if
-/// `format` is `None`.
+/// Exports `target` up to step `last` as a file, and again whenever it changes.
 #[hook]
 fn use_exported_file(
     target: &ShareTarget,
     last: Option<u32>,
-    format: Option<ExportFormat>,
+    format: ExportFormat,
     shade: ColourTheme,
 ) -> ExportResult {
     let page = &use_page_context();
@@ -229,14 +183,12 @@ fn use_exported_file(
                     _ => {}
                 }
             };
-            if let Some(format) = format {
-                let export = Command::Export { format, figure };
-                let command = match last {
-                    Some(step) => Command::At { step, query: Box::new(export) },
-                    None => export,
-                };
-                session.send_request_then(command, on_answer);
-            }
+            let export = Command::Export { format, figure };
+            let command = match last {
+                Some(step) => Command::At { step, query: Box::new(export) },
+                None => export,
+            };
+            session.send_request_then(command, on_answer);
             move || is_wanted.set(false)
         }
     });

@@ -1,16 +1,12 @@
-//! Exports a still picture, as SVG or PNG: a figure's poster, or the network at one step.
+//! Exports a figure's poster, as SVG or PNG.
 
 use super::download::ExportResult;
 use super::figure::Shot;
 use crate::platform::client::WorkerConnection;
 use crate::platform::{browser, files};
-use crate::state::IdentityRc;
 use base64ct::{Base64, Encoding};
-use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{
-    Answer, ColourTheme, ExportFormat, ExportedFile, FileContent, RunView, phrase,
-};
+use bivalent_wire::{Answer, ColourTheme, ExportFormat, ExportedFile, FileContent, phrase};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -33,8 +29,6 @@ pub enum Still {
     Drawn(ExportedFile),
     /// The poster of the figure at this link.
     Poster(AttrValue),
-    /// The network of a run at its current step.
-    Stage(IdentityRc<RunView>),
 }
 
 /// Exports `still`, and again whenever it changes.
@@ -81,30 +75,19 @@ fn draw(
     language: Language,
     then: impl Fn(Result<ExportedFile, String>) + Clone + 'static,
 ) -> Option<WorkerConnection> {
-    let (shot, stage_name) = match still {
+    let link = match still {
         Still::Drawn(svg) => {
             then(Ok(svg));
             return None;
         }
-        Still::Poster(link) => (Shot { link, frame: None }, None),
-        Still::Stage(run) => {
-            let shot =
-                Shot { link: run.link.clone().into(), frame: Some((ViewKind::Network, run.step)) };
-            (shot, Some(format!("{}-step{}-stage.svg", run.protocol, run.step)))
-        }
+        Still::Poster(link) => link,
     };
 
-    let commands = shot.commands(shade, language);
-    WorkerConnection::for_commands(language, commands, move |answer| {
-        match (answer, stage_name.clone()) {
-            (Ok(Answer::Figure(files)), None) => then(Ok(files.poster)),
-            (Ok(Answer::Figure(files)), Some(name)) => {
-                let content = FileContent::Text(files.preview);
-                then(Ok(ExportedFile { name, content, ..files.poster }));
-            }
-            (Ok(_), _) => {}
-            (Err(message), _) => then(Err(message)),
-        }
+    let commands = Shot { link, frame: None }.commands(shade, language);
+    WorkerConnection::for_commands(language, commands, move |answer| match answer {
+        Ok(Answer::Figure(files)) => then(Ok(files.poster)),
+        Ok(_) => {}
+        Err(message) => then(Err(message)),
     })
 }
 

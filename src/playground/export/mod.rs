@@ -29,7 +29,7 @@ pub use figure::{
     run_warnings,
 };
 pub use gate::{Extent, OutgoingLink, outgoing_link, shown_document};
-pub use picture::{link_svg, session_svg};
+pub use picture::{link_svg, poster_svg, session_svg};
 
 use crate::notation::NotationError;
 use crate::{Document, OpenError, Session};
@@ -175,18 +175,31 @@ pub fn export(
             FileContent::Text(lab::to_recorded_history(history).edn())
         }
         ExportFormat::Svg | ExportFormat::Png => {
-            let svg = picture::session_svg(session, figure, language);
-            return image_file(
-                svg,
-                file_name(&session.view(language), format),
-                format,
-                language,
-                raster,
-            );
+            let link = picture::link_so_far(session);
+            return export_poster(&link, format, figure, language, raster);
         }
     };
     let name = file_name(&session.view(language), format);
     Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None })
+}
+
+/// Exports the picture of a run's link as SVG or PNG.
+///
+/// # Errors
+/// Returns an error if the link cannot be opened, its figure does not fit the run, or rasterizing
+/// fails.
+pub fn export_poster(
+    link: &str,
+    format: ExportFormat,
+    options: FigureOptions,
+    language: Language,
+    raster: Option<&Rasterizer>,
+) -> Result<ExportedFile, ExportError> {
+    let mut run = crate::open(link)?;
+    let end = run.shared_end();
+    run.seek(end);
+    let name = file_name(&run.view_without_outcome(language), format);
+    image_file(poster_svg(link, options, language)?, name, format, language, raster)
 }
 
 /// Exports the figure that a link describes, as panels or else as an animation.
@@ -209,7 +222,7 @@ pub fn export_figure(
     }
 }
 
-/// Exports a poster for each caption of the figure that a link describes: as SVG, and with `raster`
+/// Exports a slide for each caption of the figure that a link describes: as SVG, and with `raster`
 /// also as PNG.
 ///
 /// # Errors
@@ -251,12 +264,9 @@ pub fn export_overlay(
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
-    let view = overlay.view(language);
-    if view.nodes > MAX_NODES {
-        return Err(ExportError::TooManyNodes(view.nodes));
-    }
-    let svg = figure::ring::ring_svg(&view, &overlay.outline(), figure, language);
-    image_file(svg, format!("{}.{}", view.name, format.extension()), format, language, raster)
+    let svg = poster_svg(&overlay.link().write(), figure, language)?;
+    let name = format!("{}.{}", overlay.view(language).name, format.extension());
+    image_file(svg, name, format, language, raster)
 }
 
 /// Exports an operation history as an image, an animation, or EDN for external consistency checkers.
@@ -286,12 +296,7 @@ pub fn export_history(
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
-    let view = match shown_document(&view.link, 0)? {
-        Some(Document::History(shown)) => shown.view(language),
-        _ => view,
-    };
-    let svg = draw::render_history_svg(&view, figure, language);
-    image_file(svg, name, format, language, raster)
+    image_file(poster_svg(&view.link, figure, language)?, name, format, language, raster)
 }
 
 /// Wraps an SVG in a file, rasterizing it if the format is PNG.

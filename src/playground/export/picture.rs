@@ -1,20 +1,79 @@
-//! Renders a run, an overlay network or an operation history as SVG.
+//! Renders a run, an overlay network or an operation history as SVG: as the poster of its figure, or
+//! as a bare drawing for a page that has its own title and verdicts.
 
+use super::{ExportError, Extent, Film, outgoing_link};
 use crate::what_if::failure;
-use crate::{Link, LinkError, OpenError, Session, open_at_start, recent_events};
-use bivalent_draw::{self as draw, MAX_VISIBLE_STEPS};
+use crate::{Document, Link, LinkError, OpenError, Session, open_at_start, recent_events};
+use bivalent_draw::{self as draw, MAX_PLANNED_STEPS, MAX_VISIBLE_STEPS};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayLink, OverlaySession};
-use bivalent_wire::FigureOptions;
+use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
+use bivalent_wire::{DiagramAxis, FigureOptions, ShownClocks};
 
 /// The maximum number of nodes in the preview image of an overlay network.
 const MAX_NODES: u32 = 128;
 /// The maximum number of simulation steps for the preview image of an overlay network.
 const MAX_WORK: u64 = 200_000;
 
-/// Returns the space-time diagram of the open run up to its current step, as SVG. The result
+/// Returns the picture that the formats `svg` and `png` show: the poster of the link's figure.
+///
+/// A run whose link names no picture is shown as a diagram. That is a bare drawing of every step if
+/// `options` ask for such an axis, or if the run is too long for labels.
+///
+/// # Errors
+/// Returns an error if the link cannot be opened, or its figure does not fit the run.
+pub fn poster_svg(
+    link: &str,
+    options: FigureOptions,
+    language: Language,
+) -> Result<String, ExportError> {
+    let poster = |link: &str| Ok(Film::record_poster(link, language)?.poster_svg(options.shade));
+    let figure = Figure::of_link(link);
+    let has_own_options =
+        options.axis != DiagramAxis::Causal || options.clocks != ShownClocks::default();
+    if figure.view.is_some() && !has_own_options {
+        return poster(link);
+    }
+
+    let outgoing = outgoing_link(link, Extent::Figure)?;
+    let Document::Run(mut run) = Document::open(&outgoing.link)? else { return poster(link) };
+    let end = if super::figure::opens_at_start(link) { 0 } else { run.shared_end() };
+    run.seek(end);
+    let is_long = run.current_step() > MAX_PLANNED_STEPS && run.trace().is_none();
+    if options.axis.shows_all() || is_long && figure.view.is_none() {
+        return Ok(session_svg(&mut run, options, language));
+    }
+
+    let has_phases = ViewKind::Phases.is_available(&run.view_without_outcome(language));
+    let mut link = run.link();
+    let scenario = &mut link.scenario;
+    if options.axis == DiagramAxis::Phase && has_phases {
+        scenario.figure.set_views(ViewKind::Phases.into());
+    } else if figure.view.is_none() {
+        scenario.figure.set_views(ViewKind::Diagram.into());
+        scenario.figure.poster.get_or_insert(end);
+    }
+    scenario.figure.to = Some(end);
+    if options.clocks.any() {
+        scenario.clocks = options.clocks;
+    }
+    scenario.clocks.hidden |= options.clocks.hidden;
+    poster(&link.write())
+}
+
+/// Returns the link of the open run, with a figure that ends at the current step or before it.
+pub fn link_so_far(session: &Session) -> String {
+    let (mut link, step) = (session.link(), session.current_step());
+    let figure = &mut link.scenario.figure;
+    figure.to = Some(figure.to.map_or(step, |to| to.min(step)));
+    figure.from.take_if(|from| *from > step);
+    link.write()
+}
+
+/// Returns the bare space-time diagram of the open run up to its current step, as SVG. The result
 /// depends only on the run's scenario link and `figure`.
 pub fn session_svg(session: &mut Session, figure: FigureOptions, language: Language) -> String {
     let mut view = session.view(language);
@@ -23,8 +82,8 @@ pub fn session_svg(session: &mut Session, figure: FigureOptions, language: Langu
     draw::render_run_svg(view, events, figure, language)
 }
 
-/// Renders a scenario link as SVG: the diagram of a run up to `step` (by default the link's step),
-/// the ring of an overlay network, or the operations of a history.
+/// Renders a scenario link as a bare drawing: the diagram of a run up to `step` (by default the
+/// link's step), a thumbnail of an overlay network's ring, or the operations of a history.
 ///
 /// # Errors
 /// Returns an error if the link cannot be opened.
@@ -52,7 +111,8 @@ pub fn link_svg(
 fn ring(link: OverlayLink, figure: FigureOptions, language: Language) -> String {
     let mut session = OverlaySession::of(with_capped_nodes(link));
     session.advance(MAX_WORK);
-    super::figure::ring::ring_svg(&session.view(language), &session.outline(), figure, language)
+    let (view, outline) = (session.view(language), session.outline());
+    super::figure::ring::ring_thumbnail(&view, &outline, figure.shade, language)
 }
 
 /// Returns the overlay network's scenario with its node count capped at `MAX_NODES`.

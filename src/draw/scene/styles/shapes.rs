@@ -218,7 +218,6 @@ pub enum ShapeRole {
     NameBox,
     /// The circle around the name of a process.
     NameCircle,
-    Title,
     /// A warning, such as that a deliberate bug is enabled.
     Warning,
 }
@@ -367,7 +366,7 @@ fn plain(role: ShapeRole) -> ShapeStyle {
         ShapeRole::Blocked => dashed(PaletteColour::Violated, 2.0, (2.0, 4.0)),
         ShapeRole::NoteMarker => dashed(PaletteColour::Muted, 1.0, (2.0, 2.0)),
         ShapeRole::Margin => filled(PaletteColour::Background),
-        ShapeRole::Name | ShapeRole::Title => filled(PaletteColour::Foreground),
+        ShapeRole::Name => filled(PaletteColour::Foreground),
         ShapeRole::Warning => filled(PaletteColour::Violated),
         ShapeRole::Rule => stroked(PaletteColour::Rule, 1.0),
         ShapeRole::AxisLabel => filled(PaletteColour::Muted),

@@ -19,6 +19,7 @@ mod style;
 mod warnings;
 mod what_if;
 
+pub(super) use record::opens_at_start;
 pub use report::render_report;
 pub use warnings::{ExportWarning, WarningSubject, figure_warnings, run_warnings};
 
@@ -190,6 +191,11 @@ impl Film {
         Self::record_judged(&link, language)
     }
 
+    /// Records a figure without the what-ifs, which its poster does not show.
+    pub(super) fn record_poster(link: &str, language: Language) -> Result<Self, ExportError> {
+        record::record(&unseal(&outgoing_link(link, Extent::Figure)?.link), language, None)
+    }
+
     /// Records a link whose results this process has written.
     pub(crate) fn record_judged(link: &str, language: Language) -> Result<Self, ExportError> {
         let outgoing = outgoing_link(link, Extent::Figure)?;
@@ -280,10 +286,11 @@ impl Film {
 
     /// Returns the picture that is shown in print, in feeds and until the player has loaded.
     pub fn poster_file(&self, theme: ColourTheme) -> ExportedFile {
-        self.file(
-            ExportFormat::Svg,
-            still::render(self, &self.layouts[0], self.poster, StillKind::Poster, theme),
-        )
+        self.file(ExportFormat::Svg, self.poster_svg(theme))
+    }
+
+    pub(super) fn poster_svg(&self, theme: ColourTheme) -> String {
+        still::render(self, &self.layouts[0], self.poster, StillKind::Poster, theme)
     }
 
     /// Returns the picture of the poster for a phone as SVG, without title, verdicts or caption.
@@ -311,13 +318,16 @@ impl Film {
         self.file(ExportFormat::Panels, still::render_panels(self, self.narrowest(), theme))
     }
 
-    /// Returns the SVG and the file stem of a poster for each caption. All have one size and are
-    /// aligned.
+    /// Returns the SVG and the file stem of a slide for each caption. All have one size and are
+    /// aligned. Those for a phone are plain posters.
     pub(super) fn slides(&self, theme: ColourTheme) -> impl Iterator<Item = (String, String)> {
         // With leading zeros, the names sort in the order of the slides.
         let digits = self.key_frames().count().to_string().len();
         (1..).zip(self.key_frames()).map(move |(number, index): (u32, usize)| {
-            let svg = still::render(self, &self.layouts[0], index, StillKind::Poster, theme);
+            let svg = match &self.layouts[..] {
+                [narrow] => still::render(self, narrow, index, StillKind::Poster, theme),
+                layouts => still::render_slide(self, &layouts[0], index, theme),
+            };
             (svg, format!("{}-{number:0digits$}", self.name))
         })
     }
@@ -349,7 +359,7 @@ impl Film {
             description: self.description.clone(),
             size: still::size(self, &self.layouts[0], StillKind::Poster),
             preview: still::render(self, &self.layouts[0], preview, StillKind::Poster, theme),
-            thumbnail: still::render_thumbnail(self, self.most_compact(), preview, theme),
+            thumbnail: still::render_bare(self, self.most_compact(), preview, theme),
             steps: (self.first, step(self.poster), step(self.frame_count() - 1)),
             narrow_poster: self.narrow_poster_file(theme),
             heights: page::heights(self),

@@ -94,7 +94,7 @@ pub fn record(
 }
 
 /// True if the link has the field `at=0`, which its scenario cannot tell from a missing one.
-fn opens_at_start(link: &str) -> bool {
+pub fn opens_at_start(link: &str) -> bool {
     LinkFragment::read(link).is_ok_and(|link| link.fields().any(|field| field == ("at", "0")))
 }
 

@@ -1,4 +1,4 @@
-//! Renders the ring of a large overlay as a standalone SVG.
+//! Renders the ring of a large overlay as a thumbnail.
 
 use super::super::film::SvgNode;
 use super::cascade::Cascade;
@@ -6,19 +6,18 @@ use super::style::{SCENE_STYLES, colours, language_tag};
 use bivalent_draw::{Size, SvgElement, draw_large_ring, svg_opening};
 use bivalent_wire::overlays::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
-use bivalent_wire::{FigureOptions, title_with_bugs};
+use bivalent_wire::{ColourTheme, title_with_bugs};
 
 const THUMBNAIL_SIZE: (u32, u32) = (336, 168);
-const FULL_SIZE: (u32, u32) = (640, 640);
 
-pub fn ring_svg(
+pub fn ring_thumbnail(
     view: &OverlayView,
     outline: &NodePositionsView,
-    options: FigureOptions,
+    theme: ColourTheme,
     language: Language,
 ) -> String {
-    let (width, height) = if options.small { THUMBNAIL_SIZE } else { FULL_SIZE };
-    let cascade = Cascade::parse(&(colours(options.shade) + SCENE_STYLES));
+    let (width, height) = THUMBNAIL_SIZE;
+    let cascade = Cascade::parse(&(colours(theme) + SCENE_STYLES));
     let verdicts: Vec<&str> =
         view.properties.iter().map(|property| property.why.as_str()).collect();
     let size = Size::new(width.into(), height.into());

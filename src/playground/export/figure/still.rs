@@ -30,6 +30,8 @@ const LETTER_WIDTH: f64 = 30.0;
 const STOP_PITCH: f64 = 21.0;
 /// The maximum number of characters that are kept of the text of a step. A caption is never cut.
 const MAX_EVENT_CHARS: f64 = 200.0;
+/// The size of a slide. Its PNG has twice as many pixels each way.
+const SLIDE: Size = Size::new(960.0, 540.0);
 /// The maximum number of panels in a row.
 const MAX_COLUMNS: usize = 4;
 
@@ -158,6 +160,8 @@ fn flow(verdicts: &[(VerdictStatus, String)], width: f64) -> Vec<Point> {
 #[derive(Clone, Copy, PartialEq)]
 pub enum StillKind {
     Poster,
+    /// A poster without its border.
+    Slide,
     Frame,
 }
 
@@ -196,6 +200,22 @@ pub fn render(
     still.finish(Size::new(frame.width, frame.height(layout, kind)))
 }
 
+/// Renders a frame in the middle of a slide, as large as it fits.
+pub fn render_slide(film: &Film, layout: &Layout, index: usize, theme: ColourTheme) -> String {
+    let frame = Frame::new(film, layout.size.0);
+    let (width, height) = (frame.width, frame.height(layout, StillKind::Slide));
+    let scale = (100.0 * (SLIDE.width / width).min(SLIDE.height / height)).floor() / 100.0;
+    let [x, y] = [SLIDE.width - scale * width, SLIDE.height - scale * height]
+        .map(|rest| round_to_tenths(rest / 2.0));
+
+    let mut still = Still::new(film, index, theme);
+    still.svg += &format!("<g transform=\"translate({x} {y}) scale({scale})\">\n");
+    still.picture(layout, Point::new(0.0, frame.picture_top));
+    still.surround(&frame, layout, StillKind::Slide);
+    still.svg += "</g>\n";
+    still.finish(SLIDE)
+}
+
 /// Renders all frames. Each part of the picture is drawn once, however many frames show it.
 pub fn render_animation(film: &Film, layout: &Layout, theme: ColourTheme) -> Animation {
     let frame = Frame::new(film, layout.size.0);
@@ -216,13 +236,6 @@ pub fn render_animation(film: &Film, layout: &Layout, theme: ColourTheme) -> Ani
         animation.add_frame(&std::mem::take(&mut still.svg), film.duration(index));
     }
     animation
-}
-
-/// Renders only the picture of a frame.
-pub fn render_thumbnail(film: &Film, layout: &Layout, index: usize, theme: ColourTheme) -> String {
-    let mut still = Still::new(film, index, theme);
-    still.picture(layout, Point::new(0.0, 0.0));
-    still.finish(Size::new(f64::from(layout.size.0), f64::from(layout.size.1)))
 }
 
 /// Renders a panel for each caption, or for the poster if there is none.
@@ -310,6 +323,9 @@ impl<'a> Still<'a> {
             self.caption(frame, Point::new(padding + number.map_or(0.0, |_| LETTER_WIDTH), top));
         }
 
+        if kind == StillKind::Slide {
+            return;
+        }
         let mut rules = format!("M.5 .5H{}.5V{}.5H.5z", width - 1.0, height - 1.0);
         if kind == StillKind::Frame {
             rules += &format!("M0 {}.5H{width}", height - BAR);
