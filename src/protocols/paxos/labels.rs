@@ -28,17 +28,8 @@ pub fn of_step<'a>(
         ConsensusEvent::Voted { ballot, value } => {
             let sentence = chosen
                 .map(|value| say!(language, "{value} is now chosen.", "至此 {value} 被选定。"));
-            EventLabel {
-                sentence,
-                ..EventLabel::new(say!(language, "vote {ballot}·{value}", "接受 {ballot}·{value}"))
-            }
-            .with_mark(value.0)
-            .with_kind("vote")
-            .with_meaning(say!(
-                language,
-                "accepts {value} in ballot {ballot}",
-                "在第 {ballot} 轮接受 {value}"
-            ))
+            let text = say!(language, "vote {value} in {ballot}", "第 {ballot} 轮投 {value}");
+            EventLabel { sentence, ..EventLabel::new(text) }.with_mark(value.0)
         }
         ConsensusEvent::Decided { value, .. } => {
             EventLabel::result(say!(language, "decides {value}", "决定 {value}")).with_mark(value.0)
@@ -60,15 +51,9 @@ pub fn of_step<'a>(
         }
     });
     let answered = match step.messages().next() {
-        Some(Message::Promise(ballot, _)) => Some(
-            EventLabel::new(say!(language, "promise {ballot}", "承诺 {ballot}"))
-                .with_kind("promise")
-                .with_meaning(say!(
-                    language,
-                    "promises ballot {ballot}",
-                    "对第 {ballot} 轮作出承诺"
-                )),
-        ),
+        Some(Message::Promise(ballot, _)) => {
+            Some(EventLabel::new(say!(language, "promise {ballot}", "承诺 {ballot}")))
+        }
         Some(&Message::Accept(ballot, value)) => {
             Some(proposal(step, earlier, Vote { ballot, value }, quorums, language))
         }

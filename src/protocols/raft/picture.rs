@@ -93,9 +93,7 @@ fn cause(step: &Step<'_, Server>, language: Language) -> Option<EventLabel> {
             if !entries.is_empty() && has_written_log(step) =>
         {
             let (first, last) = (prev_log.index + 1, prev_log.index + entries.len() as u32);
-            let text = entry_range(first, last, language);
-            let meaning = say!(language, "copied from the leader's log", "从领导者的日志复制而来");
-            EventLabel::new(text).with_term(*term).with_meaning(meaning)
+            EventLabel::new(entry_range(first, last, language)).with_term(*term)
         }
         Trigger::Message(_, Message::InstallSnapshot { .. }) if step.has_persisted => {
             EventLabel::new(say!(language, "snapshot", "快照"))
@@ -106,16 +104,20 @@ fn cause(step: &Step<'_, Server>, language: Language) -> Option<EventLabel> {
 
 /// Labels the start of an election, or a vote.
 fn election(step: &Step<'_, Server>, language: Language) -> Option<EventLabel> {
+    let candidate = step.received().map(|(sender, _)| sender);
     let label = step.messages().find_map(|message| match *message {
         Message::RequestVote { term, .. } | Message::RequestTransferVote { term, .. } => {
             Some(EventLabel::start(say!(language, "term {term}", "任期 {term}")).with_term(term))
         }
         Message::PreVote { .. } => Some(EventLabel::start(say!(language, "timeout", "超时"))),
         Message::RequestVoteReply { term, granted: true } => {
-            Some(EventLabel::new(say!(language, "vote", "投票")).with_term(term))
+            let p = candidate?;
+            Some(EventLabel::new(say!(language, "vote {p}", "投给 {p}")).with_term(term))
         }
         Message::RequestVoteReply { granted: false, .. } => {
-            Some(EventLabel::new(say!(language, "no vote", "拒绝")))
+            // A refusal changes nothing, and would tangle the votes that elect the leader.
+            let p = candidate?;
+            Some(EventLabel::new(say!(language, "refuses {p}", "拒绝 {p}")).minor())
         }
         _ => None,
     })?;

@@ -129,18 +129,23 @@ pub fn server_label(
     language: Language,
 ) -> Option<EventLabel> {
     Some(match output {
-        ServerOutput::BecameLeader(epoch) => {
-            EventLabel::result(say!(language, "leader {epoch}", "当选 {epoch}"))
-                .with_term(epoch)
-                .with_milestone(say!(language, "{p} becomes leader", "{p} 成为领导者"))
-        }
-        ServerOutput::Applied(index, _) if commits => {
-            EventLabel::result(say!(language, "commit {index}", "提交 {index}")).with_milestone(
+        ServerOutput::BecameLeader(epoch) => EventLabel::result(say!(language, "leader", "当选"))
+            .with_term(epoch)
+            .with_milestone(say!(language, "{p} becomes leader", "{p} 成为领导者")),
+        ServerOutput::Applied(index, command) => {
+            // Conflicting entries have the same index, so only their commands tell them apart.
+            let entry = match command {
+                Some(value) => command_label(value, language).text,
+                None => say!(language, "entry {index}", "条目 {index}"),
+            };
+            if !commits {
+                return Some(
+                    EventLabel::result(say!(language, "apply {entry}", "执行{entry}")).minor(),
+                );
+            }
+            EventLabel::result(say!(language, "commit {entry}", "提交{entry}")).with_milestone(
                 say!(language, "{p} commits index {index}", "{p} 提交到索引 {index}"),
             )
-        }
-        ServerOutput::Applied(index, _) => {
-            EventLabel::result(say!(language, "apply {index}", "执行 {index}")).minor()
         }
         ServerOutput::Client(output) => operation_label(output, language),
         ServerOutput::Corrected => return None,
