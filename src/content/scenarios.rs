@@ -1,7 +1,7 @@
 //! The format of `scenarios.toml`: a protocol's built-in scenarios and their captions.
 //!
-//! The `check` of a caption or a what-if consists of clauses joined by `and`, each optionally after
-//! `not`. A clause is a condition (`docs/conditions.md`), or one of these:
+//! The `check` of a caption, a point or a what-if consists of clauses joined by `and`, each optionally
+//! after `not`. A clause is a condition (`docs/conditions.md`), or one of these:
 //!
 //! | Clause | True if |
 //! |---|---|
@@ -42,6 +42,8 @@ pub struct Scenario {
     /// interventions keep the title.
     #[serde(default)]
     pub invites: bool,
+    /// The picture of the scenario's figure, if the usual one does not show what its title promises.
+    pub picture: Option<View>,
     /// The file of the program that the processes run in the protocol `own`, below `src/protocols`.
     pub program: Option<String>,
     #[serde(default)]
@@ -67,6 +69,8 @@ pub struct Scenario {
     pub scenes: Vec<Scene>,
     #[serde(default, rename = "stop")]
     pub stops: Vec<Stop>,
+    #[serde(default, rename = "point")]
+    pub points: Vec<Point>,
     #[serde(default, rename = "what-if")]
     pub what_ifs: Vec<WhatIf>,
 }
@@ -159,6 +163,16 @@ impl Stop {
     }
 }
 
+/// A few words that a figure's diagram writes at an event.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Point {
+    pub step: u32,
+    pub text: Text,
+    /// The claim of the text, as a condition. Only the tests read it.
+    pub check: NonEmpty,
+}
+
 /// An alternative to a scenario. It becomes a `WhatIfSpec`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -190,7 +204,7 @@ impl WhatIf {
     }
 }
 
-/// The variants of `ViewKind` that a stop or a first screen can show.
+/// The variants of `ViewKind` that a figure, a stop or a first screen can show.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum View {
@@ -275,6 +289,7 @@ impl Scenarios {
             }
         }
         check_steps("scene", scenes.iter().map(|scene| scene.step), *until)?;
+        check_steps("point", scenario.points.iter().map(|point| point.step), *until)?;
         check_steps("stop", stops.iter().map(|stop| stop.step), *until)
     }
 
@@ -293,11 +308,15 @@ impl Scenarios {
         let scenes =
             slice(scenario.scenes.iter().map(|Scene { step, text }| format!("({step}, {text})")));
         let captions = slice(scenario.stops.iter().map(Stop::to_rust));
+        let picture = option(scenario.picture.map(View::to_rust));
+        let point = |Point { step, text, .. }: &Point| format!("({step}, {})", with_values(text));
+        let points = slice(scenario.points.iter().map(point));
         let what_ifs = slice(scenario.what_ifs.iter().map(WhatIf::to_rust));
         format!(
             "ScenarioSpec {{ name: {name:?}, title: {title}, about: {about}, idea: {idea}, \
              program: {program}, run: {run}, expect: {expect}, control: {control}, \
              counterpart: {counterpart:?}, scenes: {scenes}, captions: {captions}, \
+             picture: {picture}, points: {points}, \
              what_ifs: {what_ifs}, invites: {invites}, compare_from: {compare_from} }}"
         )
     }
@@ -342,15 +361,17 @@ pub struct LargeScenarios(pub Scenarios);
 
 impl Content for LargeScenarios {
     fn validate(&self) -> Result<(), String> {
-        for Scenario { name, program, until, control, counterpart, stops, what_ifs, .. } in
-            &self.0.all
-        {
+        for scenario in &self.0.all {
+            let Scenario { name, program, until, control, counterpart, stops, what_ifs, .. } =
+                scenario;
             let used = [
                 ("program", program.is_some()),
                 ("until", *until > 0),
                 ("control", control.is_some()),
                 ("counterpart", counterpart.is_some()),
                 ("stop", !stops.is_empty()),
+                ("picture", scenario.picture.is_some()),
+                ("point", !scenario.points.is_empty()),
                 ("what-if", !what_ifs.is_empty()),
             ];
             if let Some((key, _)) = used.iter().find(|(_, is_used)| *is_used) {

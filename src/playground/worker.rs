@@ -344,7 +344,7 @@ impl Worker {
 
             Command::Story { link, end } => {
                 let link = Link::read(&link).map_err(|error| error.explain(language))?;
-                let story = bivalent_session::outcome::story(link.scenario, end, language);
+                let story = crate::story::tell(link.scenario, end, language);
                 Ok(Answer::Story(Box::new(story.map_err(|error| error.explain(language))?)))
             }
             Command::WhatIf(WhatIfCommand::List { end }) => {

@@ -99,8 +99,8 @@ pub use view::screen::{
     ActionButton, ActionKind, Announcement, Move, ScreenView, UserAction, run_label,
 };
 pub use view::script::{
-    Chapter, DataFlow, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault, Stop, StopKind,
-    ViolationView,
+    Chapter, DataFlow, EventNote, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault,
+    Stop, StopKind, ViolationView,
 };
 pub use view::settings::{
     CLEAN_RUN, CLIENTS, DiagnosticView, InputView, ParameterGroup, ParameterView, ProgramView,

@@ -6,7 +6,7 @@ use super::bars::{self, Bar};
 use super::layout::{DiagramLayout, MessageArrow};
 use super::plan::{PhaseHeading, crosses};
 use super::tokens::TokenText;
-use super::words::{Words, is_token};
+use super::words::{NOTE_GAP, Words, is_token};
 use crate::scene::geometry::{Point, Rect, Size, lerp, turned_area};
 use crate::scene::shape::{
     Primitive, Shape, TextAnchor, baseline_offset, phase_check, rounded_box, value_shape,
@@ -174,6 +174,14 @@ impl<'a> Annotations<'a> {
         if let Some(area) = areas.find_map(|area| self.reserve(&mut std::iter::once(area))) {
             self.clear(area, tone);
             self.write(words, area.centre(), role, tone);
+        }
+    }
+
+    /// Writes the name of a mark around the clearest of `centres`, if any has room.
+    pub fn beside(&mut self, words: &Words, centres: [Point; 6], tone: ShapeTone) {
+        if let Some(area) = self.reserve(&mut centres.into_iter().map(|it| words.area(it))) {
+            self.clear(area, tone);
+            self.write(words, area.centre(), ShapeRole::Note, tone);
         }
     }
 
@@ -369,6 +377,45 @@ impl<'a> Annotations<'a> {
                 return self.write(words, area.centre(), role, tone);
             }
         }
+    }
+
+    /// Draws a note with a tip that points at the area of its event.
+    pub fn point_at(&mut self, event: Rect, text: &str, role: ShapeRole, tone: ShapeTone) {
+        let (plot, at) = (self.plot(), event.centre());
+        let words = Words::of_note(text, plot.size().width);
+        let Size { width, height } = words.area(at).size().scaled_by(0.5);
+
+        // The words may slide along their line, as long as the tip stays on them.
+        let mut spots = Vec::new();
+        for shift in [0.0, 0.5, -0.5, 1.0, -1.0].map(|part| part * (width - 8.0).max(0.0)) {
+            let x = (at.x + shift).min(plot.max.x - width - 1.0).max(plot.min.x + width + 1.0);
+            spots.push(Point::new(x, event.max.y + NOTE_GAP + height));
+            spots.push(Point::new(x, event.min.y - NOTE_GAP - height));
+        }
+        if self.layout.camera.time.is_down() {
+            let sides = [event.max.x + NOTE_GAP + width, event.min.x - NOTE_GAP - width];
+            spots.splice(..0, sides.map(|x| Point::new(x, at.y)));
+        }
+        let mut areas = spots.into_iter().map(|centre| words.area(centre));
+        let Some(area) = self.reserve_aside(text, &mut areas) else { return };
+
+        let (tip, Point { x: dx, y: dy }) = match area.centre() {
+            centre if centre.y > event.max.y => {
+                (Point::new(at.x, event.max.y), Point::new(0.0, 1.0))
+            }
+            centre if centre.y < event.min.y => {
+                (Point::new(at.x, event.min.y), Point::new(0.0, -1.0))
+            }
+            centre if centre.x > at.x => (Point::new(event.max.x, at.y), Point::new(1.0, 0.0)),
+            _ => (Point::new(event.min.x, at.y), Point::new(-1.0, 0.0)),
+        };
+        let corner = |away: f64, aside: f64| {
+            Point::new(tip.x + away * dx + aside * dy, tip.y + away * dy + aside * dx)
+        };
+        let corners = vec![corner(1.5, 0.0), corner(NOTE_GAP, 4.5), corner(NOTE_GAP, -4.5)];
+        self.clear(area, tone);
+        self.add(2, role, tone, Primitive::Polygon(corners));
+        self.write(&words, area.centre(), role, tone);
     }
 
     /// Draws the letter of a stop beside its event. Returns its position.

@@ -15,6 +15,9 @@ const MAX_WORD_WIDTH: f64 = 9.0;
 /// The width up to which the text of an arrow lies on the arrow, and not beside it.
 const MAX_PILL_WIDTH: f64 = 92.0;
 
+/// The distance from an event to the note that points at it.
+pub const NOTE_GAP: f64 = 7.0;
+
 /// A text in one or more lines.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Words {
@@ -78,6 +81,11 @@ impl Words {
         };
         let across = (words.half.width + if is_tight { 4.0 } else { 5.5 }).max(down);
         (words, Size::new(across, down))
+    }
+
+    /// Returns the words of a note that points at an event, in a diagram of this width.
+    pub fn of_note(text: &str, width: f64) -> Self {
+        Self::within(text, 12.0, true, width - 16.0)
     }
 
     /// Returns the words of an arrow, and true if they are too long to lie on it.

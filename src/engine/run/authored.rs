@@ -8,8 +8,8 @@ use super::time_machine::TimeMachine;
 const MAX_COMPARED_STEPS: u32 = 2000;
 
 /// Removes the words of `changed` that were written about `original` and no longer apply: the title,
-/// the description, and the captions from the first different step on. The author's run has `length`
-/// steps.
+/// the description, and the captions and notes from the first different step on. The author's run
+/// has `length` steps.
 pub(super) fn remove_outdated_words<P: Protocol>(
     protocol: &P,
     original: &Scenario,
@@ -17,7 +17,7 @@ pub(super) fn remove_outdated_words<P: Protocol>(
     changed: &mut Scenario,
 ) {
     let has_heading = changed.figure.title.is_some() || changed.figure.about.is_some();
-    if !has_heading && changed.notes.is_empty() {
+    if !has_heading && changed.notes.is_empty() && changed.figure.points.is_empty() {
         return;
     }
     let different_from = match original.parts_from(changed) {
@@ -28,6 +28,7 @@ pub(super) fn remove_outdated_words<P: Protocol>(
     if let Some(first) = different_from {
         (changed.figure.title, changed.figure.about) = (None, None);
         changed.notes.retain(|step, _| *step < first);
+        changed.figure.points.retain(|point| point.step < first);
     }
 }
 
@@ -42,7 +43,8 @@ fn first_different_step<P: Protocol>(
     let (Ok(mut ours), Ok(mut theirs)) = (open(original), open(changed)) else { return Some(0) };
     let last_caption = original.notes.keys().next_back().copied();
     let last_intervention = original.interventions.last().map(|last| last.step);
-    let end = length.max(last_caption.max(last_intervention).unwrap_or(0));
+    let last_point = original.figure.points.last().map(|last| last.step);
+    let end = length.max(last_caption.max(last_point).max(last_intervention).unwrap_or(0));
 
     for step in 0..=end.min(MAX_COMPARED_STEPS) {
         ours.seek(step);

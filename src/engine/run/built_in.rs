@@ -22,6 +22,8 @@ pub struct ScenarioSpec {
     pub counterpart: Option<(&'static str, &'static str)>,
     pub scenes: &'static [(u32, Phrase)],
     pub captions: &'static [Caption],
+    pub picture: Option<ViewKind>,
+    pub points: &'static [(u32, Phrase)],
     pub what_ifs: &'static [WhatIfSpec],
 }
 
@@ -87,6 +89,10 @@ pub struct BuiltInScenario {
     /// empty, they are compared after their last steps.
     pub scenes: &'static [(u32, Phrase)],
     pub captions: &'static [Caption],
+    /// The picture of the scenario's figure; `None` for the usual one.
+    pub picture: Option<ViewKind>,
+    /// The steps at which a figure's diagram writes a few words.
+    pub points: &'static [(u32, Phrase)],
     pub what_ifs: &'static [WhatIfSpec],
 }
 
@@ -106,6 +112,8 @@ impl BuiltInScenario {
             counterpart: spec.counterpart,
             scenes: spec.scenes,
             captions: spec.captions,
+            picture: spec.picture,
+            points: spec.points,
             what_ifs: spec.what_ifs,
         }
     }

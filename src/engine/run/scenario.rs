@@ -109,6 +109,18 @@ pub(super) const COMMON_PARAMETERS: [&str; 11] = [
 ];
 
 impl Scenario {
+    /// Removes the author's captions and notes about the steps after `step`.
+    pub fn keep_words_until(&mut self, step: u32) {
+        self.notes.retain(|noted, _| *noted <= step);
+        self.figure.points.retain(|point| point.step <= step);
+    }
+
+    /// Removes the author's captions and notes about all steps.
+    pub fn clear_words(&mut self) {
+        self.notes.clear();
+        self.figure.points.clear();
+    }
+
     /// The default scenario of a protocol, with five processes.
     pub fn new(protocol: &'static str, parameters: &'static [Parameter]) -> Self {
         Self {

@@ -647,7 +647,7 @@ impl<P: Protocol> RunTree<P> {
             && (parameter == IdSpace::IDS.name || new.renames(&old))
         {
             (scenario.name, scenario.interventions) = (None, Vec::new());
-            scenario.notes.clear();
+            scenario.clear_words();
         }
         scenario.at = 0;
         let scenario = without_refused(self.protocol(), scenario, 0)?;
@@ -846,6 +846,8 @@ impl<P: Protocol> RunTree<P> {
             }
             if branch.id == self.current {
                 branch.scenario.notes.clone_from(&notes);
+            } else {
+                branch.scenario.figure.points = old.points;
             }
         }
     }
@@ -894,7 +896,7 @@ fn next_in_chain(line: &[Branch]) -> (u32, Option<u32>) {
 fn truncated(scenario: &Scenario, checks: &[(u32, u16)], step: u32) -> (Scenario, Vec<(u32, u16)>) {
     let mut scenario = scenario.clone();
     scenario.interventions.retain(|done| done.step <= step);
-    scenario.notes.retain(|noted, _| *noted <= step);
+    scenario.keep_words_until(step);
     (scenario, checks.iter().copied().filter(|(checked, _)| *checked <= step).collect())
 }
 

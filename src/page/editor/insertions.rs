@@ -1,7 +1,7 @@
 //! The lines that the editor's buttons add to a text.
 
 use bivalent_wire::link::block::{
-    Subject, is_bare_program, leading_settings, starts_function, starts_program,
+    POINT_AT, Subject, is_bare_program, leading_settings, starts_function, starts_program,
 };
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -121,6 +121,16 @@ pub fn with_lines(text: &str, track: usize, new: &[String]) -> String {
 
 /// Adds a caption for the step `name` of the original (0) or of a what-if, or selects the one it has.
 pub fn caption(text: &str, track: usize, name: &str, language: Language) -> Inserted {
+    item(text, track, name, &say!(language, "Your caption", "说明文字"))
+}
+
+/// Adds a note at the event of the step `name`, or selects the one it has.
+pub fn note(text: &str, name: &str, language: Language) -> Inserted {
+    item(text, 0, &format!("{POINT_AT} {name}"), &say!(language, "Your note", "标注文字"))
+}
+
+/// Adds the line `name: placeholder` to a track, or selects the value of the line with that name.
+fn item(text: &str, track: usize, name: &str, placeholder: &str) -> Inserted {
     let (part, at, indent) = place_of_track(text, track);
     let key = format!("{indent}{name}:");
     if let Some((start, line)) = lines(&text[part.clone()]).find(|(_, line)| line.starts_with(&key))
@@ -129,8 +139,7 @@ pub fn caption(text: &str, track: usize, name: &str, language: Language) -> Inse
         return (text.to_owned(), end - line[key.len()..].trim().len()..end);
     }
 
-    let placeholder = say!(language, "Your caption", "说明文字");
-    insert(text, at, &format!("{key} {placeholder}\n"), &placeholder)
+    insert(text, at, &format!("{key} {placeholder}\n"), placeholder)
 }
 
 pub fn property(text: &str, language: Language) -> Inserted {

@@ -35,6 +35,13 @@ pub static SECTIONS: [ReferenceSection; 2] = [
                 ),
             ),
             (
+                "point at Shop receives buy: The stock is stale",
+                phrase!(
+                    "Writes a note at that event of the diagram.",
+                    "在时空图中的该事件旁写一条标注。"
+                ),
+            ),
+            (
                 "what if: Take a lock\n  lock: on\n  end: Bob has to wait.",
                 phrase!("A fix, with a caption of its own.", "一种修复，以及它自己的说明文字。"),
             ),

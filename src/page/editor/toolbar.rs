@@ -21,6 +21,7 @@ use yew::prelude::*;
 const FIX: Phrase = phrase!("Fix", "修复");
 const WHAT_IF: Phrase = phrase!("What-if", "假设情形");
 const CAPTION: Phrase = phrase!("Caption", "说明文字");
+const NOTE: Phrase = phrase!("Note", "标注");
 const INSERT: Phrase = phrase!("Insert", "插入");
 const EXAMPLES: Phrase = phrase!("Examples", "示例");
 const LOADING: Phrase = phrase!("Loading…", "正在加载…");
@@ -71,6 +72,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         <div class="editor-toolbar">
             { first }
             { add_button(page, CAPTION, add_caption(page, props)) }
+            { add_button(page, NOTE, add_note(page, props)) }
             <span class="editor-gap" />
             { popover(Menu::Examples, EXAMPLES, html! { <Examples onchoose={close.clone()} /> }) }
             <button type="button" class="tool" aria-pressed={shows_reference.to_string()}
@@ -106,13 +108,28 @@ fn add_fix(page: &PageContext, props: &ToolbarProps) -> Option<Callback<MouseEve
     has_program.then(|| inserting(&page.session, move || insertions::fix(&text, language)))
 }
 
+/// Returns the text as a block that has a place for further lines.
+fn text_with_header(props: &ToolbarProps) -> Option<String> {
+    let answer = props.check.current_answer()?;
+    let text = answer.converted.as_deref().unwrap_or(&props.text);
+    let (settings, rest) = text.split_at(leading_settings(text).len());
+    Some(format!("{settings}{}{rest}", answer.header))
+}
+
+/// Points at the event of the step that the player shows. A what-if has no notes.
+fn add_note(page: &PageContext, props: &ToolbarProps) -> Option<Callback<MouseEvent>> {
+    let (position, language) = (props.position, page.language);
+    let figure =
+        props.check.current_figure().filter(|_| position.track == 0 && position.step > 0)?;
+    let (name, text) = (position.step_of(figure)?.name.clone(), text_with_header(props)?);
+    Some(inserting(&page.session, move || insertions::note(&text, &name, language)))
+}
+
 fn add_caption(page: &PageContext, props: &ToolbarProps) -> Option<Callback<MouseEvent>> {
     let (answer, figure) = props.check.current_answer().zip(props.check.current_figure())?;
     let (position, language) = (props.position, page.language);
     let step = position.step_of(figure)?.clone();
-    let text = answer.converted.as_deref().unwrap_or(&props.text);
-    let (settings, rest) = text.split_at(leading_settings(text).len());
-    let text = format!("{settings}{}{rest}", answer.header);
+    let text = text_with_header(props)?;
 
     // A directive keeps the text valid Mermaid.
     if let Some((line, _)) = step.lines.filter(|_| answer.program.is_none() && position.track == 0)

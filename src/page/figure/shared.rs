@@ -14,6 +14,8 @@ pub struct SharedLink {
     pub is_story: bool,
     /// The story of a run, with its title and its last step, once the engine has told it.
     pub story: Option<IdentityRc<Story>>,
+    /// True until the engine has told that story, on which the link's pictures depend.
+    pub awaits_story: bool,
 }
 
 /// Returns what a reader gets from `link`, a fragment of the open document at its current step.
@@ -33,7 +35,7 @@ pub fn use_shared_link(state: &PageState, link: String) -> SharedLink {
     let page = &use_page_context();
     let end = run.and_then(|run| RunEnds::written(&figure, run.step));
     let story = use_story(page, told_link, end);
-    SharedLink { is_story, story }
+    SharedLink { is_story, awaits_story: has_title && story.is_none(), story }
 }
 
 #[derive(PartialEq, Properties)]

@@ -17,9 +17,8 @@ use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::state::PageState;
 use crate::state::outcome::opens_as_story;
-use bivalent_wire::link::figure::Figure;
+use bivalent_wire::link::figure::{Figure, FigureViews};
 use bivalent_wire::phrase;
-use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
@@ -73,7 +72,7 @@ pub fn DocumentShare(
     let notice = failing.is_some().then_some(ABOUT_FAILURE);
 
     let lesson = state.course.open_lesson.as_ref();
-    let only_picture = use_state_eq(|| None::<ViewKind>);
+    let chosen_views = use_state_eq(|| None::<FigureViews>);
     // Most parts of a lesson require moves, so having made some is no sign of wanting to share them.
     let omits_moves = use_state_eq(|| lesson.is_some());
     let typed_title = use_state_eq(|| None::<AttrValue>);
@@ -102,13 +101,13 @@ pub fn DocumentShare(
 
     // The link of a question has its author's pictures.
     let question = assignment.as_ref().and_then(|it| it.question.clone());
-    let choosable = target.open_views.zip(target.run.as_ref()).filter(|_| question.is_none());
-    let pictures =
-        choosable.map(|(open, run)| picture_choice(open.views, run, &only_picture, language));
+    let usual = target.open_views.map(|open| usual_views(open, &shared));
+    let choosable = target.open_views.zip(usual).zip(target.run.as_ref());
+    let pictures = choosable.filter(|_| question.is_none()).map(|((open, usual), run)| {
+        picture_choice(usual.views, open.views, run, &chosen_views, language)
+    });
     let pictures = pictures.unwrap_or_default();
-    let chosen =
-        (*only_picture).map(|picture| OpenViews { views: picture.into(), are_chosen: true });
-    let views = chosen.or(target.open_views);
+    let views = chosen_views.map(|views| OpenViews { views, are_chosen: true }).or(usual);
 
     let of_figure = Presentation {
         title: own_title.clone().or(heading),
@@ -134,7 +133,7 @@ pub fn DocumentShare(
     let untitled =
         Presentation { views: of_figure.views, ..Presentation::default() }.apply(&fragment);
     let link_shot = opening.unwrap_or(Shot { link: untitled.into(), frame: None });
-    let thumbnail = use_recorded(Some(link_shot.clone()));
+    let thumbnail = use_recorded((!shared.awaits_story).then(|| link_shot.clone()));
 
     // An embed asks the question itself, whereas files and pictures have it as their title.
     let (title, pictured) = match question.as_ref().zip(assignment.as_ref()) {
@@ -148,7 +147,8 @@ pub fn DocumentShare(
     let pictured = AttrValue::from(pictured);
     let figure_shot = Shot { link: pictured.clone(), frame: None };
     let is_same_shot = figure_shot == link_shot;
-    let files = use_recorded((is_settled && !is_same_shot).then_some(figure_shot));
+    let files =
+        use_recorded((is_settled && !is_same_shot && !shared.awaits_story).then_some(figure_shot));
     let files = if is_same_shot { thumbnail.clone() } else { files.filter(|_| is_settled) };
     // A question needs its whole run, which goes on after the answer.
     let fragment = question.map_or_else(|| outgoing_link(&files, &pictured), AttrValue::from);
@@ -170,6 +170,9 @@ pub fn DocumentShare(
         None => preview,
     };
     link.address = address_at(preview, link.address.to_string()).into();
+    if shared.awaits_story {
+        link.address = AttrValue::default();
+    }
 
     let edit = html! { <>{ EDIT.say(language) }{ icons::step_forward() }</> };
     let edited = if state.is_simple() { of_figure } else { of_link };
@@ -191,6 +194,14 @@ pub fn DocumentShare(
     };
     html! {
         <SharePanel {link} {thumbnail} {choice} embeds_choice=true {figure} {title_field} {pictures} {notice} {task} {data} annotation={Some(annotation)} />
+    }
+}
+
+/// Returns the pictures that show what happened, unless the user has opened others.
+fn usual_views(open: OpenViews, shared: &SharedLink) -> OpenViews {
+    match shared.story.as_ref().filter(|_| !open.are_chosen) {
+        Some(story) => OpenViews { views: story.views(), are_chosen: false },
+        None => open,
     }
 }
 

@@ -32,26 +32,40 @@ pub fn poster(recorded: &Recorded, caption: Html, language: Language) -> Html {
     }
 }
 
-/// Renders the choice between the screen's pictures, the second of them, and the sequence diagram.
+/// Renders the choice between the `usual` pictures of a figure, those on the screen, the second of
+/// these, and the sequence diagram.
 pub fn picture_choice(
+    usual: FigureViews,
     on_screen: FigureViews,
     run: &RunView,
-    only: &UseStateHandle<Option<ViewKind>>,
+    chosen: &UseStateHandle<Option<FigureViews>>,
     language: Language,
 ) -> Html {
-    if on_screen == FigureViews::from(ViewKind::Diagram) {
+    let mut offered = Vec::new();
+    let others =
+        [Some(on_screen), on_screen.second.map(Into::into), Some(ViewKind::Diagram.into())];
+    for views in [usual].into_iter().chain(others.into_iter().flatten()) {
+        if !offered.contains(&views) {
+            offered.push(views);
+        }
+    }
+    if offered.len() < 2 {
         return Html::default();
     }
 
-    let second = on_screen.second.filter(|second| *second != ViewKind::Diagram).map(|second| {
-        let title = tab_title(second, run, language);
-        choice_chip(&say!(language, "{title} only", "仅{title}"), only, Some(second))
-    });
+    let chip = |views: FigureViews| {
+        let title = tab_title(views.first, run, language);
+        let label = match views.second {
+            _ if views == on_screen => AS_ON_SCREEN.say(language).to_owned(),
+            None if views.first == ViewKind::Diagram => DIAGRAM.say(language).to_owned(),
+            None => say!(language, "{title} only", "仅{title}"),
+            Some(_) => views.title(language),
+        };
+        choice_chip(&label, chosen, (views != usual).then_some(views))
+    };
     html! {
         <div class="chips" role="group" aria-label={PICTURES.say(language)}>
-            { choice_chip(AS_ON_SCREEN.say(language), only, None) }
-            { second }
-            { choice_chip(DIAGRAM.say(language), only, Some(ViewKind::Diagram)) }
+            { for offered.into_iter().map(chip) }
         </div>
     }
 }

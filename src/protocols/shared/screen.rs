@@ -81,6 +81,8 @@ impl AnyProtocol {
             counterpart: None,
             scenes: &[],
             captions: screen.captions,
+            picture: None,
+            points: &[],
             what_ifs: &[],
         })
     }

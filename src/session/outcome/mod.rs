@@ -50,7 +50,7 @@ pub use difference::RunResult;
 pub use remedy::{network_repairs, process_repairs};
 pub use request::request_targets;
 pub(crate) use story::ChapterCache;
-pub use story::story;
+pub use story::{illustrated_story, story};
 pub(crate) use variant::Variant;
 
 use crate::switch::Replay;

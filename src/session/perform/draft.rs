@@ -39,7 +39,7 @@ impl Draft {
     pub(super) fn at(run: &OpenRun, step: u32) -> Result<Self, RunError> {
         let mut scenario = run.scenario().clone();
         scenario.interventions.retain(|done| done.step <= step);
-        scenario.notes.retain(|noted, _| *noted <= step);
+        scenario.keep_words_until(step);
         let mut draft = Self::new(*run.protocol(), scenario)?;
         draft.run.seek(step);
         draft.performed.added_requests = run.added_requests();

@@ -305,7 +305,7 @@ impl OpenRun {
     pub(crate) fn start_clean_run(&mut self, fields: &str) -> Result<(), RunError> {
         let mut scenario = self.scenario().clone();
         let planned = std::mem::take(&mut scenario.interventions);
-        scenario.notes.clear();
+        scenario.clear_words();
         if self.has_asynchronous_script() {
             scenario.schedule = Schedule::Timed;
         }

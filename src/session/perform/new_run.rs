@@ -240,7 +240,7 @@ impl Draft {
         standing: &[Action],
     ) -> Result<Self, RunError> {
         scenario.interventions.clear();
-        scenario.notes.clear();
+        scenario.clear_words();
         let mut draft = Self::new(*run.protocol(), scenario)?;
         let members = draft.run.id_space().map_or(0, |space| space.members);
         let is_needed = |it: &Action| asked_to_join(it).is_none_or(|p| p.0 >= members);

@@ -16,8 +16,9 @@ use bivalent_engine::run::{
 use bivalent_engine::sim::{Action, CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::screen::OPENING;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Focus, ScriptView, Stop, StopKind};
+use bivalent_wire::{EventNote, Focus, ScriptView, StepNote, Stop, StopKind, ViolationView};
 pub use chosen::chosen_steps;
 use std::collections::BTreeMap;
 pub(crate) use stops::is_refused;
@@ -39,6 +40,8 @@ pub(crate) struct Script {
     /// The requests with which that scenario, or else the opened link, begins.
     opening_requests: Vec<Action>,
     what_ifs: &'static [WhatIfSpec],
+    /// The picture that the built-in scenario names for its figure.
+    pub(crate) picture: Option<ViewKind>,
     /// The step up to which the scenario or link plans the run; 0 if it does not.
     length: u32,
     /// The branch that was opened from a link, until the page is reloaded.
@@ -58,6 +61,7 @@ impl Script {
         let scripted = built_in.as_ref().filter(|one| !one.invites);
         let length = scripted.map_or(0, |one| one.scenario.at);
         let what_ifs = built_in.as_ref().map_or(&[][..], |one| one.what_ifs);
+        let picture = built_in.as_ref().and_then(|one| one.picture);
         let built_in = built_in.map(|one| with_cures_of(one.scenario, opened, protocol));
         let original = built_in.as_ref().map_or(&[][..], |one| &one.interventions);
         let added = opened.interventions.iter().rfind(|one| !original.contains(one));
@@ -75,6 +79,7 @@ impl Script {
             opening_requests: opening_requests(built_in.as_ref().unwrap_or(opened)),
             built_in,
             what_ifs,
+            picture,
             length,
             opened_branch: branch,
             performed: BTreeMap::new(),
@@ -102,6 +107,19 @@ impl Script {
     /// True if the built-in scenario has this action at any step.
     pub(crate) fn is_built_in(&self, action: &Action) -> bool {
         self.built_in_interventions().iter().any(|scripted| scripted.action == *action)
+    }
+}
+
+/// Writes the cause of the violation at the last step that is to blame, unless that has a note.
+fn point_at_cause(script: &mut ScriptView, key_steps: &[Stop]) {
+    let Some(ViolationView { step: since, cause: Some(text), .. }) = &script.violation else {
+        return;
+    };
+    let blamed = key_steps.iter().filter(|stop| stop.kind == StopKind::Cause);
+    let step = blamed.map(|stop| stop.step).max().unwrap_or(*since);
+    if script.points.iter().all(|point| point.step != step) {
+        let cause = EventNote { step, text: text.clone(), since: *since, is_authors: false };
+        script.points.push(cause);
     }
 }
 
@@ -175,6 +193,16 @@ impl OpenRun {
             stops::insert(&mut view.stops, note);
             view.length = view.length.max(step);
         }
+        let authors = &self.scenario().figure.points;
+        if !authors.is_empty() {
+            let note = |StepNote { step, text }: &StepNote| EventNote {
+                step: *step,
+                text: text.clone(),
+                since: *step,
+                is_authors: true,
+            };
+            view.points = authors.iter().map(note).collect();
+        }
         view.what_ifs = self.built_in_what_ifs(language);
         view.is_changed = self.is_changed();
         view.intervened_at = self.intervened_at();
@@ -230,7 +258,13 @@ impl OpenRun {
         view.is_built_in = changed_from.is_none();
         let name = scenario.name.as_deref();
         let named = |name| self.protocol().scenarios().into_iter().find(|one| one.name == name);
-        let captions = name.and_then(named).map_or(&[][..], |one| one.captions);
+        let built_in = name.and_then(named);
+        let captions = built_in.as_ref().map_or(&[][..], |one| one.captions);
+        for (step, text) in built_in.iter().filter(|_| view.is_built_in).flat_map(|one| one.points)
+        {
+            let text = text.say(language).to_owned();
+            view.points.push(EventNote { step: *step, text, since: *step, is_authors: false });
+        }
         let is_captioned = changed_from.is_none() && !captions.is_empty();
         let unchanged = captions.partition_point(|it| changed_from.is_none_or(|at| it.step < at));
         let captions = &captions[..unchanged];
@@ -263,6 +297,11 @@ impl OpenRun {
             (view.missed_goal, key_steps) = (Some(explained), steps);
         }
         let has_cause = view.violation.as_ref().is_some_and(|it| it.cause.is_some());
+
+        // The bands of a program show the values that went wrong.
+        if *self.protocol() != AnyProtocol::Python {
+            point_at_cause(&mut view, &key_steps);
+        }
 
         let mut all = Vec::new();
         if is_captioned || !has_cause {

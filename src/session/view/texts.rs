@@ -9,13 +9,13 @@ use bivalent_wire::overlays::routing::{
 };
 use bivalent_wire::{
     ActionButton, Announcement, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, Chapter,
-    DataFlow, EventLabel, EventMessage, EventView, GridCell, GridGroup, GridQuorum, GridRemark,
-    GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView, MessageLabel,
-    MessageTokens, MessageView, Outcome, OverwrittenEntry, ParameterView, ProcessView,
-    PropertyStatus, Proposal, QuorumProgress, ReadVariable, ReplayableMessage, ReplicaView,
-    ReplicatedLogView, RunDifference, RunView, ScreenView, ScriptView, ScriptedFault, StateField,
-    Stop, StopKind, Story, SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView,
-    TimerMark, TimerView, UserAction, ValueBands, ViolationView,
+    DataFlow, EventLabel, EventMessage, EventNote, EventView, GridCell, GridGroup, GridQuorum,
+    GridRemark, GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView,
+    MessageLabel, MessageTokens, MessageView, Outcome, OverwrittenEntry, ParameterView,
+    ProcessView, PropertyStatus, Proposal, QuorumProgress, ReadVariable, ReplayableMessage,
+    ReplicaView, ReplicatedLogView, RunDifference, RunView, ScreenView, ScriptView, ScriptedFault,
+    StateField, Stop, StopKind, Story, SummaryLineView, SummarySectionView, SummaryView,
+    TimeSeriesView, TimerMark, TimerView, UserAction, ValueBands, ViolationView,
 };
 
 /// A value that contains texts about processes.
@@ -95,6 +95,14 @@ impl Texts for Stop {
     }
 }
 
+impl Texts for EventNote {
+    fn rename(&mut self, names: &Names<'_>) {
+        if !self.is_authors {
+            names.in_text(&mut self.text);
+        }
+    }
+}
+
 /// Implements [`Texts`]. The fields in brackets contain texts about processes or marks of values,
 /// and those after them are numbers, identifiers, fixed labels or the user's own words.
 macro_rules! texts {
@@ -148,7 +156,7 @@ texts! {
     SummarySectionView [title answer lines];
     SummaryLineView [text mark] who;
     TimeSeriesView [title promised] points bound since series;
-    ScriptView [faults stops violation missed_goal] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs
+    ScriptView [faults stops violation missed_goal points] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs
         faded attempt;
     Chapter [reason] rules breaks_rule kinds is_latest;
     ScreenView [buttons acted announcement]

@@ -12,6 +12,7 @@
 //!       / "fig-pause=" ( seconds / "wait" )  ; at each caption
 //!       / "fig-show=" [ property *( "," property ) ]
 //!       / "fig-if=" [ what-if ]              ; repeatable; see `crate::link::what_if`
+//!       / "fig-point=" step ":" text *( ";" step ":" text )  ; notes at events of the diagram
 //!       / "notes=" step ":" text *( ";" step ":" text )  ; the captions, percent-encoded
 //! ```
 //!
@@ -38,6 +39,8 @@ pub const MAX_NAME_CHARS: usize = 12;
 pub const MAX_TITLE_CHARS: usize = 120;
 /// The maximum length of a caption, in characters.
 pub const MAX_CAPTION_CHARS: usize = 500;
+/// The maximum length of a note at an event, in characters.
+pub const MAX_POINT_CHARS: usize = 60;
 /// The maximum number of names, of captions and of properties.
 pub const MAX_ENTRIES: usize = 100;
 /// The largest value that can have a name.
@@ -301,6 +304,8 @@ pub struct Figure {
     pub properties: Option<Vec<String>>,
     /// The captions, in the order of their steps. An open run keeps them as its notes instead.
     pub captions: Vec<StepNote>,
+    /// The notes at events of the diagram, in the order of their steps.
+    pub points: Vec<StepNote>,
     /// The steps of the story's stops, which the pictures and the pace follow, whoever wrote the
     /// captions. They are not part of a link: [`Story::complete`] adds them.
     pub stops: Vec<u32>,
@@ -353,13 +358,17 @@ const SOME_CAPTIONS: Phrase = phrase!(
     "at most 100 captions STEP:TEXT of at most 500 characters, separated by semicolons",
     "用分号分隔的说明文字“步数:文字”（最多 100 条，每条最多 500 个字符）"
 );
+const SOME_POINTS: Phrase = phrase!(
+    "at most 100 notes STEP:TEXT of at most 60 characters, separated by semicolons",
+    "用分号分隔的标注“步数:文字”（最多 100 条，每条最多 60 个字符）"
+);
 const WHAT_IFS: Phrase = phrase!(
     "QUESTION/STEP/FIELD=VALUE, such as Why/4/do=crash.0/at=20, and given at most 4 times",
     "“问题/步数/字段=值”的形式（最多出现 4 次），例如 Why/4/do=crash.0/at=20"
 );
 const A_FIELD: Phrase = phrase!(
-    "view, names, title, about, values, hide, time, if, from, to, poster, loop, pause or show",
-    "以下之一：view、names、title、about、values、hide、time、if、from、to、poster、loop、pause、show"
+    "view, names, title, about, values, hide, time, if, from, to, poster, point, loop, pause or show",
+    "以下之一：view、names、title、about、values、hide、time、if、from、to、poster、point、loop、pause、show"
 );
 
 /// Replaces each word that consists of `prefix` and a number by the name of that number, if any.
@@ -475,7 +484,12 @@ impl Figure {
                 self.what_ifs = Some(all);
             }
             CAPTIONS => {
-                self.captions = parse_captions(text).ok_or_else(|| invalid(&SOME_CAPTIONS))?;
+                let captions = parse_notes(text, MAX_CAPTION_CHARS);
+                self.captions = captions.ok_or_else(|| invalid(&SOME_CAPTIONS))?;
+            }
+            "fig-point" => {
+                let points = parse_notes(text, MAX_POINT_CHARS);
+                self.points = points.ok_or_else(|| invalid(&SOME_POINTS))?;
             }
             _ => {
                 let text = clip(key.trim_start_matches("fig-"));
@@ -495,6 +509,7 @@ impl Figure {
         };
         let caption = |note: &StepNote| format!("{}:{}", note.step, encode(&note.text));
         let captions: Vec<String> = self.captions.iter().map(caption).collect();
+        let points: Vec<String> = self.points.iter().map(caption).collect();
         let value = |(value, name): &(u32, String)| format!("{value}:{}", encode(name));
         let values: Vec<String> = self.values.iter().map(value).collect();
         let named = self.names.iter().rposition(|name| !name.is_empty());
@@ -509,6 +524,7 @@ impl Figure {
             ("fig-from", number(self.from)),
             ("fig-to", number(self.to)),
             ("fig-poster", number(self.poster)),
+            ("fig-point", (!points.is_empty()).then(|| points.join(";"))),
             ("fig-pause", pause),
             ("fig-show", self.properties.as_deref().map(format_list)),
             ("fig-if", self.what_ifs.as_ref().filter(|all| all.is_empty()).map(|_| String::new())),
@@ -546,6 +562,11 @@ impl Figure {
     /// Sets the caption at a step. An empty text removes it.
     pub fn set_caption(&mut self, step: u32, text: &str) {
         set_caption(&mut self.captions, step, text);
+    }
+
+    /// Sets the note at the event of a step. An empty text removes it.
+    pub fn set_point(&mut self, step: u32, text: &str) {
+        set_caption(&mut self.points, step, text);
     }
 
     /// True if the figure shows the property with this identifier.
@@ -612,7 +633,8 @@ impl Figure {
 
 /// True if a link may hold words that its figure does not show. Only the engine can remove them.
 pub fn may_exceed_figure(link: &str) -> bool {
-    let is_selective = |key| [TEXT_FIELD, "fig-hide", "fig-to", "fig-values"].contains(&key);
+    let is_selective =
+        |key| [TEXT_FIELD, "fig-hide", "fig-point", "fig-to", "fig-values"].contains(&key);
     let fragment = LinkFragment::read_leniently(link);
     fragment.as_ref().is_some_and(|fragment| fragment.fields().any(|(key, _)| is_selective(key)))
 }
@@ -695,15 +717,11 @@ fn parse_values(text: &str) -> Option<Vec<(u32, String)>> {
     Some(values)
 }
 
-fn parse_captions(text: &str) -> Option<Vec<StepNote>> {
+fn parse_notes(text: &str, most_chars: usize) -> Option<Vec<StepNote>> {
     let mut captions = Vec::new();
     for (index, caption) in text.split(';').filter(|caption| !caption.is_empty()).enumerate() {
         let (step, text) = caption.split_once(':').filter(|_| index < MAX_ENTRIES)?;
-        set_caption(
-            &mut captions,
-            parse_number(step, MAX_STEP)?,
-            &decode(text, MAX_CAPTION_CHARS)?,
-        );
+        set_caption(&mut captions, parse_number(step, MAX_STEP)?, &decode(text, most_chars)?);
     }
     Some(captions)
 }

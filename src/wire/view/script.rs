@@ -19,6 +19,9 @@ pub struct ScriptView {
     /// violation.
     #[serde(default)]
     pub missed_goal: Option<ViolationView>,
+    /// The notes that a figure's diagram writes at events. A step has at most one.
+    #[serde(default)]
+    pub points: Vec<EventNote>,
     /// If an injected bug needs a restart and the failure model forbids restarts: the value of the
     /// parameter `crashes` that allows them.
     pub allow_restarts: Option<String>,
@@ -119,6 +122,18 @@ impl ScriptView {
         let pauses = self.lettered_stops().map(|stop| stop.step).chain([self.length]);
         pauses.filter(|pause| *pause > step).min()
     }
+}
+
+/// A few words that point at an event of a diagram.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct EventNote {
+    pub step: u32,
+    pub text: String,
+    /// The step from which the note is shown. That of a cause waits for the violation.
+    pub since: u32,
+    /// True if the link's author wrote the text, which is then never markup.
+    pub is_authors: bool,
 }
 
 /// An injected fault, or the repair of one.

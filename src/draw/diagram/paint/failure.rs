@@ -61,9 +61,10 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
-    /// Writes on the walls of a program what they are. Other runs have labels and a key for that.
+    /// Writes on the walls of a program or a figure what they are.
     pub(super) fn name_walls(&self, words: &mut Annotations<'a>, walls: &[PlacedWall]) {
-        let Some(plan) = self.layout.plan().filter(|_| self.layout.has_values()) else { return };
+        let is_named = self.layout.has_values() || self.marks.is_recorded;
+        let Some(plan) = self.layout.plan().filter(|_| is_named) else { return };
         let time = self.camera().time;
         let name = Words::line(&say!(plan.language, "partition", "网络分区"), FONT_SIZE, false);
         let half = name.half.turned(time).width;

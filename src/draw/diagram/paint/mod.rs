@@ -6,6 +6,7 @@
 mod drag;
 mod failure;
 mod margins;
+mod notes;
 mod sequence;
 mod values;
 mod wording;

@@ -104,10 +104,13 @@ impl<'a> DiagramPainter<'a> {
                 _ if is_hidden(placed) => HIDDEN,
                 text => text,
             };
-            sizes.extend(words.label(placed, text).map(|half| (placed.step, half)));
+            if let Some(half) = words.label(placed, text) {
+                sizes.entry(placed.step).or_insert(half);
+            }
         }
         self.trace_texts(&mut words);
         self.value_texts(&mut words, segments, arrows);
+        self.point_at_events(&mut words);
         self.name_ending(&mut words);
         self.name_walls(&mut words, walls);
         let size = |step: u32| {
@@ -181,6 +184,7 @@ impl<'a> DiagramPainter<'a> {
         {
             words.arrow_labels(arrows, marks.hide_timestamps);
         }
+        self.name_marks(&mut words, arrows);
         let areas = words.taken.iter().map(|area| area.grown_by(-1.0)).collect();
         let dropped = words.dropped();
         self.shapes.extend(words.into_shapes());
@@ -203,7 +207,7 @@ impl<'a> DiagramPainter<'a> {
                 .layout
                 .visible_nodes()
                 .filter(|(node, _)| node.step == step)
-                .max_by_key(|(node, _)| node.label.is_some())
+                .min_by_key(|(node, _)| node.label.is_none())
                 .map(|(node, at)| node.area(at).centre()),
             None => self
                 .layout

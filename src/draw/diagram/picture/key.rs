@@ -1,38 +1,18 @@
-//! The key below a diagram. It explains only the marks that the diagram has.
+//! The key below a diagram. It explains only the marks that cannot be named where they are.
 
 use super::DiagramPicture;
 use crate::diagram::layout::DiagramInput;
-use crate::diagram::words::{Words, is_token};
+use crate::diagram::words::Words;
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::labels::value_look;
-use crate::scene::shape::{Primitive, Shape, TextAnchor, cross, phase_check, rounded_box, zigzag};
+use crate::scene::shape::{Primitive, Shape, TextAnchor, phase_check, rounded_box};
 use crate::scene::styles::shapes::ShapeRole;
 use bivalent_wire::property::CLOCK_CONDITION;
 use bivalent_wire::view::trace::BRANCH_TIMESTAMPS;
-use bivalent_wire::words::{Language, Phrase, capitalize, quoted};
-use bivalent_wire::{LabelTone, phrase, say};
+use bivalent_wire::words::{Language, capitalize};
+use bivalent_wire::{LabelTone, say};
 
 const FONT_SIZE: f64 = 12.0;
 const SYMBOL_WIDTH: f64 = 18.0;
-
-const IN_TRANSIT: Phrase = phrase!("message in transit", "在途的消息");
-
-/// The marks of lines, arrows and events that have one meaning in every run.
-const MARKS: [(ShapeRole, Phrase); 9] = [
-    (ShapeRole::Loss, phrase!("lost message", "丢失的消息")),
-    (ShapeRole::InTransit, IN_TRANSIT),
-    (ShapeRole::DottedArrow, IN_TRANSIT),
-    (ShapeRole::Conflicting, phrase!("carries another value", "携带另一个值")),
-    (ShapeRole::Hollow, phrase!("ignored", "被忽略")),
-    (ShapeRole::ProcessDown, phrase!("crashed", "已崩溃")),
-    (ShapeRole::Pause, phrase!("paused", "已暂停")),
-    (ShapeRole::Partition, phrase!("partition", "网络分区")),
-    (ShapeRole::Byzantine, phrase!("Byzantine", "拜占庭")),
-];
-
-/// The marks that a program's diagram explains by the words beside them.
-const EVIDENT_IN_PROGRAMS: [ShapeRole; 4] =
-    [ShapeRole::Loss, ShapeRole::ProcessDown, ShapeRole::Pause, ShapeRole::Partition];
 
 /// The mark that an entry explains.
 pub enum Symbol {
@@ -42,13 +22,8 @@ pub enum Symbol {
 
 pub type Entry = (Symbol, String);
 
-/// Returns the key of a run. `violated` is the title of the property whose evidence is outlined.
-pub fn of_run(
-    run: DiagramInput<'_>,
-    picture: &DiagramPicture,
-    violated: Option<&str>,
-    language: Language,
-) -> Vec<Entry> {
+/// Returns the key of a run.
+pub fn of_run(run: DiagramInput<'_>, language: Language) -> Vec<Entry> {
     let plan = &run.cache.plan;
     let mut key = Vec::new();
     if let Some(instance) = plan.instances.get(plan.instance).filter(|_| plan.instances.len() > 1) {
@@ -86,30 +61,6 @@ pub fn of_run(
             kind.map(|(_, title)| (Symbol::Shape(ShapeRole::PhaseArrow(nth)), capitalize(title))),
         );
     }
-    let tokens = plan.arrows.iter().filter(|it| it.text.as_deref().is_some_and(is_token));
-    if let Some(value) = tokens.filter_map(|arrow| arrow.mark).max() {
-        key.push((
-            Symbol::Shape(ShapeRole::Value(value_look(&run.view.values, value))),
-            say!(language, "value in a message", "消息携带的值"),
-        ));
-    }
-    let roles = || picture.shapes[..picture.layers[2]].iter().map(|shape| shape.role);
-    let stored = roles().find(|role| matches!(role, ShapeRole::ValueLine(_)));
-    key.extend(
-        stored.map(|role| (Symbol::Shape(role), say!(language, "value of a replica", "副本的值"))),
-    );
-    let is_explained = |role| run.view.value_bands.is_some() && EVIDENT_IN_PROGRAMS.contains(&role);
-    let marks = MARKS.into_iter().filter(|(role, _)| !is_explained(*role));
-    for (role, meaning) in marks.filter(|(role, _)| roles().any(|it| it == *role)) {
-        key.push((Symbol::Shape(role), meaning.say(language).to_owned()));
-    }
-    if let Some(title) =
-        violated.filter(|_| picture.shapes.iter().any(|it| it.role == ShapeRole::Witness))
-    {
-        let title = quoted(title);
-        let meaning = say!(language, "violation of {title}", "违反{title}之处");
-        key.push((Symbol::Shape(ShapeRole::Witness), meaning));
-    }
     key
 }
 
@@ -131,16 +82,6 @@ fn sample(role: ShapeRole, Point { x, y }: Point) -> Vec<(ShapeRole, Primitive)>
     let line = Primitive::Line(from, to);
     match role {
         ShapeRole::PhaseHead(phase) => phase_check(phase, Point::new(x, y)).into(),
-        ShapeRole::Value(_) => {
-            vec![(ShapeRole::Arrow, line), (role, Primitive::Circle(Point::new(x, y), 5.0))]
-        }
-        ShapeRole::Loss => {
-            let [first, second] = cross(to, 4.5);
-            vec![(ShapeRole::Arrow, line), (role, first), (role, second)]
-        }
-        ShapeRole::Byzantine | ShapeRole::Partition => {
-            zigzag(from, to, 2.4).into_iter().map(|it| (role, it)).collect()
-        }
         ShapeRole::Hollow | ShapeRole::CursorLabel => {
             vec![(role, Primitive::Circle(Point::new(x, y), 4.0))]
         }

@@ -224,8 +224,9 @@ pub fn draw_run(
     let first = figure.from.unwrap_or(0).saturating_sub(CONTEXT_STEPS).max(loaded);
     cache.planned_steps = first.min(view.step)..=view.step;
     let rows = cache.rows();
-    // Bands and the labels of arrows need more room between the lines.
-    let (all_rows, least) = if view.value_bands.is_some() { (272.0, 62.0) } else { (260.0, 52.0) };
+    // Bands, notes and the labels of arrows need more room between the lines.
+    let is_roomy = view.value_bands.is_some() || !view.script.points.is_empty();
+    let (all_rows, least) = if is_roomy { (272.0, 62.0) } else { (260.0, 52.0) };
     let row_height = (all_rows / rows as f64).clamp(least, 84.0).min(900.0 / rows as f64).floor();
     let violated = view.properties.iter().filter(|it| {
         it.verdict == VerdictStatus::Violated && figure.shows(&it.name) && !is_assumption(&it.name)
@@ -288,7 +289,7 @@ pub fn draw_run(
     let (cache, camera, bands, painting) = drawn;
     let run = DiagramInput { view, events, cache: &cache, reordering: None };
     let mut picture = DiagramPicture::new(painting, &camera, width);
-    let entries = key::of_run(run, &picture, violated.map(|it| it.title.as_str()), language);
+    let entries = key::of_run(run, language);
     bands.draw(&mut picture, &camera, &cache.plan.band_ends);
     key::append(&mut picture, entries, options.padding());
     let messages = messages::list(run, language);

@@ -7,7 +7,7 @@ use super::values::{ArrowSpot, ArrowText, Brevity};
 use super::{DiagramPlan, JUST_AFTER, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
 use crate::diagram::bars;
 use crate::diagram::layout::{CROSS_RADIUS, DiagramInput};
-use crate::diagram::words::Words;
+use crate::diagram::words::{NOTE_GAP, Words};
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::styles::shapes::SMALL_FONT_SIZE;
 use crate::scene::text::text_width;
@@ -474,6 +474,19 @@ impl Placer<'_> {
         self.claims.push(claim.translated_by(Point::new(position, 0.0)));
     }
 
+    /// Keeps all lines free after an event that has a note, if time runs down. Otherwise the note fits
+    /// between two lines.
+    fn keep_room_for_note(&mut self, node: &PlanNode, start: f64) {
+        let PlanOptions { time, row_height, .. } = self.options;
+        let note = self.options.notes(self.run).find(|note| note.step == node.step);
+        let Some(note) = note.filter(|_| time.is_down()) else { return };
+
+        let width = self.run.cache.rows() as f64 * row_height;
+        let end = start + NOTE_GAP + 2.0 * Words::of_note(&note.text, width).half.height;
+        self.claims.push(Rect { min: Point::new(start, -row_height), max: Point::new(end, width) });
+        self.plan.length = self.plan.length.max(end);
+    }
+
     fn add_column(&mut self, column: Vec<Unplaced>) {
         let Self { graph, selection, .. } = *self;
         let mut arrows = Vec::new();
@@ -497,6 +510,7 @@ impl Placer<'_> {
             position = self.place_value_labels(&column, position);
         }
         for Unplaced { event, node, claim, .. } in column {
+            self.keep_room_for_note(&node, position + claim.max.x);
             let at = Point::new(position, self.y(node.process));
             for area in node.value_claims(self.options.time).map(|it| it.translated_by(at)) {
                 self.plan.length = self.plan.length.max(area.max.x);

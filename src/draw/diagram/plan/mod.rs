@@ -32,7 +32,7 @@ use crate::scene::geometry::{Point, Rect, Size};
 use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    BandToken, BarTone, DiagramAxis, EventKind, EventLabel, EventView, ValueBands,
+    BandToken, BarTone, DiagramAxis, EventKind, EventLabel, EventNote, EventView, ValueBands,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -115,6 +115,12 @@ impl<'a> PlanOptions<'a> {
             instance: None,
             language,
         }
+    }
+
+    /// Returns the notes that point at events. Outside figures, lettered stops mark those.
+    fn notes<'b>(&self, run: DiagramInput<'b>) -> impl Iterator<Item = &'b EventNote> + use<'b> {
+        let has_notes = self.is_figure && !self.is_wordless && self.axis == DiagramAxis::Causal;
+        run.view.script.points.iter().filter(move |note| has_notes && note.since <= run.view.step)
     }
 }
 
@@ -259,6 +265,8 @@ pub struct DiagramPlan {
     pub points: Vec<LinearizationPoint>,
     /// The position at which each band of steps ends.
     pub band_ends: Vec<f64>,
+    /// The notes that point at events of a figure.
+    pub(crate) notes: Vec<EventNote>,
     /// The texts of a trace, and its other marks.
     pub(crate) texts: Vec<PlanText>,
     pub(crate) marks: Vec<PlanMark>,
@@ -282,6 +290,7 @@ impl DiagramPlan {
             _ => by_causality(run, &events, options),
         };
         (plan.first, plan.language) = (*steps.start(), options.language);
+        plan.notes = options.notes(run).cloned().collect();
         plan.locate_steps(&events, steps);
         plan
     }

@@ -139,14 +139,42 @@ pub fn main_label(event: &EventView, process: u32) -> Option<&EventLabel> {
     event.labels.iter().rev().filter(|label| label.process == process).max_by_key(rank)
 }
 
-/// Notes beside a result that a timeout led to it. An event has room for only one label.
-fn with_timeout(mut label: EventLabel, event: &EventView) -> EventLabel {
-    let is_timed_result = event.kind == EventKind::Timer && label.tone == LabelTone::Final;
-    if is_timed_result && label.note.is_none() {
-        let timeout = event.labels.iter().find(|other| other.tone == LabelTone::Start);
-        label.note = timeout.map(|timeout| timeout.text.clone());
+/// Returns the labels of a process in a step that have words, and are worth their room.
+fn worded_labels(event: &EventView, process: u32) -> impl Iterator<Item = &EventLabel> {
+    event.labels.iter().filter(move |label| {
+        label.process == process
+            && !label.text.is_empty()
+            && !label.is_minor
+            && !label.is_operation()
+    })
+}
+
+/// Notes beside a label what it would hide: the start of something, or another value.
+fn with_hidden_label(mut label: EventLabel, event: &EventView) -> EventLabel {
+    let is_news = |other: &&EventLabel| {
+        let has_other_value = other.mark.is_some() && other.mark != label.mark;
+        other.text != label.text && (other.tone == LabelTone::Start || has_other_value)
+    };
+    let hidden = worded_labels(event, label.process).find(is_news);
+    if label.note.is_none() && label.tone != LabelTone::Clock {
+        label.note = hidden.map(|other| other.text.clone());
     }
     label
+}
+
+/// Returns the labels of what a process did in a step, and of the crash that interrupted it.
+fn interrupted(event: &EventView, process: u32) -> Option<(&EventLabel, &EventLabel)> {
+    let crash = main_label(event, process).filter(|_| event.turn == Some(StatusChange::Crash))?;
+    let others = worded_labels(event, process).filter(|label| label.tone != LabelTone::Fault);
+    let done = others.min_by_key(|label| label.tone != LabelTone::Final)?;
+    (crash.tone == LabelTone::Fault).then_some((done, crash))
+}
+
+/// True for a step that only handles or sends heartbeats and acknowledgements.
+fn is_routine(event: &EventView) -> bool {
+    let mut messages = event.received.iter().chain(&event.sends).peekable();
+    let has_messages = messages.peek().is_some();
+    event.labels.is_empty() && has_messages && messages.all(|message| message.label.is_minor)
 }
 
 /// True if a message from another process finds its receiver crashed.
@@ -193,13 +221,16 @@ impl<'a> EventGraph<'a> {
             let is_local =
                 event.received.as_ref().is_some_and(|message| message.from == message.to);
             let is_marked = match options.is_figure {
+                // A run ends at some step, which need not matter.
+                true if event.step == run.view.step && is_routine(event) => false,
                 true => {
                     options.narrated.contains(&event.step) && !is_local && !run.hides_event(event)
                 }
                 false => is_stop || event.step == run.view.step,
             };
             let is_cited = is_focused || options.cited.contains(&event.step);
-            let is_required = is_focused || is_marked && event.step > 0;
+            let has_note = options.notes(run).any(|note| note.step == event.step);
+            let is_required = is_focused || has_note || is_marked && event.step > 0;
             let is_loss = is_lost_at_receiver(event);
             let processes = match &mut graph.values {
                 Some(values) => values.advance(event, processes_of(event)),
@@ -214,12 +245,14 @@ impl<'a> EventGraph<'a> {
                     .labels
                     .iter()
                     .find(|label| is_cited && label.is_minor && label.tone == LabelTone::Final);
-                let own = cited.or(main_label(event, process)).filter(|label| {
+                let (done, crash) =
+                    interrupted(event, process).filter(|_| graph.values.is_none()).unzip();
+                let own = done.or(cited).or(main_label(event, process)).filter(|label| {
                     let is_new = seen.insert((process, label.text.as_str(), label.mark));
                     is_new || is_required || is_cited || !label.repeats
                 });
                 let label = options.clocks.label(run.events, event, own);
-                let label = label.map(|label| with_timeout(label, event));
+                let label = label.map(|label| with_hidden_label(label, event));
                 let mut label =
                     label.filter(|it| it.tone == LabelTone::Clock || !run.hides_event(event));
                 let values = graph.values.as_mut().map(|values| {
@@ -239,6 +272,11 @@ impl<'a> EventGraph<'a> {
                     },
                     is_required || cited.is_some(),
                 );
+                if let Some(crash) = crash {
+                    let (step, label) = (event.step, Some(crash.clone()));
+                    let node = PlanNode { step, process, label, is_focused, ..PlanNode::default() };
+                    graph.add(event, node, is_required);
+                }
             }
             let received = event.received.as_ref();
             if let Some((message, (from, _))) =
@@ -292,7 +330,8 @@ impl<'a> EventGraph<'a> {
         let is_crowded = in_transit().count() > MAX_IN_TRANSIT;
         for open in in_transit().filter(|_| options.focus.is_empty()) {
             let Some(&(from, message)) = senders.get(open.id.as_str()) else { continue };
-            let is_new = open.sent_step == run.view.step;
+            let is_aside = options.is_figure && message.label.is_minor;
+            let is_new = open.sent_step == run.view.step && !is_aside;
             let is_notable = is_new || open.held || graph.is_slow(message);
             if is_notable || !is_crowded {
                 let is_required = is_notable || !message.label.is_minor;

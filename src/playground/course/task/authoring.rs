@@ -100,8 +100,8 @@ fn starting_link(link: &str, from: u32) -> Result<String, crate::OpenError> {
     let Link { scenario, .. } = Link::of_fragment(&fragment)?;
     let interventions =
         scenario.interventions.iter().filter(|act| act.step <= from).cloned().collect();
-    let notes = scenario.notes.range(..=from).map(|(step, text)| (*step, text.clone())).collect();
-    let scenario = Scenario { interventions, notes, at: from, ..scenario };
+    let mut scenario = Scenario { interventions, at: from, ..scenario };
+    scenario.keep_words_until(from);
     Ok(Link { scenario, checks: Vec::new() }.write())
 }
 

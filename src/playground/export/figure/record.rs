@@ -5,16 +5,16 @@ use super::key::Key;
 use super::pictures::{self, Canvas, Picture};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
-use crate::{Document, OpenError, Session};
+use crate::{Document, Session, story};
 use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring};
 use bivalent_overlay::open::OverlaySession;
-use bivalent_session::outcome::story;
 use bivalent_wire::link::figure::{Figure, FigureViews, STRETCH_MS};
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::link::what_if::Alternative;
 use bivalent_wire::overlays::node_names::NodeNames;
 use bivalent_wire::overlays::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::{Language, clip, concat_spaced};
 use bivalent_wire::{
     HistoryView, IdentityRc, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote,
@@ -72,8 +72,7 @@ pub fn record(
     let mut recording = match &mut document {
         Document::Run(session) => {
             let end = session.shared_end();
-            let story =
-                story(session.link().scenario, Some(end), language).map_err(OpenError::from)?;
+            let story = story::tell(session.link().scenario, Some(end), language)?;
             figure = story.complete(figure);
             Recording {
                 bugs: story.bugs.clone(),
@@ -236,12 +235,21 @@ fn record_run(
     let pictures = views.iter().map(picture).collect();
 
     let has_stretches = Story::has_stretches(&whole);
+    let figure = &with_failed_property(figure, &whole);
     let replay = Replay { figure, views, first, language };
     let mut recording = replay.record(session, whole, pictures, &mut |_| {});
     if has_stretches {
         hurry_between_stops(&mut recording.moments, first, figure);
     }
     Ok(recording)
+}
+
+/// Returns the figure with only the property that its run violates, unless its author chose others.
+fn with_failed_property(figure: &Figure, end: &RunView) -> Figure {
+    // An overlay's properties fail independently, and a broken assumption violates none.
+    let failed = end.failure().filter(|it| end.overlay.is_none() && !is_assumption(&it.name));
+    let failed = failed.map(|property| vec![property.name.clone()]);
+    Figure { properties: figure.properties.clone().or(failed), ..figure.clone() }
 }
 
 /// Shortens the way to each stop and to the end. The first of the `moments` is that of step `first`.

@@ -4,8 +4,9 @@ use super::MAX_STEPS;
 use crate::{Document, what_if};
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, clip};
-use bivalent_wire::{RunView, say, without_question};
+use bivalent_wire::{RunView, StepNote, say, without_question};
 
 /// A problem that does not prevent an export.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,6 +77,18 @@ pub fn figure_warnings(link: &str, at: Option<u32>, language: Language) -> Vec<E
             "这次运行太长，插图省略了第 {first} 步之前的内容。要自选范围，请在编辑器中设置 `from` 和 `to`，或在链接中设置 `fig-from` 和 `fig-to`。"
         );
         warnings.push(ExportWarning { subject: WarningSubject::Run, text });
+    }
+    let lacks_diagram = scenario.figure.views().is_some_and(|it| !it.contains(ViewKind::Diagram));
+    for StepNote { step, text } in &scenario.figure.points {
+        if lacks_diagram || !(scenario.figure.from.unwrap_or(0)..=last).contains(step) {
+            let note = clip(text);
+            let text = say!(
+                language,
+                "The note “{note}” is not shown. It needs the view `diagram`, and a step within the figure, which ends at step {last}.",
+                "标注“{note}”不会显示。它需要 `diagram` 视图，所指的步骤也要在插图范围内（插图到第 {last} 步结束）。"
+            );
+            warnings.push(ExportWarning { subject: WarningSubject::Run, text });
+        }
     }
     if without_question(link) != link {
         let text = say!(

@@ -15,6 +15,7 @@ use crate::{Document, LinkError, OpenError};
 use bivalent_wire::link::block::Block;
 use bivalent_wire::link::figure::may_exceed_figure;
 use bivalent_wire::link::fragment::{FragmentError, seal, unseal};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language::English;
 
 /// The part of a run that is published.
@@ -52,6 +53,12 @@ pub fn outgoing_link(link: &str, extent: Extent) -> Result<OutgoingLink, ExportE
     let mut block = source.clone();
     if let Some(to) = block.figure.to.filter(|_| extent == Extent::Figure) {
         block.figure.captions.retain(|caption| caption.step <= to);
+    }
+
+    // Only the diagram of a run has events to point at.
+    let has_diagram = block.figure.views().is_none_or(|views| views.contains(ViewKind::Diagram));
+    if !has_diagram || !matches!(document, Document::Run(_)) {
+        block.figure.points.clear();
     }
 
     let mut is_same_trace = false;

@@ -6,12 +6,12 @@ use crate::export::{ExportError, MAX_EVENTS};
 use crate::notation::NotationError;
 use crate::{Link, LinkError, OpenError, Session, open_at_link_step, recent_events};
 use bivalent_protocols::diagram::trace::{Hidden, OTHER_KIND, Trace};
-use bivalent_wire::EventView;
 use bivalent_wire::link::block::Block;
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::view::trace::TEXT_FIELD;
 use bivalent_wire::words::Language::{Chinese, English};
+use bivalent_wire::{EventMessage, EventView};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -34,6 +34,8 @@ pub fn keep_shown(
     let names = names(block, run, scripted);
     let items = hide::resolve(&block.figure.hidden, &names)?;
 
+    keep_shown_points(block, run, last, &items);
+
     // A built-in trace is public, and its figure's title and captions depend on its text.
     let is_built_in = scenario.name.is_some() && extent == Extent::Figure;
     if let Some(trace) = run.trace().filter(|_| !is_built_in) {
@@ -50,6 +52,30 @@ pub fn keep_shown(
         block.figure.values.retain(|(value, _)| !later.contains(value));
     }
     Ok(false)
+}
+
+/// Removes the notes at events that come after step `last`, or that the diagram hides.
+fn keep_shown_points(block: &mut Block, run: &mut Session, last: u32, hidden: &BTreeSet<Item>) {
+    let is_hidden_message = |message: &EventMessage| {
+        [Item::Process(message.from), Item::Process(message.to), Item::Kind(message.kind.clone())]
+            .iter()
+            .any(|item| hidden.contains(item))
+    };
+    let is_hidden = |event: &EventView| {
+        let has_only_hidden_sends =
+            !event.sends.is_empty() && event.sends.iter().all(is_hidden_message);
+        event.process.is_some_and(|p| hidden.contains(&Item::Process(p)))
+            || event.received.as_ref().map_or(has_only_hidden_sends, is_hidden_message)
+    };
+
+    block.figure.points.retain(|point| {
+        let step = point.step;
+        let is_reached = step <= last && {
+            run.seek(step);
+            run.current_step() == step
+        };
+        is_reached && !run.events(step, step + 1, English).events.iter().any(is_hidden)
+    });
 }
 
 /// Returns every name that the author sees for a process or a kind of message, up to step `end`.

@@ -107,10 +107,10 @@ impl Steps {
         Self { texts, outlines: Vec::new(), unnamed: Vec::new(), last }
     }
 
-    /// Adds a caption to the block's figure. Errors are in `language`.
+    /// Adds a caption or a note at an event to the block's figure. Errors are in `language`.
     pub fn place(
         &self,
-        CaptionLine { line, step, text }: &CaptionLine,
+        CaptionLine { line, step, text, is_point }: &CaptionLine,
         block: &mut Block,
         language: Language,
     ) -> Result<(), BlockError> {
@@ -121,7 +121,8 @@ impl Steps {
                 self.find(words).ok_or_else(|| error(explain_absence(words, language)))?
             }
         };
-        if let Some(other) = block.figure.captions.iter().find(|it| it.step == step) {
+        let placed = if *is_point { &block.figure.points } else { &block.figure.captions };
+        if let Some(other) = placed.iter().find(|it| it.step == step) {
             let other = clip(&other.text);
             return Err(error(say!(
                 language,
@@ -129,7 +130,10 @@ impl Steps {
                 "这一行指的是第 {step} 步，而它已有说明文字“{other}”：请合并两条说明，或改指另一步"
             )));
         }
-        block.figure.set_caption(step, text);
+        match is_point {
+            true => block.figure.set_point(step, text),
+            false => block.figure.set_caption(step, text),
+        }
         Ok(())
     }
 

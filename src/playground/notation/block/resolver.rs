@@ -213,6 +213,7 @@ impl Resolver {
         let figure = &mut self.block.figure;
         (figure.from, figure.to, figure.poster) = (None, None, None);
         figure.captions.clear();
+        figure.points.clear();
     }
 
     /// Removes all that was written about a failure.

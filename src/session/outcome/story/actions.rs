@@ -46,10 +46,6 @@ impl ToldAction {
         !self.is_request() && !self.is_repair()
     }
 
-    pub fn fires_timer(&self) -> bool {
-        matches!(self.action, Action::Fire(_))
-    }
-
     /// True for a request that is no ordinary use of the algorithm.
     pub fn is_disturbing_request(&self) -> bool {
         let Action::Input(_, request) = &self.action else { return false };

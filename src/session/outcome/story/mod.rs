@@ -28,10 +28,12 @@ use super::wording::{Scope, Sentence, Wording};
 use crate::{Link, LoadError, OpenRun, open_at_link_step};
 use actions::ToldAction;
 use bivalent_engine::run::{Goal, Protocol, Scenario};
+use bivalent_wire::link::figure::FigureViews;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Clause, Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ScriptView, Stop, StopKind, Story, say};
 use chapters::Aftermath;
+use picture::DiagramTest;
 use turns::Turns;
 
 /// The maximum number of actions in one text.
@@ -39,9 +41,24 @@ const MAX_LISTED_ACTIONS: usize = 4;
 
 /// Returns the story of a run up to step `end`. With `None`, it goes on to the run's outcome.
 ///
+/// It is for callers that need the words. This crate cannot draw, and so takes no diagram to be small.
+///
 /// # Errors
 /// Returns an error if the scenario contains an input that the protocol does not accept.
 pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result<Story, LoadError> {
+    illustrated_story(scenario, end, language, |_| false)
+}
+
+/// Like [`story`], with a test of the diagram's size, on which the choice of the picture depends.
+///
+/// # Errors
+/// Returns an error if the scenario contains an input that the protocol does not accept.
+pub fn illustrated_story(
+    scenario: Scenario,
+    end: Option<u32>,
+    language: Language,
+    diagram_fits: DiagramTest,
+) -> Result<Story, LoadError> {
     let open = |scenario| open_at_link_step(Link { scenario, checks: Vec::new() });
     let last_action = end::last_action(&scenario);
     let at = end.unwrap_or(scenario.at.max(last_action));
@@ -69,11 +86,12 @@ pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result
         view = run.view(language);
     }
 
+    let views = picture::choose(&mut run, &view, diagram_fits);
     let mut story = if is_told {
         let analysis = view.outcome.as_ref().and_then(|_| run.analysis_without_requests());
-        Narrator::new(&mut run, &view, analysis.as_deref(), language).story(&aftermaths)
+        Narrator::new(&mut run, &view, analysis.as_deref(), language).story(&aftermaths, views)
     } else {
-        scripted_story(&run, &view, language)
+        scripted_story(&run, &view, views, language)
     };
     let has_result =
         story.outcome.is_some() || end::ends_counterexample(&scenario, &view, view.step);
@@ -109,7 +127,7 @@ fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome
 }
 
 /// Returns the story of a run to which nothing was done: its scenario's, if it has one.
-fn scripted_story(run: &OpenRun, view: &RunView, language: Language) -> Story {
+fn scripted_story(run: &OpenRun, view: &RunView, views: FigureViews, language: Language) -> Story {
     let mut stops = Story::scripted_stops(view);
 
     // The picture of quorums shows their sizes, and no result.
@@ -133,7 +151,6 @@ fn scripted_story(run: &OpenRun, view: &RunView, language: Language) -> Story {
         bugs.retain(|bug| Some(bug) != view.broken_rules.first());
     }
 
-    let views = Story::screen_views(view).unwrap_or_else(|| picture::usual_views(view));
     Story {
         title,
         bugs,
@@ -163,9 +180,6 @@ fn defer_to_author(story: &mut Story, scenario: &Scenario, view: &RunView) {
     }
     if let Some(title) = &figure.title {
         (story.title, story.about, story.bugs) = (title.clone(), None, view.other_bugs());
-    }
-    if let Some(views) = figure.views() {
-        (story.view, story.second_view) = (views.first, views.second);
     }
     story.about = figure.about.clone().or(story.about.take());
     let derived = Some(story.poster).filter(|step| steps.contains(step));
@@ -247,8 +261,7 @@ impl<'a> Narrator<'a> {
         self.actions.iter().filter(|told| !self.is_workload(told)).count() > 1
     }
 
-    fn story(&self, aftermaths: &[Aftermath]) -> Story {
-        let views = Story::screen_views(self.view).unwrap_or_else(|| self.views());
+    fn story(&self, aftermaths: &[Aftermath], views: FigureViews) -> Story {
         let result = self.last_result(aftermaths.last());
         let mut story = Story {
             title: join_chinese(&self.title()),
@@ -262,9 +275,7 @@ impl<'a> Narrator<'a> {
         self.run.names().apply(&mut story);
 
         story.stops = self.stops(aftermaths, result.map(|(_, stop)| stop));
-        story.poster = self
-            .stop_of_old_violation(aftermaths)
-            .unwrap_or_else(|| self.poster(self.run.scenario().figure.views().unwrap_or(views)));
+        story.poster = self.stop_of_old_violation(aftermaths).unwrap_or_else(|| self.poster(views));
         story
     }
 

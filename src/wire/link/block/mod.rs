@@ -1,11 +1,12 @@
 //! A figure as readable lines: the content of a fenced block of the language `bivalent`.
 //!
 //! ```text
-//! block   = *( link / file / search / setting / caption / what-if ) [ trace / program ]  ; one item per line
+//! block   = *( link / file / search / setting / caption / point / what-if ) [ trace / program ]  ; one item per line
 //! file    = path ".py"
 //! search  = "run: counterexample"
 //! setting = word ":" value     ; a field of the figure without `fig-`, an attribute, or a field of the link
 //! caption = ( step / "end" / words / quoted-text ) ":" text
+//! point   = "point at" caption  ; a note at an event of the diagram
 //! what-if = "what if:" question *( indent ( "after:" step / field ":" value / ( step / "end" ) ":" text ) )
 //! trace   = a Mermaid sequence diagram
 //! program = "program:" newline source
@@ -36,6 +37,8 @@ use crate::words::{Language, LocalizedError};
 /// The key and the value of the line with which steps without a written caption keep their
 /// generated one.
 pub const KEEP_CAPTIONS: (&str, &str) = ("other captions", "generated");
+/// The words before the step of a note at an event.
+pub const POINT_AT: &str = "point at";
 const WHAT_IF: &str = "what if";
 /// The key of a what-if's fork.
 const AFTER: &str = "after";

@@ -2,11 +2,12 @@
 
 use super::{
     AFTER, Block, BlockError, BlockLines, CaptionLine, END, FieldLine, KEEP_CAPTIONS, LISTS,
-    ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF, link_in, program_file,
-    starts_program, starts_trace,
+    POINT_AT, ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF, link_in,
+    program_file, starts_program, starts_trace,
 };
 use crate::link::figure::{
-    Figure, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_STEP, MAX_TITLE_CHARS, encode, parse_number,
+    Figure, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_POINT_CHARS, MAX_STEP, MAX_TITLE_CHARS, encode,
+    parse_number,
 };
 use crate::link::what_if::{MAX_WHAT_IFS, WhatIf};
 use crate::words::{Language, LocalizedError, Phrase, clip};
@@ -124,6 +125,10 @@ impl Block {
         let mut seen = Vec::new();
         while let [line, rest @ ..] = lines {
             lines = rest;
+            if let Some(text) = after_point_at(line.text) {
+                self.add_point(&Line { text, ..*line }, &mut seen)?;
+                continue;
+            }
             if let Some((quoted, text)) = quoted_item(line.text) {
                 line.note_once(&format!("“{quoted}”"), &mut seen)?;
                 self.add_caption(line, StepName::Containing(quoted.to_owned()), text)?;
@@ -174,7 +179,42 @@ impl Block {
         }
         line.check_caption(text, self.caption_count())?;
         let text = text.replace(char::is_control, " ");
-        self.pending.captions.push(CaptionLine { line: line.number, step, text });
+        self.pending.captions.push(CaptionLine { line: line.number, step, text, is_point: false });
+        Ok(())
+    }
+
+    /// Adds a note at an event. `line` is what follows `point at`.
+    fn add_point(
+        &mut self,
+        line: &Line<'_>,
+        seen: &mut Vec<(String, usize)>,
+    ) -> Result<(), BlockError> {
+        let quoted = quoted_item(line.text);
+        let (name, text) = match quoted {
+            Some((words, text)) => (words.to_owned(), text),
+            None => line.item().unwrap_or_default(),
+        };
+        let count = self.figure.points.len() + self.pending.captions.len();
+        let fits = (1..=MAX_POINT_CHARS).contains(&text.chars().count()) && count < MAX_ENTRIES;
+        if name.trim().is_empty() || !fits {
+            return Err(line.error(say!(
+                line.language,
+                "expected `{POINT_AT} STEP: TEXT`, at most {MAX_ENTRIES} times, with a text of at most {MAX_POINT_CHARS} characters; put a longer text into a caption",
+                "这里应为 `{POINT_AT} 步骤: 文字`，最多 {MAX_ENTRIES} 条，每条最多 {MAX_POINT_CHARS} 个字符；更长的文字请写成说明文字"
+            )));
+        }
+        line.note_once(&format!("{POINT_AT} {name}"), seen)?;
+
+        let text = text.replace(char::is_control, " ");
+        let step = match quoted {
+            None if name.bytes().all(|byte| byte.is_ascii_digit()) => {
+                self.figure.set_point(line.step(POINT_AT, &name)?, &text);
+                return Ok(());
+            }
+            None if name.eq_ignore_ascii_case(END) => StepName::Last,
+            _ => StepName::Containing(name),
+        };
+        self.pending.captions.push(CaptionLine { line: line.number, step, text, is_point: true });
         Ok(())
     }
 
@@ -334,6 +374,13 @@ fn unindented(lines: &[&str]) -> String {
 
 fn is_word(text: &str) -> bool {
     !text.is_empty() && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_')
+}
+
+/// Returns the rest of a trimmed line that starts with the words `point at`.
+pub(super) fn after_point_at(line: &str) -> Option<&str> {
+    let (start, rest) = line.split_at_checked(POINT_AT.len())?;
+    let is_point = start.eq_ignore_ascii_case(POINT_AT) && rest.starts_with([' ', ':', '：']);
+    is_point.then(|| rest.trim_start())
 }
 
 /// Returns the key and the value of a trimmed line, if the key is in quotation marks.

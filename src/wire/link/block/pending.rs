@@ -35,12 +35,14 @@ pub struct FieldLine {
     pub value: String,
 }
 
-/// A caption that names its step without a number.
+/// A caption, or a note at an event, that names its step without a number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CaptionLine {
     pub line: usize,
     pub step: StepName,
     pub text: String,
+    /// True for a line `point at`.
+    pub is_point: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

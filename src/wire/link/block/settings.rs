@@ -2,7 +2,7 @@
 //! log or a bare program.
 
 use super::WHAT_IF;
-use super::parse::{own_keys, quoted_item};
+use super::parse::{after_point_at, own_keys, quoted_item};
 
 /// The types with which a line such as `view: int` declares a variable.
 const PYTHON_TYPES: [&str; 8] = ["bool", "dict", "float", "int", "list", "set", "str", "tuple"];
@@ -12,13 +12,14 @@ pub fn key_and_value(line: &str) -> Option<(&str, &str)> {
     line.split_once([':', '：']).map(|(key, value)| (key.trim(), value.trim()))
 }
 
-/// True for a line whose key means the same in every block, and for a caption in quotation marks.
+/// True for a line whose key means the same in every block, for a note at an event, and for a caption
+/// in quotation marks.
 pub fn is_setting(line: &str) -> bool {
     let Some((key, value)) = key_and_value(line) else { return false };
     match key.to_ascii_lowercase().replace('-', " ").as_str() {
         // A history may label its axis with this word.
         "time" => ["across", "down"].iter().any(|it| value.eq_ignore_ascii_case(it)),
-        key => is_key(key) || quoted_item(line.trim()).is_some(),
+        key => is_key(key) || after_point_at(key).is_some() || quoted_item(line.trim()).is_some(),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Writes a block.
 
-use super::{AFTER, Block, LISTS, PROGRAM, SEPARATORS, WHAT_IF};
+use super::{AFTER, Block, LISTS, POINT_AT, PROGRAM, SEPARATORS, WHAT_IF};
 use crate::link::figure::{decode, encode};
 use crate::link::what_if::WhatIf;
 use std::fmt;
@@ -45,7 +45,7 @@ impl Block {
         for (key, value) in heading.into_iter().chain(others) {
             text += &match key {
                 "if" if value.is_empty() => item("", WHAT_IF, ""),
-                "if" => continue,
+                "if" | "point" => continue,
                 "loop" => item("", key, "yes"),
                 _ if LISTS.contains(&key) => item("", key, &list(value)),
                 _ => item("", key, &plain(value)),
@@ -56,6 +56,9 @@ impl Block {
         }
         for caption in &self.figure.captions {
             text += &item("", &caption.step.to_string(), &caption.text);
+        }
+        for point in &self.figure.points {
+            text += &item("", &format!("{POINT_AT} {}", point.step), &point.text);
         }
         text.extend(self.figure.what_ifs.iter().flatten().map(what_if_lines));
         text

@@ -22,8 +22,17 @@ const CHECKED: &str = "fig-checked";
 const AT_END: &str = "end:";
 
 /// The fields that describe only the original.
-const NOT_INHERITED: [&str; 8] =
-    ["d", "notes", "fig-if", "fig-title", "fig-about", "fig-to", "fig-poster", "fig-loop"];
+const NOT_INHERITED: [&str; 9] = [
+    "fig-point",
+    "d",
+    "notes",
+    "fig-if",
+    "fig-title",
+    "fig-about",
+    "fig-to",
+    "fig-poster",
+    "fig-loop",
+];
 
 /// An alternative to a run or history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
