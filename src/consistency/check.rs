@@ -192,7 +192,7 @@ fn order_by_program<O: DataModel>(
 
 /// Minimizes `kept`, operations that have no legal order respecting program order even if all others
 /// take effect at any time, any number of times, or never. If too many remain, returns the first
-/// operation whose response leaves no legal order.
+/// operation whose response leaves no legal order, or none if the budget does not suffice to find it.
 fn sequential_conflict<O: DataModel>(
     history: &History<O>,
     all: &[u32],
@@ -229,20 +229,23 @@ fn sequential_conflict<O: DataModel>(
         .collect();
     ends.sort_unstable();
     let mut budget = WorkBudget::new(limit);
+    let mut is_exact = true;
     let last = ends.partition_point(|(until, _)| {
         let known = history.truncated_at(*until);
         let all: Vec<u32> =
             all.iter().copied().filter(|it| known.is_invoked_by(*it, *until)).collect();
         let part = Subproblem { history: &known, all: &all, kept: &all };
-        !matches!(order_by_program(&part, &mut budget), OrderSearchResult::NoOrder(_))
+        let found = order_by_program(&part, &mut budget);
+        is_exact &= !matches!(found, OrderSearchResult::Unknown(_));
+        !matches!(found, OrderSearchResult::NoOrder(_))
     });
-    let last = ends[last.min(ends.len() - 1)].1 as usize;
-    Conflict {
-        operations: vec![last],
-        is_minimal: false,
-        reason: ConflictReason::LastResponse,
-        constraint,
-    }
+
+    // A prefix that was not decided may already lack an order, so a later response would be blamed.
+    let (operations, reason) = match ends.get(last).filter(|_| is_exact) {
+        Some((_, last)) => (vec![*last as usize], ConflictReason::LastResponse),
+        None => (Vec::new(), ConflictReason::Unexplained),
+    };
+    Conflict { operations, is_minimal: false, reason, constraint }
 }
 
 /// An error in a proposed order of operations.

@@ -50,4 +50,3 @@ pub use object::{
 pub use search::OrderConstraint;
 pub use verdict::{Conflict, ConflictReason, ConsistencyVerdict, DEFAULT_LIMIT};
 pub use weaker::{WeakModel, WeakVerdict, check_weak_model};
-pub use zones::{ValueInterval, find_value_intervals};

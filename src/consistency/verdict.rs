@@ -80,6 +80,8 @@ pub enum ConflictReason {
     /// The history is consistent until the one listed operation returns, but not with its response.
     /// The full set of contradictory operations is too large to list.
     LastResponse,
+    /// The work limit was reached before any operation could be blamed, so none is listed.
+    Unexplained,
     /// The register would have had to hold two values at the same time.
     BothCurrent {
         /// For each value, an operation that wrote or read it.

@@ -76,35 +76,6 @@ impl OperationBlock {
     }
 }
 
-/// An interval during which a value had to be the register's current value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ValueInterval {
-    /// An operation that wrote or read the value.
-    pub operation: usize,
-    /// The start of the interval; `None` for the start of the history.
-    pub from: Option<u64>,
-    /// The end of the interval.
-    pub to: u64,
-}
-
-/// Returns the intervals during which a register had to hold each value. The result is empty unless
-/// there is a single register with only reads and distinct writes.
-pub fn find_value_intervals(history: &History<Register>) -> Vec<ValueInterval> {
-    let [all] = history.group_by_object().try_into().unwrap_or_default();
-    let Some(mut accesses) = accesses(history, &all) else { return Vec::new() };
-    let initial = history.object.initial_value(history.object_of(&all));
-    let Some(Ok(blocks)) = blocks(&mut accesses, initial) else {
-        return Vec::new();
-    };
-    let zones = blocks.iter().filter(|block| block.is_zone());
-    let zone = |it: &OperationBlock| ValueInterval {
-        operation: it.last as usize,
-        from: it.from,
-        to: it.to,
-    };
-    zones.map(zone).collect()
-}
-
 /// Returns a linearization of a register's operations, or operations that contradict each other.
 /// Returns `None` unless there are only reads and writes of distinct values.
 pub(crate) fn linearize_distinct_writes(

@@ -298,7 +298,7 @@ impl RecordedHistory {
         view(question, status, self.explain(verdict, language), (order, conflict), language)
     }
 
-    /// Like [`Self::answer`], but marks every operation that the explanation counts.
+    /// Like [`Self::answer`], but with its arrows, and marks every operation that the explanation counts.
     pub(crate) fn answer_for_drawing(
         &self,
         question: ConsistencyModel,
@@ -308,6 +308,7 @@ impl RecordedHistory {
         let mut answer = self.answer(question, verdict, language);
         if let ConsistencyVerdict::No(conflict) = verdict {
             answer.conflict = self.listed(conflict).into_iter().map(|it| it as u32).collect();
+            answer.arrows = self.arrows(conflict);
         }
         answer
     }
@@ -328,5 +329,6 @@ fn view(
         why,
         order: indices(order),
         conflict: indices(conflict),
+        arrows: Vec::new(),
     }
 }

@@ -261,6 +261,11 @@ impl RecordedHistory {
                     "在“{told}”之前的一切都能解释；加上这个返回值，就没有任何顺序能成立。"
                 )
             }
+            ConflictReason::Unexplained => say!(
+                language,
+                "No order of the operations explains every result. The search reached its limit before it found which ones conflict.",
+                "任何操作顺序都无法解释所有返回值。搜索在找出互相矛盾的操作之前达到了上限。"
+            ),
             ConflictReason::BothCurrent { values: [one, other], .. }
             | ConflictReason::NeverCurrent { current: one, missing: other, .. }
                 if let Some(text) = self.explain_interleaving([one, other], language) =>

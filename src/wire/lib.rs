@@ -76,8 +76,8 @@ pub use view::grid::{
     CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridRow, GridSymbol, GridView,
 };
 pub use view::history::{
-    ConsistencyVerdictView, HistoryValue, HistoryView, MAX_CLIENTS, MAX_OBJECTS, ObjectType,
-    OperationKind, OperationView, ZoneView, object_name,
+    ArrowCause, ConsistencyVerdictView, HistoryValue, HistoryView, MAX_CLIENTS, MAX_OBJECTS,
+    ObjectType, OperationKind, OperationView, OrderArrow, object_name,
 };
 pub use view::hybrid::HybridTimestamp;
 pub use view::outcome::{OfferedSetting, Outcome, OutcomeKind, Proposal, RepairResult};

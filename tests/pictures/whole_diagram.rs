@@ -203,7 +203,7 @@ fn linearization_points_lie_on_their_operations_in_a_valid_order() {
         assert_whole(&picture, HISTORY);
         assert_eq!(count(&picture, "0 2 1 3"), 1, "the register's values");
         let stale = draw_history(&history(&HISTORY.replace("0.r3", "0.r2")), &options);
-        let key = ["linearization point", "violates linearizability"];
+        let key = ["linearization point", "Not sequentially consistent, so not linearizable"];
         assert_eq!(key.map(|it| count(&stale, it)), [0, 1]);
     }
 }

@@ -36,6 +36,15 @@ pub enum Primitive {
 }
 
 impl Primitive {
+    /// Moves the shape down by `by` pixels.
+    pub(crate) fn shift_down(&mut self, by: f64) {
+        match self {
+            Self::Line(from, to) => (from.y, to.y) = (from.y + by, to.y + by),
+            Self::Polygon(corners) => corners.iter_mut().for_each(|corner| corner.y += by),
+            Self::Circle(at, _) | Self::Box(at, _) | Self::Text { at, .. } => at.y += by,
+        }
+    }
+
     /// Exchanges the axes if time runs down. A text moves, but stays upright.
     pub(crate) fn turn(&mut self, time: TimeDirection) {
         match self {

@@ -4,12 +4,11 @@ use super::DrawnHistory;
 use crate::{ConsistencyVerdict, OrderFlaw, RecordedHistory, TypedHistory};
 use bivalent_consistency::{
     History, Lock, LockAction, Operation, Queue, QueueAction, Register, RegisterAction, Value,
-    ValueInterval, find_value_intervals,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryValue, ObjectType, OperationKind, OperationView, VerdictStatus,
-    ZoneView, object_name,
+    object_name,
 };
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
@@ -70,31 +69,6 @@ impl DrawnHistory {
             verdicts.push(self.check_proposed_order(record, language));
         }
         verdicts
-    }
-
-    /// Returns the intervals during which each value must have been the register's current one.
-    pub fn current_value_intervals(
-        &self,
-        record: &RecordedHistory,
-        language: Language,
-    ) -> Vec<ZoneView> {
-        let TypedHistory::Register(history) = &record.operations else { return Vec::new() };
-        if self.is_untimed || self.excerpt.is_some() {
-            return Vec::new();
-        }
-
-        let view = |zone: ValueInterval| {
-            let value = self.operations[zone.operation].value.clone();
-            let from = zone.from.unwrap_or_default() as u32;
-            let to = zone.to as u32;
-            let description = say!(
-                language,
-                "{value} had to be current from {from} to {to}.",
-                "从 {from} 到 {to}，当前值必须是 {value}。"
-            );
-            ZoneView { value, from, to, description }
-        };
-        find_value_intervals(history).into_iter().map(view).collect()
     }
 
     /// Returns the verdict on the order that the user proposes.
@@ -164,7 +138,8 @@ impl DrawnHistory {
         };
         let name = PROPOSED.0.to_owned();
         let title = PROPOSED.1.say(language).to_owned();
-        ConsistencyVerdictView { name, title, status, why, order: self.order.clone(), conflict }
+        let order = self.order.clone();
+        ConsistencyVerdictView { name, title, status, why, order, conflict, arrows: Vec::new() }
     }
 
     /// Returns the results with which the operation at `index` would leave the history

@@ -72,6 +72,7 @@ impl Excerpt {
             );
             verdict.order.clear();
             verdict.conflict.clear();
+            verdict.arrows.clear();
         }
     }
 }

@@ -5,11 +5,11 @@ use super::drawing::{self, Drawing, ImportedOperation};
 use super::excerpt::Excerpt;
 use super::{DrawnHistory, HistoryEditor, MAX_OPERATIONS, check};
 use crate::describe::{ASSUMED_PAIRS, REORDERED};
-use crate::{ConsistencyVerdict, Evidence, RecordedHistory, TimeBase};
+use crate::{ConsistencyModel, ConsistencyVerdict, Evidence, RecordedHistory, TimeBase};
 use bivalent_consistency::ConflictReason;
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::{Language, group_digits};
-use bivalent_wire::{ConsistencyVerdictView, VerdictStatus, say};
+use bivalent_wire::{ConsistencyVerdictView, OrderArrow, VerdictStatus, say};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 use std::sync::Arc;
@@ -21,6 +21,9 @@ const MAX_STATES: usize = 10_000_000;
 /// The number of operations that are drawn of a long history without a conflict. More would not
 /// leave room for their labels.
 const PREFIX_OPERATIONS: usize = 8;
+
+/// The maximum number of operations in an excerpt that adds the origins of its values to a reason.
+const MAX_WITH_SOURCES: usize = 10;
 
 /// An imported history with its verdicts, which cover all operations even if few are drawn.
 #[derive(Clone, Debug)]
@@ -86,20 +89,12 @@ impl ImportedHistory {
 
     /// Returns the verdicts on the whole history, with indices translated to the drawn operations.
     pub fn verdict_views(&self, language: Language) -> Vec<ConsistencyVerdictView> {
-        let drawn = |indices: &[u32]| {
-            let index = |it: &u32| self.drawn.iter().position(|drawn| *drawn == *it as usize);
-            indices.iter().filter_map(index).map(|index| index as u32).collect()
-        };
+        let drawn = Vec::from_iter(self.drawn.iter().map(|index| *index as u32));
         let answers = self.record.strong_models().iter().zip(&self.verdicts);
-        let answers =
-            answers.map(|(question, it)| self.record.answer_for_drawing(*question, it, language));
-        answers
-            .map(|answer| ConsistencyVerdictView {
-                order: drawn(&answer.order),
-                conflict: drawn(&answer.conflict),
-                ..answer
-            })
-            .collect()
+        let answer = |(model, it): (&ConsistencyModel, _)| {
+            self.record.answer_for_drawing(*model, it, language).within(&drawn)
+        };
+        answers.map(answer).collect()
     }
 
     /// Returns the verdicts for the weak models, given the [strong ones](Self::verdict_views).
@@ -219,6 +214,11 @@ fn parts_to_draw(
         ConsistencyVerdict::Yes { order } => {
             vec![whole, order.iter().copied().take(PREFIX_OPERATIONS).collect()]
         }
+        ConsistencyVerdict::No(conflict)
+            if let Some(reason) = reason_to_draw(record, all, record.arrows(conflict)) =>
+        {
+            vec![whole, reason]
+        }
         // A conflict is self-explanatory together with the writes of its values.
         ConsistencyVerdict::No(conflict) => {
             let core = || conflict.operations.iter().copied();
@@ -229,6 +229,38 @@ fn parts_to_draw(
         }
         ConsistencyVerdict::Unknown { .. } => vec![whole],
     }
+}
+
+/// Returns the operations that the arrows use, or `None` if there are no arrows or they cannot be
+/// drawn. It adds the origins of their values if a link needs those to show the same reason.
+fn reason_to_draw(
+    record: &RecordedHistory,
+    all: &[ImportedOperation],
+    arrows: Vec<OrderArrow>,
+) -> Option<BTreeSet<usize>> {
+    let reason = ConsistencyVerdictView { arrows, ..ConsistencyVerdictView::default() };
+    let cited: BTreeSet<usize> = reason.cited().into_iter().map(|it| it as usize).collect();
+    Drawing::of(record, all, &cited)?;
+
+    let with_sources = record.with_all_sources(cited.clone(), MAX_WITH_SOURCES);
+    let suffices = |part: &BTreeSet<usize>| {
+        let Some(Drawing { history, .. }) = Drawing::of(record, all, part) else { return false };
+        let drawn = DrawnHistory { is_untimed: record.is_untimed, ..history }.to_recorded();
+        let ConsistencyVerdict::No(conflict) = drawn.linearizable(check::MAX_STATES) else {
+            return false;
+        };
+        is_same_cycle(&reason.arrows, &drawn.arrows(&conflict), &Vec::from_iter(part.clone()))
+    };
+    Some(if !suffices(&cited) && suffices(&with_sources) { with_sources } else { cited })
+}
+
+/// True if a file and the part of it with the operations `drawn` have the same arrows.
+fn is_same_cycle(of_file: &[OrderArrow], of_part: &[OrderArrow], drawn: &[usize]) -> bool {
+    let is_in_file = |arrow: &OrderArrow| {
+        let [from, to] = [arrow.from, arrow.to].map(|it| drawn[it as usize] as u32);
+        of_file.iter().any(|it| (it.from, it.to, it.cause) == (from, to, arrow.cause))
+    };
+    of_file.len() == of_part.len() && of_part.iter().all(is_in_file)
 }
 
 impl ImportedHistory {
@@ -249,8 +281,16 @@ impl ImportedHistory {
                 // Without a named reason, only the operations tell two conflicts apart.
                 let blamed: Vec<usize> =
                     of_drawing.operations.iter().map(|index| self.drawn[*index]).collect();
-                discriminant(&of_file.reason) == discriminant(&of_drawing.reason)
-                    && (of_file.reason != ConflictReason::NoOrder || blamed == of_file.operations)
+                let has_same_reason = discriminant(&of_file.reason)
+                    == discriminant(&of_drawing.reason)
+                    && (of_file.reason != ConflictReason::NoOrder || blamed == of_file.operations);
+
+                // An arrow of the drawing may be false in the file, which has more writes.
+                let arrows = drawn.arrows(of_drawing);
+                match arrows.is_empty() {
+                    true => has_same_reason,
+                    false => is_same_cycle(&self.record.arrows(of_file), &arrows, &self.drawn),
+                }
             }
             _ => false,
         };

@@ -230,6 +230,19 @@ impl HistoryEditor {
         self.is_excerpt() && self.file().is_none()
     }
 
+    /// Gives an excerpt the verdicts of the file that `source` has open, if it is that file's excerpt.
+    pub fn restore_file(&mut self, source: &Self) {
+        let (ours, theirs) = (&self.current, &source.current);
+        let is_same = ours.excerpt == theirs.excerpt
+            && ours.operations == theirs.operations
+            && ours.initial == theirs.initial;
+        if let Some(file) = source.file().filter(|_| is_same && self.is_excerpt()) {
+            self.imported = Some(file.clone());
+            self.assumes_queue = source.assumes_queue;
+            self.current.is_imported = true;
+        }
+    }
+
     /// Returns the description of the imported file, and its verdicts for the strong models.
     pub fn file_verdicts(
         &self,

@@ -86,12 +86,14 @@ impl HistoryEditor {
                 .file()
                 .is_some_and(|it| self.has_given_initial || it.doubts_initial_values()),
             operations: operations.collect(),
-            zones: self.current.current_value_intervals(&record, language),
             proposed: self.current.order.clone(),
             clients: imported
                 .map_or_else(|| self.current.clients.clone(), ImportedHistory::drawn_client_names),
             is_drawn: !self.is_excerpt() || !self.current.operations.is_empty(),
             is_excerpt: self.is_excerpt(),
+            total: self.current.excerpt.map_or(self.current.operations.len() as u32, |excerpt| {
+                u32::try_from(excerpt.total).unwrap_or(u32::MAX)
+            }),
             listed: imported.map(|it| it.evidence_descriptions(language)).unwrap_or_default(),
             properties,
             weaker,

@@ -247,6 +247,19 @@ impl<'a> Graph<'a> {
     }
 }
 
+impl Problem<'_> {
+    /// Returns the first of two reads by one client, if they alone order the writes of `edge`.
+    pub fn earlier_read(&self, edges: &[Edge], edge: &Edge) -> Option<usize> {
+        let (Cause::SeenLast { read }, &[one, other]) = (&edge.cause, &edge.premises[..]) else {
+            return None;
+        };
+        let all = &self.operations;
+        let first = edges[one].to;
+        let is_direct = edges[one].cause == Cause::Source && edges[other].cause == Cause::Order;
+        (is_direct && all[first].client == all[*read].client).then_some(first)
+    }
+}
+
 /// True if an operation certainly changed a register.
 fn has_updated(problem: &Problem, index: usize) -> bool {
     use RegisterAction::{Add, CompareAndSet, Write};

@@ -3,6 +3,7 @@
 //! Three arguments are tried in turn: counting, a cycle of forced orders, and a replay of every
 //! order. Each is checked against the whole history, not only the conflict.
 
+mod arrows;
 mod counting;
 mod cycle;
 mod problem;
@@ -132,21 +133,10 @@ impl Writer<'_> {
         if steps.contains(&edge) {
             return;
         }
-        if self.earlier_read(edges, &edges[edge]).is_none() {
+        if self.problem.earlier_read(edges, &edges[edge]).is_none() {
             edges[edge].premises.iter().for_each(|it| self.add_with_premises(edges, *it, steps));
         }
         steps.push(edge);
-    }
-
-    /// Returns the first of two reads by one client, if they alone order the writes of `edge`.
-    fn earlier_read(&self, edges: &[Edge], edge: &Edge) -> Option<usize> {
-        let (Cause::SeenLast { read }, &[one, other]) = (&edge.cause, &edge.premises[..]) else {
-            return None;
-        };
-        let all = &self.problem.operations;
-        let first = edges[one].to;
-        let is_direct = edges[one].cause == Cause::Source && edges[other].cause == Cause::Order;
-        (is_direct && all[first].client == all[*read].client).then_some(first)
     }
 
     fn clause(&self, edges: &[Edge], edge: &Edge) -> String {
@@ -175,7 +165,7 @@ impl Writer<'_> {
                 let value = format_value(value);
                 say!(language, "it did not find {value}", "前者没有读到 {value}")
             }
-            Cause::SeenLast { read } if self.earlier_read(edges, edge).is_some() => {
+            Cause::SeenLast { read } if self.problem.earlier_read(edges, edge).is_some() => {
                 let client = self.problem.record.client(*read, language);
                 let [first, second] = [edge.from, edge.to].map(|it| self.value(it));
                 say!(

@@ -14,6 +14,10 @@ pub enum Constraint {
     View(WeakModel, u32),
 }
 
+impl Constraint {
+    pub const REAL_TIME: Self = Self::Total(OrderConstraint::RealTime);
+}
+
 pub struct Problem<'a> {
     pub record: &'a RecordedHistory,
     pub operations: Vec<Operation<Action<'a>>>,
@@ -27,7 +31,7 @@ impl<'a> Problem<'a> {
     }
 
     pub fn is_real_time(&self) -> bool {
-        self.constraint == Constraint::Total(OrderConstraint::RealTime)
+        self.constraint == Constraint::REAL_TIME
     }
 
     pub fn register(&self) -> Option<&'a Register> {

@@ -20,7 +20,9 @@ use crate::platform::touch::use_second_finger;
 use crate::platform::viewport::use_element_size;
 use crate::state::{IdentityRc, PageState};
 use crate::texts;
-use bivalent_draw::{PictureOptions, Point, Rect, Size, draw_history_board, shapes_element};
+use bivalent_draw::{
+    DiagramPicture, PictureOptions, Point, Rect, Size, draw_history_board, shapes_element,
+};
 use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{
@@ -52,6 +54,10 @@ const NUMBERS: Phrase = phrase!("The numbers show one such order.", "编号就�
 const ANSWERS: Phrase = phrase!(
     "The numbers show one such order. Below each result are the results that would be linearizable.",
     "编号就是这样一种顺序。返回值的下方，是符合线性一致性的返回值。"
+);
+const ARROWS: Phrase = phrase!(
+    "Each arrow says “must come before”, and no order can follow them all.",
+    "每个箭头都表示“必须先于”，任何顺序都无法同时满足它们。"
 );
 const CONFLICT_LEGEND: Phrase =
     phrase!("The marked operations contradict each other.", "标出的操作互相矛盾。");
@@ -248,14 +254,14 @@ fn shown_in_challenge(
         operation.clone_from(&held.operation);
     }
 
-    // Only the editor has room to explain the zones.
-    shown.zones.clear();
-
     // The permitted results are those of linearizability, and would contradict a weaker model's order.
     let win = challenge.verdict.as_ref().filter(|verdict| verdict.is_solved);
     if win.is_none_or(|win| win.model != "linearizable") {
         shown.operations.iter_mut().for_each(|operation| operation.may_return.clear());
     }
+
+    // Without the other verdicts, the board draws no second order, for which a challenge has no room.
+    shown.properties.clear();
     shown
 }
 
@@ -334,7 +340,14 @@ fn Board(props: &BoardProps) -> Html {
     };
     let fitted_height = use_mut_ref(|| 0.0_f64);
     if *is_fitted && frozen.is_none() {
-        fitted_height.replace(draw(width).picture.size.height);
+        // The editor keeps room for a reason, so that a new verdict does not move the operations.
+        let board = draw(width);
+        let is_editor = challenge.is_none();
+        fitted_height.replace(if is_editor {
+            board.steady_height
+        } else {
+            board.picture.size.height
+        });
     }
 
     let fitted_height = *fitted_height.borrow();
@@ -353,7 +366,10 @@ fn Board(props: &BoardProps) -> Html {
     });
 
     let picture = board.picture;
-    let height = if *is_fitted { fitted_height } else { picture.size.height };
+    let height = match challenge {
+        Some(_) => fitted_height,
+        None => picture.size.height.max(fitted_height),
+    };
     let context = BarContext {
         page,
         axis_end: &end,
@@ -372,19 +388,28 @@ fn Board(props: &BoardProps) -> Html {
         }
         None => context.render_bar(place, operation, *chosen == Some(place)),
     });
-    let zones = shown.zones.iter().filter(|_| check.is_some());
+    let class = classes!(
+        "lab-room",
+        is_fitted.then_some("is-fitted"),
+        challenge.is_none().then_some("is-steady")
+    );
     html! {
-        <section ref={room} class={classes!("lab-room", is_fitted.then_some("is-fitted"))} data-time={picture.time.name()}
+        <section ref={room} {class} data-time={picture.time.name()}
             aria-label={OPERATIONS.say(page.language)}>
             <div>
                 <svg height={(height * zoom).floor().to_string()} aria-hidden="true">
                     <g transform={format!("scale({zoom:.4})")}><Drawing element={shapes_element(&picture.at_step(u32::MAX))} /></g>
                 </svg>
                 <div>{ for buttons }</div>
-                { for zones.map(|zone| html! { <p class="hidden">{ &zone.description }</p> }) }
+                { reason_in_words(&picture) }
             </div>
         </section>
     }
+}
+
+/// Renders the arrows and the order of a picture as sentences, for screen readers.
+pub fn reason_in_words(picture: &DiagramPicture) -> Html {
+    html! { for sentence in &picture.messages { <p class="hidden">{ sentence }</p> } }
 }
 
 /// Renders a box for each consistency model.
@@ -477,6 +502,7 @@ pub fn legend(view: &HistoryView, property: &ConsistencyVerdictView) -> Option<P
         VerdictStatus::Holds if !property.order.is_empty() => {
             Some(if has_answers { ANSWERS } else { NUMBERS })
         }
+        VerdictStatus::Violated if !property.arrows.is_empty() => Some(ARROWS),
         // A single operation has no other operation to conflict with.
         VerdictStatus::Violated if property.conflict.len() > 1 => Some(CONFLICT_LEGEND),
         _ => None,

@@ -1,6 +1,8 @@
 //! Views for the history editor: clients' operations on shared objects, and the consistency
 //! verdicts on them.
 
+use crate::compact::CompactSort;
+use crate::link::figure::Figure;
 use crate::{ChallengeView, Ladder, VerdictStatus};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -42,11 +44,11 @@ pub struct HistoryView {
     /// True if `operations` are only a part of an imported file. `about` then gives both counts.
     #[serde(default)]
     pub is_excerpt: bool,
+    /// The number of operations in the whole history, which exceeds that of an excerpt.
+    #[serde(default)]
+    pub total: u32,
     /// The conflicting operations or a valid order, as text, if `is_drawn` is false.
     pub listed: Vec<String>,
-    /// The interval in which each value had to be current, if there is one register and all values
-    /// are distinct.
-    pub zones: Vec<ZoneView>,
     /// A prefix of the linearization that the user proposes, as indexes into `operations`.
     pub proposed: Vec<u32>,
     /// The consistency verdicts on the history. The last one judges the order that the user
@@ -80,24 +82,27 @@ impl HistoryView {
         self.further_initial.iter().take(object as usize).next_back().unwrap_or(&self.initial)
     }
 
+    /// Returns the verdict for the consistency model with this identifier.
+    pub fn verdict(&self, name: &str) -> Option<&ConsistencyVerdictView> {
+        self.properties.iter().chain(&self.weaker).find(|verdict| verdict.name == name)
+    }
+
+    /// Returns the verdict that a figure explains: the first that is violated, or else the first.
+    /// A cycle of program orders is preferred, because it refutes linearizability too.
+    pub fn verdict_in(&self, figure: &Figure) -> Option<&ConsistencyVerdictView> {
+        let shown =
+            || self.properties.iter().chain(&self.weaker).filter(|it| figure.shows(&it.name));
+        let with_arrows = shown().rfind(|it| !it.arrows.is_empty());
+        let violated = shown().find(|it| it.status == VerdictStatus::Violated);
+        with_arrows.or(violated).or(shown().next())
+    }
+
     /// Returns the name of an object, or `None` if the history has only one, which has no name.
     pub fn object_title(&self, object: u32) -> Option<String> {
         let has_letter = self.operations.iter().any(|it| it.of > 0);
         let letter = has_letter.then(|| object_name(object).to_string());
         self.objects.get(object as usize).cloned().or(letter)
     }
-}
-
-/// An interval during which a register must have held a value for the history to be linearizable.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ZoneView {
-    pub value: HistoryValue,
-    pub from: u32,
-    pub to: u32,
-    /// A description of the interval.
-    #[serde(rename = "told")]
-    pub description: String,
 }
 
 /// The data type of the shared objects in a history.
@@ -353,4 +358,83 @@ pub struct ConsistencyVerdictView {
     pub order: Vec<u32>,
     /// Operations that no legal order explains.
     pub conflict: Vec<u32>,
+    /// A cycle that proves the violation, in which each arrow begins where the previous one ends.
+    /// Empty if there is no simple one.
+    #[serde(default)]
+    pub arrows: Vec<OrderArrow>,
+}
+
+impl ConsistencyVerdictView {
+    /// Returns the operations that the reason for a violation uses, in increasing order.
+    pub fn cited(&self) -> Vec<u32> {
+        let mut cited = if self.arrows.is_empty() { self.conflict.clone() } else { Vec::new() };
+        for arrow in &self.arrows {
+            cited.push(arrow.from);
+            cited.extend(&arrow.support);
+        }
+        cited.compact_sort();
+        cited.dedup();
+        cited
+    }
+
+    /// Returns the verdict with indexes into `kept`, a part of its history. It loses its arrows
+    /// unless that part has all their operations.
+    #[must_use]
+    pub fn within(&self, kept: &[u32]) -> Self {
+        let place = |index: &u32| kept.iter().position(|it| it == index).map(|it| it as u32);
+        let places = |all: &[u32]| all.iter().filter_map(place).collect::<Vec<u32>>();
+        let arrow = |arrow: &OrderArrow| {
+            let support = places(&arrow.support);
+            let (from, to) = (place(&arrow.from)?, place(&arrow.to)?);
+            let is_whole = support.len() == arrow.support.len();
+            is_whole.then_some(OrderArrow { from, to, cause: arrow.cause, support })
+        };
+        Self {
+            order: places(&self.order),
+            conflict: places(&self.conflict),
+            arrows: self.arrows.iter().map(arrow).collect::<Option<_>>().unwrap_or_default(),
+            ..self.clone()
+        }
+    }
+}
+
+/// The claim that one operation must come before another. Operations are indexes of the history.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OrderArrow {
+    pub from: u32,
+    pub to: u32,
+    pub cause: ArrowCause,
+    /// The other operations that the cause relies on. A read that it names is the first.
+    pub support: Vec<u32>,
+}
+
+/// The reason why one operation must come before another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum ArrowCause {
+    /// The first ended before the second began.
+    RealTime,
+    /// One client invoked them in this order.
+    ProgramOrder,
+    /// The second returned a value that only the first can have supplied.
+    Source,
+    /// The result of the first is impossible after the second.
+    Result,
+    /// The same for a result that is the initial value.
+    InitialValue,
+    /// One client read the value of the first, and then that of the second.
+    SeenInTurn,
+    /// A read that follows both returned the value of the second.
+    SeenLast,
+    /// Both are enqueues, and the value of the first left the queue first.
+    DequeuedFirst,
+}
+
+impl ArrowCause {
+    /// True if the order is inferred from a result, and not evident from the history.
+    pub fn is_inferred(self) -> bool {
+        !matches!(self, Self::RealTime | Self::ProgramOrder | Self::Source)
+    }
 }

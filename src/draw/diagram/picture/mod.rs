@@ -8,7 +8,9 @@ mod messages;
 mod targets;
 
 pub(crate) use history::draw_history_thumbnail;
-pub use history::{HistoryBoard, draw_history, draw_history_board};
+pub use history::{
+    HistoryBoard, HistoryOutline, draw_history, draw_history_board, outline_history,
+};
 pub use targets::ClickTarget;
 
 use super::camera::{Camera, LEFT_PADDING, Margins, RunExtent};
@@ -146,8 +148,8 @@ pub struct DiagramPicture {
     pub dropped_words: Vec<String>,
     /// The events and messages of a run that are drawn.
     pub plan: DiagramPlan,
-    /// The messages that are drawn, in words for screen readers. A long list ends with the number
-    /// of those that it leaves out.
+    /// The messages, or the arrows of a history, in words for screen readers. A long list ends with
+    /// the number of those that it leaves out.
     pub messages: Vec<String>,
     /// The processes and messages of a run on which a click acts.
     pub targets: Vec<ClickTarget>,

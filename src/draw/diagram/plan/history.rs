@@ -13,6 +13,9 @@ use std::collections::BTreeMap;
 /// The least distance between two different times.
 const TIME_GAP: f64 = 14.0;
 
+/// The least length of the gap that arrows cross.
+const ARROW_GAP: f64 = 52.0;
+
 /// The distances between linearization points that are tried.
 const POINT_GAPS: [f64; 5] = [36.0, 24.0, 12.0, 4.0, 0.0];
 
@@ -25,8 +28,12 @@ pub struct HistoryPlanner<'a> {
     pub order: &'a [u32],
     /// Each register with the line of its values.
     pub value_lines: Vec<(u32, u32)>,
-    /// The line of each of the history's zones.
-    pub zone_lines: Vec<u32>,
+    /// The step at which each operation appears.
+    pub steps: Vec<u32>,
+    /// Two times between which there must be room for arrows.
+    pub gap: Option<(u32, u32)>,
+    /// True if the bar of a pending operation says so, because the picture has no key.
+    pub names_pending: bool,
     /// The time at the end of a proportional axis; `None` to space the times by their order.
     pub axis_end: Option<u32>,
 }
@@ -56,6 +63,11 @@ fn apply(operation: &OperationView, value: &HistoryValue) -> Option<HistoryValue
     }
 }
 
+/// Returns the number of the colour of an operation's bar.
+pub fn operation_colour(operation: &OperationView) -> Option<u32> {
+    colour(&operation.value).filter(|_| operation.kind != OperationKind::Miss)
+}
+
 fn colour(value: &HistoryValue) -> Option<u32> {
     match value {
         HistoryValue::Text(text) => Some(text.bytes().map(u32::from).sum()),
@@ -77,7 +89,7 @@ fn spread(spans: &[(f64, f64)], gap: f64) -> Option<Vec<f64>> {
 }
 
 impl HistoryPlanner<'_> {
-    fn name(&self, value: &HistoryValue) -> String {
+    pub fn name(&self, value: &HistoryValue) -> String {
         match value.number().and_then(|number| self.figure.value_name(number)) {
             Some(name) => name.to_owned(),
             None if *value == HistoryValue::Nothing => say!(self.language, "empty", "空"),
@@ -85,7 +97,17 @@ impl HistoryPlanner<'_> {
         }
     }
 
-    fn text(&self, operation: &OperationView) -> String {
+    /// Returns the text on an operation's bar.
+    pub fn bar_text(&self, operation: &OperationView) -> String {
+        let text = self.text(operation);
+        match self.names_pending && operation.end.is_none() {
+            true => say!(self.language, "{text} (no reply)", "{text}（无响应）"),
+            false => text,
+        }
+    }
+
+    /// Names an operation with its argument or result.
+    pub fn text(&self, operation: &OperationView) -> String {
         let language = self.language;
         let of =
             self.history.object_title(operation.of).map(|it| format!(" {it}")).unwrap_or_default();
@@ -125,10 +147,13 @@ impl HistoryPlanner<'_> {
             let ending = operations.iter().filter(|it| it.end.unwrap_or(u32::MAX) == time);
             let room = |it: &OperationView| {
                 positions[&it.start]
-                    + bars::text_length(&self.text(it), camera.time, camera.row_height)
+                    + bars::text_length(&self.bar_text(it), camera.time, camera.row_height)
                     + 8.0
             };
             last = ending.map(room).fold(last + TIME_GAP, f64::max);
+            if let Some((from, _)) = self.gap.filter(|(from, to)| *to == time && from < to) {
+                last = last.max(positions[&from] + ARROW_GAP);
+            }
             positions.insert(time, last);
         }
         let stretch = (length / last.max(1.0)).max(1.0);
@@ -138,13 +163,13 @@ impl HistoryPlanner<'_> {
 
     /// Returns a plan of at least `length`. Its first bars are the operations, in their order.
     pub fn arrange(&self, camera: &Camera, length: f64) -> DiagramPlan {
-        let HistoryView { operations, zones, .. } = self.history;
+        let operations = &self.history.operations;
         let positions = self.positions(camera, length);
         let at = |time: u32| positions.get(&time).copied().unwrap_or(0.0);
         let mut plan = DiagramPlan { length: at(u32::MAX), ..DiagramPlan::default() };
-        for (operation, step) in operations.iter().zip(steps(operations)) {
-            let text = self.text(operation);
-            let mark = colour(&operation.value).filter(|_| operation.kind != OperationKind::Miss);
+        for (operation, &step) in operations.iter().zip(&self.steps) {
+            let text = self.bar_text(operation);
+            let mark = operation_colour(operation);
             plan.bars.push(Bar {
                 step,
                 process: operation.client,
@@ -156,9 +181,6 @@ impl HistoryPlanner<'_> {
             });
         }
         self.linearize(&mut plan);
-        for (zone, line) in zones.iter().zip(&self.zone_lines) {
-            plan.bars.push(self.value_bar(*line, &zone.value, (at(zone.from), at(zone.to))));
-        }
         plan
     }
 

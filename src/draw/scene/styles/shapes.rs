@@ -161,6 +161,9 @@ pub enum ShapeRole {
     DashedOutline,
     /// The cross on the disc of that bracket.
     BadgeCross,
+    /// The words and the lines that show why a property holds.
+    HoldsFill,
+    HoldsLine,
     /// The line from a linearization point to the value that its operation sees.
     Observation,
     /// The background of every other captioned band.
@@ -298,6 +301,8 @@ fn plain(role: ShapeRole) -> ShapeStyle {
         ShapeRole::Symbol => stroked(PaletteColour::Foreground, 1.1),
         ShapeRole::Outline => stroked(PaletteColour::Violated, 2.0),
         ShapeRole::DashedOutline => dashed(PaletteColour::Violated, 2.0, (5.0, 3.0)),
+        ShapeRole::HoldsFill => filled(PaletteColour::Holds),
+        ShapeRole::HoldsLine => stroked(PaletteColour::Holds, 2.0),
         ShapeRole::BadgeCross => stroked(PaletteColour::Background, 1.8),
         ShapeRole::PhaseArrow(phase) => stroked(phase_colour(phase), 1.3),
         ShapeRole::PhaseHead(phase) => filled(phase_colour(phase)),

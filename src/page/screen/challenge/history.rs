@@ -2,7 +2,7 @@
 
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::use_page_context;
-use crate::history::interval;
+use crate::history::{interval, reason_in_words};
 use crate::platform::viewport::use_element_size;
 use bivalent_draw::{PictureOptions, draw_history, shapes_element};
 use bivalent_wire::link::figure::{Figure, TimeDirection};
@@ -12,6 +12,9 @@ use yew::prelude::*;
 
 /// The largest width at which the diagram is laid out. A wider room magnifies it.
 const MAX_LAYOUT_WIDTH: f64 = 720.0;
+
+/// The factor below which the words of a reduced diagram are hard to read.
+const MIN_ZOOM: f64 = 0.8;
 
 #[derive(PartialEq, Properties)]
 pub struct HistoryDiagramProps {
@@ -26,17 +29,29 @@ pub fn HistoryDiagram(HistoryDiagramProps { history }: &HistoryDiagramProps) -> 
 
     let draw = || {
         // The room is wide and low, also on a phone.
-        let figure = Figure { time: Some(TimeDirection::Across), ..Figure::default() };
-        let options = PictureOptions::new(&figure, size.width.min(MAX_LAYOUT_WIDTH), language);
-        let diagram = draw_history(history, &options);
+        let draw = |properties: Option<Vec<String>>| {
+            let figure =
+                Figure { time: Some(TimeDirection::Across), properties, ..Figure::default() };
+            let width = size.width.min(MAX_LAYOUT_WIDTH);
+            draw_history(history, &PictureOptions::new(&figure, width, language))
+        };
+
+        // A loop on the timeline takes less height than an order or a ring below it.
+        let mut diagram = draw(None);
+        if diagram.size.zoom_into(size) < MIN_ZOOM {
+            diagram = draw(Some(vec!["linearizable".to_owned()]));
+        }
 
         let shown = diagram.size.scaled_by(diagram.size.zoom_into(size));
         let view_box = format!("0 0 {:.1} {:.1}", diagram.size.width, diagram.size.height);
         html! {
-            <svg width={format_tenths(shown.width)} height={format_tenths(shown.height)} viewBox={view_box}
-                role="img" aria-label={ViewKind::History.title().say(language)}>
-                { render_svg_element(&shapes_element(&diagram.at_step(u32::MAX))) }
-            </svg>
+            <>
+                <svg width={format_tenths(shown.width)} height={format_tenths(shown.height)} viewBox={view_box}
+                    role="img" aria-label={ViewKind::History.title().say(language)}>
+                    { render_svg_element(&shapes_element(&diagram.at_step(u32::MAX))) }
+                </svg>
+                { reason_in_words(&diagram) }
+            </>
         }
     };
     let describe = |operation: &OperationView| {

@@ -122,6 +122,7 @@ pub fn run_picture(
             let whole =
                 draw_history(&history, &PictureOptions { width: canvas.size().width, ..options });
             canvas.names_height = whole.names_height as u32;
+            messages = Some(whole.messages);
             canvas.figure =
                 Figure { time: Some(whole.time), properties: None, ..options.figure.clone() };
         }
@@ -130,18 +131,22 @@ pub fn run_picture(
     Picture { view, look, canvases: canvases.into(), left_out, messages }
 }
 
-/// Returns the canvases with the frames of a history's steps.
+/// Returns the canvases with the frames of a history's steps, and its reason in sentences.
 pub fn history_canvases(
     history: &HistoryView,
     figure: &Figure,
     steps: RangeInclusive<u32>,
     language: Language,
-) -> [Canvas; 2] {
-    canvases(WIDTHS[0], 0, language).map(|mut canvas| {
+) -> ([Canvas; 2], Vec<String>) {
+    let mut canvases = canvases(WIDTHS[0], 0, language);
+    let mut sentences = Vec::new();
+    for canvas in &mut canvases {
         let options = PictureOptions::new(figure, canvas.size().width, language);
-        canvas.diagram(&draw_history(history, &options), steps.clone());
-        canvas
-    })
+        let picture = draw_history(history, &options);
+        canvas.diagram(&picture, steps.clone());
+        sentences = picture.messages;
+    }
+    (canvases, sentences)
 }
 
 /// Returns a canvas of the width `wide`, and one for a phone.

@@ -6,7 +6,7 @@ use super::pictures::{self, Canvas, Picture};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
 use crate::{Document, Session, story};
-use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring};
+use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring, outline_history};
 use bivalent_overlay::open::OverlaySession;
 use bivalent_wire::link::figure::{Figure, FigureViews, STRETCH_MS};
 use bivalent_wire::link::fragment::LinkFragment;
@@ -15,7 +15,7 @@ use bivalent_wire::overlays::node_names::NodeNames;
 use bivalent_wire::overlays::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::words::{Language, clip, concat_spaced};
+use bivalent_wire::words::{Language, capitalize, clip, concat_spaced};
 use bivalent_wire::{
     HistoryView, IdentityRc, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote,
     Story, VerdictStatus, say,
@@ -158,6 +158,14 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
     };
     film.summary = describe(&film, views);
     film.description = film.summary.clone();
+
+    // The reason of a history stands only in its picture.
+    if views.first == ViewKind::History && !film.messages.is_empty() {
+        let reason = film.messages.join(language.gap());
+        film.summary = [film.summary.as_str(), &reason].join(language.gap());
+        film.description = film.summary.clone();
+        film.messages.clear();
+    }
 
     // A trace has no verdicts and no outcome, so its messages are all that its poster says.
     if is_trace && !film.messages.is_empty() {
@@ -416,27 +424,46 @@ fn record_history(
     }
     let count = whole.operations.len() as u32;
     let (first, last) = range(figure, count)?;
-    let canvases = pictures::history_canvases(whole, figure, first..=last, language);
+    let outline = outline_history(whole, figure);
+
+    // The picture has its verdict as a heading. Beside a violation, an open question says nothing.
+    let is_violated = outline.verdict.is_some_and(|it| it.status == VerdictStatus::Violated);
+    let is_left_out = |it: &PropertyStatus| {
+        outline.headed.contains(&it.name.as_str())
+            || is_violated && it.verdict == VerdictStatus::Unknown
+    };
+    let shown = figure.shown_properties(&properties, &[]);
+    let verdicts = shown.iter().filter(|it| !is_left_out(it)).map(|it| it.label(language));
+    let verdicts: Vec<_> = verdicts.collect();
+
+    // A figure that ends before its verdict keeps no room for the reason.
+    let without_verdict = Figure { properties: Some(Vec::new()), ..figure.clone() };
+    let drawn = if last < count && is_violated { &without_verdict } else { figure };
+    let (canvases, messages) = pictures::history_canvases(whole, drawn, first..=last, language);
     // The description of a reader's own history explains its editor.
     let is_described = whole.scenario.is_some() || whole.is_excerpt;
     let opening = match is_described {
         true => whole.about.clone(),
         false => say!(language, "No operation has started yet.", "还没有操作开始。"),
     };
-    let mut operations = whole.operations.clone();
-    operations.sort_by_key(|operation| operation.start);
+    let mut operations: Vec<_> = (0..).zip(&whole.operations).collect();
+    operations.sort_by_key(|(_, operation)| operation.start);
     let mut moments = Vec::new();
     for step in first..=last {
-        let operations = &operations[..step as usize];
-        let text = operations.last().map_or(&opening, |operation| &operation.description);
         let mut moment =
-            Moment { duration: SLOW_FRAME_MS, text: text.clone(), ..Moment::default() };
+            Moment { duration: SLOW_FRAME_MS, text: opening.clone(), ..Moment::default() };
+        if let Some((index, operation)) = operations[..step as usize].last() {
+            moment.text.clone_from(&operation.description);
+            if last == count && step < last && !outline.operations.contains(index) {
+                (moment.is_left_out, moment.duration) = (true, MIN_FRAME_MS);
+            }
+        }
         if step == count {
-            moment.verdicts = figure.summarize(&properties, language);
-            let shown = || whole.properties.iter().filter(|verdict| figure.shows(&verdict.name));
-            let violated = shown().find(|verdict| verdict.status == VerdictStatus::Violated);
-            if let Some(verdict) = violated.or(shown().next()) {
-                moment.text.clone_from(&verdict.why);
+            moment.verdicts.clone_from(&verdicts);
+            if let Some(verdict) = outline.verdict {
+                // The sentence about a cycle would only repeat the labels of its ring.
+                moment.text =
+                    if outline.has_ring { String::new() } else { capitalize(&verdict.why) };
             }
         }
         moments.push(moment);
@@ -454,7 +481,7 @@ fn record_history(
         captions: figure.captions.clone(),
         moments,
         layouts: canvases.map(|canvas| canvas.finish(ViewKind::History)).into(),
-        messages: Vec::new(),
+        messages,
         default_trace_title: None,
     })
 }
