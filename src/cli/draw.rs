@@ -3,7 +3,8 @@
 use super::export::{figure_link, open_document};
 use super::{CommandResult, atomic, files};
 use bivalent_draw::{MAX_VISIBLE_STEPS, render_sketch_svg};
-use bivalent_playground::export::{link_svg, poster_svg, shown_document};
+use bivalent_history::lab::HistoryEditor;
+use bivalent_playground::export::{FigureSource, link_svg, poster_svg, shown_document};
 use bivalent_playground::{Document, recent_events};
 use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::words::Language;
@@ -41,8 +42,12 @@ pub struct Arguments {
     sketch: bool,
 }
 
-/// Runs `bivalent draw`: writes the picture of a link as SVG.
-pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult {
+/// Runs `bivalent draw`: writes the picture of a link as SVG. `history` has the link's file open.
+pub fn draw_diagram(
+    arguments: &Arguments,
+    history: Option<&HistoryEditor>,
+    language: Language,
+) -> CommandResult {
     let Arguments { axis, theme: shade, small, .. } = *arguments;
     let clocks = ShownClocks::read(&arguments.clocks.join(".")).unwrap_or_default();
     let figure = FigureOptions { axis, shade, small, clocks };
@@ -55,7 +60,8 @@ pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult 
     let step = run.as_ref().map_or(0, |run| run.current_step());
     let notices = run.and_then(|run| run.memory_limit_warning(language)).into_iter().collect();
     if !small && !arguments.sketch {
-        let poster = poster_svg(&figure_link(link, to, language)?, figure, language)?;
+        let link = &figure_link(link, to, language)?;
+        let poster = poster_svg(FigureSource { link, file: history }, figure, language)?;
         return files::write_result(&file, FileContent::Text(poster), notices, language);
     }
 

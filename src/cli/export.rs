@@ -6,9 +6,10 @@ use super::replaced::{self, Hashes};
 use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
 use super::{CommandResult, Report, files};
+use bivalent_history::lab::HistoryEditor;
 use bivalent_playground::export::{
-    ExportWarning, Film, export, export_figure, export_history, export_overlay, export_poster,
-    export_slides, figure_warnings, rasterize, run_warnings,
+    ExportWarning, FigureSource, Film, export, export_figure, export_history, export_overlay,
+    export_poster, export_slides, figure_warnings, rasterize, run_warnings,
 };
 use bivalent_playground::{Document, Link};
 use bivalent_wire::link::figure::GifSummary;
@@ -115,10 +116,11 @@ fn format_parser() -> impl TypedValueParser<Value = Format> {
 }
 
 /// Runs `bivalent export`: writes a file in the requested format. `source` is the file that the
-/// link comes from.
+/// link comes from, and `history` has it open if it is a history.
 pub fn export_run(
     arguments: &Arguments,
     source: Option<&Path>,
+    history: Option<&HistoryEditor>,
     language: Language,
 ) -> CommandResult {
     let out = arguments.out.as_deref().unwrap_or(Path::new("-"));
@@ -151,7 +153,7 @@ pub fn export_run(
     }
 
     let mut warnings = Vec::new();
-    let made = make_files(arguments, format, language, &mut warnings)?;
+    let made = make_files(arguments, history, format, language, &mut warnings)?;
     let notice = |ExportWarning { text, .. }| say!(language, "Warning: {text}", "警告：{text}");
     let notices = warnings.into_iter().map(notice).collect();
 
@@ -214,6 +216,7 @@ pub fn figure_link(
 
 fn make_files(
     arguments: &Arguments,
+    history: Option<&HistoryEditor>,
     format: Format,
     language: Language,
     warnings: &mut Vec<ExportWarning>,
@@ -221,7 +224,8 @@ fn make_files(
     let Arguments { axis, theme: shade, to, .. } = *arguments;
     let link = &arguments.link;
     let open = || open_document(link, to, language);
-    let figure_link = || figure_link(link, to, language);
+    let figure_link = figure_link(link, to, language)?;
+    let source = FigureSource { link: &figure_link, file: history };
     let options = FigureOptions { shade, small: arguments.narrow, ..FigureOptions::default() };
     if !matches!(format, Format::Engine(format) if !format.is_figure() && !format.is_picture()) {
         *warnings = figure_warnings(link, to, language);
@@ -229,25 +233,25 @@ fn make_files(
 
     let file = match format {
         Format::Slides => {
-            return Ok(export_slides(&figure_link()?, options, language, Some(&rasterize))?);
+            return Ok(export_slides(source, options, language, Some(&rasterize))?);
         }
-        Format::Player => Film::record(&figure_link()?, language)?.player_file(),
+        Format::Player => Film::record(source, language)?.player_file(),
         Format::Poster if arguments.narrow => {
-            Film::record(&figure_link()?, language)?.narrow_poster_file(shade)
+            Film::record(source, language)?.narrow_poster_file(shade)
         }
-        Format::Poster => Film::record(&figure_link()?, language)?.poster_file(shade),
+        Format::Poster => Film::record(source, language)?.poster_file(shade),
         Format::Gif => {
-            let svg = export_figure(&figure_link()?, ExportFormat::AnimatedSvg, options, language)?;
+            let svg = export_figure(source, ExportFormat::AnimatedSvg, options, language)?;
             gif(svg, language)?
         }
         Format::Engine(format) if format.is_figure() => {
-            export_figure(&figure_link()?, format, options, language)?
+            export_figure(source, format, options, language)?
         }
         Format::Engine(format) => {
             let figure = FigureOptions { axis, shade, ..FigureOptions::default() };
             match open()? {
                 Document::Run(_) if format.is_picture() => {
-                    export_poster(&figure_link()?, format, figure, language, Some(&rasterize))?
+                    export_poster(&figure_link, format, figure, language, Some(&rasterize))?
                 }
                 Document::Run(mut run) => {
                     *warnings = run_warnings(&run.view(language), language);
@@ -256,7 +260,10 @@ fn make_files(
                 Document::Overlay(overlay) => {
                     export_overlay(&overlay, format, figure, language, Some(&rasterize))?
                 }
-                Document::History(editor) => {
+                Document::History(mut editor) => {
+                    if let Some(file) = history {
+                        editor.restore_file(file);
+                    }
                     export_history(&editor, format, figure, language, Some(&rasterize))?
                 }
             }

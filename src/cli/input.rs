@@ -4,6 +4,7 @@ use super::address::{is_bare_name, link_of_address};
 use super::program::{self, BlockRun, ProgramText};
 use super::{editor_link, files, print_notice};
 use bivalent_history::FileKind;
+use bivalent_history::lab::HistoryEditor;
 use bivalent_playground::Document;
 use bivalent_playground::notation::recognize;
 use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
@@ -46,13 +47,15 @@ pub struct Options {
     pub finds_figure: bool,
     /// True if a program's warnings are printed.
     pub warns: bool,
+    /// True if the command draws, and so can use a history that no link holds whole.
+    pub draws: bool,
     /// The index of the diagram or execution, if a file has several.
     pub part: usize,
 }
 
 impl Default for Options {
     fn default() -> Self {
-        Self { run: BlockRun::Figure, finds_figure: false, warns: true, part: 0 }
+        Self { run: BlockRun::Figure, finds_figure: false, warns: true, draws: false, part: 0 }
     }
 }
 
@@ -71,7 +74,7 @@ pub fn resolve(
     options: Options,
     language: Language,
 ) -> Result<Input, Box<dyn Error>> {
-    let Options { run, finds_figure, warns, part } = options;
+    let Options { run, finds_figure, warns, draws, part } = options;
     let (path, text) = match source {
         Source::File { path, text } => (path, text),
         Source::Link(address) => {
@@ -96,7 +99,8 @@ pub fn resolve(
 
     // A link holds only an excerpt of a recorded history.
     let head = &text[..text.floor_char_boundary(64 * 1024)];
-    if FileKind::of(head) == Some(FileKind::History) && recognize(&text, 0, language).is_none() {
+    let is_history = FileKind::of(head) == Some(FileKind::History);
+    if is_history && !draws && recognize(&text, 0, language).is_none() {
         return Err(FileKind::History.explain(language).into());
     }
     let document = Document::import_in(&text, part, language).map_err(|it| it.explain(language))?;
@@ -129,6 +133,15 @@ fn built_in_notice(name: &str, language: Language) -> String {
 }
 
 impl Input {
+    /// Returns the editor that has the input's history file open, if there is one.
+    pub fn history_file(&self) -> Option<HistoryEditor> {
+        match self {
+            Self::Link(_) => None,
+            Self::Program(_, text) => text.history_file.as_deref().cloned(),
+            Self::Imported(document) => document.history_editor().cloned(),
+        }
+    }
+
     pub fn into_document(self, language: Language) -> Result<Document, String> {
         match self {
             Self::Link(link) | Self::Program(link, _) => {

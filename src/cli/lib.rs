@@ -230,14 +230,17 @@ fn execute(mut command: Command, lang: Language, embed_script: &str) -> CommandR
         Command::Export(it) => it.to.is_none(),
         _ => false,
     };
-    let (mut program, mut file) = (None, None);
+    let draws = matches!(command, Command::Draw(_) | Command::Export(_));
+    let (mut program, mut file, mut history) = (None, None, None);
     if let Some(link) = command.link_mut() {
         let source = input::Source::read(Path::new(link), lang)?;
         if let input::Source::File { path, .. } = &source {
             file = Some(path.clone()).filter(|path| !files::is_standard_stream(path));
         }
-        let options = input::Options { run, finds_figure, warns, part: 0 };
-        match input::resolve(source, options, lang)? {
+        let options = input::Options { run, finds_figure, warns, draws, part: 0 };
+        let input = input::resolve(source, options, lang)?;
+        history = input.history_file();
+        match input {
             input::Input::Program(resolved, text) => (*link, program) = (resolved, Some(text)),
             other => {
                 let (resolved, notice) = other.into_link(lang);
@@ -258,8 +261,10 @@ fn execute(mut command: Command, lang: Language, embed_script: &str) -> CommandR
         Command::Merge(arguments) => merge::merge_results(&arguments, lang),
         Command::Adversary(arguments) => adversary::run_adversary(&arguments, lang),
         Command::Check(arguments) => check::check_history(&arguments, lang),
-        Command::Draw(arguments) => draw::draw_diagram(&arguments, lang),
-        Command::Export(arguments) => export::export_run(&arguments, file.as_deref(), lang),
+        Command::Draw(arguments) => draw::draw_diagram(&arguments, history.as_ref(), lang),
+        Command::Export(arguments) => {
+            export::export_run(&arguments, file.as_deref(), history.as_ref(), lang)
+        }
         Command::Markdown(arguments) => markdown::convert_files(&arguments, lang, embed_script),
         Command::Import(arguments) => import::import_run(&arguments, lang),
         Command::Program(arguments) => program::check_program(&arguments, lang),

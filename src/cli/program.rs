@@ -4,6 +4,7 @@ use super::diagnostic::{self, BlockText};
 use super::fixes::FixVerdict;
 use super::{BAD_INPUT, CommandResult, OutputFormat, Report, files, markdown, print_notice, text};
 use bivalent_history::FileKind;
+use bivalent_history::lab::HistoryEditor;
 use bivalent_playground::export::{
     ProgramDiagnostics, ResolvedBlock, block_diagnostics, block_start, block_warnings,
     resolve_block, without_files,
@@ -50,6 +51,8 @@ pub struct ProgramText {
     source: String,
     /// The block in the source; `None` if all of the source is Python.
     block: Option<BlockText>,
+    /// The file of a history in the block, if its link holds only an excerpt.
+    pub history_file: Option<Box<HistoryEditor>>,
 }
 
 /// A program's link, which is empty if it has errors. Lines are those of the file.
@@ -158,14 +161,21 @@ pub fn link_of_text(
 ) -> Result<String, Box<dyn Error>> {
     let name = say!(language, "the link's text", "链接中的文本");
     let block = Some(BlockText { text: text.to_owned(), offset: 0 });
-    let program = ProgramText { name, path: None, source: text.to_owned(), block };
+    let program =
+        ProgramText { name, path: None, source: text.to_owned(), block, history_file: None };
     program.check_block(run, language).report(warns, language)
 }
 
 impl ProgramText {
     fn of_file(path: &Path, source: &str, block: Option<BlockText>) -> Self {
         let name = path.display().to_string();
-        Self { name, path: Some(path.to_owned()), source: source.to_owned(), block }
+        Self {
+            name,
+            path: Some(path.to_owned()),
+            source: source.to_owned(),
+            block,
+            history_file: None,
+        }
     }
 
     fn check_python(self, language: Language) -> Result<Checked, Box<dyn Error>> {
@@ -188,14 +198,14 @@ impl ProgramText {
         Ok(Checked { program: self, link: String::new(), errors, warnings: Vec::new() })
     }
 
-    fn check_block(self, run: BlockRun, language: Language) -> Checked {
+    fn check_block(mut self, run: BlockRun, language: Language) -> Checked {
         let ProgramDiagnostics { mut errors, mut warnings } = self.diagnostics(language);
         let link = match run {
             BlockRun::Start => {
                 block_start(&self.as_block().text, language, &|file| self.read(file, language))
             }
             BlockRun::Figure => self.resolve(language).map(|figure| {
-                warnings = figure.warnings;
+                (warnings, self.history_file) = (figure.warnings, figure.history_file);
                 figure.link
             }),
         };

@@ -54,6 +54,11 @@ impl Document {
         Ok(Self::Run(open_at_link_step(Link::of_fragment(&fragment)?)?))
     }
 
+    /// Returns the editor of a history, which may have its file open.
+    pub fn history_editor(&self) -> Option<&HistoryEditor> {
+        if let Self::History(editor) = self { Some(editor) } else { None }
+    }
+
     /// Opens a link like [`Self::open`], or the readable part of one that is truncated or damaged.
     ///
     /// # Errors

@@ -6,7 +6,9 @@
 
 use crate::bits::offer_bits;
 use crate::course::challenge::{Challenge, HistoryChallenge, NOT_ALLOWED};
-use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
+use crate::export::{
+    FigureSource, Rasterizer, export, export_history, export_overlay, link_svg, session_svg,
+};
 use crate::notation::block::TextChecker;
 use crate::parts::{HISTORIES, OVERLAYS, RUNS};
 use crate::{Condition, Document, Link, OpenError, Session, course::task, gallery, what_if};
@@ -221,7 +223,8 @@ impl Worker {
             Command::Export { format, figure } => self.export(format, figure),
             Command::Figure { shade, language: wanted, step } => {
                 let link = self.link()?;
-                let film = crate::export::Film::record(&link, wanted);
+                let file = self.opened()?.history_editor();
+                let film = crate::export::Film::record(FigureSource { link: &link, file }, wanted);
                 let film = film.map_err(|error| error.explain(language))?;
                 let mut files = film.files(shade, step);
                 let warnings = crate::export::figure_warnings(&link, None, language);
@@ -229,7 +232,9 @@ impl Worker {
                 Ok(Answer::Figure(Box::new(files)))
             }
             Command::Slides { figure } => {
-                let slides = crate::export::export_slides(&self.link()?, figure, language, None);
+                let link = self.link()?;
+                let source = FigureSource { link: &link, file: self.opened()?.history_editor() };
+                let slides = crate::export::export_slides(source, figure, language, None);
                 slides.map(Answer::Slides).map_err(|error| error.explain(language))
             }
             Command::At { step, query } => self.query_at(step, *query),

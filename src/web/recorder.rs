@@ -1,7 +1,7 @@
 //! Records the figure of a fenced block for www/recorder.js, as `bivalent markdown` does.
 
 use bivalent_playground::export::{
-    ExportError, Film, ResolvedBlock, figure_warnings, resolve_block, without_files,
+    ExportError, FigureSource, Film, ResolvedBlock, figure_warnings, resolve_block, without_files,
 };
 use bivalent_wire::link::block::{Attribute, BlockError};
 use bivalent_wire::words::{Language, LocalizedError};
@@ -45,6 +45,7 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
         block,
         source_link: link,
         outgoing_link,
+        history_file,
         language: own_language,
         warnings,
         ..
@@ -57,7 +58,8 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
     let mut title = block.figure.title.clone();
     // Only the engine can check the answer to a question.
     if without_question(&link) == link {
-        match Film::record(&link, own_language) {
+        let source = FigureSource { link: &link, file: history_file.as_deref() };
+        match Film::record(source, own_language) {
             Ok(film) => {
                 let is_dark = block.attribute("theme") == Some("dark");
                 let theme = if is_dark { ColourTheme::Dark } else { ColourTheme::Light };

@@ -3,9 +3,10 @@
 use super::folder::{Entry, Output};
 use super::{Arguments, Format, program_file};
 use crate::export::gif;
+use bivalent_history::lab::HistoryEditor;
 use bivalent_playground::export::{
-    Film, HOMEPAGE, ResolvedBlock, export_figure, locate_figure_error, located_figure_warnings,
-    resolve_block,
+    FigureSource, Film, HOMEPAGE, ResolvedBlock, export_figure, locate_figure_error,
+    located_figure_warnings, resolve_block,
 };
 use bivalent_wire::link::block::{Block, BlockError, BlockLines};
 use bivalent_wire::link::fragment::LinkFragment;
@@ -22,6 +23,8 @@ pub struct Figure {
     pub link: String,
     /// The link with all that the author wrote.
     source_link: String,
+    /// The file of a history of which the links hold only an excerpt.
+    history_file: Option<Box<HistoryEditor>>,
     pub lines: BlockLines,
     /// The warnings about the block's program.
     program_warnings: Vec<BlockError>,
@@ -47,7 +50,14 @@ impl Figure {
         default: Language,
     ) -> Result<Self, BlockError> {
         let ResolvedBlock {
-            mut block, lines, source_link, outgoing_link, language, warnings, ..
+            mut block,
+            lines,
+            source_link,
+            outgoing_link,
+            history_file,
+            language,
+            warnings,
+            ..
         } = resolve_block(text, default, &|file| program_file::read(page, file, default))?;
         if block.attribute("lang").is_none() {
             block.attributes.push(("lang", say!(default, "en", "zh-Hans")));
@@ -56,6 +66,7 @@ impl Figure {
         Ok(Self {
             link: outgoing_link,
             source_link,
+            history_file,
             lines,
             program_warnings: warnings,
             format: arguments.format,
@@ -74,7 +85,13 @@ impl Figure {
     pub fn name(&self) -> String {
         let Self { link, format, is_narrow, theme, language, .. } = self;
         let inputs = (env!("CARGO_PKG_VERSION"), link, format, is_narrow, theme, language);
-        let digest = Sha256::digest(format!("{inputs:?}{HOMEPAGE}"));
+        let mut inputs = format!("{inputs:?}{HOMEPAGE}");
+
+        // Two files can have the same excerpt, but other verdicts.
+        if let Some(file) = &self.history_file {
+            inputs += &format!("{:?}", file.view(*language));
+        }
+        let digest = Sha256::digest(inputs);
         let hex: Vec<_> = digest[..6].iter().map(|byte| format!("{byte:02x}")).collect();
         let protocol = LinkFragment::read(link).map(|it| it.name().to_owned()).unwrap_or_default();
         format!("{}-{}", protocol.replace(|c: char| !c.is_ascii_alphanumeric(), "-"), hex.concat())
@@ -83,7 +100,8 @@ impl Figure {
     /// Records the figure. Messages are in `language`.
     pub fn record(&self, language: Language) -> Result<Recorded, BlockError> {
         let locate = |error| locate_figure_error(&self.block, &self.lines, &error, language);
-        let film = Film::record(&self.source_link, self.language).map_err(locate)?;
+        let source = FigureSource { link: &self.source_link, file: self.history_file.as_deref() };
+        let film = Film::record(source, self.language).map_err(locate)?;
         let all = film.files(self.theme, None);
         let recording = Recording { name: self.name(), ..Recording::from(&all) };
         let files = match self.format {
@@ -93,12 +111,7 @@ impl Figure {
             Format::Gif => {
                 let (shade, small) = (self.theme, self.is_narrow);
                 let options = FigureOptions { shade, small, ..FigureOptions::default() };
-                let svg = export_figure(
-                    &self.source_link,
-                    ExportFormat::AnimatedSvg,
-                    options,
-                    self.language,
-                );
+                let svg = export_figure(source, ExportFormat::AnimatedSvg, options, self.language);
                 let file = gif(svg.map_err(locate)?, language);
                 vec![("gif", file.map_err(|why| BlockError { line: 0, message: why.to_string() })?)]
             }

@@ -25,8 +25,8 @@ pub use crate::notation::block::{
 };
 pub use crate::what_if::{fix_verdicts, judge_fixes};
 pub use figure::{
-    ExportWarning, FigureFrame, Film, FilmError, HOMEPAGE, WarningSubject, figure_warnings,
-    run_warnings,
+    ExportWarning, FigureFrame, FigureSource, Film, FilmError, HOMEPAGE, WarningSubject,
+    figure_warnings, run_warnings,
 };
 pub use gate::{Extent, OutgoingLink, outgoing_link, shown_document};
 pub use picture::{link_svg, poster_svg, session_svg};
@@ -206,13 +206,13 @@ pub fn export_poster(
 ///
 /// # Errors
 /// Returns an error if the link cannot be opened or an animation would exceed 20 MB.
-pub fn export_figure(
-    link: &str,
+pub fn export_figure<'a>(
+    source: impl Into<FigureSource<'a>>,
     format: ExportFormat,
     options: FigureOptions,
     language: Language,
 ) -> Result<ExportedFile, ExportError> {
-    let film = Film::record(link, language)?;
+    let film = Film::record(source, language)?;
     match format {
         ExportFormat::Panels => Ok(film.panels_file(options.shade)),
         _ => animation::animate(
@@ -227,13 +227,13 @@ pub fn export_figure(
 ///
 /// # Errors
 /// Returns an error if the link cannot be opened or rasterizing fails.
-pub fn export_slides(
-    link: &str,
+pub fn export_slides<'a>(
+    source: impl Into<FigureSource<'a>>,
     options: FigureOptions,
     language: Language,
     raster: Option<&Rasterizer>,
 ) -> Result<Vec<ExportedFile>, ExportError> {
-    let film = Film::record(link, language)?;
+    let film = Film::record(source, language)?;
     let film = if options.small { film.into_narrow() } else { film };
 
     let mut files = Vec::new();
@@ -281,8 +281,9 @@ pub fn export_history(
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
     let view = lab.view(language);
+    let source = FigureSource { link: &view.link, file: Some(lab) };
     if format.is_figure() {
-        return export_figure(&view.link, format, figure, language);
+        return export_figure(source, format, figure, language);
     }
     let name = format!("{}.{}", history_file_stem(&view), format.extension());
     if format == ExportFormat::Edn {
@@ -296,7 +297,7 @@ pub fn export_history(
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
-    image_file(poster_svg(&view.link, figure, language)?, name, format, language, raster)
+    image_file(poster_svg(source, figure, language)?, name, format, language, raster)
 }
 
 /// Wraps an SVG in a file, rasterizing it if the format is PNG.

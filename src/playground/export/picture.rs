@@ -1,7 +1,7 @@
 //! Renders a run, an overlay network or an operation history as SVG: as the poster of its figure, or
 //! as a bare drawing for a page that has its own title and verdicts.
 
-use super::{ExportError, Extent, Film, outgoing_link};
+use super::{ExportError, Extent, FigureSource, Film, outgoing_link};
 use crate::what_if::failure;
 use crate::{Document, Link, LinkError, OpenError, Session, open_at_start, recent_events};
 use bivalent_draw::{self as draw, MAX_PLANNED_STEPS, MAX_VISIBLE_STEPS};
@@ -25,12 +25,15 @@ const MAX_WORK: u64 = 200_000;
 ///
 /// # Errors
 /// Returns an error if the link cannot be opened, or its figure does not fit the run.
-pub fn poster_svg(
-    link: &str,
+pub fn poster_svg<'a>(
+    source: impl Into<FigureSource<'a>>,
     options: FigureOptions,
     language: Language,
 ) -> Result<String, ExportError> {
-    let poster = |link: &str| Ok(Film::record_poster(link, language)?.poster_svg(options.shade));
+    let FigureSource { link, file } = source.into();
+    let poster = |link: &str| {
+        Ok(Film::record_poster(FigureSource { link, file }, language)?.poster_svg(options.shade))
+    };
     let figure = Figure::of_link(link);
     let has_own_options =
         options.axis != DiagramAxis::Causal || options.clocks != ShownClocks::default();

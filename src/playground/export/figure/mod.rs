@@ -14,6 +14,7 @@ mod pictures;
 mod record;
 mod report;
 pub(super) mod ring;
+mod source;
 mod still;
 mod style;
 mod warnings;
@@ -21,6 +22,7 @@ mod what_if;
 
 pub(super) use record::opens_at_start;
 pub use report::render_report;
+pub use source::FigureSource;
 pub use warnings::{ExportWarning, WarningSubject, figure_warnings, run_warnings};
 
 use super::ExportError;
@@ -186,21 +188,32 @@ impl Film {
     ///
     /// # Errors
     /// Returns an error if the link cannot be opened, or its figure does not fit the run.
-    pub fn record(link: &str, language: Language) -> Result<Self, ExportError> {
+    pub fn record<'a>(
+        source: impl Into<FigureSource<'a>>,
+        language: Language,
+    ) -> Result<Self, ExportError> {
+        let FigureSource { link, file } = source.into();
         let link = crate::judge_fixes(link, language).map_err(FilmError::WhatIf)?;
-        Self::record_judged(&link, language)
+        Self::record_judged(FigureSource { link: &link, file }, language)
     }
 
     /// Records a figure without the what-ifs, which its poster does not show.
-    pub(super) fn record_poster(link: &str, language: Language) -> Result<Self, ExportError> {
-        record::record(&unseal(&outgoing_link(link, Extent::Figure)?.link), language, None)
+    pub(super) fn record_poster(
+        source: FigureSource<'_>,
+        language: Language,
+    ) -> Result<Self, ExportError> {
+        let link = &unseal(&outgoing_link(source.link, Extent::Figure)?.link);
+        record::record(FigureSource { link, ..source }, language, None)
     }
 
     /// Records a link whose results this process has written.
-    pub(crate) fn record_judged(link: &str, language: Language) -> Result<Self, ExportError> {
-        let outgoing = outgoing_link(link, Extent::Figure)?;
+    pub(crate) fn record_judged(
+        source: FigureSource<'_>,
+        language: Language,
+    ) -> Result<Self, ExportError> {
+        let outgoing = outgoing_link(source.link, Extent::Figure)?;
         let link = &unseal(&outgoing.link);
-        let film = record::record(link, language, None)?;
+        let film = record::record(FigureSource { link, ..source }, language, None)?;
         Ok(Self { what_ifs: what_if::record_all(link, &film)?, outgoing, ..film })
     }
 

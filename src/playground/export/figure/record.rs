@@ -3,7 +3,7 @@
 use super::super::{ExportError, MAX_NODES, OutgoingLink, single_line};
 use super::key::Key;
 use super::pictures::{self, Canvas, Picture};
-use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
+use super::{FigureSource, Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
 use crate::{Document, Session, story};
 use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring, outline_history};
@@ -50,7 +50,7 @@ struct Recording {
 
 /// Records a link without its what-ifs. `what_if` is given if the link is that of a what-if.
 pub fn record(
-    link: &str,
+    FigureSource { link, file }: FigureSource<'_>,
     language: Language,
     what_if: Option<&Alternative>,
 ) -> Result<Film, ExportError> {
@@ -80,7 +80,13 @@ pub fn record(
             }
         }
         Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
-        Document::History(editor) => record_history(&editor.view(language), &figure, language)?,
+        Document::History(editor) => {
+            // The file's sentences would name a hidden client.
+            if let Some(file) = file.filter(|_| figure.hidden.is_empty()) {
+                editor.restore_file(file);
+            }
+            record_history(&editor.view(language), &figure, language)?
+        }
     };
     if let Some(alternative) = what_if {
         for moment in &mut recording.moments {

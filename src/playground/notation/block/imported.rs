@@ -2,17 +2,16 @@
 //! or a run file.
 
 use crate::notation::{head, markdown, recognize, traces};
-use crate::parts::HISTORIES;
 use crate::{Document, OpenError};
-use bivalent_history::lab::HistoryEditorError;
+use bivalent_history::lab::{HistoryEditor, HistoryEditorError};
 use bivalent_protocols::paxos::table;
 use bivalent_wire::link::block::{
     BlockError, Subject, is_key, is_numbered, is_setting, key_and_value, leading_settings,
     mark_items, unknown_setting,
 };
 use bivalent_wire::link::fragment::LinkEncoding;
+use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
-use bivalent_wire::{ConsistencyVerdictView, say};
 
 /// The number of lines that are checked for an unknown setting. Each check reads the notation again.
 const MAX_UNKNOWN_SETTINGS: usize = 8;
@@ -26,9 +25,6 @@ pub struct ImportedBlock<'a> {
     /// The text with empty lines in place of the items, so that errors name the author's lines.
     notation: String,
 }
-
-/// The description of a history's file, and its verdicts.
-pub type FileVerdicts = (String, Vec<ConsistencyVerdictView>);
 
 impl<'a> ImportedBlock<'a> {
     /// Splits a text, or returns `None` if it has no such notation.
@@ -53,8 +49,11 @@ impl<'a> ImportedBlock<'a> {
     }
 
     /// Returns the link of the notation's run or history. If it holds only an excerpt, also returns
-    /// the verdicts on the whole history.
-    pub fn read(&self, language: Language) -> Result<(String, Option<FileVerdicts>), BlockError> {
+    /// the editor with the whole history.
+    pub fn read(
+        &self,
+        language: Language,
+    ) -> Result<(String, Option<Box<HistoryEditor>>), BlockError> {
         if let Some(recognized) = recognize(&self.notation, 0, language) {
             return recognized.map(|it| (it.link, None)).map_err(|error| BlockError {
                 line: error.line.map_or(self.line, |line| line as usize),
@@ -64,13 +63,12 @@ impl<'a> ImportedBlock<'a> {
 
         let document = Document::import_in(&self.notation, 0, language)
             .map_err(|error| self.locate(&error, language))?;
-        let verdicts = match &document {
-            Document::History(history) if history.is_excerpt() => {
-                HISTORIES.require(history).file_verdicts(language)
-            }
+        let link = document.link(LinkEncoding::Readable);
+        let file = match document {
+            Document::History(history) if history.is_excerpt() => Some(history),
             _ => None,
         };
-        Ok((document.link(LinkEncoding::Readable), verdicts))
+        Ok((link, file))
     }
 
     fn locate(&self, error: &OpenError, language: Language) -> BlockError {

@@ -21,6 +21,7 @@ pub(crate) use resolver::has_property;
 use self::resolver::{Finding, ReadFile, Resolver};
 use crate::export::{Extent, outgoing_link};
 use crate::what_if::judge_all;
+use bivalent_history::lab::HistoryEditor;
 use bivalent_wire::link::block::{Block, BlockError, BlockLines};
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::fragment::unseal;
@@ -39,6 +40,8 @@ pub struct ResolvedBlock {
     pub source_link: String,
     /// The link to publish.
     pub outgoing_link: String,
+    /// The file of a history of which the links hold only an excerpt.
+    pub history_file: Option<Box<HistoryEditor>>,
     /// The language of the figure.
     pub language: Language,
     /// The warnings about the program or the notation.
@@ -87,6 +90,7 @@ pub fn resolve_block(
         link: if outgoing.omits { unseal(&outgoing.link) } else { link.clone() },
         source_link: link,
         outgoing_link: outgoing.link,
+        history_file: resolver.source.history_file,
         language: resolver.figure_language,
         warnings,
     })

@@ -1,9 +1,10 @@
 //! Expands a block in any notation into one with a link, a diagram or a line `program:`. The editor,
 //! the command and the script all read blocks through [`Source::expand`].
 
-use super::imported::{FileVerdicts, ImportedBlock};
+use super::imported::ImportedBlock;
 use super::resolver::has_property;
 use crate::{Link, open_at_start};
+use bivalent_history::lab::HistoryEditor;
 use bivalent_protocols::python;
 use bivalent_wire::link::block::{
     BlockError, BlockLines, FixComment, first_comment, is_bare_program, key_and_value,
@@ -23,8 +24,8 @@ pub struct Source {
     pub header: String,
     /// The warnings about lines that an imported notation has skipped.
     pub warnings: Vec<BlockError>,
-    /// The verdicts on a history of which the link holds only an excerpt.
-    pub file_verdicts: Option<FileVerdicts>,
+    /// The file of a history of which the link holds only an excerpt.
+    pub history_file: Option<Box<HistoryEditor>>,
     origins: Vec<usize>,
 }
 
@@ -47,11 +48,10 @@ impl Source {
 
         let source = joined(&body);
         let (mut header, mut warnings) = (Vec::new(), Vec::new());
-        let mut file_verdicts = None;
+        let mut history_file = None;
         if let Some(imported) = ImportedBlock::split(&source) {
-            let (link, verdicts) =
-                imported.read(language).map_err(|error| relocate(error, &body))?;
-            file_verdicts = verdicts;
+            let (link, file) = imported.read(language).map_err(|error| relocate(error, &body))?;
+            history_file = file;
             let unknown = imported.unknown_settings(language);
             warnings.extend(unknown.into_iter().map(|warning| relocate(warning, &body)));
 
@@ -68,7 +68,7 @@ impl Source {
 
         let all = [&before[..], &header, &body].concat();
         let origins = all.iter().map(|(_, origin)| *origin).collect();
-        Ok(Self { text: joined(&all), header: joined(&header), warnings, file_verdicts, origins })
+        Ok(Self { text: joined(&all), header: joined(&header), warnings, history_file, origins })
     }
 
     pub fn is_bare(&self) -> bool {

@@ -8,7 +8,7 @@ use super::convert::to_block;
 use super::resolver::{Finding, Resolver};
 use super::{block_diagnostics, locate_figure_error, located_figure_warnings, without_files};
 use crate::Link;
-use crate::export::Film;
+use crate::export::{FigureSource, Film};
 use crate::what_if::{Effort, FixError, OnProgress, judge, with_what_ifs};
 use bivalent_protocols::python;
 use bivalent_wire::link::block::BlockError;
@@ -136,7 +136,8 @@ impl TextChecker {
         let Resolver { block, lines, source, .. } = resolver;
         let link = with_what_ifs(&block.link(), &self.judged, language)
             .map_err(|message| resolver.locate_fix(FixError { question: None, message }))?;
-        let film = Film::record_judged(&link, resolver.figure_language)
+        let figure = FigureSource { link: &link, file: source.history_file.as_deref() };
+        let film = Film::record_judged(figure, resolver.figure_language)
             .map_err(|error| source.locate(locate_figure_error(block, lines, &error, language)))?;
         let is_dark = block.attribute("theme") == Some("dark");
         let theme = if is_dark { ColourTheme::Dark } else { ColourTheme::Light };

@@ -2,8 +2,8 @@
 
 use super::tracks::line_in_text;
 use super::{Finding, Resolver, diagnostics};
-use crate::notation::block::imported::FileVerdicts;
 use crate::notation::block::resolver::has_property;
+use crate::parts::HISTORIES;
 use crate::what_if::failure;
 use crate::{Link, Session, open_at_link_step};
 use bivalent_wire::link::block::BlockError;
@@ -12,7 +12,8 @@ use bivalent_wire::property::{NO_ERRORS, describe_difference};
 use bivalent_wire::words::{Language, capitalize, join_sentences};
 use bivalent_wire::worker::check::{CheckResult, TextCheck};
 use bivalent_wire::{
-    DiagnosticView, PropertyStatus, SearchSummary, StuckCause, VerdictStatus, say,
+    ConsistencyVerdictView, DiagnosticView, PropertyStatus, SearchSummary, StuckCause,
+    VerdictStatus, say,
 };
 
 const NUMBERS: [&str; 5] = ["None", "One", "Two", "Three", "Four"];
@@ -87,10 +88,15 @@ pub fn with_result(
             qualify_counterexample(status, &run, resolver, language)
         }
         // Histories and large overlay networks are no runs.
-        (_, None) => match &resolver.source.file_verdicts {
-            Some(verdicts) => of_whole_history(verdicts, language),
-            None => Status::new(CheckResult::Shown, figure.title.clone(), String::new()),
-        },
+        (_, None) => {
+            let file = resolver.source.history_file.as_ref();
+            match file.and_then(|file| HISTORIES.require(file).file_verdicts(language)) {
+                Some((description, verdicts)) => {
+                    of_whole_history(&description, &verdicts, language)
+                }
+                None => Status::new(CheckResult::Shown, figure.title.clone(), String::new()),
+            }
+        }
     };
     let Status { result, headline, detail, line } = status;
     let is_exhausted = resolver.is_exhausted && matches!(finding, Some(Finding::NoFailure(_)));
@@ -98,7 +104,11 @@ pub fn with_result(
 }
 
 /// Gives the verdicts on a history of which the figure has only an excerpt.
-fn of_whole_history((description, verdicts): &FileVerdicts, language: Language) -> Status {
+fn of_whole_history(
+    description: &str,
+    verdicts: &[ConsistencyVerdictView],
+    language: Language,
+) -> Status {
     let mut answers = Vec::new();
     for verdict in verdicts {
         let model = capitalize(&verdict.title);
@@ -111,7 +121,9 @@ fn of_whole_history((description, verdicts): &FileVerdicts, language: Language) 
 
     let why = verdicts.first().map(|it| capitalize(&it.why)).unwrap_or_default();
     let detail = join_sentences(&[&why, description], language);
-    Status::new(CheckResult::Shown, answers.join(language.gap()), detail)
+    let is_violated = verdicts.iter().any(|it| it.status == VerdictStatus::Violated);
+    let result = if is_violated { CheckResult::Counterexample } else { CheckResult::Shown };
+    Status::new(result, answers.join(language.gap()), detail)
 }
 
 fn open_at_its_step(link: &str) -> Option<Box<Session>> {
