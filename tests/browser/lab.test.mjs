@@ -49,12 +49,17 @@ test("a history is changed by mouse, by keys and in fields, and one undo takes a
   const page = await open(HISTORY, { simple: true });
   await says(page, "no,yes");
   assert.equal(await page.locator(".lab-bar.guilty").count(), 2, "who contradict each other");
+  const arrows = page.locator(".lab-room p", { hasText: "must come before" });
+  assert.equal(await arrows.count(), 2, "a screen reader gets each arrow");
+  const write = await centreOf(page.locator('[data-place="0"]'));
 
   // Client 2 reads the old value early enough.
   const from = await centreOf(page.locator('[data-place="2"]'));
   await drag(page, from, { ...from, x: from.x - 300 });
   await says(page, "yes,yes");
   assert.equal(await page.locator(".lab-form").count(), 0, "a drag opens no form");
+  assert.equal(await arrows.count(), 0);
+  assert.equal((await centreOf(page.locator('[data-place="0"]'))).y, write.y, "the verdict moves no line");
   await page.getByRole("button", { name: "Undo" }).click();
   await says(page, "no,yes");
 
@@ -148,6 +153,9 @@ test("a long history keeps its verdicts in the editor, and a reload gives its ex
   await editor.locator(".cm-content").waitFor();
   await drop(editor, staleRead);
   await editorSays(editor, "Linearizable: no. Sequentially consistent: no.");
+  const figure = editor.locator(".figure-preview");
+  await figure.locator("text", { hasText: "of 71 operations" }).first().waitFor({ state: "attached" });
+  assert.equal(await figure.getByText("unknown").count(), 0);
   assert.equal(await editorText(editor), staleRead.join("\n"));
 });
 

@@ -100,6 +100,14 @@ impl Problem<'_> {
         sources.max_by_key(|it| (!is_doubtful(*it), self.operations[*it].start))
     }
 
+    /// Returns an earlier read which shows that `read` saw a write of the initial value, and not that
+    /// value itself.
+    fn witness_of_change(&self, read: usize) -> Option<usize> {
+        self.latest_source(read).filter(|_| self.saw_initial_value(read))?;
+        let saw_another = |it: usize| self.observed(it).is_some() && !self.saw_initial_value(it);
+        self.peers(read).filter(|it| self.precedes(*it, read) && saw_another(*it)).last()
+    }
+
     /// Returns the additions and appends that `read` can have seen, unless there are many.
     fn parts(&self, read: usize) -> Vec<usize> {
         use RegisterAction::{Add, Append};
@@ -160,6 +168,12 @@ impl Problem<'_> {
             }
             Cause::Lacks(_) => return None,
         };
+
+        if edge.cause != Cause::Order {
+            let reads = support.iter().copied().chain([edge.from, edge.to]);
+            let witnesses: Vec<usize> = reads.filter_map(|it| self.witness_of_change(it)).collect();
+            support.extend(witnesses);
+        }
         Some(arrow(edge.from, edge.to, cause, support))
     }
 }

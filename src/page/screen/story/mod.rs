@@ -224,7 +224,7 @@ fn heading(state: &PageState, figure: &Figure) -> (String, String) {
         Some(Document::Overlay(it)) => (it.view.title.clone(), it.view.about.clone()),
         Some(Document::History(view)) => (
             view.title.clone(),
-            capitalize(view.properties.first().map_or(&view.about, |it| &it.why)),
+            capitalize(view.verdict_in(figure).map_or(&view.about, |it| &it.why)),
         ),
         None => Default::default(),
     };
@@ -240,6 +240,11 @@ fn verdicts(state: &PageState, figure: &Figure) -> Vec<(VerdictStatus, String)> 
     match &state.document {
         Some(Document::History(view)) => {
             let all = Ending::of_history(view, figure).properties.into_iter();
+            let is_violated =
+                view.verdict_in(figure).is_some_and(|it| it.status == VerdictStatus::Violated);
+
+            // Beside a violation, an open question says nothing.
+            let all = all.filter(|it| !is_violated || it.verdict != VerdictStatus::Unknown);
             all.filter(|it| figure.shows(&it.name)).map(|it| (it.verdict, it.title)).collect()
         }
         Some(Document::Overlay(overlay)) => {
