@@ -25,7 +25,8 @@ test("the ladder of linearizability is won on the picture, and the switcher coun
   await slide(page, 2, 1);
   await sentence(page, "missed", "Client 2 read 0 after 1 had been written.");
   assert.equal(await page.locator(".lab-may").count(), 0, "the permitted results give the answer");
-  assert.equal(await page.getByText("must come before").count(), 0);
+  assert.equal(await page.locator(".lab-room p", { hasText: "must come before" }).count(), 2, "the reason for the miss");
+  assert.equal(await page.getByText("in this order").count(), 0);
   await accessible(page);
 
   await button(page, "Try again").click();

@@ -166,3 +166,24 @@ fn json_identifies_the_operations_of_a_link_by_position() {
     assert_eq!(all["sequential_evidence"]["order"], json!([1, 0]));
     assert_eq!(all["sequential_evidence"]["ordered"][0]["action"], "read 0");
 }
+
+#[test]
+fn search_that_runs_out_of_budget_blames_no_operation() {
+    use bivalent::history::{ConsistencyModel, read};
+
+    // One client counts up, reads an old value as its operation 40, and counts on.
+    let swap = |n: u32| format!("0 :invoke :cas [{n} {0}]\n0 :ok :cas [{n} {0}]\n", n + 1);
+    let [before, after]: [String; 2] = [0..40, 40..55].map(|all| all.map(swap).collect());
+    let text = format!("{before}0 :invoke :read nil\n0 :ok :read 5\n{after}");
+    let record = read(&text, None).expect("a history");
+
+    let mut unexplained = 0;
+    for limit in (1..60).map(|n| 10 * n * n) {
+        let verdict = record.judge(ConsistencyModel::Sequential, limit, Language::English);
+        if verdict.status == VerdictStatus::Violated {
+            assert!(verdict.conflict.is_empty() || verdict.conflict.contains(&40), "{verdict:?}");
+            unexplained += usize::from(verdict.conflict.is_empty());
+        }
+    }
+    assert!(unexplained > 0);
+}
