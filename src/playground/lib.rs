@@ -34,6 +34,7 @@ pub use bivalent_session::{
 };
 pub use course::condition::{Condition, ConditionError, ConditionFacts};
 pub use error::OpenError;
+pub use gallery::comparisons::{COMPARISONS, Comparison, offered_comparisons};
 #[cfg(feature = "cli")]
 pub use gallery::failure_tables;
 pub use gallery::{catalog, first_link, gallery, plain_link, read_glossary, search_indexes};

@@ -7,6 +7,7 @@
 
 use crate::course::exercises::exercises;
 use crate::course::lesson::ParsedLesson;
+use crate::gallery::comparisons::Comparison;
 use crate::gallery::{
     catalog, gallery, read_glossary, search_indexes, with_example_programs, without_examples,
 };
@@ -55,6 +56,13 @@ pub fn data_files(lessons: &[[ParsedLesson; 2]], glossary: &str) -> Vec<DataFile
     for (index, (language, tag)) in LANGUAGES.into_iter().enumerate() {
         for both in &lessons {
             files.push(DataFile::packed(&both[index].id, tag, both[index]));
+        }
+        for section in lessons.iter().flat_map(|both| &both[index].sections) {
+            let Some(name) = &section.comparison else { continue };
+            let pictures = Comparison::named(name).and_then(|it| it.pictures(language));
+            files.extend(
+                pictures.map(|it| DataFile::packed(&format!("comparison-{name}"), tag, &it)),
+            );
         }
         files.push(DataFile::packed("exercises", tag, &exercises(language)));
         files.push(DataFile::packed("case-blocks", tag, &case_blocks(language)));

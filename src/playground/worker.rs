@@ -229,6 +229,7 @@ impl Worker {
                 let mut files = film.files(shade, step);
                 let warnings = crate::export::figure_warnings(&link, None, language);
                 files.warnings.extend(warnings.into_iter().map(|warning| warning.text));
+                files.comparisons = crate::gallery::comparisons::offered_comparisons(&link, wanted);
                 Ok(Answer::Figure(Box::new(files)))
             }
             Command::Slides { figure } => {

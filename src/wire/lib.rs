@@ -24,8 +24,8 @@ pub mod worker;
 
 pub use course::exercise::{ExerciseList, ExerciseTopic, ExerciseView};
 pub use course::lesson::{
-    AnswerOption, Lesson, LessonEntry, LessonSection, LessonTask, Prediction, ProofFigure,
-    SectionChallenge, SectionRole, TaskGoal,
+    AnswerOption, ComparisonPictures, Lesson, LessonEntry, LessonSection, LessonTask, Prediction,
+    ProofFigure, SectionChallenge, SectionRole, TaskGoal,
 };
 pub use course::question::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,

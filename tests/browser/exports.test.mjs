@@ -98,6 +98,20 @@ test("slides are an archive with an SVG and a PNG for each caption", async (t) =
   assert.deepEqual(archive.match(/>First<|>Second<|\x89PNG/g), [">First<", ">Second<", "\x89PNG", "\x89PNG"]);
 });
 
+test("Share saves a ready-made comparison, and opens it in the editor", NOT_IN_DRAFT, async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lang=en&tab=play#v1/attempts?n=2&at=4");
+  const panel = await openShare(page, "Picture", "Comparison");
+  await panel.getByRole("button", { name: "Failure models" }).click();
+  await panel.getByText(/^own-\w+\.png/).waitFor();
+  assert.equal((await download(page)).bytes.readUInt32BE(16), 1440);
+  await accessible(page);
+
+  await panel.getByRole("button", { name: "Open in the editor" }).click();
+  await page.locator(".cm-content", { hasText: "compare: No failure" }).waitFor();
+  await page.locator(".figure-preview .picture").getByText("Recovery with amnesia").waitFor();
+});
+
 test("the poster of the network is saved with its styles, and without what only the page needs", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
   for (const link of [RUN, "#v1/paxos?n=50&proposers=6&at=30"]) {

@@ -68,6 +68,7 @@ for (const [how, device, input, language] of sample(WAYS, WAYS.length)) {
         assert.ok(page.url().endsWith(`?lesson=${lesson}&beat=${current.name}`), page.url());
         assert.equal(await ticks(page), parts.slice(0, index).filter(({ role }) => !role).length, "only numbered parts earn a tick");
         if (current.name === "recap") await page.locator(".card-picture :is(.stage, .diagram-room, .ledger, .quorums)").first().waitFor();
+        if (current.name === "models") await page.locator(".lesson-comparison > img").waitFor();
         await finishPart(page, input, current);
         await input.press(page.locator(".lesson-next.primary"));
       }

@@ -76,9 +76,13 @@ fn every_export_format_names_the_injected_bug() {
         ExportFormat::Html,
     ] {
         let of = |link| file(run(link, 3).as_mut(), format, Language::English);
-        let rule = "Injected bug: promises are not persisted";
+        // A figure strikes the clause out of its rule.
+        let rule = match format {
+            ExportFormat::Svg => "Switched off in rule",
+            _ => "Injected bug: promises are not persisted",
+        };
         assert!(of("#v1/paxos?n=3&bug=promise-amnesia").contains(rule), "{format:?}");
-        assert!(!of("#v1/paxos?n=3").contains("Injected bug"), "{format:?}");
+        assert!(!of("#v1/paxos?n=3").contains(&rule[..12]), "{format:?}");
     }
 }
 
@@ -253,7 +257,7 @@ fn png_export_matches_its_golden_digest() {
         let digest = Sha256::digest(file.content.bytes());
         digest.iter().take(8).map(|byte| format!("{byte:02x}")).collect::<String>()
     });
-    assert_eq!(digests, ["b9d908ca12965868", "20b9271cf3d0e334"]);
+    assert_eq!(digests, ["97de5e06acd16da4", "4504501b70b622a3"]);
 }
 
 /// Checks all characters in one image, because parsing an SVG costs much more than looking up its
@@ -378,7 +382,7 @@ fn letters_on_the_progress_bar_stay_apart() {
 
 #[test]
 fn svg_of_a_link_that_names_its_view_is_the_poster() {
-    let more = ["#v1/commit?n=2&fig-view=stage&fig-show=validity", "#v1/raft?at=30&fig-view=logs"];
+    let more = ["#v1/commit?n=2&fig-view=stage&fig-show=unanimity", "#v1/raft?at=30&fig-view=logs"];
     for link in FIGURES.into_iter().chain(more) {
         let svg = poster_svg(link, FigureOptions::default(), Language::English).expect(link);
         let film = Film::record(link, Language::English).expect(link);

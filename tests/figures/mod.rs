@@ -1,6 +1,7 @@
 //! Tests of figures, stories and exported files.
 
 mod authors_words;
+mod comparisons;
 mod defaults;
 pub mod editor;
 mod exports;

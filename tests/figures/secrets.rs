@@ -68,10 +68,12 @@ hushreceipt
 
 /// Returns a text, followed by everything that is packed in its links.
 fn unpacked(text: &str) -> String {
+    // The link of a panel is percent-encoded.
+    let text = &text.replace("%3D", "=").replace("%2D", "-").replace("%5F", "_");
     let is_outside = |c: char| !c.is_ascii_alphanumeric() && !"-_".contains(c);
     let starts = ["text=", "code=", "v1z/"].into_iter().flat_map(|start| text.split(start).skip(1));
     let packed = starts.filter_map(|rest| unpack(rest.split(is_outside).next()?).ok());
-    packed.fold(text.to_owned(), |all, inner| all + &unpacked(&inner))
+    packed.fold(text.clone(), |all, inner| all + &unpacked(&inner))
 }
 
 #[track_caller]
@@ -203,6 +205,19 @@ fn what_if_with_its_own_diagram_hides_the_same() {
     let source = [START, VAULT].concat();
     let other = pack(&format!("{source}  Web->>Auth: logout\n"));
     check_link(&source, &format!("fig-hide=Hushvault&fig-if=Why/0/text={other}/at=20"), &[]);
+}
+
+#[test]
+fn panel_with_its_own_link_passes_the_gate_too() {
+    let source = [START, VAULT, LATER].concat();
+    let whole = Document::import(&source).expect("a diagram").link(LinkEncoding::Readable);
+    for (name, fields) in
+        [("panel-to", "fig-to=2"), ("panel-nested", "fig-to=2&fig-if=hushwhy/0/at=1")]
+    {
+        let panel = format!("compare: A\nwhat if: B\n  link: {whole}&{fields}\n");
+        check_block(name, &format!("#v1/commit?n=2&at=2\n{panel}"));
+        check_block(name, &format!("{panel}sequenceDiagram\n  A->>B: login\n"));
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests that exported pictures use only SVG 1.1, since office programs know no later version.
 
-use bivalent::export::{Film, link_svg};
+use bivalent::export::{Film, export_slides, link_svg};
+use bivalent::session::COMPARISONS;
 use bivalent::session::gallery;
 use bivalent::wire::{ColourTheme, FigureOptions, FileContent};
 use bivalent::words::Language::English;
@@ -78,6 +79,16 @@ fn check_pictures_of(link: &str, theme: ColourTheme) {
 fn each_kind_of_picture_is_svg_1_1() {
     for link in LINKS {
         check_pictures_of(link, ColourTheme::Light);
+    }
+}
+
+#[test]
+fn comparisons_and_slides_are_svg_1_1() {
+    for comparison in COMPARISONS {
+        let link = comparison.link(English).expect(comparison.name);
+        for slide in export_slides(&link, FigureOptions::default(), English, None).expect(&link) {
+            assert_is_svg_1_1(&String::from_utf8_lossy(slide.content.bytes()), &link);
+        }
     }
 }
 

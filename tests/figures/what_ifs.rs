@@ -180,7 +180,7 @@ fn a_faulty_what_if_is_reported_with_its_cause() {
     for (fields, expected) in [
         ("&fig-if=Why".to_owned(), "QUESTION/STEP/FIELD=VALUE"),
         ("&fig-if=Why/1/fig-if=Again".to_owned(), "QUESTION/STEP/FIELD=VALUE"),
-        ("&fig-if=Why/1/at=3".repeat(5), "at most 4 times"),
+        ("&fig-if=Why/1/at=3".repeat(6), "at most 5 times"),
         ("&fig-if=Why/1/n=x".to_owned(), "“Why” cannot be played"),
     ] {
         let error = Film::record(&format!("#v1/commit?at=3{fields}"), English).err();

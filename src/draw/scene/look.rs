@@ -19,6 +19,8 @@ pub struct Look {
     pub surface: Surface,
     /// True if the card has two pictures, even if a phone shows one at a time.
     pub has_second_picture: bool,
+    /// True in a panel of a comparison, which has no key, and names only what it is about.
+    pub is_panel: bool,
     /// True if the grid of the replicated log is in view, so that the network need not repeat it.
     pub has_log_grid: bool,
     /// True if an overlay's route is in view, which also lists the changes of a repair.
@@ -33,7 +35,14 @@ impl Look {
         let has_log_grid = shown.contains(&ViewKind::Log);
         let has_route = shown.contains(&ViewKind::Route);
         let has_phases = shown.contains(&ViewKind::Phases);
-        Self { surface, has_second_picture: shown.len() > 1, has_log_grid, has_route, has_phases }
+        Self {
+            surface,
+            is_panel: false,
+            has_second_picture: shown.len() > 1,
+            has_log_grid,
+            has_route,
+            has_phases,
+        }
     }
 
     /// True if a picture must explain itself, as a grid does with its key.

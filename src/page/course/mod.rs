@@ -4,6 +4,7 @@
 
 mod attempt;
 pub mod authoring;
+pub mod comparison;
 pub mod exercises;
 pub mod lesson;
 mod print;

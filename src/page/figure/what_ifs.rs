@@ -18,8 +18,8 @@ fn questions(state: &PageState) -> Vec<String> {
     if let Some((alternatives, _)) = &state.figure.what_if {
         return alternatives.all.iter().map(|it| it.what_if.question.clone()).collect();
     }
-    let figure = state.open_figure();
-    let all = figure.what_ifs.as_deref().or(match &state.document {
+    let written = state.open_figure().playable_what_ifs();
+    let all = written.as_deref().or(match &state.document {
         Some(Document::History(view)) => Some(&view.what_ifs[..]),
         _ => state.script().map(|script| script.what_ifs_until(state.compared_step())),
     });

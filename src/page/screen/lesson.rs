@@ -4,6 +4,7 @@ use super::lesson_card::lesson_card;
 use super::lesson_challenge;
 use crate::components::{StateProps, action_button, action_row, icons};
 use crate::context::{PageContext, use_page_context};
+use crate::course::comparison::LessonComparison;
 use crate::course::lesson::lesson_text;
 use crate::course::question::render_question_panel;
 use crate::platform::browser;
@@ -56,11 +57,15 @@ pub fn LessonScreen(StateProps { state }: &StateProps) -> Html {
 
     // On a phone a lesson's buttons scroll with its text, because the picture needs the height.
     let has_buttons_in_text = is_narrow && reading.is_some();
+    let comparison = reading.and_then(OpenLesson::section).and_then(|it| it.comparison.clone());
     let tools = html! {
-        if is_turn {
-            <>{ gestures(state) }</>
-            if has_buttons_in_text { { task_buttons(page, state) } }
-        }
+        <>
+            if let Some(name) = comparison { <LessonComparison {name} theme={state.theme} /> }
+            if is_turn {
+                <>{ gestures(state) }</>
+                if has_buttons_in_text { { task_buttons(page, state) } }
+            }
+        </>
     };
     let text = match reading {
         Some(reading) => lesson_text(state, reading, tools),

@@ -1,4 +1,5 @@
-//! The tab *Picture*: a figure as a PNG, a GIF, an SVG, panels for print or slides.
+//! The tab *Picture*: a figure as a PNG, a GIF, an SVG, panels for print or slides, and the
+//! comparisons that are related to it.
 
 use super::animation::{AnimationFormat, use_animation};
 use super::download::{FilePanel, kind_chips, theme_chips};
@@ -6,9 +7,10 @@ use super::figure::SharedFigure;
 use super::link::state_checkbox;
 use super::renderer::renderer_notice;
 use super::still::{Still, use_still};
-use crate::components::{text_button, use_copy_field};
+use crate::components::{choice_chip, text_button, use_copy_field};
 use crate::context::use_page_context;
 use crate::platform::browser;
+use bivalent_wire::link::figure::OfferedComparison;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ExportFormat, phrase};
 use yew::prelude::*;
@@ -18,18 +20,21 @@ const MARKDOWN: Phrase = phrase!("Markdown", "Markdown");
 const COPY_MARKDOWN: Phrase = phrase!("Copy the Markdown", "复制 Markdown");
 const CANCEL: Phrase = phrase!("Cancel", "取消");
 const CANCELLED: Phrase = phrase!("Cancelled.", "已取消。");
+const COMPARISONS: Phrase = phrase!("What to compare", "对比的内容");
+const EDIT: Phrase = phrase!("Open in the editor", "在编辑器中打开");
 const RETRY: Phrase = phrase!("Try again", "重试");
 
 #[derive(Clone, Copy, PartialEq)]
 enum Kind {
     Poster(ExportFormat),
     Animation(AnimationFormat),
+    Comparison,
 }
 
 const GIF: Kind = Kind::Animation(AnimationFormat::Gif);
 
 /// Each kind of picture with its name and its description.
-const KINDS: [(Kind, Phrase, Phrase); 6] = [
+const KINDS: [(Kind, Phrase, Phrase); 7] = [
     (
         Kind::Poster(ExportFormat::Png),
         phrase!("PNG", "PNG"),
@@ -72,6 +77,14 @@ const KINDS: [(Kind, Phrase, Phrase); 6] = [
             "每条说明文字对应一张图片，尺寸相同，含 SVG 和 PNG。"
         ),
     ),
+    (
+        Kind::Comparison,
+        phrase!("Comparison", "对比图"),
+        phrase!(
+            "Several runs side by side, as PNG. The editor can change it, embed it or save it as SVG.",
+            "并排显示几次运行的 PNG 图片。在编辑器中可以修改、嵌入或保存为 SVG。"
+        ),
+    ),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -81,19 +94,27 @@ pub struct PictureTabProps {
 
 #[component]
 pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
-    let language = use_page_context().language;
+    let page = use_page_context();
+    let language = page.language;
     let chosen = use_state_eq(|| 0);
+    let chosen_comparison = use_state_eq(|| 0);
     let shade = use_state_eq(|| figure.theme());
     let is_narrow = use_state_eq(|| false);
     // The kind whose export the user has cancelled.
     let cancelled = use_state_eq(|| None);
     let attempt = use_state_eq(|| 0);
 
-    // `bivalent.html` lacks the renderer of GIFs.
-    let is_offered =
-        |(kind, ..): &(Kind, Phrase, Phrase)| *kind != GIF || !browser::is_single_file();
+    let comparisons = figure.recorded().map_or(&[][..], |files| &files.comparisons);
+    let is_offered = |(kind, ..): &(Kind, Phrase, Phrase)| match *kind {
+        // `bivalent.html` lacks the renderer of GIFs.
+        GIF => !browser::is_single_file(),
+        Kind::Comparison => !comparisons.is_empty(),
+        _ => true,
+    };
     let kinds: Vec<_> = KINDS.into_iter().filter(is_offered).collect();
-    let (kind, _, about) = kinds[*chosen];
+    // The comparisons are gone while the figure is recorded again.
+    let (kind, _, about) = *kinds.get(*chosen).unwrap_or(&kinds[0]);
+    let comparison = comparisons.get(*chosen_comparison).filter(|_| kind == Kind::Comparison);
     let is_cancelled = *cancelled == Some(kind);
     let (link, poster) = figure.shown();
     let (still, format, animation) = match kind {
@@ -102,6 +123,9 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
             (poster.cloned().map(Still::Drawn), format, None)
         }
         Kind::Poster(format) => (Some(Still::Poster(link.clone())), format, None),
+        Kind::Comparison => {
+            (comparison.map(|it| Still::Poster(it.link.clone().into())), ExportFormat::Png, None)
+        }
         GIF if *is_narrow => (None, ExportFormat::Svg, Some(AnimationFormat::NarrowGif)),
         Kind::Animation(format) => (None, ExportFormat::Svg, Some(format)),
     };
@@ -114,7 +138,7 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
     let result = match kind {
         _ if let Some(Err(error)) = &figure.files => Some(Err(error.clone())),
         _ if is_cancelled => Some(Err(CANCELLED.say(language).to_owned())),
-        Kind::Poster(_) => of_poster,
+        Kind::Poster(_) | Kind::Comparison => of_poster,
         Kind::Animation(_) => of_animation,
     };
 
@@ -132,8 +156,17 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
         attempt.set(*attempt + 1);
     };
     let label = if is_animating { CANCEL } else { RETRY };
+    let edit = comparison.map(|comparison| {
+        let link = comparison.link.clone();
+        page.session.callback(move |session| session.open_text(&link))
+    });
+    let comparison_chip = |(index, comparison): (usize, &OfferedComparison)| {
+        choice_chip(&comparison.title, &chosen_comparison, index)
+    };
     let actions = html! {
-        if has_markdown {
+        if let Some(edit) = edit {
+            { text_button("button", EDIT.say(language), edit) }
+        } else if has_markdown {
             { copy.button("button") }
         } else if is_animating || is_cancelled || has_failed {
             { text_button("button", label.say(language), Callback::from(toggle)) }
@@ -144,6 +177,11 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
         <FilePanel {result} {percent} {actions}>
             { kind_chips(kinds.iter().map(|kind| kind.1), &chosen, language) }
             <p>{ about.say(language) }</p>
+            if kind == Kind::Comparison && comparisons.len() > 1 {
+                <div class="chips" role="group" aria-label={COMPARISONS.say(language)}>
+                    { for comparisons.iter().enumerate().map(comparison_chip) }
+                </div>
+            }
             { theme_chips(&shade, language) }
             if kind == GIF { { state_checkbox(NARROW.say(language), &is_narrow) } }
             if kind == GIF && is_animating { { renderer_notice(language) } }

@@ -19,6 +19,7 @@ mod picture;
 mod plantuml;
 mod text;
 
+pub(crate) use crate::notation::block::block_link;
 pub use crate::notation::block::{
     ProgramDiagnostics, ResolvedBlock, block_diagnostics, block_start, block_warnings,
     locate_figure_error, located_figure_warnings, resolve_block, without_files,

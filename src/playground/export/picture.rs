@@ -37,7 +37,7 @@ pub fn poster_svg<'a>(
     let figure = Figure::of_link(link);
     let has_own_options =
         options.axis != DiagramAxis::Causal || options.clocks != ShownClocks::default();
-    if figure.view.is_some() && !has_own_options {
+    if figure.comparison.is_some() || figure.view.is_some() && !has_own_options {
         return poster(link);
     }
 

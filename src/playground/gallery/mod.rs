@@ -2,6 +2,7 @@
 
 pub(crate) mod algorithms;
 mod catalog;
+pub mod comparisons;
 mod examples;
 #[cfg(feature = "cli")]
 mod failures;

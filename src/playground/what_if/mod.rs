@@ -28,7 +28,7 @@ const NO_STEPS: Phrase = phrase!(
     "大规模覆盖网络不支持假设情形：请改用小规模网络，例如 #v1/pastry?n=12"
 );
 
-fn open(link: &str, language: Language) -> Result<Document, String> {
+pub(crate) fn open(link: &str, language: Language) -> Result<Document, String> {
     if read(link, language)?.is_large_overlay() {
         return Err(NO_STEPS.say(language).to_owned());
     }
@@ -171,7 +171,7 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
 
 /// Returns the what-ifs of a figure, or else those of its scenario.
 fn offered(view: &Answer, figure: &Figure) -> Vec<WhatIf> {
-    figure.what_ifs.clone().unwrap_or_else(|| match view {
+    figure.playable_what_ifs().unwrap_or_else(|| match view {
         Answer::View(run) => run.script.what_ifs_until(run.step).to_vec(),
         Answer::History(history) => history.what_ifs.clone(),
         _ => Vec::new(),

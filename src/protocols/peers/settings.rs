@@ -9,10 +9,11 @@ use bivalent_overlay::peer::{Context, Peer};
 use bivalent_overlay::plane::Position;
 use bivalent_wire::{ParameterGroup, phrase};
 
-pub(super) const BASES: [EnumOption<u32>; 3] = [
+pub(super) const BASES: [EnumOption<u32>; 4] = [
     (10, "10", phrase!("decimal", "十进制")),
     (2, "2", phrase!("binary", "二进制")),
     (16, "16", phrase!("hexadecimal", "十六进制")),
+    (4, "4", phrase!("base 4", "四进制")),
 ];
 
 pub const BASE: Parameter = Parameter::new_choice(

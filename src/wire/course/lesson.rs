@@ -120,6 +120,9 @@ pub struct LessonSection {
     /// The figure that takes the picture's place.
     #[serde(default)]
     pub figure: Option<ProofFigure>,
+    /// The name of the ready-made comparison below the text.
+    #[serde(default)]
+    pub comparison: Option<String>,
     /// The properties that the section's conditions name.
     #[serde(default)]
     pub properties: Vec<String>,
@@ -199,6 +202,14 @@ impl LessonSection {
 /// Returns the steps that generated HTML links to.
 fn steps_in(html: &str) -> impl Iterator<Item = u32> {
     html.split("data-to=\"").skip(1).filter_map(|rest| rest.split('"').next()?.parse().ok())
+}
+
+/// A comparison as SVG. Each theme has a picture with two columns, and one for phones.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ComparisonPictures {
+    pub description: String,
+    pub light: [String; 2],
+    pub dark: [String; 2],
 }
 
 /// The role of a section that frames a chapter. Such a section has no number, and earns no tick.

@@ -11,6 +11,7 @@
 //!       / "fig-loop=" ( "0" / "1" )
 //!       / "fig-pause=" ( seconds / "wait" )  ; at each caption
 //!       / "fig-show=" [ property *( "," property ) ]
+//!       / "fig-compare=" text                ; the run's label, beside its what-ifs as panels
 //!       / "fig-if=" [ what-if ]              ; repeatable; see `crate::link::what_if`
 //!       / "fig-point=" step ":" text *( ";" step ":" text )  ; notes at events of the diagram
 //!       / "notes=" step ":" text *( ";" step ":" text )  ; the captions, percent-encoded
@@ -309,6 +310,8 @@ pub struct Figure {
     /// The steps of the story's stops, which the pictures and the pace follow, whoever wrote the
     /// captions. They are not part of a link: [`Story::complete`] adds them.
     pub stops: Vec<u32>,
+    /// The label of the run, if the figure is a comparison. Its what-ifs are then further panels.
+    pub comparison: Option<String>,
     /// The what-ifs; `None` for those of the built-in scenario.
     pub what_ifs: Option<Vec<WhatIf>>,
 }
@@ -363,12 +366,12 @@ const SOME_POINTS: Phrase = phrase!(
     "用分号分隔的标注“步数:文字”（最多 100 条，每条最多 60 个字符）"
 );
 const WHAT_IFS: Phrase = phrase!(
-    "QUESTION/STEP/FIELD=VALUE, such as Why/4/do=crash.0/at=20, and given at most 4 times",
-    "“问题/步数/字段=值”的形式（最多出现 4 次），例如 Why/4/do=crash.0/at=20"
+    "QUESTION/STEP/FIELD=VALUE, such as Why/4/do=crash.0/at=20, and given at most 5 times",
+    "“问题/步数/字段=值”的形式（最多出现 5 次），例如 Why/4/do=crash.0/at=20"
 );
 const A_FIELD: Phrase = phrase!(
-    "view, names, title, about, values, hide, time, if, from, to, poster, point, loop, pause or show",
-    "以下之一：view、names、title、about、values、hide、time、if、from、to、poster、point、loop、pause、show"
+    "view, names, title, about, values, hide, time, compare, if, from, to, poster, point, loop, pause or show",
+    "以下之一：view、names、title、about、values、hide、time、compare、if、from、to、poster、point、loop、pause、show"
 );
 
 /// Replaces each word that consists of `prefix` and a number by the name of that number, if any.
@@ -453,6 +456,7 @@ impl Figure {
                     parse_list(text, MAX_GIVEN_NAME_CHARS).ok_or_else(|| invalid(&NAMES))?;
             }
             "fig-title" => self.title = line(MAX_TITLE_CHARS, &A_TITLE)?,
+            "fig-compare" => self.comparison = line(MAX_TITLE_CHARS, &A_TITLE)?,
             "fig-about" => self.about = line(MAX_CAPTION_CHARS, &A_SENTENCE)?,
             "fig-values" => self.values = parse_values(text).ok_or_else(|| invalid(&VALUES))?,
             "fig-hide" => self.hidden = parse_list(text, 100).ok_or_else(|| invalid(&HIDDEN))?,
@@ -527,6 +531,7 @@ impl Figure {
             ("fig-point", (!points.is_empty()).then(|| points.join(";"))),
             ("fig-pause", pause),
             ("fig-show", self.properties.as_deref().map(format_list)),
+            ("fig-compare", self.comparison.as_deref().map(encode)),
             ("fig-if", self.what_ifs.as_ref().filter(|all| all.is_empty()).map(|_| String::new())),
             ("fig-loop", self.looping.then(|| "1".to_owned())),
             (CAPTIONS, (!captions.is_empty()).then(|| captions.join(";"))),
@@ -552,6 +557,13 @@ impl Figure {
     /// Returns the direction of time that the author chose. In a trace, time runs down by default.
     pub fn time_in(&self, run: &RunView) -> Option<TimeDirection> {
         self.time.or(run.trace.map(|_| TimeDirection::Down))
+    }
+
+    /// Returns the what-ifs without the panels that have their own links, and are no other endings.
+    pub fn playable_what_ifs(&self) -> Option<Vec<WhatIf>> {
+        let mut all = self.what_ifs.clone()?;
+        all.retain(|what_if| what_if.own_link().is_none());
+        Some(all)
     }
 
     /// True if a link with this figure opens as a story.
@@ -634,9 +646,12 @@ impl Figure {
 /// True if a link may hold words that its figure does not show. Only the engine can remove them.
 pub fn may_exceed_figure(link: &str) -> bool {
     let is_selective =
-        |key| [TEXT_FIELD, "fig-hide", "fig-point", "fig-to", "fig-values"].contains(&key);
+        |key: &str| [TEXT_FIELD, "fig-hide", "fig-point", "fig-to", "fig-values"].contains(&key);
     let fragment = LinkFragment::read_leniently(link);
-    fragment.as_ref().is_some_and(|fragment| fragment.fields().any(|(key, _)| is_selective(key)))
+    let may_exceed = |(key, value): (&str, &str)| {
+        is_selective(key) || key == "fig-if" && value.contains("/link=")
+    };
+    fragment.as_ref().is_some_and(|fragment| fragment.fields().any(may_exceed))
 }
 
 /// The files that an author publishes for a figure.
@@ -675,6 +690,18 @@ pub struct FigureFiles {
     /// True if the figure's source holds events or names that `link` does not.
     #[serde(default)]
     pub omits: bool,
+    /// The comparisons that are related to the figure's run.
+    #[serde(default)]
+    pub comparisons: Vec<OfferedComparison>,
+}
+
+/// A ready-made comparison.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OfferedComparison {
+    /// The text of its button.
+    pub title: String,
+    pub link: String,
 }
 
 pub(crate) fn encode(text: &str) -> String {

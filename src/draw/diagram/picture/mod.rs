@@ -43,6 +43,9 @@ const USUAL_HEIGHT: f64 = 520.0;
 /// The length beyond which a diagram that runs down is compressed. Labels then give way to symbols.
 const MAX_LENGTH: f64 = 2400.0;
 
+/// The compression of time below which labels give way to symbols.
+const MIN_READABLE_SCALE: f64 = 0.8;
+
 /// The number of steps before a figure's first that are drawn, because they lead to it.
 const CONTEXT_STEPS: u32 = 40;
 
@@ -180,6 +183,11 @@ impl DiagramPicture {
         }
     }
 
+    /// True if the diagram has had to leave out words, or to give its events much less room.
+    pub fn is_cramped(&self) -> bool {
+        !self.dropped_words.is_empty() || self.camera.scale < MIN_READABLE_SCALE
+    }
+
     /// Returns the y coordinate of a step, if time runs down.
     pub fn step_y(&self, step: u32) -> Option<f64> {
         self.time.is_down().then(|| self.camera.axis_to_x(self.plan.position(step)))
@@ -218,6 +226,7 @@ pub fn draw_run(
     let mut view = RunView { steps: view.step, ..view.clone() };
     if let Some(bands) = &mut view.value_bands {
         bands.failure.take_if(|failure| !figure.shows(&failure.property));
+        bands.timers.retain(|timer| !figure.hidden.contains(&timer.name));
     }
     let view = &view;
     let clocks = Timestamps::new(events, view.processes.len(), view.clocks);
@@ -293,7 +302,9 @@ pub fn draw_run(
     let mut picture = DiagramPicture::new(painting, &camera, width);
     let entries = key::of_run(run, language);
     bands.draw(&mut picture, &camera, &cache.plan.band_ends);
-    key::append(&mut picture, entries, options.padding());
+    if figure.comparison.is_none() {
+        key::append(&mut picture, entries, options.padding());
+    }
     let messages = messages::list(run, language);
     let targets = targets::list(run, &camera);
     DiagramPicture { plan: cache.plan, messages, targets, ..picture }

@@ -59,7 +59,8 @@ fn draw_fixed_parts(
         panel: Rect { min: Point::ZERO, max: Point::new(viewport.width, viewport.height) },
         language,
         // On a phone, no second picture explains the marks of a hierarchy.
-        hides_legend: viewport.is_simple && (space.regions.is_empty() || !viewport.is_narrow()),
+        hides_legend: viewport.look.is_panel
+            || viewport.is_simple && (space.regions.is_empty() || !viewport.is_narrow()),
         nodes: picture.points.clone(),
         taken: picture.taken.clone(),
         ..RingPainter::default()

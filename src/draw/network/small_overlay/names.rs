@@ -81,6 +81,13 @@ impl Painter<'_> {
         let (space, picture, layout) = (self.space, self.picture, self.layout);
         let mut order = space.order();
         order.compact_sort_by_key(|p| !(self.is_on_route(*p) || space.cited.contains(p)));
+        if picture.viewport.look.is_panel && !space.shown_route().is_empty() {
+            order.retain(|p| {
+                let process = &picture.view.processes[*p as usize];
+                let stands_out = process.is_leader() || self.status_note(process).is_some();
+                stands_out || self.is_on_route(*p) || space.cited.contains(p)
+            });
+        }
         let (mut turned, mut moved_notes) = (Vec::new(), Vec::new());
         for node in order.into_iter().map(|p| p as usize) {
             let (process, at) = (&picture.view.processes[node], picture.points[node]);
@@ -138,7 +145,9 @@ impl Painter<'_> {
         if newcomer == Some(process.id) && !is_announced && space.cited.is_empty() {
             return Some(say!(language, "new", "新节点"));
         }
-        if self.pen.is_compact() && !space.cited.contains(&process.id) {
+        // A panel has no key that could explain a leader's disc.
+        let needs_word = self.picture.viewport.look.is_panel && process.is_leader();
+        if self.pen.is_compact() && !space.cited.contains(&process.id) && !needs_word {
             return None;
         }
         if process.is_leader() {

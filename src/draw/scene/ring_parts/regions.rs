@@ -98,6 +98,11 @@ impl RingPainter {
         } else {
             self.band("", (0.0, 1.0));
         }
+        // A lone slice is the whole ring.
+        if slices == 1 {
+            return;
+        }
+
         let slice_gap = if self.has_arrows_inside { NARROW_SLICE_GAP } else { SLICE_GAP };
         let (outward, gap) = (self.node_radius + slice_gap, self.turns(5.0));
         for colour in 0..slices.min(4) {

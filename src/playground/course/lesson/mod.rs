@@ -62,7 +62,7 @@
 //!   show among those of its goal, `view` its only picture, and `captions: none` leaves out the
 //!   captions of its moves. `chapter` starts a chapter.
 //! * `role` marks an `opening` or a `closing`, whose run may be written as a Mermaid diagram. A
-//!   closing without a run has no picture, and may have a prediction.
+//!   closing without a run may have a prediction, or the ready-made `comparison` of that name.
 //! * `replaces`, and `numbered` in the front matter, keep old addresses and progress working after
 //!   sections are deleted or moved.
 //! * The rest is Markdown without HTML. A link points to a step (`@12`), a challenge

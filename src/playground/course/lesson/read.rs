@@ -4,6 +4,7 @@ use super::error::LessonError;
 use super::markdown::{inline_html, markdown_to_html};
 use crate::Condition;
 use crate::course::challenge::history_challenge_at;
+use crate::gallery::comparisons::Comparison;
 use crate::notation::recognize;
 use bivalent_history::lab;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
@@ -231,11 +232,15 @@ fn read_section(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), L
                 section.tabs = tabs.collect::<Result<_, _>>()?;
             }
             "figure" => section.figure = Some(variant(line, value)?),
+            "comparison" if Comparison::named(value).is_none() => {
+                return Err(LessonError::at(line, format!("there is no comparison `{value}`")));
+            }
+            "comparison" => section.comparison = Some(value.to_owned()),
             "focus" => section.focus.steps = steps(line, value)?,
             _ => {
                 let what = "expected run, until, does, look, shows, view, tabs, figure, focus, \
-                            challenge, rules, properties, `captions: none`, chapter, role or \
-                            replaces";
+                            comparison, challenge, rules, properties, `captions: none`, chapter, \
+                            role or replaces";
                 return Err(LessonError::at(line, what));
             }
         }

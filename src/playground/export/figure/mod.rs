@@ -2,13 +2,16 @@
 //!
 //! `record` replays the link, `pictures` draws each view, and `key` explains their marks. `still`
 //! renders one frame as a standalone SVG, and `page` writes the web page that plays all frames.
-//! `report` builds the HTML export of a run around that player.
+//! `report` builds the HTML export of a run around that player. `comparison` joins several runs into
+//! one frame, which `panels` lays out.
 
 mod cascade;
 mod code;
+mod comparison;
 mod key;
 mod page;
 mod pair;
+mod panels;
 mod parts;
 mod pictures;
 mod record;
@@ -30,7 +33,7 @@ use super::animation::Animation;
 use super::film::{StageDelta, SvgNode};
 use super::gate::{Extent, OutgoingLink, outgoing_link};
 use bivalent_wire::link::figure::{
-    CaptionPause, FigureFiles, FigureViews, LOOP_PAUSE_MS, TimeDirection,
+    CaptionPause, Figure, FigureFiles, FigureViews, LOOP_PAUSE_MS, TimeDirection,
 };
 use bivalent_wire::link::fragment::unseal;
 use bivalent_wire::link::what_if::Alternative;
@@ -67,8 +70,10 @@ pub struct Film {
     summary: String,
     /// The messages of a diagram in words, for screen readers.
     messages: Vec<String>,
-    /// True for a trace whose author gave it no title. Its default title is not shown.
+    /// True for a trace or a comparison whose author gave it no title. Its default one is not shown.
     is_untitled: bool,
+    /// True if the only frame has panels with their own verdicts and captions.
+    is_comparison: bool,
     /// The sentence below the title.
     about: Option<String>,
     off_rule: Option<OffRule>,
@@ -119,7 +124,7 @@ struct Moment {
 }
 
 /// The picture of all frames at one width.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 struct Layout {
     size: (u32, u32),
     /// The CSS class of the drawing.
@@ -138,6 +143,9 @@ struct Layout {
     /// True if a program's diagram has no room for some of its values or labels.
     #[serde(skip)]
     lacks_values: bool,
+    /// True if a diagram needs more room along its lines.
+    #[serde(skip)]
+    is_cramped: bool,
 }
 
 /// A [`bivalent_draw::ClickTarget`] in short form: its item, its first and last step, and its corners
@@ -162,6 +170,17 @@ pub enum FilmError {
     /// A what-if cannot be played, for the given reason.
     #[error("{0}")]
     WhatIf(String),
+    #[error("a comparison needs a second panel: add a line `what if:`")]
+    NothingToCompare,
+    #[error(
+        "“{0}” has its own link, which only a comparison can show: add a line `compare: LABEL`"
+    )]
+    NoComparison(String),
+    #[error("in the panel “{label}”, {why}")]
+    Panel { label: String, why: Box<ExportError> },
+    /// An intervention of a panel cannot be applied.
+    #[error("step {step} is {reason}: correct `after` or `do`")]
+    Refused { step: u32, reason: String },
 }
 
 impl LocalizedError for FilmError {
@@ -177,6 +196,14 @@ impl LocalizedError for FilmError {
             Self::Property { name, known } => format!("没有性质 `{name}`；可用的有：{known}"),
             Self::Hidden { word, known } => format!("没有可隐藏的 `{word}`；可用的有：{known}"),
             Self::WhatIf(why) => why.clone(),
+            Self::NothingToCompare => "对比图至少需要两幅分图：请加一行 `what if:`".to_owned(),
+            Self::NoComparison(label) => {
+                format!("“{label}”有自己的链接，只能用在对比图中：请加一行 `compare: 标签`")
+            }
+            Self::Panel { label, why } => format!("在分图“{label}”中，{}", why.chinese()),
+            Self::Refused { step, reason } => {
+                format!("第 {step} 步{reason}：请修改 `after` 或 `do`")
+            }
             Self::Work => "模拟这个覆盖网络耗时过长：请减少节点或操作".to_owned(),
         }
     }
@@ -197,11 +224,14 @@ impl Film {
         Self::record_judged(FigureSource { link: &link, file }, language)
     }
 
-    /// Records a figure without the what-ifs, which its poster does not show.
+    /// Records a figure without the what-ifs, unless its poster shows them.
     pub(super) fn record_poster(
         source: FigureSource<'_>,
         language: Language,
     ) -> Result<Self, ExportError> {
+        if Figure::of_link(source.link).comparison.is_some() {
+            return Self::record(source, language);
+        }
         let link = &unseal(&outgoing_link(source.link, Extent::Figure)?.link);
         record::record(FigureSource { link, ..source }, language, None)
     }
@@ -213,6 +243,16 @@ impl Film {
     ) -> Result<Self, ExportError> {
         let outgoing = outgoing_link(source.link, Extent::Figure)?;
         let link = &unseal(&outgoing.link);
+        let figure = Figure::of_link(link);
+        if let Some(label) = &figure.comparison {
+            return Ok(Self { outgoing, ..comparison::record(link, label, language)? });
+        }
+        if let Some(panel) =
+            figure.what_ifs.into_iter().flatten().find(|it| it.own_link().is_some())
+        {
+            return Err(FilmError::NoComparison(panel.question).into());
+        }
+
         let film = record::record(FigureSource { link, ..source }, language, None)?;
         Ok(Self { what_ifs: what_if::record_all(link, &film)?, outgoing, ..film })
     }
@@ -311,6 +351,12 @@ impl Film {
         still::render_bare(self, self.narrowest(), self.poster, theme)
     }
 
+    /// Returns the picture of the poster for an article and for a phone, without its title.
+    pub(crate) fn bare_pictures(&self, theme: ColourTheme) -> [String; 2] {
+        [&self.layouts[0], self.narrowest()]
+            .map(|it| still::render_bare(self, it, self.poster, theme))
+    }
+
     /// Returns the poster for a phone.
     pub fn narrow_poster_file(&self, theme: ColourTheme) -> ExportedFile {
         let svg = still::render(self, self.narrowest(), self.poster, StillKind::Poster, theme);
@@ -328,7 +374,11 @@ impl Film {
 
     /// Returns the captioned steps as the panels (a), (b), (c) of one picture.
     pub fn panels_file(&self, theme: ColourTheme) -> ExportedFile {
-        self.file(ExportFormat::Panels, still::render_panels(self, self.narrowest(), theme))
+        let svg = match self.is_comparison {
+            true => self.poster_svg(theme),
+            false => still::render_panels(self, self.narrowest(), theme),
+        };
+        self.file(ExportFormat::Panels, svg)
     }
 
     /// Returns the SVG and the file stem of a slide for each caption. All have one size and are
@@ -381,6 +431,7 @@ impl Film {
             warnings: Vec::new(),
             link: self.outgoing.link.clone(),
             omits: self.outgoing.omits,
+            comparisons: Vec::new(),
         }
     }
 

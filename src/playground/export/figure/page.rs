@@ -62,6 +62,7 @@ struct PlayerData<'a> {
     /// Each verdict with its title and icon.
     verdicts: [(VerdictStatus, &'static str, &'static str); 5],
     is_run: bool,
+    is_comparison: bool,
     /// The original, and then its what-ifs.
     tracks: Vec<Track<'a>>,
 }
@@ -195,6 +196,7 @@ fn player_data(film: &Film) -> PlayerData<'_> {
         verdicts: [Holds, Pending, Violated, Impossible, Unknown]
             .map(|status| (status, status.title().say(language), still::icon(status).1)),
         is_run: film.is_run,
+        is_comparison: film.is_comparison,
         tracks: [track(film, None)].into_iter().chain(what_ifs).collect(),
     }
 }
@@ -300,7 +302,8 @@ impl TextRoom {
         let tabs = if film.code.is_empty() { 0 } else { Self::TABS_HEIGHT };
         let rule: String = film.rule_parts().into_iter().map(|(text, _)| text).collect();
         let faults = 18 * self.lines(&rule, 0.0) + 16 * self.lines(&film.bugs.join(" · "), 0.0);
-        head + tabs + faults + 21 * caption_lines + 16
+        let caption = if film.is_comparison { 0 } else { 21 * caption_lines + 16 };
+        head + tabs + faults + caption
     }
 
     /// Returns the height of the what-ifs' buttons.

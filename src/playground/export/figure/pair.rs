@@ -96,6 +96,7 @@ impl Layout {
         }
         self.time = self.time.or(other.time);
         self.lacks_values |= other.lacks_values;
+        self.is_cramped |= other.is_cramped;
         if self.class.is_empty() {
             self.class = other.class;
         }

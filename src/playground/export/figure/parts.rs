@@ -1,9 +1,9 @@
 //! Turns the recorded changes of a picture into its parts, each with the frames that show it.
 
-use super::super::film::{MOVING_LAYER, Movement, TAIL_LAYER};
+use super::super::film::{MOVING_LAYER, Movement, SvgNode, TAIL_LAYER};
 use super::Layout;
 use super::cascade::Cascade;
-use bivalent_draw::{Point, line_path, round_to_tenths};
+use bivalent_draw::{Point, SvgElement, line_path, round_to_tenths};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -73,18 +73,41 @@ fn still_message(Movement([start, end, sender], ..): &Movement) -> (Point, Point
 impl Part {
     /// Returns the part as one line of SVG, in a picture whose top left corner is at `corner`.
     pub fn markup(&self, layout: &Layout, cascade: &Cascade, corner: Point) -> String {
+        let (mut nodes, mut svg) = (Vec::new(), String::new());
+        let root = self.copy(layout, corner, &mut nodes);
+        cascade.write(&nodes, root, layout.class, &mut svg);
+        svg
+    }
+
+    /// Appends the part to `nodes`, placed as for [`Self::markup`], and returns its index.
+    pub fn copy(&self, layout: &Layout, corner: Point, nodes: &mut Vec<SvgNode>) -> usize {
+        let copied = copy_node(&layout.nodes, self.node, nodes);
+        if let Some((sender, token)) = self.message.filter(|_| self.layer == TAIL_LAYER) {
+            nodes[copied].1.extend(["d".to_owned(), line_path(sender, token)]);
+        }
+
         let token = self.message.filter(|_| self.layer == MOVING_LAYER);
         let at = token.map_or(Point::ZERO, |(_, at)| at);
         let [x, y] = [corner.x + at.x, corner.y + at.y].map(round_to_tenths);
-
-        let mut svg = format!("<g transform=\"translate({x} {y})\">");
-        if let Some((sender, token)) = self.message.filter(|_| self.layer == TAIL_LAYER) {
-            let mut tail = layout.nodes[self.node].clone();
-            tail.1.extend(["d".to_owned(), line_path(sender, token)]);
-            cascade.write(&[tail], 0, layout.class, &mut svg);
-        } else {
-            cascade.write(&layout.nodes, self.node, layout.class, &mut svg);
-        }
-        svg + "</g>"
+        let attributes = vec!["transform".to_owned(), format!("translate({x} {y})")];
+        nodes.push(("g", attributes, String::new(), vec![copied]));
+        nodes.len() - 1
     }
+}
+
+/// Appends a node of `source` after its descendants, and returns its new index.
+fn copy_node(source: &[SvgNode], node: usize, nodes: &mut Vec<SvgNode>) -> usize {
+    let (tag, attributes, text, children) = &source[node];
+    let children = children.iter().map(|child| copy_node(source, *child, nodes)).collect();
+    nodes.push((tag, attributes.clone(), text.clone(), children));
+    nodes.len() - 1
+}
+
+/// Appends an element after its descendants, and returns its index.
+pub fn flatten(element: SvgElement, nodes: &mut Vec<SvgNode>) -> usize {
+    let children = element.children.into_iter().map(|child| flatten(child, nodes)).collect();
+    let attributes =
+        element.attributes.into_iter().flat_map(|(name, value)| [name.to_owned(), value]);
+    nodes.push((element.name, attributes.collect(), element.text, children));
+    nodes.len() - 1
 }

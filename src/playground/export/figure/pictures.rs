@@ -34,6 +34,7 @@ pub struct Canvas {
     names_height: u32,
     time: Option<TimeDirection>,
     lacks_values: bool,
+    is_cramped: bool,
     /// The choices for a picture that is drawn anew at each step.
     figure: Figure,
     /// The key of the latest frame, if that is a grid.
@@ -98,7 +99,8 @@ pub fn run_picture(
     let language = options.language;
     let height = height(view, views.second.is_some(), run);
     let mut canvases = canvases(pair::wide_width(view, views, run), height, language);
-    let look = Look::new(Surface::Card, &Vec::from_iter(views.iter()));
+    let is_panel = options.figure.comparison.is_some();
+    let look = Look { is_panel, ..Look::new(Surface::Card, &Vec::from_iter(views.iter())) };
     let mut left_out = BTreeSet::new();
     let mut messages = None;
     if let ViewKind::Diagram | ViewKind::Phases = view {
@@ -288,6 +290,7 @@ impl Canvas {
             names_height: 0,
             time: None,
             lacks_values: false,
+            is_cramped: false,
             figure: Figure::default(),
             grid_key: Vec::new(),
         }
@@ -323,6 +326,7 @@ impl Canvas {
     /// Adds a frame for each step, with the shapes that appear and disappear at it.
     fn diagram(&mut self, picture: &DiagramPicture, steps: RangeInclusive<u32>) {
         self.time = Some(picture.time);
+        self.is_cramped = picture.is_cramped();
         self.size.1 = picture.size.height as u32;
         self.names_height = picture.names_height as u32;
         self.targets = picture.targets.iter().map(shorten).collect();
@@ -374,6 +378,7 @@ impl Canvas {
             targets: self.targets,
             time: self.time,
             lacks_values: self.lacks_values,
+            is_cramped: self.is_cramped,
         }
     }
 

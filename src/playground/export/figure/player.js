@@ -12,7 +12,7 @@
  *   address: string | null, code: CodeLine[], loopPause: number | null,
  *   captions: [number, string, number | null][], moments: Moment[], layouts: Layout[],
  * }} Track
- * @typedef {{ labels: string[], verdicts: [string, string, string][], isRun: boolean, tracks: Track[] }} RecordedFigure
+ * @typedef {{ labels: string[], verdicts: [string, string, string][], isRun: boolean, isComparison: boolean, tracks: Track[] }} RecordedFigure
  */
 
 /**
@@ -92,6 +92,7 @@ function createPlayer(main, figure, tell) {
   const messages = html("ol", { class: "messages", "aria-label": MESSAGES });
   const event = html("p", { class: "event" });
   const caption = html("div", { class: "captions", "aria-live": "polite" });
+  caption.hidden = figure.isComparison;
   const back = html("button", { class: "back" }, [icon(BACK_ICON), html("span", {}, [BACK])]);
   const choices = tracks.map(({ title, fix }, index) => (index ? html("button", { class: "what-if" }, [fix ? "" : icon(FORK_ICON), title]) : back));
   const hasFixes = tracks.some(({ fix }) => fix);

@@ -146,6 +146,7 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
         summary: String::new(),
         messages: recording.messages.iter().map(|message| single_line(message)).collect(),
         is_untitled,
+        is_comparison: false,
         views,
         about: figure.about.clone(),
         looping: figure.looping,
@@ -186,14 +187,8 @@ fn describe(film: &Film, views: FigureViews) -> String {
     let language = film.language;
     let title = film.title.trim_end_matches(['.', '。']);
     let view = views.title(language);
-    let verdicts = film.moments[film.poster].verdicts.iter().map(|(status, text)| {
-        // The picture marks these two verdicts on a named property by an icon alone.
-        let verdict = status.title().say(language);
-        match matches!(status, VerdictStatus::Holds | VerdictStatus::Pending) {
-            true => say!(language, "{text}: {verdict}", "{text}：{verdict}"),
-            false => text.clone(),
-        }
-    });
+    let verdicts =
+        film.moments[film.poster].verdicts.iter().map(|it| verdict_in_words(it, language));
     let heading = match film.is_untitled {
         true => title.to_owned(),
         false => say!(language, "{view}: {title}", "{view}：{title}"),
@@ -201,11 +196,25 @@ fn describe(film: &Film, views: FigureViews) -> String {
     let caption = film.has_poster_caption().then(|| film.caption_at(film.poster).1.to_owned());
     let rule = film.off_rule.as_ref().map(|rule| rule.summary(language));
     let parts = [heading].into_iter().chain(rule).chain(film.bugs.clone()).chain(caption);
+    as_sentences(parts.chain(verdicts).collect(), language)
+}
+
+/// Adds the verdict to a property whose picture marks it by an icon alone.
+pub fn verdict_in_words((status, text): &(VerdictStatus, String), language: Language) -> String {
+    let verdict = status.title().say(language);
+    match matches!(status, VerdictStatus::Holds | VerdictStatus::Pending) {
+        true => say!(language, "{text}: {verdict}", "{text}：{verdict}"),
+        false => text.clone(),
+    }
+}
+
+/// Joins the texts that are not empty, and ends each like a sentence.
+pub fn as_sentences(texts: Vec<String>, language: Language) -> String {
     let sentence = |text: String| match text.ends_with(['.', '?', '!', '。', '？', '！']) {
         true => text,
         false => say!(language, "{text}.", "{text}。"),
     };
-    let sentences = parts.chain(verdicts).filter(|text| !text.is_empty()).map(sentence);
+    let sentences = texts.into_iter().filter(|text| !text.is_empty()).map(sentence);
     sentences.collect::<Vec<_>>().join(language.gap())
 }
 
@@ -357,7 +366,9 @@ impl Replay<'_> {
         let diagram = pictures.iter().find(|picture| !picture.messages.is_empty());
         let messages = diagram.map(|picture| picture.messages.clone()).unwrap_or_default();
         let mut layouts = pictures::layouts(pictures);
-        key.append_to(&mut layouts);
+        if figure.comparison.is_none() {
+            key.append_to(&mut layouts);
+        }
         Recording {
             bugs: whole.other_bugs(),
             messages,
@@ -376,18 +387,7 @@ impl Replay<'_> {
 
 /// Names the properties of a run at one step.
 fn verdicts(view: &RunView, figure: &Figure, language: Language) -> Vec<(VerdictStatus, String)> {
-    let label = |property: PropertyStatus| {
-        if view.program.is_none() {
-            return property.label(language);
-        }
-
-        // The titles of a program's properties may be sentences, so a violation is named first.
-        let title = property.title.trim_matches(['“', '”']).to_owned();
-        if property.verdict == VerdictStatus::Violated {
-            return (property.verdict, say!(language, "Violated: {title}", "性质“{title}”不成立"));
-        }
-        PropertyStatus { title, ..property }.label(language)
-    };
+    let label = |property| verdict(property, view.program.is_some(), language);
     let shown = view.card_properties(figure.properties.as_deref(), false, language);
     let mut verdicts: Vec<_> = shown.into_iter().map(label).collect();
 
@@ -397,6 +397,24 @@ fn verdicts(view: &RunView, figure: &Figure, language: Language) -> Vec<(Verdict
         verdicts.push((VerdictStatus::Unknown, text));
     }
     verdicts
+}
+
+/// Returns the icon and the words of a property's verdict.
+pub fn verdict(
+    property: PropertyStatus,
+    is_of_program: bool,
+    language: Language,
+) -> (VerdictStatus, String) {
+    if !is_of_program {
+        return property.label(language);
+    }
+
+    // The titles of a program's properties may be sentences, so a violation is named first.
+    let title = property.title.trim_matches(['“', '”']).to_owned();
+    if property.verdict == VerdictStatus::Violated {
+        return (property.verdict, say!(language, "Violated: {title}", "性质“{title}”不成立"));
+    }
+    PropertyStatus { title, ..property }.label(language)
 }
 
 fn property(name: &str, title: &str, verdict: VerdictStatus, language: Language) -> PropertyStatus {

@@ -1,9 +1,9 @@
 //! Renders the ring of a large overlay as a thumbnail.
 
-use super::super::film::SvgNode;
 use super::cascade::Cascade;
+use super::parts::flatten;
 use super::style::{SCENE_STYLES, colours, language_tag};
-use bivalent_draw::{Size, SvgElement, draw_large_ring, svg_opening};
+use bivalent_draw::{Size, draw_large_ring, svg_opening};
 use bivalent_wire::overlays::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, title_with_bugs};
@@ -34,13 +34,4 @@ pub fn ring_thumbnail(
     let root = flatten(ring, &mut nodes);
     cascade.write(&nodes, root, "", &mut svg);
     svg + "\n</svg>\n"
-}
-
-/// Appends an element after its descendants, and returns its index.
-fn flatten(element: SvgElement, nodes: &mut Vec<SvgNode>) -> usize {
-    let children = element.children.into_iter().map(|child| flatten(child, nodes)).collect();
-    let attributes =
-        element.attributes.into_iter().flat_map(|(name, value)| [name.to_owned(), value]);
-    nodes.push((element.name, attributes.collect(), element.text, children));
-    nodes.len() - 1
 }

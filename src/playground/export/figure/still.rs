@@ -2,11 +2,12 @@
 
 use super::super::animation::Animation;
 use super::cascade::Cascade;
-use super::parts::parts;
+use super::panels::{self, Panel};
+use super::parts::{flatten, parts};
 use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout};
 use bivalent_draw::{
-    Point, Size, escape_markup as escape, round_to_tenths, sentence_case, spread_marks,
+    Point, Size, SvgElement, escape_markup as escape, round_to_tenths, sentence_case, spread_marks,
     svg_opening, text_width, wrap_text,
 };
 use bivalent_wire::{ColourTheme, Stop, VerdictStatus};
@@ -23,7 +24,7 @@ const CAPTION_FONT_SIZE: f64 = 15.0;
 const SMALL_FONT_SIZE: f64 = 13.0;
 const BOLD: &str = " font-weight=\"600\"";
 /// The width of bold text, relative to regular text.
-const BOLD_WIDTH: f64 = 1.15;
+pub const BOLD_WIDTH: f64 = 1.15;
 /// The room for a caption's letter.
 const LETTER_WIDTH: f64 = 30.0;
 /// The least distance between the centres of two letters on the progress bar.
@@ -53,12 +54,14 @@ struct Frame {
     picture_top: f64,
     caption_lines: usize,
     has_poster_caption: bool,
+    /// True if the picture is made of panels, which end the figure with their own captions.
+    has_panels: bool,
 }
 
 impl Frame {
     fn new(film: &Film, width: u32) -> Self {
         let width = f64::from(width);
-        let padding = if width < 500.0 { 14.0 } else { 24.0 };
+        let padding = if width < 500.0 || film.is_comparison { 14.0 } else { 24.0 };
         let room = width - 2.0 * padding;
         let title = (!film.is_untitled).then_some((&film.title, TITLE_FONT_SIZE, "ink", BOLD));
         let about = film.about.iter().map(|text| (text, SMALL_FONT_SIZE, "quiet", ""));
@@ -88,7 +91,11 @@ impl Frame {
             picture_top: below + verdicts + 4.0,
             caption_lines: 0,
             has_poster_caption: film.has_poster_caption(),
+            has_panels: film.is_comparison,
         };
+        if frame.has_panels {
+            frame.picture_top = frame.panels_top();
+        }
         let most = (MAX_EVENT_CHARS * CAPTION_FONT_SIZE * 0.6 / room).ceil() as usize;
         let events = film.moments.iter().take(film.captions.first().map_or(usize::MAX, |it| it.0));
         let events = events.map(|moment| frame.wrap(&moment.text).len().min(most));
@@ -101,11 +108,22 @@ impl Frame {
         wrap_text(caption, CAPTION_FONT_SIZE, self.width - 2.0 * self.padding - LETTER_WIDTH)
     }
 
+    /// Returns the top of a grid of panels, below the heading.
+    fn panels_top(&self) -> f64 {
+        match self.heading.len() + self.rule.len() {
+            0 => 0.0,
+            lines => 24.0 + LINE * lines as f64,
+        }
+    }
+
     fn has_caption(&self, kind: StillKind) -> bool {
-        kind == StillKind::Frame || self.has_poster_caption
+        !self.has_panels && (kind == StillKind::Frame || self.has_poster_caption)
     }
 
     fn height(&self, layout: &Layout, kind: StillKind) -> f64 {
+        if self.has_panels {
+            return self.picture_top + f64::from(layout.size.1);
+        }
         let bar = if kind == StillKind::Frame { BAR } else { 0.0 };
         let caption = if self.has_caption(kind) { LINE * self.caption_lines as f64 } else { 0.0 };
         self.picture_top + f64::from(layout.size.1) + caption + 16.0 + bar
@@ -135,7 +153,7 @@ fn wrap_rule(parts: &[(&str, bool)], width: f64) -> Vec<RuleLine> {
     lines
 }
 
-fn verdicts_width(verdicts: &[(VerdictStatus, String)]) -> f64 {
+pub fn verdicts_width(verdicts: &[(VerdictStatus, String)]) -> f64 {
     let weight = |status| if icon(status).0 == "violated" { 1.22 } else { 1.06 };
     verdicts
         .iter()
@@ -242,31 +260,67 @@ pub fn render_animation(film: &Film, layout: &Layout, theme: ColourTheme) -> Ani
 pub fn render_panels(film: &Film, layout: &Layout, theme: ColourTheme) -> String {
     let stops: Vec<usize> = film.key_frames().collect();
     let columns = stops.len().div_ceil(stops.len().div_ceil(MAX_COLUMNS));
-    let panel = Frame::new(film, layout.size.0);
-    let Frame { width, padding, .. } = panel;
-    let whole = Frame { padding, ..Frame::new(film, layout.size.0 * columns as u32) };
+    let panel = |(nth, frame): (usize, usize)| Panel {
+        label: format!("({})", Stop::letter(nth)),
+        verdicts: &film.moments[frame].verdicts,
+        layout,
+        frame,
+        caption: film.caption_at(frame).1,
+    };
+    let grid =
+        panels::arrange(&stops.into_iter().enumerate().map(panel).collect::<Vec<_>>(), columns);
+
+    let frame = Frame { padding: 14.0, ..Frame::new(film, grid.size.0) };
     let mut still = Still::new(film, 0, theme);
-    still.heading(&whole);
-    let mut bottom = 22.0 + LINE * (whole.heading.len() + whole.rule.len()) as f64;
-    let mut top = bottom;
-    for (nth, index) in stops.into_iter().enumerate() {
-        let left = (nth % columns) as f64 * width;
-        top = if left == 0.0 { bottom } else { top };
-        still.index = index;
-        still.picture(layout, Point::new(left, top));
-        let y = top + f64::from(layout.size.1);
-        still.text(
-            Point::new(left + padding, y + 20.0),
-            CAPTION_FONT_SIZE,
-            "ink",
-            BOLD,
-            &format!("({})", Stop::letter(nth)),
-        );
-        let y = still.caption(&panel, Point::new(left + padding + LETTER_WIDTH, y));
-        bottom = bottom
-            .max(still.verdicts(Point::new(left + padding, y + 8.0), width - 2.0 * padding) + 16.0);
+    still.heading(&frame);
+    still.picture(&grid, Point::new(0.0, frame.panels_top()));
+    still.finish(Size::new(frame.width, frame.panels_top() + f64::from(grid.size.1)))
+}
+
+/// Draws verdicts in rows of at most `width`, and returns them with their height.
+pub fn draw_verdicts(
+    verdicts: &[(VerdictStatus, String)],
+    corner: Point,
+    width: f64,
+) -> (Vec<SvgElement>, f64) {
+    let (mut elements, mut height) = (Vec::new(), 0.0);
+    for (verdict, offset) in verdicts.iter().zip(flow(verdicts, width)) {
+        let (status, text) = verdict;
+        let (x, y) = (corner.x + offset.x, corner.y + offset.y);
+        let (colour, icon) = icon(*status);
+        let icon = SvgElement::new("path", "")
+            .translated_to(Point::new(x, y + 5.0))
+            .with_attribute("d", icon)
+            .with_attribute("fill", "none")
+            .with_attribute("stroke", format!("var(--{colour})"))
+            .with_attribute("stroke-width", 2)
+            .with_attribute("stroke-linecap", "round")
+            .with_attribute("stroke-linejoin", "round");
+
+        // A program's own title for a property can be wider than a narrow figure.
+        let scale = (width + OVERHANG) / verdicts_width(std::slice::from_ref(verdict));
+        let size = (SMALL_FONT_SIZE * scale).floor().min(SMALL_FONT_SIZE);
+        let label = |colour| {
+            text_element(Point::new(x + 20.0, y + 18.0), size, colour, sentence_case(text))
+        };
+        let label = match status.is_failure() {
+            true => label(colour).with_attribute("font-weight", 600),
+            false => label("ink"),
+        };
+        elements.extend([icon, label]);
+        height = offset.y + VERDICT_ROW;
     }
-    still.finish(Size::new(whole.width, bottom))
+    (elements, height)
+}
+
+/// Returns a line of text that starts at `baseline`. `colour` names a custom property.
+pub fn text_element(baseline: Point, size: f64, colour: &str, text: String) -> SvgElement {
+    SvgElement::new("text", "")
+        .with_attribute("x", round_to_tenths(baseline.x))
+        .with_attribute("y", round_to_tenths(baseline.y))
+        .with_attribute("font-size", size)
+        .with_attribute("fill", format!("var(--{colour})"))
+        .with_text(text)
 }
 
 struct Still<'a> {
@@ -327,7 +381,7 @@ impl<'a> Still<'a> {
             return;
         }
         let mut rules = format!("M.5 .5H{}.5V{}.5H.5z", width - 1.0, height - 1.0);
-        if kind == StillKind::Frame {
+        if kind == StillKind::Frame && !frame.has_panels {
             rules += &format!("M0 {}.5H{width}", height - BAR);
             self.track(frame, height - BAR / 2.0);
         }
@@ -366,42 +420,21 @@ impl<'a> Still<'a> {
         );
     }
 
-    /// Draws the caption, and returns the y coordinate of its bottom.
-    fn caption(&mut self, frame: &Frame, Point { x: left, mut y }: Point) -> f64 {
+    fn caption(&mut self, frame: &Frame, Point { x: left, mut y }: Point) {
         for line in clamp(frame.wrap(self.film.caption_at(self.index).1), frame.caption_lines) {
             y += LINE;
             self.text(Point::new(left, y - 1.0), CAPTION_FONT_SIZE, "ink", "", &line);
         }
-        y
     }
 
-    /// Draws the verdicts, and returns the y coordinate of their bottom.
-    fn verdicts(&mut self, Point { x: left, y: top }: Point, width: f64) -> f64 {
-        let verdicts = &self.film.moments[self.index].verdicts;
-        let mut bottom = top;
-        for (verdict, Point { x, y }) in verdicts.iter().zip(flow(verdicts, width)) {
-            let (status, text) = verdict;
-            // A program's own title for a property can be wider than a narrow figure.
-            let scale = (width + OVERHANG) / verdicts_width(std::slice::from_ref(verdict));
-            let (colour, icon) = icon(*status);
-            self.svg += &format!(
-                "<path transform=\"translate({} {})\" d=\"{icon}\" fill=\"none\" stroke=\"{}\" \
-                 stroke-width=\"2\" stroke-linecap=\"round\" stroke-linejoin=\"round\"/>\n",
-                round_to_tenths(left + x),
-                top + y + 5.0,
-                self.cascade.colour(colour),
-            );
-            let (colour, weight) = if colour == "violated" { (colour, BOLD) } else { ("ink", "") };
-            self.text(
-                Point::new(left + x + 20.0, top + y + 18.0),
-                (SMALL_FONT_SIZE * scale).floor().min(SMALL_FONT_SIZE),
-                colour,
-                weight,
-                &sentence_case(text),
-            );
-            bottom = top + y + VERDICT_ROW;
+    fn verdicts(&mut self, corner: Point, width: f64) {
+        let (elements, _) = draw_verdicts(&self.film.moments[self.index].verdicts, corner, width);
+        let mut nodes = Vec::new();
+        for element in elements {
+            let node = flatten(element, &mut nodes);
+            self.cascade.write(&nodes, node, "", &mut self.svg);
+            self.svg.push('\n');
         }
-        bottom
     }
 
     /// Draws the progress bar with a lettered stop for each caption.

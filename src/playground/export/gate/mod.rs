@@ -10,11 +10,12 @@ mod hide;
 mod history;
 mod run;
 
-use super::ExportError;
+use super::{ExportError, FilmError};
 use crate::{Document, LinkError, OpenError};
 use bivalent_wire::link::block::Block;
 use bivalent_wire::link::figure::may_exceed_figure;
 use bivalent_wire::link::fragment::{FragmentError, seal, unseal};
+use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language::English;
 
@@ -61,6 +62,14 @@ pub fn outgoing_link(link: &str, extent: Extent) -> Result<OutgoingLink, ExportE
         block.figure.points.clear();
     }
 
+    let mut panel_omits = false;
+    for what_if in block.figure.what_ifs.iter_mut().flatten() {
+        panel_omits |= keep_shown_in_panel(what_if).map_err(|why| FilmError::Panel {
+            label: what_if.question.clone(),
+            why: Box::new(why),
+        })?;
+    }
+
     let mut is_same_trace = false;
     match &mut document {
         Document::Run(run) => is_same_trace = run::keep_shown(&mut block, run, extent)?,
@@ -68,11 +77,29 @@ pub fn outgoing_link(link: &str, extent: Extent) -> Result<OutgoingLink, ExportE
         Document::Overlay(_) => {}
     }
 
+    let is_same_trace = is_same_trace && !panel_omits;
+
     // The solutions of a task are marked against its link, so that stays as it is.
     if block == source || is_same_trace && block.has_question() {
         return Ok(unchanged);
     }
     Ok(OutgoingLink { link: seal(&block.link()), omits: !is_same_trace })
+}
+
+/// Reduces the own link of a panel, if it has one. Returns true if that changes it.
+fn keep_shown_in_panel(what_if: &mut WhatIf) -> Result<bool, ExportError> {
+    let Some(link) = what_if.own_link() else { return Ok(false) };
+    let source = Block::of_link(&unseal(&link), English).map_err(FilmError::WhatIf)?;
+
+    // A panel shows no what-ifs of its own, so this recursion ends.
+    let mut block = source.clone();
+    block.figure.what_ifs = None;
+    let shown = unseal(&outgoing_link(&block.link(), Extent::Figure)?.link);
+    let is_changed = shown != source.link();
+    if is_changed {
+        what_if.set_own_link(&shown);
+    }
+    Ok(is_changed)
 }
 
 /// Opens what an export of `link` up to `step` may hold, or returns `None` if that is everything.

@@ -78,7 +78,8 @@ fn keep_shown_points(block: &mut Block, run: &mut Session, last: u32, hidden: &B
     });
 }
 
-/// Returns every name that the author sees for a process or a kind of message, up to step `end`.
+/// Returns every name that the author sees for a process, a kind of message or a program's timer,
+/// up to step `end`.
 fn names(block: &Block, run: &mut Session, end: u32) -> Vec<(String, Item)> {
     let mut names = Vec::new();
     if block.figure.hidden.is_empty() {
@@ -86,13 +87,23 @@ fn names(block: &Block, run: &mut Session, end: u32) -> Vec<(String, Item)> {
     }
 
     run.seek(end);
+    let mut timers = Vec::new();
     for language in [English, Chinese] {
         let view = run.view_without_outcome(language);
+        timers.push(view.value_bands.map(|bands| bands.timers).unwrap_or_default());
         names.extend(view.processes.into_iter().map(|it| (it.name, Item::Process(it.id))));
         for (kind, title) in view.kinds {
             names.extend([kind.clone(), title].map(|name| (name, Item::Kind(kind.clone()))));
         }
     }
+
+    // A diagram knows a timer only by its name in the diagram's language, so either name hides both.
+    for (english, chinese) in timers[0].iter().zip(&timers[1]) {
+        for name in [&english.name, &chinese.name] {
+            names.extend([english, chinese].map(|it| (name.clone(), Item::Kind(it.name.clone()))));
+        }
+    }
+
     if let Some(trace) = run.trace() {
         let written = (0..).zip(&trace.names).chain((0..).zip(&trace.ids));
         names.extend(written.map(|(p, name)| (name.clone(), Item::Process(p))));
@@ -201,7 +212,7 @@ fn traces_of_what_ifs<'a>(
 ) -> Result<(u32, Vec<OtherTrace<'a>>), OpenError> {
     let (mut last, mut others) = (run.current_step(), Vec::new());
     let original = LinkFragment::read(&run.link().write()).map_err(LinkError::from)?;
-    for what_if in what_ifs {
+    for what_if in what_ifs.iter_mut().filter(|it| it.own_link().is_none()) {
         let mut changed = open_at_link_step(Link::read(&what_if.link(&original))?)?;
         let end = changed.shared_end();
         changed.seek(end);

@@ -25,6 +25,11 @@ pub fn locate_figure_error(
         ExportError::Figure(FilmError::Hidden { .. }) => key == "hide",
         ExportError::Figure(FilmError::Order { .. } | FilmError::Length(_)) => key == "from",
         ExportError::Figure(FilmError::WhatIf(why)) => why.contains(&format!("“{key}”")),
+        ExportError::Figure(FilmError::NothingToCompare) => key == "compare",
+        ExportError::Figure(FilmError::NoComparison(label)) => key == label,
+        ExportError::Figure(FilmError::Panel { label, .. }) => {
+            key == label || key == "do" && block.figure.comparison.as_ref() == Some(label)
+        }
         _ => false,
     });
     BlockError { line, message: error.explain(language) }

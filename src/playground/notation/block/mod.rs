@@ -19,7 +19,7 @@ pub(super) use pasted::read_pasted;
 pub(crate) use resolver::has_property;
 
 use self::resolver::{Finding, ReadFile, Resolver};
-use crate::export::{Extent, outgoing_link};
+use crate::export::{Extent, Film, outgoing_link};
 use crate::what_if::judge_all;
 use bivalent_history::lab::HistoryEditor;
 use bivalent_wire::link::block::{Block, BlockError, BlockLines};
@@ -82,8 +82,13 @@ pub fn resolve_block(
         warnings.push(BlockError { line: 0, message });
     }
     let lines = resolver.source.locate_all(&resolver.lines);
-    let outgoing = outgoing_link(&link, Extent::Figure)
-        .map_err(|error| locate_figure_error(&resolver.block, &lines, &error, language))?;
+    let locate = |error| locate_figure_error(&resolver.block, &lines, &error, language);
+    let outgoing = outgoing_link(&link, Extent::Figure).map_err(locate)?;
+
+    // Later only the link is left, and an error in a panel could not name its line.
+    if resolver.block.figure.comparison.is_some() {
+        Film::record_judged((&link).into(), language).map_err(locate)?;
+    }
     Ok(ResolvedBlock {
         block: resolver.block,
         lines,
@@ -94,6 +99,14 @@ pub fn resolve_block(
         language: resolver.figure_language,
         warnings,
     })
+}
+
+/// Returns the link of a block that names no file and has no fixes to judge.
+pub(crate) fn block_link(text: &str, language: Language) -> Result<String, BlockError> {
+    let read_file = |_: &str| without_files(language);
+    let mut resolver = Resolver::new(text, language, &read_file)?;
+    resolver.find_run(&|_| {})?;
+    Ok(resolver.block.link())
 }
 
 /// Returns the link of a block's run with its settings and its title, but without a search, captions

@@ -134,7 +134,9 @@ pub(crate) fn judge(
 ) -> Result<WhatIf, String> {
     // Opening the link reports its errors.
     let original = Link::read(original).ok().filter(|link| python::is_user_program(&link.scenario));
-    let Some(original) = original else { return Ok(what_if) };
+    let Some(original) = original.filter(|_| what_if.own_link().is_none()) else {
+        return Ok(what_if);
+    };
     let fields = read(&original.write(), language)?;
     let question = what_if.question.clone();
     let explain = |why: String| cannot_play(&question, &why, language);

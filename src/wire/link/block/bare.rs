@@ -1,6 +1,6 @@
 //! Recognizes a bare program: a text that is Python alone, without the lines of a block.
 
-use super::{link_in, program_file, starts_program, starts_trace};
+use super::{link_in, mark_items, program_file, starts_program, starts_trace};
 
 /// The annotations that only a program has.
 const ANNOTATIONS: [&str; 4] = ["assume", "setting", "show", "disk"];
@@ -18,7 +18,9 @@ pub enum Subject {
 impl Subject {
     /// Returns the subject that the first telling line names. Later lines may be in a docstring.
     pub fn of(text: &str) -> Option<Self> {
-        text.lines().find_map(Self::of_line)
+        // A link below a what-if belongs to a panel.
+        let mut own_lines = mark_items(text, |_| false).filter(|(_, is_in_what_if)| !is_in_what_if);
+        own_lines.find_map(|(line, _)| Self::of_line(line.trim_end()))
     }
 
     fn of_line(line: &str) -> Option<Self> {

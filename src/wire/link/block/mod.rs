@@ -7,7 +7,7 @@
 //! setting = word ":" value     ; a field of the figure without `fig-`, an attribute, or a field of the link
 //! caption = ( step / "end" / words / quoted-text ) ":" text
 //! point   = "point at" caption  ; a note at an event of the diagram
-//! what-if = "what if:" question *( indent ( "after:" step / field ":" value / ( step / "end" ) ":" text ) )
+//! what-if = "what if:" question *( indent ( "after:" step / "link:" link / field ":" value / ( step / "end" ) ":" text ) )
 //! trace   = a Mermaid sequence diagram
 //! program = "program:" newline source
 //! ```
@@ -40,6 +40,8 @@ pub const KEEP_CAPTIONS: (&str, &str) = ("other captions", "generated");
 /// The words before the step of a note at an event.
 pub const POINT_AT: &str = "point at";
 const WHAT_IF: &str = "what if";
+/// The key of the line that makes the figure a comparison.
+const COMPARE: &str = "compare";
 /// The key of a what-if's fork.
 const AFTER: &str = "after";
 /// The key of the caption of the last step.

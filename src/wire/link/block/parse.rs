@@ -1,22 +1,22 @@
 //! Reads a block.
 
 use super::{
-    AFTER, Block, BlockError, BlockLines, CaptionLine, END, FieldLine, KEEP_CAPTIONS, LISTS,
-    POINT_AT, ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF, link_in,
-    program_file, starts_program, starts_trace,
+    AFTER, Block, BlockError, BlockLines, COMPARE, CaptionLine, END, FieldLine, KEEP_CAPTIONS,
+    LISTS, POINT_AT, ProgramLine, ProgramSource, SEPARATORS, StepName, TRACE, WHAT_IF,
+    key_and_value, link_in, mark_items, program_file, starts_program, starts_trace,
 };
 use crate::link::figure::{
     Figure, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_POINT_CHARS, MAX_STEP, MAX_TITLE_CHARS, encode,
     parse_number,
 };
-use crate::link::what_if::{MAX_WHAT_IFS, WhatIf};
+use crate::link::what_if::{MAX_WHAT_IFS, OWN_LINK, WhatIf};
 use crate::words::{Language, LocalizedError, Phrase, clip};
 use crate::{phrase, say};
 
 const MAX_BYTES: usize = 2 * 1024 * 1024;
-const FIGURE_KEYS: [&str; 13] = [
+const FIGURE_KEYS: [&str; 14] = [
     "title", "about", "view", "names", "values", "hide", "time", "from", "to", "poster", "pause",
-    "show", "loop",
+    "show", "loop", COMPARE,
 ];
 /// The attributes, each with the values that it accepts.
 const ATTRIBUTES: [(&str, &str); 7] = [
@@ -41,8 +41,8 @@ const NO_RUN: Phrase = phrase!(
     "代码块需要以下之一：链接（例如 #v1/paxos?n=3）、.py 文件名、写在 `program:` 一行之后的程序、以 `sequenceDiagram` 开头的时序图、Paxos 表格、操作历史或日志"
 );
 const TWO_RUNS: Phrase = phrase!(
-    "a block shows one link, one program or one trace: put this one into its own block",
-    "一个代码块只能有一个链接、一个程序或一段时序图：请把这一个放进单独的代码块"
+    "a block shows one link, one program or one trace: put this one into its own block, or add a line `compare: LABEL` and put it below a `what if:`",
+    "一个代码块只能有一个链接、一个程序或一段时序图：请把这一个放进单独的代码块，或者加一行 `compare: 标签`，再把它写在 `what if:` 下面"
 );
 const NO_ITEM: Phrase = phrase!(
     "expected a link, `KEY: VALUE` or `STEP: CAPTION`, each on one line",
@@ -51,6 +51,11 @@ const NO_ITEM: Phrase = phrase!(
 const NO_CHANGE: Phrase = phrase!(
     "a what-if needs indented lines that say what changes, such as `after: 4` and `do: crash.0`",
     "假设情形下面需要用缩进的行写明改动，例如 `after: 4` 和 `do: crash.0`"
+);
+
+const ONLY_END: Phrase = phrase!(
+    "a what-if with a link can only have a line `end:` besides: put its other settings into that link",
+    "带链接的假设情形只能再加一行 `end:`：请把其他设置写进那个链接"
 );
 
 /// A line that is not blank.
@@ -79,9 +84,13 @@ impl Block {
             let indent = line.len() - line.trim_start().len();
             Line { number, indent, text: line.trim(), language }
         });
-        let (runs, items): (Vec<_>, Vec<_>) = lines
-            .filter(|line| !line.text.is_empty())
-            .partition(|line| line.link().or_else(|| program_file(line.text)).is_some());
+        let is_in_panel = lines_of_panels(text);
+        let is_run = |line: &Line<'_>| match line.link() {
+            Some(_) => is_in_panel.get(line.number - 1) != Some(&true),
+            None => program_file(line.text).is_some(),
+        };
+        let (runs, items): (Vec<_>, Vec<_>) =
+            lines.filter(|line| !line.text.is_empty()).partition(is_run);
         let mut block = match &runs[..] {
             [] if tail.is_empty() => return Err(error(0, NO_RUN)),
             [] => Self { protocol: TRACE.0.to_owned(), ..Self::default() },
@@ -144,11 +153,14 @@ impl Block {
                 continue;
             }
             // A program's settings may differ in case alone.
-            let is_field = is_word(&key) && !own_keys().any(|own| own == key);
+            let is_field = is_word(&key) && !own_keys().any(|own| own == key)
+                || key == COMPARE && is_value_of_setting(value);
             line.note_once(if is_field { &written } else { &key }, &mut seen)?;
             match line.caption_step(&key, value, self.caption_count())? {
                 Some(step) => self.figure.set_caption(step, &value.replace(char::is_control, " ")),
-                None if FIGURE_KEYS.contains(&&*key) => self.set_field(line, &key, value)?,
+                None if FIGURE_KEYS.contains(&&*key) && !is_field => {
+                    self.set_field(line, &key, value)?
+                }
                 None if key == END => self.add_caption(line, StepName::Last, value)?,
                 None if (key.as_str(), value) == KEEP_CAPTIONS => {
                     self.pending.keeps_generated_captions = true;
@@ -242,7 +254,7 @@ impl Block {
     fn set_field(&mut self, line: &Line<'_>, key: &str, value: &str) -> Result<(), BlockError> {
         let text = match key {
             "loop" => u8::from(line.flag(key, value)?).to_string(),
-            "title" | "about" => value.replace('%', "%25"),
+            "title" | "about" | COMPARE => value.replace('%', "%25"),
             _ if LISTS.contains(&key) => {
                 let items: Vec<_> = value.split(SEPARATORS).map(str::trim).collect();
                 items.join(",").replace('：', if key == "values" { ":" } else { "：" })
@@ -294,14 +306,35 @@ impl Block {
         let mut what_if = WhatIf { question: question.to_owned(), ..WhatIf::default() };
         let mut seen = Vec::new();
         for line in lines {
+            if let Some(link) = line.link() {
+                line.note_once(OWN_LINK, &mut seen)?;
+                Self::of_link(link, line.language).map_err(|why| line.error(why))?;
+                let fragment = link.split_once('#').map_or(link, |(_, fragment)| fragment);
+                what_if.set_own_link(&format!("#{fragment}"));
+                continue;
+            }
             let (key, value) = line.item()?;
             line.note_once(&key, &mut seen)?;
             change(&mut what_if, line, key, value)?;
         }
+        let why = if what_if.own_link().is_some() { ONLY_END } else { NO_CHANGE };
         let checked = WhatIf::parse(&what_if.to_string());
-        all.push(checked.ok_or_else(|| first.error(NO_CHANGE.say(first.language).to_owned()))?);
+        all.push(checked.ok_or_else(|| first.error(why.say(first.language).to_owned()))?);
         Ok(())
     }
+}
+
+/// Returns, for each line of a block, whether it is indented below a what-if of a comparison.
+fn lines_of_panels(text: &str) -> Vec<bool> {
+    let compares =
+        |line: &str| key_and_value(line).is_some_and(|(key, _)| key.eq_ignore_ascii_case(COMPARE));
+    let is_comparison = text.lines().any(compares);
+    mark_items(text, |_| false).map(|(_, is_in_what_if)| is_comparison && is_in_what_if).collect()
+}
+
+/// True for a flag or a number. A program may have a setting with the name `compare`.
+fn is_value_of_setting(value: &str) -> bool {
+    matches!(value, "on" | "off" | "True" | "False") || value.parse::<i64>().is_ok()
 }
 
 /// Applies one indented line to a what-if.

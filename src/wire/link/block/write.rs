@@ -2,7 +2,7 @@
 
 use super::{AFTER, Block, LISTS, POINT_AT, PROGRAM, SEPARATORS, WHAT_IF};
 use crate::link::figure::{decode, encode};
-use crate::link::what_if::WhatIf;
+use crate::link::what_if::{OWN_LINK, WhatIf};
 use std::fmt;
 
 /// Puts the text of a block between fences, as Markdown.
@@ -76,10 +76,13 @@ impl fmt::Display for Block {
 /// Returns the line `what if:` with its indented lines.
 pub fn what_if_lines(what_if: &WhatIf) -> String {
     let mut text = item("", WHAT_IF, &what_if.question);
-    if what_if.fork > 0 || !what_if.changes_settings() {
+    let own_link = what_if.own_link();
+    if let Some(link) = &own_link {
+        text += &item("  ", OWN_LINK, link);
+    } else if what_if.fork > 0 || !what_if.changes_settings() {
         text += &item("  ", AFTER, &what_if.fork.to_string());
     }
-    for (key, value) in &what_if.changes {
+    for (key, value) in what_if.changes.iter().filter(|it| own_link.is_none() || it.0 != OWN_LINK) {
         if key != "notes" {
             text += &item("  ", key, value);
             continue;

@@ -7,23 +7,30 @@
 //! Each field replaces the original's, and an empty value removes it. The exception is `do`, which
 //! replaces only the interventions after the fork. In `notes`, the step `end` is the last one.
 //! `fig-checked` replaces nothing, and holds the [`FixCheck`].
+//!
+//! A panel of a comparison may instead have a percent-encoded `link`, and then inherits nothing.
 
 use super::FixCheck;
-use crate::link::figure::{MAX_STEP, MAX_TITLE_CHARS, decode, encode, parse_number};
+use crate::link::figure::{
+    MAX_CAPTION_CHARS, MAX_STEP, MAX_TITLE_CHARS, decode, encode, parse_number,
+};
 use crate::link::fragment::{self, LinkEncoding, LinkFragment};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// The maximum number of what-ifs in a link.
-pub const MAX_WHAT_IFS: usize = 4;
+pub const MAX_WHAT_IFS: usize = 5;
 const MAX_CHANGES: usize = 100;
 const CHECKED: &str = "fig-checked";
+/// The key of a panel's own link.
+pub(crate) const OWN_LINK: &str = "link";
 /// The start of a caption that belongs to the last step.
 const AT_END: &str = "end:";
 
 /// The fields that describe only the original.
-const NOT_INHERITED: [&str; 9] = [
+const NOT_INHERITED: [&str; 10] = [
     "fig-point",
+    "fig-compare",
     "d",
     "notes",
     "fig-if",
@@ -63,7 +70,32 @@ impl WhatIf {
             }
             changes.push((key.to_owned(), value.to_owned()));
         }
-        (!changes.is_empty()).then_some(Self { question, fork, changes })
+
+        let what_if = Self { question, fork, changes };
+        let is_captioned_link = |(key, value): &(String, String)| {
+            key == OWN_LINK || key == "notes" && value.starts_with(AT_END) && !value.contains(';')
+        };
+        let is_valid =
+            what_if.own_link().is_none() || what_if.changes.iter().all(is_captioned_link);
+        (is_valid && !what_if.changes.is_empty()).then_some(what_if)
+    }
+
+    /// Returns the link of a panel that does not derive from the original. A program may have a
+    /// setting with the same key, whose value is no link.
+    pub fn own_link(&self) -> Option<String> {
+        decode(self.change(OWN_LINK)?, usize::MAX).filter(|link| link.starts_with("#v"))
+    }
+
+    /// Makes it a panel with its own link, which starts with `#`.
+    pub fn set_own_link(&mut self, link: &str) {
+        self.changes.retain(|(key, _)| key != OWN_LINK);
+        self.changes.insert(0, (OWN_LINK.to_owned(), encode(link)));
+    }
+
+    /// Returns the caption that it gives the step `end`.
+    pub fn end_caption(&self) -> Option<String> {
+        let caption = self.change("notes")?.split(';').find_map(|it| it.strip_prefix(AT_END))?;
+        decode(caption, MAX_CAPTION_CHARS)
     }
 
     /// Returns the differences between two readable links that share `fork` steps.
@@ -92,6 +124,10 @@ impl WhatIf {
 
     /// Returns the link of the alternative, whose title is the question. `original` is readable.
     pub fn link(&self, original: &LinkFragment) -> String {
+        if let Some(link) = self.own_link() {
+            return link;
+        }
+
         let mut fields = vec![("fig-title", encode(&self.question))];
         for (key, value) in original.fields() {
             let hides_fork = key == "fig-from" && parse_number(value, self.fork).is_none();
@@ -129,7 +165,7 @@ impl WhatIf {
         let settings: Vec<&str> = keys
             .filter(|key| !["do", "at", "notes", Self::LATE_START, CHECKED].contains(key))
             .collect();
-        (!settings.is_empty()).then(|| settings.join("-"))
+        (!settings.is_empty() && self.own_link().is_none()).then(|| settings.join("-"))
     }
 
     /// Returns the value that it gives a field.

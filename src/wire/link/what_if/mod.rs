@@ -8,6 +8,7 @@ mod field;
 mod fix;
 
 pub use ending::{ComparedEnding, Ending};
+pub(crate) use field::OWN_LINK;
 pub use field::{MAX_WHAT_IFS, WhatIf};
 pub use fix::{CHECKED_EARLIER, FixCheck, FixResult, JudgedFix, SEARCH_AGAIN};
 
