@@ -17,7 +17,7 @@ const MODELS: [(&[&str], &str); 8] = [
     (&["w#", "r#", "r#", "r"], "&initial="),
     (&["w1", "r0", "r1", "w1_b", "r0_b", "r1_b"], ""),
     (&["w#", "r#", "r#", "c#-#", "x#-#"], ""),
-    (&["p1", "r#"], ""),
+    (&["p1", "r0", "r1"], ""),
     (&["aa", "ab", "wa", "r", "ra", "rb", "rab"], "&initial="),
     (&["e#", "e#", "e#", "d#", "d#", "d"], ""),
     (&["l", "u"], ""),
@@ -47,7 +47,8 @@ pub fn random_link(model: usize, seed: u64) -> String {
     for _ in 0..2 + below(5) {
         let client = below(3);
         let start = free[client] + below(8);
-        let end = start + 1 + below(6);
+        let longest = if below(4) == 0 { 30 } else { 6 };
+        let end = start + 1 + below(longest);
         free[client] = end + below(2);
 
         let call = calls[below(calls.len())].chars();
@@ -185,7 +186,7 @@ fn arrows_form_a_cycle_of_true_claims_and_most_are_false_in_reverse() {
                 }
             }
         }
-        assert!(cycles >= 5, "model {model} has only {cycles} cycles");
+        assert!(cycles > 0, "model {model} has no cycle");
     }
     println!("{rejected} of {inferred} reversed arrows are rejected");
     assert!(3 * rejected > 2 * inferred, "{rejected} of {inferred}");

@@ -93,6 +93,7 @@ fn figure_draws_the_sequential_cycle_unless_it_shows_only_linearizability() {
 #[test]
 fn words_of_a_reason_stay_inside_the_picture_and_apart() {
     let seeds = sample_size(25, 400);
+    let (mut pictures, mut crossed) = (0, std::collections::BTreeSet::new());
     for link in (0..8).flat_map(|model| (0..seeds).map(move |seed| random_link(model, seed))) {
         for (width, language) in
             [(340.0, English), (340.0, Chinese), (700.0, English), (700.0, Chinese)]
@@ -103,6 +104,20 @@ fn words_of_a_reason_stay_inside_the_picture_and_apart() {
             }
 
             let areas = &picture.word_areas;
+            for shape in &picture.shapes {
+                let (ShapeRole::Outline | ShapeRole::HoldBar, Primitive::Line(from, to)) =
+                    (shape.role, &shape.form)
+                else {
+                    continue;
+                };
+                if areas
+                    .iter()
+                    .any(|area| area.grown_by(-2.0).distance_to_segment(*from, *to) == 0.0)
+                {
+                    crossed.insert(format!("{link} at {width} in {language:?}"));
+                }
+            }
+            pictures += 1;
             for (nth, area) in areas.iter().enumerate() {
                 assert!(Rect::from_size(picture.size).contains(area), "{link} at {width}");
                 let is_apart = |other: &Rect| !other.grown_by(-0.5).intersects(area);
@@ -110,6 +125,10 @@ fn words_of_a_reason_stay_inside_the_picture_and_apart() {
             }
         }
     }
+
+    // Where a bar lies between the two of a loop, an arrow cannot always avoid its words.
+    println!("{crossed:#?} of {pictures}");
+    assert!(20 * crossed.len() < pictures, "{crossed:#?} of {pictures}");
 }
 
 #[test]
@@ -138,7 +157,7 @@ fn numbered_order_is_legal_and_runs_along_the_axis() {
                 drawn[..nth].iter().all(|it| it.client != later.client || it.start < later.start);
             assert!(is_in_turn, "{link}");
         }
-        let retimed = (0..).zip(&drawn).map(|(nth, it)| it.starting_at(10 * nth).text());
+        let retimed = (0..).zip(&drawn).map(|(nth, it)| it.starting_at(40 * nth).text());
         let fields = link.split_once('&').map_or("", |(_, fields)| fields);
         let retimed = format!("#v1/history?ops={}&{fields}", retimed.collect::<Vec<_>>().join(";"));
         assert_eq!(open(&retimed, English).properties[0].status, VerdictStatus::Holds, "{link}");

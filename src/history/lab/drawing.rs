@@ -50,7 +50,9 @@ impl ImportedOperation {
     pub fn may_have_written(&self, other: &Self) -> bool {
         let observed = if other.kind.has_expected() { &other.expected } else { &other.value };
         let observes = other.kind.asks() || other.kind.has_expected();
-        let writes = !self.kind.asks() && self.kind != OperationKind::Miss && self.kind.has_value();
+        let writes = !self.kind.asks()
+            && !matches!(self.kind, OperationKind::Miss | OperationKind::Add)
+            && self.kind.has_value();
         let is_part = match (observed, &self.value) {
             (Value::Text(observed), Value::Text(part)) if self.kind == OperationKind::Append => {
                 observed.contains(&**part)

@@ -486,8 +486,14 @@ fn record_history(
             moment.verdicts.clone_from(&verdicts);
             if let Some(verdict) = outline.verdict {
                 // The sentence about a cycle would only repeat the labels of its ring.
-                moment.text =
-                    if outline.has_ring { String::new() } else { capitalize(&verdict.why) };
+                moment.text = match outline.has_ring {
+                    true => say!(
+                        language,
+                        "No order explains every result.",
+                        "任何顺序都无法解释所有返回值。"
+                    ),
+                    false => capitalize(&verdict.why),
+                };
             }
         }
         moments.push(moment);

@@ -20,8 +20,8 @@ use crate::diagram::plan::DiagramPlan;
 use crate::diagram::plan::history::{HistoryPlanner, steps};
 use crate::diagram::words::Words;
 use crate::scene::geometry::{Point, Rect, turned_area};
-use crate::scene::shape::Shape;
-use crate::scene::styles::shapes::{ShapeRole, ShapeTone};
+use crate::scene::shape::{Primitive, Shape};
+use crate::scene::styles::shapes::{ShapeRole, ShapeTone, shape_style};
 use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryView, MAX_OBJECTS, ObjectType, OrderArrow, ProcessView, RunView,
@@ -45,6 +45,9 @@ const ROW_HEIGHT: f64 = 56.0;
 const WIDE_ROW_HEIGHT: f64 = 64.0;
 const COMPACT_ROW_HEIGHT: f64 = 40.0;
 
+/// The further room above the first line, so that a label of two lines fits there.
+const LABEL_MARGIN: f64 = 6.0;
+
 /// The picture in the history editor, whose time axis is proportional.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HistoryBoard {
@@ -67,6 +70,8 @@ pub struct HistoryOutline<'a> {
     pub headed: Vec<&'a str>,
     /// True if a ring gives the reason in words.
     pub has_ring: bool,
+    /// True if the picture says that only linearizability fails.
+    is_sequential: bool,
     /// The sequentially consistent order that is drawn below the timeline.
     order: Option<&'a [u32]>,
 }
@@ -88,10 +93,12 @@ pub fn outline_history<'a>(history: &'a HistoryView, figure: &Figure) -> History
         violated.is_some_and(|it| it.name == "linearizable") && figure.shows("sequential");
     let order = sequential_order(history).filter(|_| shows_both && all.iter().all(is_visible));
 
-    let is_decided = |it: &&ConsistencyVerdictView| it.status == VerdictStatus::Holds;
-    let heading = violated.or(verdict.filter(|_| history.is_excerpt).filter(is_decided));
+    let holds = |it: &&ConsistencyVerdictView| it.status == VerdictStatus::Holds;
+    let is_sequential = shows_both && history.verdict("sequential").filter(holds).is_some();
+
+    let heading = violated.or(verdict.filter(|_| history.is_excerpt).filter(holds));
     let mut headed = Vec::from_iter(heading.map(|it| it.name.as_str()));
-    headed.extend(order.map(|_| "sequential"));
+    headed.extend(is_sequential.then_some("sequential"));
     headed.extend(violated.filter(|it| it.name == "sequential").map(|_| "linearizable"));
 
     let has_ring = has_arrows
@@ -102,6 +109,7 @@ pub fn outline_history<'a>(history: &'a HistoryView, figure: &Figure) -> History
         operations: if is_cut { cited } else { all },
         headed,
         has_ring,
+        is_sequential,
         order,
     }
 }
@@ -116,6 +124,8 @@ struct Scene<'a> {
     options: PictureOptions<'a>,
     view: RunView,
     hidden: Vec<String>,
+    /// The number of lines that belong to clients.
+    clients: usize,
     /// The number of lines for which room is kept.
     least_rows: usize,
     /// The verdict, if it is a violation.
@@ -128,6 +138,7 @@ impl<'a> Scene<'a> {
     fn new(
         history: &'a HistoryView,
         verdict: Option<&'a ConsistencyVerdictView>,
+        axis_end: Option<u32>,
         options: PictureOptions<'a>,
     ) -> Self {
         let PictureOptions { figure, language, .. } = options;
@@ -149,12 +160,20 @@ impl<'a> Scene<'a> {
             steps: steps(operations),
             gap: None,
             names_pending: violation.is_some(),
-            axis_end: None,
+            axis_end,
         };
         let view = RunView { step: operations.len() as u32, ..RunView::default() };
         let hidden = Vec::new();
-        let mut scene =
-            Self { planner, options, view, hidden, least_rows: 0, violation, arrows: &[] };
+        let mut scene = Self {
+            planner,
+            options,
+            view,
+            hidden,
+            clients: 0,
+            least_rows: 0,
+            violation,
+            arrows: &[],
+        };
 
         for client in 0..=operations.iter().map(|it| it.client).max().unwrap_or(0) {
             let name = history.clients.get(client as usize).cloned().unwrap_or(client.to_string());
@@ -167,16 +186,20 @@ impl<'a> Scene<'a> {
         }
         let is_used = |object: &u32| operations.iter().any(|it| it.of == *object);
         let objects: Vec<u32> = (0..MAX_OBJECTS).filter(is_used).collect();
-        if history.object == ObjectType::Register
-            && objects.len() <= MAX_VALUE_LINES
-            && !order.is_empty()
-        {
+        let has_values = history.object == ObjectType::Register && objects.len() <= MAX_VALUE_LINES;
+        scene.clients = scene.view.processes.len();
+
+        // On the board, the name of a hidden line keeps the margin as wide as if it were drawn.
+        if has_values && (!order.is_empty() || axis_end.is_some()) {
             for object in objects {
                 let line = scene.add_line(match history.object_title(object) {
                     None => say!(language, "Register", "寄存器"),
                     Some(name) => say!(language, "Register {name}", "寄存器 {name}"),
                 });
-                scene.planner.value_lines.push((object, line));
+                match order.is_empty() {
+                    true => scene.hidden.push(format!("p{line}")),
+                    false => scene.planner.value_lines.push((object, line)),
+                }
             }
         }
         scene
@@ -221,17 +244,21 @@ impl<'a> Scene<'a> {
 
     fn arrange(&self, time: TimeDirection, row_height: f64) -> (Camera, DiagramPlan) {
         let mut camera = self.camera(time, row_height);
-        let down = (self.planner.steps.len() as f64 * 56.0).clamp(self.least_height(), 1400.0);
+        let is_figure = self.planner.axis_end.is_none();
+        if is_figure && self.planner.gap.is_some() && !time.is_down() {
+            camera.margins.above += LABEL_MARGIN;
+            camera.size.height += LABEL_MARGIN;
+        }
+
+        // A figure's reason needs room below the timeline.
+        let (each, least) =
+            if is_figure && self.violation.is_some() { (40.0, 160.0) } else { (56.0, 240.0) };
+        let down = (self.planner.steps.len() as f64 * each).clamp(least, 1400.0);
         let plan = self
             .planner
             .arrange(&camera, if time.is_down() { down } else { camera.fitting_width() });
         fit(&mut camera, &plan);
         (camera, plan)
-    }
-
-    /// Returns the least length of an axis that runs down. A figure's reason needs room below it.
-    fn least_height(&self) -> f64 {
-        if self.violation.is_some() && self.planner.axis_end.is_none() { 160.0 } else { 240.0 }
     }
 
     /// Returns the areas of bars, with time along x.
@@ -365,6 +392,12 @@ impl DiagramPicture {
             for shape in all {
                 match shape.tone {
                     ShapeTone::OfStep(step) if !kept.contains(&step) => {
+                        // The client's line must not show through the bar.
+                        if matches!(shape.form, Primitive::Polygon(_))
+                            && shape_style(shape.role, shape.tone).stroke.is_some()
+                        {
+                            shapes.push(Shape::plain(ShapeRole::Margin, shape.form.clone()));
+                        }
                         let tones = [ShapeTone::Later, ShapeTone::During(step, last)];
                         shapes.extend(tones.map(|tone| Shape { tone, ..shape.clone() }));
                     }
@@ -380,16 +413,17 @@ impl DiagramPicture {
 /// operation that starts `k`-th, and the last step also the verdict's marks.
 pub fn draw_history(history: &HistoryView, options: &PictureOptions<'_>) -> DiagramPicture {
     let figure = options.figure;
-    let HistoryOutline { verdict, operations: drawn, order, .. } = outline_history(history, figure);
+    let HistoryOutline { verdict, operations: drawn, is_sequential, order, .. } =
+        outline_history(history, figure);
     let operations = drawn.iter().map(|index| history.operations[*index as usize].clone());
     let part = HistoryView { operations: operations.collect(), ..history.clone() };
     let verdict = verdict.map(|it| it.within(&drawn));
 
-    let mut scene = Scene::new(&part, verdict.as_ref(), *options);
+    let mut scene = Scene::new(&part, verdict.as_ref(), None, *options);
     let all_steps = steps(&history.operations);
     scene.planner.steps = drawn.iter().map(|index| all_steps[*index as usize]).collect();
     scene.view.step = all_steps.len() as u32;
-    let clients = (scene.view.processes.len() - scene.planner.value_lines.len()) as u32;
+    let clients = scene.clients as u32;
     let idle = (0..clients).filter(|client| part.operations.iter().all(|it| it.client != *client));
     scene.hidden = idle.map(|client| format!("p{client}")).chain(figure.hidden.clone()).collect();
     scene.add_arrows();
@@ -399,6 +433,13 @@ pub fn draw_history(history: &HistoryView, options: &PictureOptions<'_>) -> Diag
         true => scene.draw_list(),
         false => scene.draw(&camera, &plan, order),
     };
+    if is_sequential && order.is_none() {
+        let text = say!(options.language, "Sequentially consistent", "满足顺序一致性");
+        let mut heading = Marks::default();
+        heading.heading(VerdictStatus::Holds, &text, options.padding(), options.width);
+        scene.add_below(&mut picture, heading);
+        picture.messages.push(say!(options.language, "{text}.", "{text}。"));
+    }
     if scene.violation.is_some() || history.is_excerpt && verdict.is_some() {
         let status = verdict.as_ref().map_or(VerdictStatus::Unknown, |it| it.status);
         let text = scene.heading(verdict.as_ref());
@@ -418,12 +459,11 @@ pub fn draw_history_board(
     axis_end: u32,
     options: &PictureOptions<'_>,
 ) -> HistoryBoard {
-    let mut scene = Scene::new(history, verdict, *options);
-    scene.planner.axis_end = Some(axis_end);
+    let mut scene = Scene::new(history, verdict, Some(axis_end), *options);
     scene.add_arrows();
 
     // The direction and the lines' places must not depend on the verdict, which changes during a drag.
-    let clients = scene.view.processes.len() - scene.planner.value_lines.len();
+    let clients = scene.clients;
     let (time, _) = directions(options.figure.time, options.width, clients + 4);
     if time.is_down() && history.object == ObjectType::Register {
         scene.least_rows = clients + 1;
@@ -451,8 +491,12 @@ pub fn draw_history_thumbnail(
     options: &PictureOptions<'_>,
     height: f64,
 ) -> DiagramPicture {
-    let mut scene =
-        Scene::new(history, history.properties.iter().find(|it| !it.conflict.is_empty()), *options);
+    let mut scene = Scene::new(
+        history,
+        history.properties.iter().find(|it| !it.conflict.is_empty()),
+        None,
+        *options,
+    );
     scene.planner.names_pending = false;
     scene.view.processes.iter_mut().for_each(|client| client.name = format!("c{}", client.id));
     let (camera, plan) =

@@ -8,8 +8,8 @@ use crate::scene::shape::{Primitive, Shape};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use bivalent_wire::{ArrowCause, OrderArrow, say};
 
-/// The distance from the end of a bar at which an arrow leaves it.
-const INSET: f64 = 18.0;
+/// The distances from the end of a bar at which an arrow may leave it, the best first.
+const INSETS: [f64; 4] = [18.0, 7.0, 34.0, 56.0];
 
 /// The widths to which a label may be wrapped.
 const LABEL_WIDTHS: [f64; 4] = [260.0, 150.0, 100.0, 70.0];
@@ -28,8 +28,8 @@ pub fn as_loop(arrows: &[OrderArrow]) -> Option<[&OrderArrow; 2]> {
 }
 
 /// Returns the paths from `first` to `second` and back, with time along x. `others` are the other bars.
-fn paths(first: Rect, second: Rect, others: &[Rect]) -> [Vec<Point>; 2] {
-    let inset = |bar: Rect| INSET.min(bar.size().width / 2.0);
+fn paths(first: Rect, second: Rect, inset: f64, others: &[Rect]) -> [Vec<Point>; 2] {
+    let inset = |bar: Rect| inset.min(bar.size().width / 2.0);
     let (leaves, returns) = (first.max.x - inset(first), second.min.x + inset(second));
     let (first_y, second_y) = (first.centre().y, second.centre().y);
 
@@ -75,7 +75,7 @@ struct LabelPlacer<'a> {
 }
 
 fn distance_to_path(area: Rect, path: &[Point]) -> f64 {
-    // The points are close enough together to stand for the pieces between them, unless it is near.
+    // Measuring the pieces is slower, and matters only near the path.
     let nearest = path.iter().map(|at| area.distance_to(*at)).fold(f64::MAX, f64::min);
     if nearest > 40.0 {
         return nearest;
@@ -130,7 +130,7 @@ impl LabelPlacer<'_> {
         };
 
         let mut places = vec![place(0.0, 0.0, 0.0)];
-        for distance in [4.0, 10.0, 20.0, 36.0] {
+        for distance in [4.0, 10.0, 20.0, 36.0, 56.0] {
             for (dx, dy) in [(1, 0), (-1, 0), (0, -1), (0, 1), (1, -1), (-1, 1), (1, 1), (-1, -1)] {
                 places.push(place(dx.into(), dy.into(), distance));
             }
@@ -144,7 +144,10 @@ impl LabelPlacer<'_> {
             Rect { min: *from, max: *to }.grown_by(1.5).intersects(&area)
         };
         let mut cost = COVERING_COST * covered as f64;
-        cost += LINE_COST * lines.iter().filter(is_on_line).count() as f64;
+
+        // Between lines that run down, few labels have room.
+        let line_cost = if self.picture.time.is_down() { LINE_COST / 4.0 } else { LINE_COST };
+        cost += line_cost * lines.iter().filter(is_on_line).count() as f64;
 
         let distances = [0, 1].map(|nth| distance_to_path(area, &self.paths[nth]));
         cost += CROSSING_COST * distances.iter().filter(|it| **it < 2.0).count() as f64;
@@ -204,8 +207,19 @@ impl Scene<'_> {
         let [first, second] = [arrows[0].from, arrows[0].to].map(|it| bars[it as usize]);
         let others: Vec<Rect> =
             bars.iter().copied().filter(|bar| *bar != first && *bar != second).collect();
-        let mut paths = paths(first, second, &others);
-        paths.iter_mut().flatten().for_each(|at| *at = at.turned(time));
+        let choices = INSETS.map(|inset| {
+            let mut paths = paths(first, second, inset, &others);
+            paths.iter_mut().flatten().for_each(|at| *at = at.turned(time));
+            paths
+        });
+
+        // An arrow may cross another operation, but should not cross its words.
+        let paths = [0, 1].map(|nth| {
+            let is_clear = |paths: &&[Vec<Point>; 2]| {
+                picture.word_areas.iter().all(|area| distance_to_path(*area, &paths[nth]) > 0.0)
+            };
+            choices.iter().find(is_clear).unwrap_or(&choices[0])[nth].clone()
+        });
 
         // The gap spans the lines of all clients.
         let clients = camera.row_to_y(self.cache().rows() - 1) + camera.row_height / 2.0;
