@@ -3,7 +3,9 @@
 //! The format is defined in `src/playground/export/animation.rs`.
 
 use crate::encoder::{GifEncoder, GifImage};
+use crate::painter::Painter;
 use crate::selection::FrameSelection;
+use std::collections::BTreeSet;
 use std::error::Error;
 use std::ops::Range;
 
@@ -18,8 +20,12 @@ pub struct Animation<'a> {
     pub stops: Vec<usize>,
     /// The frame that stands for all; `None` for the last.
     poster: Option<usize>,
-    /// The lines of markup, each with the frames that contain it.
-    lines: Vec<(Range<usize>, &'a str)>,
+    /// The opening tag.
+    root: &'a str,
+    /// The patterns of all frames, which any layer may use.
+    definitions: String,
+    /// The lines of markup inside the root, each with the frames that contain it.
+    pub(crate) layers: Vec<(Range<usize>, &'a str)>,
 }
 
 impl<'a> Animation<'a> {
@@ -30,21 +36,34 @@ impl<'a> Animation<'a> {
         let durations = attribute("data-durations")?.split(' ').map(|it| it.parse().ok());
         let stops = attribute("data-stops").unwrap_or_default().split(' ');
         let stops = stops.filter_map(|stop| stop.parse().ok()).collect();
-        let lines = svg.lines().filter(|line| !line.starts_with("<style>"));
-        let lines = lines.map(|line| animated_group(line).unwrap_or((0..usize::MAX, line)));
         let poster = attribute("data-poster").and_then(|frame| frame.parse().ok());
+
+        let body = svg[root.len()..].trim().strip_suffix("</svg>")?;
+        let lines = body.lines().filter(|line| !line.starts_with("<style>"));
+        let layers = lines.map(|line| animated_group(line).unwrap_or((0..usize::MAX, line)));
+        let definitions = body.split("<defs>").skip(1).filter_map(|it| it.split_once("</defs>"));
+        let definitions: BTreeSet<&str> = definitions.map(|(content, _)| content).collect();
+
         Some(Self {
             durations: durations.collect::<Option<_>>()?,
             stops,
             poster,
-            lines: lines.collect(),
+            root,
+            definitions: definitions.into_iter().collect(),
+            layers: layers.collect(),
         })
     }
 
     /// Returns one frame as a still SVG.
     pub fn frame(&self, index: usize) -> String {
-        let shown = self.lines.iter().filter(|(frames, _)| frames.contains(&index));
-        shown.map(|(_, markup)| *markup).collect()
+        let shown = self.layers.iter().filter(|(frames, _)| frames.contains(&index));
+        let body: String = shown.map(|(_, markup)| *markup).collect();
+        format!("{}{body}</svg>", self.root)
+    }
+
+    /// Returns an SVG that draws only the markup of one layer.
+    pub(crate) fn document(&self, markup: &str) -> String {
+        format!("{}<defs>{}</defs>{markup}</svg>", self.root, self.definitions)
     }
 }
 
@@ -67,19 +86,20 @@ pub fn encode_gif(
 ) -> Result<GifImage, Box<dyn Error>> {
     let animation = Animation::parse(svg).ok_or("it is not an animation")?;
     let count = animation.durations.len();
+    let mut painter = Painter::new(&animation)?;
     let mut encoder = GifEncoder::default();
     // Thumbnails and paused GIFs show the first frame, and a run starts empty. So the poster
     // also comes first, which is not noticeable in a loop.
-    encoder.add_frame(&animation.frame(animation.poster.unwrap_or(count - 1)), COVER_DURATION)?;
+    encoder.add_frame(painter.paint(animation.poster.unwrap_or(count - 1))?, COVER_DURATION)?;
     let mut selection = FrameSelection::new(count, &animation.stops);
     for (index, duration) in animation.durations.iter().enumerate() {
         match selection.keeps(index, &encoder.sizes()) {
-            true => encoder.add_frame(&animation.frame(index), *duration)?,
+            true => encoder.add_frame(painter.paint(index)?, *duration)?,
             false => encoder.merge_frame(*duration),
         }
         progress(index + 1, count);
     }
-    encoder.finish()
+    encoder.finish(painter.missing.concat())
 }
 
 #[cfg(test)]

@@ -1,18 +1,14 @@
-//! Encodes a sequence of SVG frames as a GIF.
+//! Encodes a sequence of images as a GIF.
 //!
 //! All frames share one palette. Each stores only the rectangle that changed, with its unchanged
 //! pixels transparent. Memory holds the last two frames and the compressed output.
 
+use crate::RgbImage;
 use crate::palette::{Palette, Rgb, TRANSPARENT};
 use crate::selection::{BYTE_LIMIT, FRAME_LIMIT};
-use crate::{RgbImage, TOO_LARGE, find_missing_glyphs, parse_svg, render_tiles};
 use gif::{Encoder, Frame, Repeat};
 use std::error::Error;
 
-/// The number of pixels per SVG unit, which keeps small text sharp on dense screens.
-const SCALE: f32 = 1.5;
-/// The maximum width and height, in pixels.
-const MAX_SIDE: usize = 4096;
 /// The maximum size of the compressed frames, in bytes.
 const MAX_BYTES: usize = 50_000_000;
 /// The shortest delay that browsers respect, in hundredths of a second.
@@ -40,25 +36,28 @@ impl GifImage {
 #[derive(Default)]
 pub struct GifEncoder {
     palette: Palette,
-    previous: Option<RgbImage>,
+    previous: RgbImage,
     /// The frames so far, already compressed. They are written once the palette is complete.
     frames: Vec<Frame<'static>>,
-    missing: Vec<String>,
     merged: usize,
 }
 
 impl GifEncoder {
-    /// Adds a frame that is shown for `milliseconds`. The SVG must paint its own background.
+    /// Adds a frame that is shown for `milliseconds`. All frames must have the same size.
     ///
     /// # Errors
-    /// Returns an error if `svg` is invalid, too large, or differs in size from the first frame, or
-    /// if the file would exceed 50 MB.
-    pub fn add_frame(&mut self, svg: &str, milliseconds: u32) -> Result<(), Box<dyn Error>> {
-        let image = self.render(svg)?;
-        let changes = self.changes(&image);
+    /// Returns an error if the file would exceed 50 MB.
+    pub(crate) fn add_frame(
+        &mut self,
+        image: &RgbImage,
+        milliseconds: u32,
+    ) -> Result<(), Box<dyn Error>> {
+        let changes = self.changes(image);
         self.frames.extend(changes);
         self.prolong(milliseconds);
-        self.previous = Some(image);
+
+        (self.previous.width, self.previous.height) = (image.width, image.height);
+        self.previous.colours.clone_from(&image.colours);
         if self.sizes().iter().sum::<usize>() > MAX_BYTES {
             return Err("it would be larger than 50 MB".into());
         }
@@ -84,12 +83,12 @@ impl GifEncoder {
         self.frames.iter().map(|frame| 24 + frame.buffer.len() + frame.buffer.len() / 255).collect()
     }
 
-    /// Returns the file, which loops forever.
+    /// Returns the file, which loops forever. `missing` has the characters that the font lacks.
     ///
     /// # Errors
-    /// Returns an error if there are no frames.
-    pub fn finish(self) -> Result<GifImage, Box<dyn Error>> {
-        let RgbImage { width, height, .. } = self.previous.ok_or("it has no frames")?;
+    /// Returns an error if the frames cannot be encoded.
+    pub fn finish(self, missing: String) -> Result<GifImage, Box<dyn Error>> {
+        let RgbImage { width, height, .. } = self.previous;
         let mut encoder =
             Encoder::new(Vec::new(), width as u16, height as u16, self.palette.bytes())?;
         encoder.set_repeat(Repeat::Infinite)?;
@@ -97,28 +96,12 @@ impl GifEncoder {
             encoder.write_lzw_pre_encoded_frame(frame)?;
         }
         let (frames, merged) = (self.frames.len(), self.merged);
-        Ok(GifImage { gif: encoder.into_inner()?, missing: self.missing.concat(), frames, merged })
-    }
-
-    fn render(&mut self, svg: &str) -> Result<RgbImage, Box<dyn Error>> {
-        let tree = parse_svg(svg)?;
-        let pixels = |length: f32| (length * SCALE).max(1.0) as usize;
-        let size = (pixels(tree.size().width()), pixels(tree.size().height()));
-        if size.0.max(size.1) > MAX_SIDE {
-            return Err(TOO_LARGE.into());
-        }
-        if self.previous.as_ref().is_some_and(|image| (image.width, image.height) != size) {
-            return Err("its frames differ in size".into());
-        }
-        find_missing_glyphs(tree.root(), &mut self.missing);
-        self.missing.sort();
-        self.missing.dedup();
-        Ok(render_tiles(&tree, SCALE, size.0, size.1)?)
+        Ok(GifImage { gif: encoder.into_inner()?, missing, frames, merged })
     }
 
     /// Returns the compressed rectangle in which `image` differs from the previous frame, if any.
     fn changes(&mut self, image: &RgbImage) -> Option<Frame<'static>> {
-        let changed = changed_pixels(self.previous.as_ref(), image);
+        let changed = changed_pixels(&self.previous, image);
         let (top, bottom) = (changed.first()?.1, changed.last()?.1);
         let left = changed.iter().map(|(x, ..)| *x).min()?;
         let right = changed.iter().map(|(x, ..)| *x).max()?;
@@ -137,11 +120,11 @@ impl GifEncoder {
 }
 
 /// Returns the column, row and colour of each pixel that differs from `before`, row by row.
-fn changed_pixels(before: Option<&RgbImage>, image: &RgbImage) -> Vec<(u16, u16, Rgb)> {
+fn changed_pixels(before: &RgbImage, image: &RgbImage) -> Vec<(u16, u16, Rgb)> {
     let length = image.width * 3;
     let mut changed = Vec::new();
     for (y, row) in image.colours.chunks(length).enumerate() {
-        let old = before.map_or(&[][..], |before| &before.colours[y * length..][..length]);
+        let old = before.colours.get(y * length..(y + 1) * length).unwrap_or_default();
         if old == row {
             continue;
         }
@@ -155,23 +138,16 @@ fn changed_pixels(before: Option<&RgbImage>, image: &RgbImage) -> Vec<(u16, u16,
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-
-    fn svg(body: &str) -> String {
-        format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"40\" height=\"20\" \
-             font-family=\"sans-serif\"><path fill=\"#fbfaf7\" d=\"M0 0H40V20H0z\"/>{body}</svg>"
-        )
-    }
+    use crate::encode_gif;
+    use gif::Frame;
 
     #[test]
     fn frames_store_only_their_changes_and_equal_frames_merge() {
-        let square = svg("<path fill=\"#5a3fa8\" d=\"M10 4h10v10h-10z\"/>");
-        let mut encoder = GifEncoder::default();
-        for (frame, milliseconds) in [(&svg(""), 100), (&square, 200), (&square, 3000)] {
-            encoder.add_frame(frame, milliseconds).unwrap();
-        }
-        let file = encoder.finish().unwrap().gif;
+        let svg = "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"40\" height=\"20\" \
+                   data-durations=\"80 200 3000\" data-poster=\"0\">\n\
+                   <path fill=\"#fbfaf7\" d=\"M0 0H40V20H0z\"/>\n\
+                   <g class=\"f1-3\"><path fill=\"#5a3fa8\" d=\"M10 4h10v10h-10z\"/></g>\n</svg>\n";
+        let file = encode_gif(svg, &mut |_, _| {}).unwrap().gif;
         let mut options = gif::DecodeOptions::new();
         options.set_color_output(gif::ColorOutput::RGBA);
         let frames = options.read_info(&file[..]).unwrap().into_iter().map(|frame| {
@@ -186,23 +162,5 @@ mod tests {
                 ([15, 6, 15, 15], 320, vec![0x5a, 0x3f, 0xa8, 0xff])
             ]
         );
-    }
-
-    #[test]
-    fn missing_characters_are_listed_once() {
-        let mut encoder = GifEncoder::default();
-        for _ in 0..2 {
-            encoder.add_frame(&svg("<text y=\"12\">北京 한 한</text>"), 100).unwrap();
-        }
-        assert_eq!(encoder.finish().unwrap().missing, "한");
-    }
-
-    #[test]
-    fn frames_must_exist_and_fit() {
-        let mut encoder = GifEncoder::default();
-        assert!(encoder.add_frame(&svg("").replace("\"40\"", "\"4000\""), 100).is_err());
-        encoder.add_frame(&svg(""), 100).unwrap();
-        assert!(encoder.add_frame(&svg("").replace("\"40\"", "\"50\""), 100).is_err());
-        assert!(GifEncoder::default().finish().is_err());
     }
 }

@@ -12,6 +12,7 @@
 mod animation;
 mod encoder;
 mod font;
+mod painter;
 mod palette;
 mod selection;
 
@@ -22,6 +23,7 @@ use font::EmbeddedFont;
 use resvg::tiny_skia::{Color, Pixmap, Transform};
 use resvg::usvg::{Group, Node, Options, Resolvers, Tree};
 use std::error::Error;
+use std::ops::Range;
 
 /// The maximum number of pixels in an image. Each takes three bytes until the file is encoded.
 const MAX_PIXELS: f32 = 33_554_432.0;
@@ -59,7 +61,8 @@ pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, Box<dyn Error>> {
     }
     let scale = scale.min(most);
     let pixels = |length: f32| (length * scale).max(1.0) as usize;
-    let canvas = render_tiles(&tree, scale, pixels(width), pixels(height))?;
+    let mut canvas = RgbImage::new(pixels(width), pixels(height));
+    canvas.render(&[&tree], scale, 0..canvas.height)?;
     let mut missing = Vec::new();
     find_missing_glyphs(tree.root(), &mut missing);
     Ok(PngImage { png: canvas.png()?, missing: missing.len() })
@@ -78,6 +81,7 @@ fn parse_svg(svg: &str) -> Result<Tree, resvg::usvg::Error> {
 }
 
 /// An RGB image with three bytes per pixel, in row-major order.
+#[derive(Default)]
 struct RgbImage {
     width: usize,
     height: usize,
@@ -85,6 +89,10 @@ struct RgbImage {
 }
 
 impl RgbImage {
+    fn new(width: usize, height: usize) -> Self {
+        Self { width, height, colours: vec![0; width * height * 3] }
+    }
+
     /// Encodes the image as PNG. The page and the command line must produce the same bytes, but the
     /// `png` crate's default compressor depends on the `flate2` features that other crates enable.
     /// So its fast output is recompressed.
@@ -113,12 +121,37 @@ impl RgbImage {
         encoder.write_header()
     }
 
-    /// Copies a tile into the image, without its margin.
-    fn copy_tile(&mut self, tile: &Pixmap, left: usize, top: usize) {
+    /// Replaces some rows of the image by those of `trees`, which are painted in order.
+    fn render(
+        &mut self,
+        trees: &[&Tree],
+        scale: f32,
+        rows: Range<usize>,
+    ) -> Result<(), &'static str> {
+        let rows = rows.start..rows.end.min(self.height);
+        let side = |length: usize| (length + 2 * MARGIN) as u32;
+        let tile = Pixmap::new(side(self.width.min(TILE.0)), side(rows.len().min(TILE.1)));
+        let mut tile = tile.ok_or(TOO_LARGE)?;
+
+        for top in rows.clone().step_by(TILE.1) {
+            for left in (0..self.width).step_by(TILE.0) {
+                let (x, y) = (MARGIN as f32 - left as f32, MARGIN as f32 - top as f32);
+                let place = Transform::from_scale(scale, scale).post_translate(x, y);
+                tile.fill(Color::TRANSPARENT);
+                for tree in trees {
+                    resvg::render(tree, place, &mut tile.as_mut());
+                }
+                self.copy_tile(&tile, left, top..rows.end.min(top + TILE.1));
+            }
+        }
+        Ok(())
+    }
+
+    /// Copies a tile into some rows of the image, without its margin.
+    fn copy_tile(&mut self, tile: &Pixmap, left: usize, rows: Range<usize>) {
         let right = (left + TILE.0).min(self.width);
-        let bottom = (top + TILE.1).min(self.height);
-        for y in top..bottom {
-            let from = (y - top + MARGIN) * tile.width() as usize + MARGIN;
+        for (tile_row, y) in (MARGIN..).zip(rows) {
+            let from = tile_row * tile.width() as usize + MARGIN;
             let row = &tile.pixels()[from..from + right - left];
             let colours = &mut self.colours.as_chunks_mut().0[y * self.width + left..];
             for (colour, pixel) in colours.iter_mut().zip(row) {
@@ -126,28 +159,6 @@ impl RgbImage {
             }
         }
     }
-}
-
-fn render_tiles(
-    tree: &Tree,
-    scale: f32,
-    width: usize,
-    height: usize,
-) -> Result<RgbImage, &'static str> {
-    let mut canvas = RgbImage { width, height, colours: vec![0; width * height * 3] };
-    let side = |length: usize| (length + 2 * MARGIN) as u32;
-    let tile = Pixmap::new(side(width.min(TILE.0)), side(height.min(TILE.1)));
-    let mut tile = tile.ok_or(TOO_LARGE)?;
-    for top in (0..height).step_by(TILE.1) {
-        for left in (0..width).step_by(TILE.0) {
-            let (x, y) = (MARGIN as f32 - left as f32, MARGIN as f32 - top as f32);
-            let place = Transform::from_scale(scale, scale).post_translate(x, y);
-            tile.fill(Color::TRANSPARENT);
-            resvg::render(tree, place, &mut tile.as_mut());
-            canvas.copy_tile(&tile, left, top);
-        }
-    }
-    Ok(canvas)
 }
 
 /// Appends the characters in a group that the font lacks to `missing`, one entry per glyph.
