@@ -185,6 +185,30 @@ fn only_changed_figures_are_made_again() {
 }
 
 #[test]
+fn unchanged_page_follows_every_option() {
+    let site = Site::new("options");
+    site.write("a.md", fenced(LINK) + "```mermaid\nsequenceDiagram\nA->>B: hi\n```\n");
+    let options = [
+        "--mermaid",
+        "--home https://a.example",
+        "--figures-url /f",
+        "--no-script",
+        "--theme dark",
+        "--narrow",
+        "--lang zh-Hans",
+    ];
+
+    site.run("a.md --out out", 0);
+    let plain = site.read("out/a.md");
+    for option in options {
+        site.run(&format!("a.md --out out {option}"), 0);
+        assert_ne!(site.read("out/a.md"), plain, "{option}");
+        site.run("a.md --out out", 0);
+        assert_eq!(site.read("out/a.md"), plain, "{option}");
+    }
+}
+
+#[test]
 fn replaced_figure_is_deleted_unless_it_is_used_or_edited() {
     let site = Site::new("replaced");
     let convert = |posts: &[(&str, &str)]| {
@@ -577,6 +601,8 @@ fn command_prints_each_verdict_and_every_error_with_its_line() {
     assert!(
         verdicts[2].contains("Enqueue after commit: No run") && verdicts[2].contains("crashes")
     );
+    let again = site.run("job.md --out out", 0);
+    assert_eq!(again, printed.replace("1 made, 0 unchanged", "0 made, 1 unchanged"));
 
     let source = include_str!("../samples/block-two-errors.md");
     site.write("errors.md", source);

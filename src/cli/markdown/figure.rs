@@ -3,6 +3,7 @@
 use super::folder::{Entry, Output};
 use super::{Arguments, Format, program_file};
 use crate::export::gif;
+use crate::replaced::hash;
 use bivalent_history::lab::HistoryEditor;
 use bivalent_playground::export::{
     FigureSource, Film, HOMEPAGE, ResolvedBlock, export_figure, locate_figure_error,
@@ -14,6 +15,8 @@ use bivalent_wire::link::snippet::Recording;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, ExportFormat, FigureOptions, say};
 use sha2::{Digest, Sha256};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::path::Path;
 
 /// A block with the options that its files depend on.
@@ -26,6 +29,8 @@ pub struct Figure {
     /// The file of a history of which the links hold only an excerpt.
     history_file: Option<Box<HistoryEditor>>,
     pub lines: BlockLines,
+    /// The hash of each file that the block names, by that name.
+    pub programs: BTreeMap<String, String>,
     /// The warnings about the block's program.
     program_warnings: Vec<BlockError>,
     format: Format,
@@ -49,6 +54,12 @@ impl Figure {
         arguments: &Arguments,
         default: Language,
     ) -> Result<Self, BlockError> {
+        let programs = RefCell::new(BTreeMap::new());
+        let read_file = |file: &str| {
+            let program = program_file::read(page, file, default)?;
+            programs.borrow_mut().insert(file.to_owned(), hash(program.as_bytes()));
+            Ok(program)
+        };
         let ResolvedBlock {
             mut block,
             lines,
@@ -58,7 +69,7 @@ impl Figure {
             language,
             warnings,
             ..
-        } = resolve_block(text, default, &|file| program_file::read(page, file, default))?;
+        } = resolve_block(text, default, &read_file)?;
         if block.attribute("lang").is_none() {
             block.attributes.push(("lang", say!(default, "en", "zh-Hans")));
         }
@@ -68,6 +79,7 @@ impl Figure {
             source_link,
             history_file,
             lines,
+            programs: programs.take(),
             program_warnings: warnings,
             format: arguments.format,
             is_narrow: arguments.narrow,

@@ -45,6 +45,21 @@ pub struct Output {
     pub source: Option<PathBuf>,
 }
 
+/// The inputs of a page that was converted without a warning. While they stay the same, its blocks
+/// need not be run and searched again.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Recipe {
+    /// The hash of the source, the options and the command itself.
+    pub inputs: String,
+    /// The hash of each program that a block names, by its name there.
+    pub programs: BTreeMap<String, String>,
+    pub block_count: usize,
+    /// True if the figures have no host.
+    pub is_standalone: bool,
+    /// The printed verdicts on the fixes of its programs.
+    pub verdicts: String,
+}
+
 /// A file as it was written.
 #[derive(Default, Serialize, Deserialize)]
 struct Written {
@@ -55,6 +70,8 @@ struct Written {
     /// The names of a page's figures.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     figures: BTreeSet<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    recipe: Option<Recipe>,
 }
 
 #[derive(Default, Serialize, Deserialize)]
@@ -125,6 +142,16 @@ impl Folder {
         self.index.figures.get(name).filter(|entry| entry.paths().all(is_intact))
     }
 
+    /// Returns the content, the figures and the recipe of a page, if it has a recipe and if all its
+    /// files are as they were written.
+    pub fn page(&self, name: &str) -> Option<(Vec<u8>, &BTreeSet<String>, &Recipe)> {
+        let written = self.index.files.get(name)?;
+        let recipe = written.recipe.as_ref()?;
+        let content = read(&self.path.join(name)).filter(|it| hash(it) == written.hash)?;
+        let has_figures = written.figures.iter().all(|figure| self.figure(figure).is_some());
+        has_figures.then_some((content, &written.figures, recipe))
+    }
+
     /// True if the file in the place of `output` contains a block, and so is somebody's source.
     pub fn has_source_at(&self, output: &Output) -> bool {
         let content = read(&self.path.join(&output.name)).unwrap_or_default();
@@ -175,10 +202,12 @@ impl Folder {
         &mut self,
         page: &Output,
         figures: &BTreeSet<String>,
+        recipe: Option<Recipe>,
     ) -> io::Result<BTreeSet<String>> {
         let earlier = self.figures_of(&page.name);
         self.add_file(page)?;
-        self.index.files.entry(page.name.clone()).or_default().figures.clone_from(figures);
+        let written = self.index.files.entry(page.name.clone()).or_default();
+        (written.figures, written.recipe) = (figures.clone(), recipe);
         Ok(&earlier - figures)
     }
 

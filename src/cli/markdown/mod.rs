@@ -10,10 +10,11 @@ mod script;
 pub use self::paths::relative;
 
 use self::figure::{Figure, Recorded};
-use self::folder::{Entry, Folder, Output};
+use self::folder::{Entry, Folder, Output, Recipe};
 use super::diagnostic::{self, BlockText};
 use super::draw::theme_parser;
 use super::fixes::FixVerdict;
+use super::replaced::hash;
 use super::{BAD_INPUT, CommandResult, NOT_WRITTEN, Report, text};
 use bivalent_playground::export::{ProgramDiagnostics, block_diagnostics};
 use bivalent_playground::notation::fences::{Blocks, Fence};
@@ -23,6 +24,7 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, phrase, say};
 use indicatif::{ProgressBar, ProgressIterator};
 use std::collections::{BTreeMap, BTreeSet};
+use std::env;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -127,7 +129,9 @@ struct Conversion<'a> {
 /// A converted file that has not been written yet.
 struct Page {
     output: Output,
-    block_count: usize,
+    recipe: Recipe,
+    /// True if the conversion gave a warning, which the next one must repeat.
+    has_warned: bool,
     /// The names of all its figures.
     figures: BTreeSet<String>,
     /// The figures that the folder lacked.
@@ -142,7 +146,10 @@ impl Conversion<'_> {
         let mut pages = Vec::new();
         for (name, path) in names.inspect_err(|why| self.fail(why)).unwrap_or_default() {
             match read(path, self.language) {
-                Ok(source) => pages.extend(self.convert(path, &source, name)),
+                Ok(source) => {
+                    let unchanged = self.find_unchanged(path, &source, &name);
+                    pages.extend(unchanged.or_else(|| self.convert(path, &source, name)));
+                }
                 Err(why) => self.fail(&format!("{}: {why}", path.display())),
             }
         }
@@ -161,9 +168,58 @@ impl Conversion<'_> {
         deleted.and(self.folder.save_index())
     }
 
+    /// Returns the hash of all that a page depends on, apart from the programs that it names.
+    fn hash_inputs(&self, path: &Path, source: &str) -> String {
+        let Arguments {
+            files: _,
+            out: _,
+            force: _,
+            mermaid,
+            format,
+            home,
+            figures_url,
+            no_script,
+            html,
+            theme,
+            narrow,
+        } = self.arguments;
+        let options =
+            (mermaid, format, home, figures_url, no_script, html, theme, narrow, self.language);
+
+        // Builds from different commits share a version number.
+        let command = env::current_exe().and_then(fs::metadata);
+        let build = command.map(|file| (file.len(), file.modified().ok())).ok();
+        hash(format!("{:?}", (build, options, path, source)).as_bytes())
+    }
+
+    /// Returns the page that an earlier call has made from the same inputs.
+    fn find_unchanged(&mut self, path: &Path, source: &str, name: &str) -> Option<Page> {
+        let (content, figures, recipe) = self.folder.page(name)?;
+        let is_same_program = |(file, known): (&String, &String)| {
+            program_file::read(path, file, self.language)
+                .is_ok_and(|it| hash(it.as_bytes()) == *known)
+        };
+        if recipe.inputs != self.hash_inputs(path, source)
+            || !recipe.programs.iter().all(is_same_program)
+        {
+            return None;
+        }
+
+        self.report.text += &recipe.verdicts;
+        Some(Page {
+            output: Output { name: name.to_owned(), content, source: fs::canonicalize(path).ok() },
+            recipe: recipe.clone(),
+            has_warned: false,
+            figures: figures.clone(),
+            new_figures: Vec::new(),
+            script: recipe.is_standalone.then(|| script::standalone(self.embed_script)),
+        })
+    }
+
     /// Converts a file, or reports its errors.
     fn convert(&mut self, path: &Path, source: &str, name: String) -> Option<Page> {
         let Self { arguments, language, .. } = *self;
+        let (earlier_notices, earlier_text) = (self.report.notices.len(), self.report.text.len());
         let fences = self.find_figures(path, source);
         let mut block_count = fences.len();
         let mut figures = Vec::new();
@@ -210,15 +266,22 @@ impl Conversion<'_> {
         }
 
         let home = self.home(path, &figures);
-        let is_standalone = home.is_none() && arguments.format == Format::Embed;
-        let script =
-            (is_standalone && !figures.is_empty()).then(|| script::standalone(self.embed_script));
+        let recipe = Recipe {
+            inputs: self.hash_inputs(path, source),
+            programs: figures.iter().flat_map(|(_, figure, _)| figure.programs.clone()).collect(),
+            block_count,
+            is_standalone: home.is_none() && arguments.format == Format::Embed && block_count > 0,
+            verdicts: self.report.text[earlier_text..].to_owned(),
+        };
+        let has_warned = self.report.notices.len() > earlier_notices;
+
+        let script = recipe.is_standalone.then(|| script::standalone(self.embed_script));
         let names = figures.iter().map(|(.., entry)| entry.recording.name.clone()).collect();
         let text = render::replace(source, &self.replacements(&name, home.as_deref(), figures));
         let text = if arguments.html { render::to_html(&text) } else { text };
         let output =
             Output { name, content: text.into_bytes(), source: fs::canonicalize(path).ok() };
-        Some(Page { output, block_count, figures: names, new_figures, script })
+        Some(Page { output, recipe, has_warned, figures: names, new_figures, script })
     }
 
     /// Returns the blocks to convert, and warns of those that are skipped.
@@ -304,7 +367,7 @@ impl Conversion<'_> {
         }
 
         let out = self.arguments.out.join(&page.output.name);
-        let (out, kept) = (out.display(), page.block_count - made);
+        let (out, kept) = (out.display(), page.recipe.block_count - made);
         if page.figures.iter().any(|name| self.folder.figure(name).is_none()) {
             self.fail(&say!(
                 self.language,
@@ -317,7 +380,9 @@ impl Conversion<'_> {
         if let Some(script) = &page.script {
             self.folder.add_file(script)?;
         }
-        replaced.extend(self.folder.add_page(&page.output, &page.figures)?);
+        // The index is published with the figures, and a warning may quote what they hide.
+        let recipe = (!page.has_warned).then(|| page.recipe.clone());
+        replaced.extend(self.folder.add_page(&page.output, &page.figures, recipe)?);
         self.report.text += &say!(
             self.language,
             "{out} (figures: {made} made, {kept} unchanged)\n",
