@@ -13,6 +13,7 @@ const MAX_STATES: u64 = 2_000_000;
 
 /// The bugs that need more: (protocol, bug, maximum states).
 pub const DEEP_BUGS: &[(&str, &str, u64)] = &[
+    ("paxos", "ballot-reuse", 3_600_000),
     ("raft", "old-replies-count", 2_800_000),
     ("multi-paxos", "no-raise", 2_800_000),
     ("pbft", "believe-claims", 2_800_000),
