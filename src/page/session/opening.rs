@@ -185,6 +185,17 @@ impl SessionHandle {
 
     /// Restarts a failed worker and restores the run at the step before the last one shown.
     pub fn restart_and_resume(&self) {
+        self.restart_and_go_back(1);
+    }
+
+    /// Stops opening a file, and keeps the run that is shown. A busy worker reads no requests, so
+    /// only a restart stops it.
+    pub fn cancel_import(&self) {
+        self.restart_and_go_back(0);
+    }
+
+    /// Restarts the worker, and restores the run some steps before the last one shown.
+    fn restart_and_go_back(&self, steps: u32) {
         let last = self.state().run_view().map(|view| (view.link.clone(), view.step));
         let asked = self.state().course.open_question.clone();
         if let Some(asked) = asked {
@@ -193,7 +204,7 @@ impl SessionHandle {
             let first = asked.start.as_ref().map_or(0, |start| start.step);
             self.restart_with_question(asked, link);
             if let Some((_, step)) = last.filter(|(_, step)| *step > first) {
-                self.send_request(Command::Seek { step: step - 1 });
+                self.send_request(Command::Seek { step: step - steps });
             }
             return;
         }
@@ -202,7 +213,7 @@ impl SessionHandle {
         match (saved, last) {
             (Some(saved), Some((link, step))) => {
                 self.restore(saved, self.state().screen, link);
-                self.send_request(Command::Seek { step: step.saturating_sub(1) });
+                self.send_request(Command::Seek { step: step.saturating_sub(steps) });
             }
             (_, Some((link, _))) => self.open_scenario_url(&link, false),
             (_, None) if browser::is_embedded() => {

@@ -16,6 +16,7 @@ const OPEN_ABOUT: Phrase = phrase!(
 );
 const CHOOSE: Phrase = phrase!("Choose a file", "选择文件");
 const OPENING: Phrase = phrase!("Opening the file…", "正在打开文件……");
+const CANCEL: Phrase = phrase!("Cancel", "取消");
 const TYPE: Phrase = phrase!(
     "Or type a Paxos table, a history or a sequence diagram",
     "也可以输入 Paxos 表格、操作历史或时序图"
@@ -49,6 +50,12 @@ pub fn OpenFileForm(OpenFileProps { error }: &OpenFileProps) -> Html {
         field.set_value("");
     };
 
+    let (session, set_opening) = (page.session.clone(), is_opening.setter());
+    let cancel = move |_| {
+        set_opening.set(false);
+        session.cancel_import();
+    };
+
     let text = use_node_ref();
     let (field, set_opening) = (text.clone(), is_opening.setter());
     use_effect_with(error.clone(), move |error| {
@@ -72,6 +79,10 @@ pub fn OpenFileForm(OpenFileProps { error }: &OpenFileProps) -> Html {
             </label>
             if *is_opening {
                 <p class="quiet" role="status">{ OPENING.say(language) }</p>
+                <div class="buttons">
+                    <progress aria-label={OPENING.say(language)} />
+                    <button class="button" onclick={cancel}>{ CANCEL.say(language) }</button>
+                </div>
             }
             <form class="note-form" {onsubmit}>
                 <label for="open-text">{ TYPE.say(language) }</label>
