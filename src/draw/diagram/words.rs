@@ -18,6 +18,9 @@ const MAX_PILL_WIDTH: f64 = 92.0;
 /// The distance from an event to the note that points at it.
 pub const NOTE_GAP: f64 = 7.0;
 
+/// The width of a text in the widest common font, relative to its estimate.
+const WIDE_FONT: f64 = 1.08;
+
 /// A text in one or more lines.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Words {
@@ -85,7 +88,10 @@ impl Words {
 
     /// Returns the words of a note that points at an event, in a diagram of this width.
     pub fn of_note(text: &str, width: f64) -> Self {
-        Self::within(text, 12.0, true, width - 16.0)
+        // A note reaches the edges, where a fallback font must not make it overflow.
+        let mut words = Self::within(text, 12.0, true, (width - 16.0) / WIDE_FONT);
+        words.half.width *= WIDE_FONT;
+        words
     }
 
     /// Returns the words of an arrow, and true if they are too long to lie on it.

@@ -187,11 +187,12 @@ impl<'a> DiagramPainter<'a> {
         self.name_marks(&mut words, arrows);
         let areas = words.taken.iter().map(|area| area.grown_by(-1.0)).collect();
         let dropped = words.dropped();
+        let first_word = self.shapes.len();
         self.shapes.extend(words.into_shapes());
         let has_outlines = self.failure().is_some_and(|it| !it.processes.is_empty());
         let cited = match has_outlines && marks.is_recorded {
             true => Vec::new(),
-            false => self.evidence(&labels, bars, &size),
+            false => self.evidence(&labels, bars, &size, first_word),
         };
         self.bracket(&cited);
         for step in now.into_iter().chain(pointed) {
@@ -221,12 +222,14 @@ impl<'a> DiagramPainter<'a> {
     }
 
     /// Outlines the operations and events that are evidence for a verdict. A figure outlines only the
-    /// most telling ones. Returns their processes.
+    /// most telling ones. The outline of a bar goes before the shape `first_word`, so that it strikes no
+    /// label through. Returns their processes.
     fn evidence(
         &mut self,
         labels: &[PlacedLabel<'_>],
         bars: &[(Bar, Rect)],
         half: &dyn Fn(u32) -> Size,
+        first_word: usize,
     ) -> Vec<u32> {
         let mut processes = Vec::new();
         let mut steps = self.marks.witness_steps.to_vec();
@@ -256,6 +259,7 @@ impl<'a> DiagramPainter<'a> {
             {
                 steps.retain(|step| !is_recorded && !ends.contains(step));
                 self.extend([Shape { role: ShapeRole::Witness, tone, form: bar.outline(*area) }]);
+                self.shapes[first_word..].rotate_right(1);
                 processes.push(bar.process);
             }
         }

@@ -10,7 +10,8 @@ use bivalent_wire::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// With more messages in transit than this, only those of the current step are drawn.
+/// With more messages in transit than this, only those of the current step are drawn. A figure has
+/// room for half as many.
 const MAX_IN_TRANSIT: usize = 12;
 
 /// Of a larger quorum of acknowledgements, the sparest selection has only the one that completes it.
@@ -152,7 +153,8 @@ fn worded_labels(event: &EventView, process: u32) -> impl Iterator<Item = &Event
 /// Notes beside a label what it would hide: the start of something, or another value.
 fn with_hidden_label(mut label: EventLabel, event: &EventView) -> EventLabel {
     let is_news = |other: &&EventLabel| {
-        let has_other_value = other.mark.is_some() && other.mark != label.mark;
+        let has_other_value =
+            other.mark.is_some() && other.mark != label.mark && label.tone != LabelTone::Fault;
         other.text != label.text && (other.tone == LabelTone::Start || has_other_value)
     };
     let hidden = worded_labels(event, label.process).find(is_news);
@@ -170,11 +172,10 @@ fn interrupted(event: &EventView, process: u32) -> Option<(&EventLabel, &EventLa
     (crash.tone == LabelTone::Fault).then_some((done, crash))
 }
 
-/// True for a step that only handles or sends heartbeats and acknowledgements.
+/// True for a timeout, a heartbeat or an acknowledgement that has no label.
 fn is_routine(event: &EventView) -> bool {
-    let mut messages = event.received.iter().chain(&event.sends).peekable();
-    let has_messages = messages.peek().is_some();
-    event.labels.is_empty() && has_messages && messages.all(|message| message.label.is_minor)
+    let is_minor = event.received.as_ref().is_some_and(|message| message.label.is_minor);
+    event.labels.is_empty() && (is_minor || event.kind == EventKind::Timer)
 }
 
 /// True if a message from another process finds its receiver crashed.
@@ -211,6 +212,9 @@ impl<'a> EventGraph<'a> {
         };
         let mut senders: BTreeMap<&str, (usize, &EventMessage)> = BTreeMap::new();
         let mut seen = BTreeSet::new();
+        // In a program, any message may matter.
+        let is_plain_figure =
+            options.is_figure && graph.values.is_none() && run.view.program.is_none();
         let mut waiting: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
         for &event in steps {
             graph.partitions += usize::from(event.cut_off.is_some());
@@ -222,7 +226,9 @@ impl<'a> EventGraph<'a> {
                 event.received.as_ref().is_some_and(|message| message.from == message.to);
             let is_marked = match options.is_figure {
                 // A run ends at some step, which need not matter.
-                true if event.step == run.view.step && is_routine(event) => false,
+                true if is_plain_figure && event.step == run.view.step && is_routine(event) => {
+                    false
+                }
                 true => {
                     options.narrated.contains(&event.step) && !is_local && !run.hides_event(event)
                 }
@@ -327,14 +333,14 @@ impl<'a> EventGraph<'a> {
             }
         }
         let in_transit = || run.in_transit().filter(|it| !run.hides_kind(&it.kind));
-        let is_crowded = in_transit().count() > MAX_IN_TRANSIT;
+        let is_crowded =
+            in_transit().count() > MAX_IN_TRANSIT / if is_plain_figure { 2 } else { 1 };
         for open in in_transit().filter(|_| options.focus.is_empty()) {
             let Some(&(from, message)) = senders.get(open.id.as_str()) else { continue };
-            let is_aside = options.is_figure && message.label.is_minor;
-            let is_new = open.sent_step == run.view.step && !is_aside;
+            let is_new = open.sent_step == run.view.step && !is_plain_figure;
             let is_notable = is_new || open.held || graph.is_slow(message);
             if is_notable || !is_crowded {
-                let is_required = is_notable || !message.label.is_minor;
+                let is_required = is_notable || !message.label.is_minor && !is_plain_figure;
                 graph.add_stub(
                     message,
                     from,
