@@ -1,7 +1,7 @@
 //! The pictures of runs, overlay networks and histories, for the page and for exports.
 //!
-//! Each kind of picture has a folder: `diagram`, `network`, `ring`, `grid` and `graph`. They share
-//! `scene`, and do not import each other.
+//! Each kind of picture has a folder: `diagram`, `network`, `ring`, `grid`, `plot` and `graph`. They
+//! share `scene`, and do not import each other.
 //!
 //! The space-time diagram is a list of [`Shape`]s, styled by [`shape_style`], because the page
 //! paints it on a canvas. Every other picture is a tree of [`SvgElement`]s, styled by
@@ -14,6 +14,7 @@ mod diagram;
 mod graph;
 mod grid;
 mod network;
+mod plot;
 mod ring;
 mod scene;
 
@@ -24,6 +25,7 @@ pub use grid::{
     draw_routing_table, routing_node, unfolded_grid_width, unfolded_log_width,
 };
 pub use network::*;
+pub use plot::*;
 pub use ring::*;
 pub use scene::element::{SvgElement, draw_value_badge, hatch_pattern, term_class, value_class};
 pub use scene::geometry::{Point, Rect, Size, extend_line, side_of_line};

@@ -67,10 +67,12 @@ pub fn render_picture(
         ViewKind::Quorums => render_quorums(view),
         ViewKind::History => html! { <HistoryPicture {theme} link={history_link(view)} /> },
         ViewKind::Program => view.program.as_ref().map(listing).unwrap_or_default(),
+        ViewKind::Curve => html! { <TimeSeriesChart view={view.clone()} /> },
+        // In published links, the network of physical clocks stands for their plot too.
         _ => html! {
             <>
                 { render_network_view(state, view, look) }
-                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
+                if view.curve.is_some() && !look.has_second_picture { <TimeSeriesChart view={view.clone()} /> }
             </>
         },
     }

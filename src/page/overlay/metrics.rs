@@ -7,6 +7,7 @@ use crate::components::{on_form_submit, on_number, select_option, text_button, u
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayComparison;
+use bivalent_draw::{HOPS_TITLE, IntervalSeries};
 use bivalent_wire::overlays::overlay::{
     BandwidthView, IntervalStatsView, LookupStatsView, OverlayCommand, OverlayStatsView,
     OverlayView, TrafficView,
@@ -23,10 +24,6 @@ const ABOUT_EVENTS: Phrase = phrase!(
     "Each join or departure is an event. With n nodes and sessions of s seconds, expect 2n/s.",
     "每次加入或离开都是一个事件。n 个节点、平均在线 s 秒时，期望值为 2n/s。"
 );
-const HOPS: Phrase = phrase!("Hops to the key's node", "到键所在节点的跳数");
-const FAILED: Phrase = phrase!("Share of lookups that failed", "失败的查找所占比例");
-const BYTES: Phrase = phrase!("Bytes sent by all nodes", "所有节点发送的字节数");
-const LIVE: Phrase = phrase!("Live nodes", "存活节点数");
 const TRAFFIC: Phrase = phrase!("Messages sent", "发送的消息");
 const RATES: Phrase = phrase!("Bytes per second sent by one node", "每个节点每秒发送的字节数");
 const MEASURED: Phrase = phrase!("measured", "实测");
@@ -85,8 +82,8 @@ fn lookups(language: Language, measured: &LookupStatsView) -> Html {
     let failed = group_digits(measured.failed);
     html! {
         <>
-            <h3>{ HOPS.say(language) }</h3>
-            { histogram(&measured.hops, measured.published.as_ref(), HOPS.say(language).into()) }
+            <h3>{ HOPS_TITLE.say(language) }</h3>
+            { histogram(&measured.hops, measured.published.as_ref(), HOPS_TITLE.say(language).into()) }
             if let Some(published) = &measured.published {
                 <p class="quiet published-source">{ &published.source }</p>
             }
@@ -102,20 +99,20 @@ fn lookups(language: Language, measured: &LookupStatsView) -> Html {
 fn time_series(language: Language, samples: &[IntervalStatsView]) -> Html {
     let Some(last) = samples.last() else { return html! {} };
     let until = format_duration(language, last.until);
-    let chart = |word: Phrase, of: fn(&IntervalStatsView) -> f64, now: String| {
+    let chart = |series: IntervalSeries, now: String| {
+        let title = series.title().say(language);
         html! {
             <>
-                <h3>{ word.say(language) }{ " " }<span class="quiet">{ now }</span></h3>
-                { line_chart(samples, of, word.say(language).into()) }
+                <h3>{ title }{ " " }<span class="quiet">{ now }</span></h3>
+                { line_chart(samples, series, title.into()) }
             </>
         }
     };
     html! {
         <>
-            { chart(FAILED, |sample| sample.failed as f64 / sample.lookups.max(1) as f64,
-                format_percent(last.failed, last.lookups)) }
-            { chart(BYTES, |sample| sample.bytes as f64, format_bytes(last.bytes)) }
-            { chart(LIVE, |sample| f64::from(sample.live), group_digits(last.live.into())) }
+            { chart(IntervalSeries::Failed, format_percent(last.failed, last.lookups)) }
+            { chart(IntervalSeries::Bytes, format_bytes(last.bytes)) }
+            { chart(IntervalSeries::Live, group_digits(last.live.into())) }
             <p class="quiet">{ say!(language, "until {until}", "直到 {until}") }</p>
         </>
     }

@@ -46,9 +46,7 @@ impl PanelRenderer<'_> {
         match panel {
             ViewKind::Program => self.program().unwrap_or_default(),
             ViewKind::Reference => reference(state.language, &[], &[]),
-            ViewKind::Curve => html! {
-                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
-            },
+            ViewKind::Curve => html! { <TimeSeriesChart {view} /> },
             ViewKind::Game => render_graph(state, self.latest),
             ViewKind::Network => render_network_view(state, self.latest, look),
             ViewKind::Route => match &view.overlay {

@@ -59,7 +59,7 @@ pub const STRETCH_MS: u32 = 2600;
 const CAPTIONS: &str = "notes";
 
 /// The views that a figure can show, with their names in links.
-const VIEWS: [(ViewKind, &str); 11] = [
+const VIEWS: [(ViewKind, &str); 12] = [
     (ViewKind::Network, "stage"),
     (ViewKind::Diagram, "diagram"),
     (ViewKind::Log, "logs"),
@@ -71,6 +71,7 @@ const VIEWS: [(ViewKind, &str); 11] = [
     (ViewKind::Grid, "grid"),
     (ViewKind::Phases, "phases"),
     (ViewKind::Inspector, "tables"),
+    (ViewKind::Curve, "plot"),
 ];
 
 /// The page's names for views, where they differ from those in links.
@@ -89,7 +90,11 @@ impl ViewKind {
 
     /// Returns the view's title in a figure, which shows only the routing tables of the inspector.
     pub fn figure_title(self) -> Phrase {
-        if self == Self::Inspector { phrase!("Routing table", "路由表") } else { self.title() }
+        match self {
+            Self::Inspector => phrase!("Routing table", "路由表"),
+            Self::Curve => phrase!("Plot", "统计图"),
+            _ => self.title(),
+        }
     }
 
     /// True if a figure of this run can show the view.
@@ -100,6 +105,7 @@ impl ViewKind {
             Self::Game => run.opens.0 == Self::Game,
             Self::History => run.properties.iter().any(|property| property.history.is_some()),
             Self::Program => run.program.is_some(),
+            Self::Curve => run.curve.is_some(),
             Self::Grid => run.grid.is_some(),
             Self::Phases => !run.phases.is_empty(),
             Self::Quorums => run.tolerated.is_some(),
@@ -332,8 +338,8 @@ impl LocalizedError for FigureError {
 }
 
 const A_VIEW: Phrase = phrase!(
-    "network, diagram, phases, grid, logs, tables, quorums, game, history, route or code, or two of them separated by a comma",
-    "以下的一项，或用逗号分隔的两项：network、diagram、phases、grid、logs、tables、quorums、game、history、route、code"
+    "network, diagram, phases, grid, logs, tables, quorums, game, history, route, plot or code, or two of them separated by a comma",
+    "以下的一项，或用逗号分隔的两项：network、diagram、phases、grid、logs、tables、quorums、game、history、route、plot、code"
 );
 const A_STEP: Phrase = phrase!("a step from 0 to 200000", "不超过 200000 的步数");
 const A_FLAG: Phrase = phrase!("0 or 1", "数字 0 或 1");

@@ -163,6 +163,18 @@ impl OverlayView {
         Some(start + end.saturating_sub(start) * u64::from(frame) / u64::from(Self::WAVE_FRAMES))
     }
 
+    /// True if nodes have both joined and left while the samples were taken.
+    pub fn has_churn(&self) -> bool {
+        let live = || self.samples.iter().map(|sample| sample.live);
+        !live().is_sorted() && !live().rev().is_sorted()
+    }
+
+    /// True if a figure plots the lookups, because no one lookup or event stands for the run.
+    pub fn is_measurement(&self) -> bool {
+        let has_event = self.route.is_some() || !self.wave.is_empty() && !self.has_churn();
+        self.measured.lookups > 0 && !has_event
+    }
+
     pub fn is_up(&self, node: u32) -> bool {
         self.up.get(node as usize / 8).is_some_and(|byte| byte >> (node % 8) & 1 == 1)
     }

@@ -6,12 +6,13 @@ use crate::{Session, recent_events};
 use bivalent_draw::{
     ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, KeyEntry, Look,
     PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, Surface, SvgElement, draw_graph,
-    draw_grid, draw_history, draw_log_grid, draw_quorums, draw_route, draw_routing_table, draw_run,
-    round_to_tenths, shapes_element,
+    draw_grid, draw_history, draw_log_grid, draw_measurements, draw_quorums, draw_route,
+    draw_routing_table, draw_run, draw_skew, round_to_tenths, shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
 use bivalent_wire::link::figure::{Figure, FigureViews, TimeDirection};
 use bivalent_wire::link::fragment::LinkFragment;
+use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{DiagramAxis, HistoryView, IdentityRc, ProgramView, QuorumSystem, RunView};
@@ -78,6 +79,7 @@ fn height(view: ViewKind, is_paired: bool, run: &RunView) -> u32 {
         | ViewKind::Route
         | ViewKind::Quorums => 0,
         ViewKind::Game => 480,
+        ViewKind::Curve => 340,
         ViewKind::Program => CODE_LINES * CODE_LINE_HEIGHT + 8,
         _ if is_paired && run.overlay.is_some() => 376,
         _ if is_paired => (190 + 20 * processes).clamp(290, 480),
@@ -149,6 +151,17 @@ pub fn history_canvases(
         sentences = picture.messages;
     }
     (canvases, sentences)
+}
+
+/// Returns the canvases with the one frame of a large overlay's measurements.
+pub fn measurement_canvases(overlay: &OverlayView, language: Language) -> [Canvas; 2] {
+    canvases(WIDTHS[0], 0, language).map(|mut canvas| {
+        let (width, margin) = (canvas.size().width, margin(canvas.size().width));
+        let (plot, height) = draw_measurements(overlay, width - 2.0 * margin, language);
+        canvas.grow_to(height as u32 + 12);
+        canvas.still(group([plot]).translated_to(Point::new(margin, 0.0)));
+        canvas
+    })
 }
 
 /// Returns a canvas of the width `wide`, and one for a phone.
@@ -255,6 +268,13 @@ pub fn draw_step(
                 let picture =
                     graph.iter().map(|graph| draw_graph(graph, options).fitted(options.size));
                 canvas.still(group(picture).translated_to(Point::new(8.0, 4.0)));
+            }
+            ViewKind::Curve => {
+                let margin = margin(size.width);
+                let size = Size::new(size.width - 2.0 * margin, size.height - 8.0);
+                let draw = |curve| draw_skew(curve, &run.processes, run.now, size, language);
+                let plot = group(run.curve.as_ref().map(draw));
+                canvas.still(plot.translated_to(Point::new(margin, 0.0)));
             }
             ViewKind::Program => canvas.still(group(program.map(|it| draw_code(it, size)))),
             ViewKind::History => {

@@ -521,9 +521,8 @@ fn record_overlay(
     figure: &Figure,
     language: Language,
 ) -> Result<Recording, ExportError> {
-    if let Some(view) =
-        figure.view.into_iter().chain(figure.second_view).find(|view| *view != ViewKind::Route)
-    {
+    let other = figure.view.filter(|view| ![ViewKind::Route, ViewKind::Curve].contains(view));
+    if let Some(view) = other.or(figure.second_view) {
         return Err(FilmError::View(view).into());
     }
     if overlay.link().nodes() > MAX_NODES {
@@ -541,18 +540,27 @@ fn record_overlay(
         .map(|it| property(&it.name, &it.title, it.status, language))
         .collect();
     check_properties(figure, &properties)?;
+
+    let usual = if whole.is_measurement() { ViewKind::Curve } else { ViewKind::Route };
+    let view = figure.view.unwrap_or(usual);
+    let is_plot = view == ViewKind::Curve;
     let steps = match &whole.route {
+        _ if is_plot && whole.measured.lookups == 0 => return Err(FilmError::View(view).into()),
+        _ if is_plot => vec![(whole.clone(), whole.about.clone(), SLOW_FRAME_MS)],
         Some(route) => route_steps(&whole, route, outline.names(), language),
         None => wave_steps(&whole, language),
     };
     let end = steps.len() as u32 - 1;
     let (first, last) = range(figure, end)?;
-    let mut canvases = WIDTHS.map(|width| Canvas::new((width, width.min(440)), language));
+    let mut canvases = match is_plot {
+        true => pictures::measurement_canvases(&whole, language),
+        false => WIDTHS.map(|width| Canvas::new((width, width.min(440)), language)),
+    };
     let mut moments = Vec::new();
     for (step, (shown, text, duration)) in (0..=last).zip(steps).skip(first as usize) {
         let verdicts = figure.summarize(if step == end { &properties } else { &[] }, language);
         moments.push(Moment { duration, text, verdicts, ..Moment::default() });
-        for canvas in &mut canvases {
+        for canvas in canvases.iter_mut().filter(|_| !is_plot) {
             canvas.still(draw_large_ring(&shown, &outline, canvas.size(), language));
         }
     }
@@ -561,11 +569,11 @@ fn record_overlay(
         title: whole.title,
         off_rule: None,
         bugs: whole.broken_rules,
-        views: ViewKind::Route.into(),
+        views: view.into(),
         first,
         captions: figure.captions.clone(),
         moments,
-        layouts: canvases.map(|canvas| canvas.finish(ViewKind::Route)).into(),
+        layouts: canvases.map(|canvas| canvas.finish(view)).into(),
         messages: Vec::new(),
         default_trace_title: None,
     })

@@ -31,7 +31,8 @@ pub(super) fn choose(run: &mut OpenRun, view: &RunView, diagram_fits: DiagramTes
     // These pictures were made to tell their algorithm's runs, with or without faults.
     let on_screen = &view.screen.pictures;
     let is_on_screen = |it: &ViewKind| *it == view.opens.0 || on_screen.contains(it);
-    let mut own = [ViewKind::Game, ViewKind::Phases].into_iter().filter(is_on_screen);
+    let mut own =
+        [ViewKind::Game, ViewKind::Phases, ViewKind::Curve].into_iter().filter(is_on_screen);
     if let Some(own) = own.find(|it| it.is_available(view)) {
         return own.into();
     }
