@@ -109,7 +109,7 @@ test("Share saves a ready-made comparison, and opens it in the editor", NOT_IN_D
 
   await panel.getByRole("button", { name: "Open in the editor" }).click();
   await page.locator(".cm-content", { hasText: "compare: No failure" }).waitFor();
-  await page.locator(".figure-preview .picture").getByText("Recovery with amnesia").waitFor();
+  await page.locator(".figure-preview .picture").getByText("Amnesia").waitFor();
 });
 
 test("the poster of the network is saved with its styles, and without what only the page needs", NOT_IN_DRAFT, async (t) => {

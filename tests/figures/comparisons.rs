@@ -1,7 +1,7 @@
 //! Tests figures that lay a run beside its what-ifs.
 
 use bivalent::export::{Film, poster_svg, resolve_block};
-use bivalent::session::{COMPARISONS, gallery, offered_comparisons, open};
+use bivalent::session::{COMPARISONS, Link, gallery, offered_comparisons, open_at_link_step};
 use bivalent::wire::link::block::Block;
 use bivalent::wire::link::figure::Figure;
 use bivalent::wire::link::fragment::LinkFragment;
@@ -31,7 +31,7 @@ fn panels(link: &str, language: Language) -> Vec<Vec<String>> {
     let mut panels: Vec<Vec<String>> = Vec::new();
     let mut was_label = false;
     for text in texts {
-        let is_label = [("x", "14"), ("font-size", "14"), ("font-weight", "600")]
+        let is_label = [("x", "14.0"), ("font-size", "14"), ("font-weight", "600")]
             .iter()
             .all(|(name, value)| text.attribute(*name) == Some(value));
         if is_label && !was_label {
@@ -49,12 +49,13 @@ fn has(panel: &[String], text: &str) -> bool {
 
 /// Returns whether a property is violated in each panel's own run, which is opened without a figure.
 fn violations(link: &str) -> Vec<bool> {
-    let original = open(link).expect(link).link().write();
+    let at_its_step = |link: &str| open_at_link_step(Link::read(link).expect(link)).expect(link);
+    let original = at_its_step(link).link().write();
     let fields = LinkFragment::read(&original).expect(link);
     let what_ifs = Figure::of_link(link).what_ifs.unwrap_or_default();
     let links = [original.clone()].into_iter().chain(what_ifs.iter().map(|it| it.link(&fields)));
     let is_violated = |link: String| {
-        let view = open(&link).expect(&link).view(English);
+        let view = at_its_step(&link).view(English);
         view.properties.iter().any(|it| it.verdict == VerdictStatus::Violated)
     };
     links.map(is_violated).collect()
@@ -166,6 +167,17 @@ fn settings_of_a_program_keep_the_names_compare_and_link() {
     assert_eq!(LinkFragment::read(&link).expect("a link").field("compare"), Some("on"));
     let film = Film::record(&link, English).expect("a figure");
     assert_eq!(film.files(ColourTheme::Light, None).what_ifs.len(), 1);
+}
+
+#[test]
+#[ignore = "slow"]
+fn every_offered_comparison_of_a_bug_can_be_drawn() {
+    let scenarios = gallery(English).protocols.into_iter().flat_map(|it| it.scenarios);
+    for scenario in sample(scenarios.filter(|it| it.link.contains("bug="))) {
+        for offered in offered_comparisons(&scenario.link, English) {
+            assert!(panels(&offered.link, English).len() >= 2, "{}", offered.link);
+        }
+    }
 }
 
 #[test]

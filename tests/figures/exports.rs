@@ -1,7 +1,7 @@
 //! Tests that exported files describe their run correctly, and that JSON imports as the same run.
 
 use bivalent::export::{ExportError, export, rasterize};
-use bivalent::export::{Film, export_figure, export_slides, poster_svg};
+use bivalent::export::{Film, export_figure, export_poster, export_slides, poster_svg};
 use bivalent::session::{Session, gallery, import, open};
 use bivalent::wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions, FileContent};
 use bivalent::words::Language;
@@ -388,6 +388,16 @@ fn svg_of_a_link_that_names_its_view_is_the_poster() {
         let film = Film::record(link, Language::English).expect(link);
         assert_eq!(svg.as_bytes(), film.poster_file(ColourTheme::Light).content.bytes(), "{link}");
     }
+}
+
+#[test]
+fn picture_is_named_after_its_last_step() {
+    let (format, options) = (ExportFormat::Svg, FigureOptions::default());
+    let file = export(run(CRASHED, 12).as_mut(), format, options, Language::English, None);
+    assert_eq!(file.expect("a picture").name, "paxos-step12.svg");
+
+    let file = export_poster("#v1/paxos?n=3&at=7", format, options, Language::English, None);
+    assert_eq!(file.expect("a picture").name, "paxos-step7.svg");
 }
 
 #[test]

@@ -33,7 +33,7 @@ pub use gate::{Extent, OutgoingLink, outgoing_link, shown_document};
 pub use picture::{link_svg, poster_svg, session_svg};
 
 use crate::notation::NotationError;
-use crate::{Document, OpenError, Session};
+use crate::{Document, Link, OpenError, Session, open_at_link_step};
 use bivalent_draw as draw;
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::OverlaySession;
@@ -196,7 +196,7 @@ pub fn export_poster(
     language: Language,
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
-    let mut run = crate::open(link)?;
+    let mut run = open_at_link_step(Link::read(link).map_err(OpenError::from)?)?;
     let end = run.shared_end();
     run.seek(end);
     let name = file_name(&run.view_without_outcome(language), format);

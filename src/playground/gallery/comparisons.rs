@@ -5,7 +5,7 @@
 
 use crate::export::{Film, block_link};
 use crate::what_if::failure;
-use crate::{Link, open, open_at_link_step};
+use crate::{Link, open_at_link_step, story};
 use bivalent_wire::link::block::starts_program;
 use bivalent_wire::link::figure::{Figure, MAX_CAPTION_CHARS, OfferedComparison};
 use bivalent_wire::link::fragment::LinkFragment;
@@ -13,6 +13,10 @@ use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, ComparisonPictures, phrase, say};
 
+/// The number of steps by which the replay with a rule may outlast the run without it.
+const MAX_EXTRA_STEPS: u32 = 12;
+
+/// A ready-made comparison.
 pub struct Comparison {
     /// The name by which a lesson refers to it.
     pub name: &'static str,
@@ -96,7 +100,7 @@ pub fn offered_comparisons(link: &str, language: Language) -> Vec<OfferedCompari
 
 /// Compares a run that fails without a rule with its replay under that rule, if that does not fail.
 fn with_and_without_rule(link: &str, language: Language) -> Option<OfferedComparison> {
-    let mut run = open(link).ok()?;
+    let mut run = open_at_link_step(Link::read(link).ok()?).ok()?;
     let end = run.shared_end();
     run.seek(end);
     let view = run.view_without_outcome(language);
@@ -141,6 +145,12 @@ fn with_and_without_rule(link: &str, language: Language) -> Option<OfferedCompar
     let mut replay = open_at_link_step(faulty).ok()?;
     replay.switch(&restoring, true).ok()?;
     replay.seek(end);
+
+    // The rule often makes a process wait for another message, so the result may come a little later.
+    let result = story::tell(replay.link().scenario, None, language).ok()?.end;
+    if (end..=end + MAX_EXTRA_STEPS).contains(&result) {
+        replay.seek(result);
+    }
     let has_warnings = !replay.view_without_outcome(language).warnings.is_empty();
     if has_warnings || failure::violated(&replay).is_some() {
         return None;

@@ -238,7 +238,8 @@ pub fn draw_run(
     // Bands, notes and the labels of arrows need more room between the lines.
     let is_roomy = view.value_bands.is_some() || !view.script.points.is_empty();
     let (all_rows, least) = if is_roomy { (272.0, 62.0) } else { (260.0, 52.0) };
-    let row_height = (all_rows / rows as f64).clamp(least, 84.0).min(900.0 / rows as f64).floor();
+    let most = if figure.comparison.is_some() { 64.0 } else { 84.0 };
+    let row_height = (all_rows / rows as f64).clamp(least, most).min(900.0 / rows as f64).floor();
     let violated = view.properties.iter().filter(|it| {
         it.verdict == VerdictStatus::Violated && figure.shows(&it.name) && !is_assumption(&it.name)
     });

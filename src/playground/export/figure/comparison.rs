@@ -256,7 +256,10 @@ fn is_program(run: &Session) -> bool {
 fn check_steps(run: &Session, language: Language) -> Result<(), FilmError> {
     let events = recent_events(run, run.current_step() + 1, language);
     match events.into_iter().find(|event| event.kind == EventKind::Refused) {
-        Some(event) => Err(FilmError::Refused { step: event.step, reason: event.text }),
+        Some(event) => {
+            let reason = event.text.trim_end_matches(['.', '。']).to_owned();
+            Err(FilmError::Refused { step: event.step, reason })
+        }
         None => Ok(()),
     }
 }

@@ -83,7 +83,10 @@ impl Panel<'_> {
         let at = Point::new(corner.x + left, corner.y + top);
         let (verdicts, verdicts_height) = still::draw_verdicts(self.verdicts, at, ROOM);
         elements.extend(verdicts);
-        height = height.max(top + verdicts_height - 4.0);
+
+        // Only a diagram that runs across begins with a margin.
+        let is_across = self.layout.time.is_some_and(|time| !time.is_down());
+        height = height.max(top + verdicts_height - 4.0) + if is_across { 0.0 } else { 6.0 };
 
         (elements.into_iter().map(|element| flatten(element, nodes)).collect(), height)
     }
