@@ -381,7 +381,11 @@ impl<'a> Annotations<'a> {
 
     /// Draws a note with a tip that points at the area of its event.
     pub fn point_at(&mut self, event: Rect, text: &str, role: ShapeRole, tone: ShapeTone) {
-        let (plot, at) = (self.plot(), event.centre());
+        let (mut plot, at) = (self.plot(), event.centre());
+        // The bracket of a violation stands after the lines.
+        if let Some(plan) = self.layout.plan().filter(|_| !self.layout.camera.time.is_down()) {
+            plot.max.x -= plan.end_room;
+        }
         let words = Words::of_note(text, plot.size().width);
         let Size { width, height } = words.area(at).size().scaled_by(0.5);
 

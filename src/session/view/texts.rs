@@ -184,7 +184,7 @@ texts! {
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
     EventLabel [sentence text note meaning bar milestone phase mark]
-        process tone repeats is_minor kind;
+        process tone repeats is_minor;
     ArrowLabel [text instance related] is_minor is_value is_timestamp is_reply;
     GridView [rows groups] title corner links key placeholder pinned;
     GridRow [name about] process role status byzantine leads markers;

@@ -17,8 +17,6 @@ pub struct EventLabel {
     pub note: Option<String>,
     /// An explanation of the text, for the diagram's key: `promises ballot 5`.
     pub meaning: Option<String>,
-    /// An identifier for labels that share one entry of the key although their meanings differ.
-    pub kind: Option<String>,
     /// The bar that begins or ends at this event.
     pub bar: Option<BarChange>,
     /// True if the label is dropped when the process has had the same one, as in a retransmission.
@@ -71,10 +69,6 @@ impl EventLabel {
 
     pub fn with_meaning(self, meaning: String) -> Self {
         Self { meaning: Some(meaning), ..self }
-    }
-
-    pub fn with_kind(self, kind: &str) -> Self {
-        Self { kind: Some(kind.to_owned()), ..self }
     }
 
     pub fn with_milestone(self, title: String) -> Self {

@@ -326,11 +326,11 @@ impl DiagramPlan {
         let mut entries = Vec::new();
         let mut indexes = BTreeMap::new();
         for node in &self.nodes {
-            let Some(EventLabel { text, kind, meaning: Some(meaning), .. }) = &node.label else {
+            let Some(EventLabel { text, meaning: Some(meaning), .. }) = &node.label else {
                 continue;
             };
             let entry = (node, text.as_str(), meaning.as_str());
-            let index = *indexes.entry(kind.as_ref().unwrap_or(meaning)).or_insert(entries.len());
+            let index = *indexes.entry(meaning).or_insert(entries.len());
             match entries.get_mut(index) {
                 Some(known) => *known = entry,
                 None => entries.push(entry),

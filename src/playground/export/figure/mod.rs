@@ -83,6 +83,8 @@ pub struct Film {
     first: u32,
     /// True if the frames are steps of a run, as opposed to hops or operations.
     is_run: bool,
+    /// The failed property, if the figure names only that.
+    at_issue: Option<String>,
     pause: CaptionPause,
     /// The captions, each with the index of its first frame.
     captions: Vec<(usize, String)>,

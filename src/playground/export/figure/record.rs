@@ -48,12 +48,13 @@ struct Recording {
     default_trace_title: Option<String>,
 }
 
-/// Records a link without its what-ifs. `what_if` is given if the link is that of a what-if.
+/// Records a link without its what-ifs. The link of a what-if comes with that and its original.
 pub fn record(
     FigureSource { link, file }: FigureSource<'_>,
     language: Language,
-    what_if: Option<&Alternative>,
+    what_if: Option<(&Alternative, &Film)>,
 ) -> Result<Film, ExportError> {
+    let (what_if, original) = what_if.unzip();
     let fork = what_if.filter(|it| it.fix.is_none()).map(|alternative| alternative.what_if.fork);
     let mut figure = Figure::of_link(link);
     let mut document = Document::open(link)?;
@@ -69,11 +70,18 @@ pub fn record(
     let readable = document.link(bivalent_wire::link::fragment::LinkEncoding::Readable);
     let digest = Sha256::new().chain_update(&readable).chain_update([language as u8]).finalize();
     let is_run = matches!(document, Document::Run(_));
+    let mut at_issue = None;
     let mut recording = match &mut document {
         Document::Run(session) => {
             let end = session.shared_end();
             let story = story::tell(session.link().scenario, Some(end), language)?;
             figure = story.complete(figure);
+            if figure.properties.is_none() {
+                session.seek(story.end);
+                let inherited = original.and_then(|film| film.at_issue.as_ref());
+                at_issue = property_at_issue(session, inherited, language);
+                figure.properties = at_issue.clone().map(|name| vec![name]);
+            }
             Recording {
                 bugs: story.bugs.clone(),
                 ..record_run(session, &story, &figure, fork, language)?
@@ -95,7 +103,7 @@ pub fn record(
     }
     let name = format!("{}-{:02x}{:02x}{:02x}", recording.subject, digest[0], digest[1], digest[2]);
     let code = code::lines(link, what_if.map(|alternative| &alternative.what_if), language);
-    Ok(Film { name, link: readable, is_run, code, ..film(recording, &figure, language) })
+    Ok(Film { name, link: readable, is_run, at_issue, code, ..film(recording, &figure, language) })
 }
 
 /// True if the link has the field `at=0`, which its scenario cannot tell from a missing one.
@@ -156,6 +164,7 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
         bugs: bugs.into_iter().map(|bug| bug.title).collect(),
         first,
         is_run: true,
+        at_issue: None,
         pause: figure.pause,
         captions: captions.iter().filter_map(caption).collect(),
         moments,
@@ -258,7 +267,6 @@ fn record_run(
     let pictures = views.iter().map(picture).collect();
 
     let has_stretches = Story::has_stretches(&whole);
-    let figure = &with_failed_property(figure, &whole);
     let replay = Replay { figure, views, first, language };
     let mut recording = replay.record(session, whole, pictures, &mut |_| {});
     if has_stretches {
@@ -267,12 +275,30 @@ fn record_run(
     Ok(recording)
 }
 
-/// Returns the figure with only the property that its run violates, unless its author chose others.
-fn with_failed_property(figure: &Figure, end: &RunView) -> Figure {
-    // An overlay's properties fail independently, and a broken assumption violates none.
-    let failed = end.failure().filter(|it| end.overlay.is_none() && !is_assumption(&it.name));
-    let failed = failed.map(|property| vec![property.name.clone()]);
-    Figure { properties: figure.properties.clone().or(failed), ..figure.clone() }
+/// Returns the one property that a figure names: that which has failed at the current step, or else
+/// the `original` run's. Without one, it names the main properties.
+fn property_at_issue(
+    session: &mut Session,
+    original: Option<&String>,
+    language: Language,
+) -> Option<String> {
+    let mut end = session.view(language);
+    failure::mark_missed_goals(session, &mut end, language);
+
+    // An overlay's properties fail independently, and those of a flipped bit tell how far it got.
+    if end.overlay.is_some() || Story::screen_views(&end).is_some() {
+        return None;
+    }
+    if let Some(failed) = end.failure() {
+        return (!is_assumption(&failed.name)).then(|| failed.name.clone());
+    }
+
+    // A what-if may restore the property at the price of another.
+    let fails = |it: &PropertyStatus| {
+        matches!(it.icon(), VerdictStatus::Violated | VerdictStatus::Impossible)
+    };
+    let same = end.properties.iter().find(|it| Some(&it.name) == original)?;
+    (!end.properties.iter().any(fails)).then(|| same.name.clone())
 }
 
 /// Shortens the way to each stop and to the end. The first of the `moments` is that of step `first`.

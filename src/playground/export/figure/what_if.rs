@@ -22,13 +22,15 @@ pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)
             views.set_views(original.views);
             link = format!("{link}&{}", views.fields().concat());
         }
-        let mut film = record::record((&link).into(), original.language, Some(&alternative))?;
+        let mut film =
+            record::record((&link).into(), original.language, Some((&alternative, original)))?;
         if let Some(time) = original.layouts[0].time.filter(|it| film.layouts[0].time != Some(*it))
         {
             let link = format!("{link}&fig-time={}", time.name());
-            let alike = record::record((&link).into(), original.language, Some(&alternative))?
-                .layouts
-                .remove(0);
+            let alike =
+                record::record((&link).into(), original.language, Some((&alternative, original)))?
+                    .layouts
+                    .remove(0);
             // A longer run is compressed to fit across, but its values are the evidence.
             if !alike.lacks_values || time.is_down() {
                 film.layouts[0] = alike;
