@@ -323,9 +323,9 @@ fn title_calls_a_successor_the_leader_while_the_old_one_is_cut_off() {
 }
 
 #[test]
-fn figure_of_a_view_change_has_the_pictures_of_free_play() {
+fn figure_of_a_view_change_has_the_phases_alone() {
     let story = story_after("pbft", &["crash-primary"]);
-    assert_eq!((story.view, story.second_view), (ViewKind::Network, Some(ViewKind::Phases)));
+    assert_eq!((story.view, story.second_view), (ViewKind::Phases, None));
 }
 
 #[test]

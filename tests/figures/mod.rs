@@ -1,6 +1,7 @@
 //! Tests of figures, stories and exported files.
 
 mod authors_words;
+mod choice;
 mod comparisons;
 mod defaults;
 pub mod editor;
@@ -10,6 +11,7 @@ mod fixes;
 mod markdown;
 mod named_items;
 mod notations;
+mod notes;
 mod program_blocks;
 mod sample_post;
 mod secrets;

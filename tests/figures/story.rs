@@ -13,7 +13,7 @@ use bivalent_testing::sample;
 use std::error::Error;
 
 /// Returns the built-in scenarios with their names, such as `raft/figure-8`.
-fn scenarios() -> Vec<(String, ScenarioView)> {
+pub fn scenarios() -> Vec<(String, ScenarioView)> {
     let protocols = gallery(English).protocols.into_iter();
     let named = protocols.flat_map(|protocol| {
         let name = protocol.name;
@@ -93,11 +93,13 @@ fn every_caption_is_true_of_its_run() {
                     "{place}: the run has no view {opened:?}"
                 );
             }
-            for stop in scenario.stops {
-                let place = format!("{place}, stop {}", stop.step);
-                assert!(stop.step <= script.length, "{place} is after the end");
-                session.seek(stop.step);
-                for clause in stop.check.0.split(" and ") {
+            let stops = scenario.stops.into_iter().map(|stop| (stop.step, stop.check));
+            let points = scenario.points.into_iter().map(|point| (point.step, point.check));
+            for (step, check) in stops.chain(points) {
+                let place = format!("{place}, step {step}");
+                assert!(step <= script.length, "{place} is after the end");
+                session.seek(step);
+                for clause in check.0.split(" and ") {
                     match holds(clause, &mut session) {
                         Ok(true) => {}
                         Ok(false) => wrong.push(format!("{place}: `{clause}` is false")),

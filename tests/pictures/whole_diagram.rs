@@ -115,7 +115,7 @@ fn ballots_values_and_results_are_written_in_both_directions() {
         let paxos = draw(&load(PAXOS, English), width);
         let words = [
             "promise 1",
-            "vote 1·X",
+            "vote X in 1",
             "wants Y",
             "value in a message",
             "adopts X",
@@ -146,7 +146,7 @@ fn filters_hide_arrows_and_lines_but_keep_the_causal_order() {
     assert!(picture.shapes.iter().all(|shape| shape.role != ShapeRole::Head));
     assert_eq!(["p0", "p1", "promise 1"].map(|it| count(&picture, it)), [1, 0, 2]);
     assert!(
-        ["wants X", "promise 1", "vote 1·X", "promise 5", "vote 5·X"]
+        ["wants X", "promise 1", "vote X in 1", "promise 5", "vote X in 5"]
             .map(|it| time_of(&picture, it))
             .is_sorted_by(|a, b| a < b)
     );
@@ -179,7 +179,10 @@ fn every_band_has_its_caption_and_starts_after_the_previous_one() {
     for width in [360.0, 490.0, 1080.0] {
         let picture = draw(&run, width);
         assert!(run.0.notes.iter().all(|note| count(&picture, &note.text) == 1), "{width}");
-        assert!(["a", "vote 1·X", "b", "c"].map(|it| time_of(&picture, it)).is_sorted(), "{width}");
+        assert!(
+            ["a", "vote X in 1", "b", "c"].map(|it| time_of(&picture, it)).is_sorted(),
+            "{width}"
+        );
     }
 }
 
