@@ -28,8 +28,8 @@ pub struct Arguments {
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
     theme: ColourTheme,
     /// The horizontal axis: the events that matter by causality, phases, or every step by order, Lamport time or virtual time
-    #[arg(long, value_name = "AXIS", default_value = "causal", value_parser = axis_parser())]
-    axis: DiagramAxis,
+    #[arg(long, value_name = "AXIS", default_value = "causal", value_enum)]
+    axis: Axis,
     /// The clocks whose timestamps label the events; `hidden` shows question marks instead
     /// [default: the link's]
     #[arg(long, value_name = "CLOCKS", value_delimiter = ',', value_parser = ["lamport", "vector", "hybrid", "hidden"])]
@@ -50,7 +50,7 @@ pub fn draw_diagram(
 ) -> CommandResult {
     let Arguments { axis, theme: shade, small, .. } = *arguments;
     let clocks = ShownClocks::read(&arguments.clocks.join(".")).unwrap_or_default();
-    let figure = FigureOptions { axis, shade, small, clocks };
+    let figure = FigureOptions { axis: axis.of_diagram(), shade, small, clocks };
     let file = arguments.svg.clone().flatten().unwrap_or_else(|| "-".into());
     check_output(&file, language)?;
 
@@ -60,7 +60,7 @@ pub fn draw_diagram(
     let step = run.as_ref().map_or(0, |run| run.current_step());
     let notices = run.and_then(|run| run.memory_limit_warning(language)).into_iter().collect();
     if !small && !arguments.sketch {
-        let link = &figure_link(link, to, language)?;
+        let link = &figure_link(link, to, axis, language)?;
         let poster = poster_svg(FigureSource { link, file: history }, figure, language)?;
         return files::write_result(&file, FileContent::Text(poster), notices, language);
     }
@@ -106,15 +106,24 @@ pub fn theme_parser() -> impl TypedValueParser<Value = ColourTheme> {
     })
 }
 
-/// Parses `--axis`.
-pub fn axis_parser() -> impl TypedValueParser<Value = DiagramAxis> {
-    PossibleValuesParser::new(["causal", "phase", "order", "lamport", "time"]).map(
-        |name| match name.as_str() {
-            "lamport" => DiagramAxis::Lamport,
-            "time" => DiagramAxis::Time,
-            "order" => DiagramAxis::Order,
-            "phase" => DiagramAxis::Phase,
-            _ => DiagramAxis::Causal,
-        },
-    )
+/// A value of `--axis`.
+#[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+pub enum Axis {
+    Causal,
+    Phase,
+    Order,
+    Lamport,
+    Time,
+}
+
+impl Axis {
+    /// Returns the axis of the diagram, which stands in where a run has no chart of phases.
+    pub fn of_diagram(self) -> DiagramAxis {
+        match self {
+            Self::Causal | Self::Phase => DiagramAxis::Causal,
+            Self::Order => DiagramAxis::Order,
+            Self::Lamport => DiagramAxis::Lamport,
+            Self::Time => DiagramAxis::Time,
+        }
+    }
 }

@@ -1,6 +1,6 @@
 //! `export`: writes the run, overlay network, history or figure that a link describes to a file.
 
-use super::draw::{axis_parser, theme_parser};
+use super::draw::{Axis, theme_parser};
 use super::markdown::relative;
 use super::replaced::{self, Hashes};
 use super::run::{DEFAULT_STEP_COUNT, explicit_step};
@@ -13,11 +13,10 @@ use bivalent_playground::export::{
 };
 use bivalent_playground::{Document, Link};
 use bivalent_wire::link::figure::GifSummary;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{
-    ColourTheme, DiagramAxis, ExportFormat, ExportedFile, FigureOptions, FileContent,
-};
+use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions, FileContent};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use indicatif::ProgressBar;
 use std::error::Error;
@@ -48,8 +47,8 @@ pub struct Arguments {
     #[arg(long)]
     narrow: bool,
     /// The diagram's horizontal axis in the formats svg, png and html
-    #[arg(long, value_name = "AXIS", default_value = "causal", value_parser = axis_parser())]
-    axis: DiagramAxis,
+    #[arg(long, value_name = "AXIS", default_value = "causal", value_enum)]
+    axis: Axis,
 }
 
 #[derive(Clone, Copy)]
@@ -203,14 +202,21 @@ pub fn open_document(
 pub fn figure_link(
     link: &str,
     to: Option<u32>,
+    axis: Axis,
     language: Language,
 ) -> Result<String, Box<dyn Error>> {
-    let Some(to) = to else { return Ok(link.to_owned()) };
-    let Document::Run(run) = open_document(link, Some(to), language)? else {
+    if to.is_none() && axis != Axis::Phase {
+        return Ok(link.to_owned());
+    }
+    let Document::Run(mut run) = open_document(link, to, language)? else {
         return Ok(link.to_owned());
     };
+
     let mut link = run.link();
     link.scenario.figure.to.get_or_insert(run.current_step());
+    if axis == Axis::Phase && ViewKind::Phases.is_available(&run.network_view(language)) {
+        link.scenario.figure.set_views(ViewKind::Phases.into());
+    }
     Ok(link.write())
 }
 
@@ -224,7 +230,7 @@ fn make_files(
     let Arguments { axis, theme: shade, to, .. } = *arguments;
     let link = &arguments.link;
     let open = || open_document(link, to, language);
-    let figure_link = figure_link(link, to, language)?;
+    let figure_link = figure_link(link, to, axis, language)?;
     let source = FigureSource { link: &figure_link, file: history };
     let options = FigureOptions { shade, small: arguments.narrow, ..FigureOptions::default() };
     if !matches!(format, Format::Engine(format) if !format.is_figure() && !format.is_picture()) {
@@ -248,7 +254,8 @@ fn make_files(
             export_figure(source, format, options, language)?
         }
         Format::Engine(format) => {
-            let figure = FigureOptions { axis, shade, ..FigureOptions::default() };
+            let figure =
+                FigureOptions { axis: axis.of_diagram(), shade, ..FigureOptions::default() };
             match open()? {
                 Document::Run(_) if format.is_picture() => {
                     export_poster(&figure_link, format, figure, language, Some(&rasterize))?

@@ -1,7 +1,7 @@
 //! The pictures of runs, overlay networks and histories, for the page and for exports.
 //!
-//! Each kind of picture has a folder: `diagram`, `network`, `ring`, `grid`, `plot` and `graph`. They
-//! share `scene`, and do not import each other.
+//! Each kind of picture has a folder: `diagram`, `network`, `ring`, `grid`, `phases`, `plot` and
+//! `graph`. They share `scene`, and do not import each other.
 //!
 //! The space-time diagram is a list of [`Shape`]s, styled by [`shape_style`], because the page
 //! paints it on a canvas. Every other picture is a tree of [`SvgElement`]s, styled by
@@ -14,6 +14,7 @@ mod diagram;
 mod graph;
 mod grid;
 mod network;
+mod phases;
 mod plot;
 mod ring;
 mod scene;
@@ -21,10 +22,11 @@ mod scene;
 pub use diagram::*;
 pub use graph::*;
 pub use grid::{
-    GridOptions, GridPicture, draw_certificates, draw_grid, draw_log_grid, draw_route,
-    draw_routing_table, routing_node, unfolded_grid_width, unfolded_log_width,
+    GridOptions, GridPicture, draw_grid, draw_log_grid, draw_route, draw_routing_table,
+    routing_node, unfolded_grid_width, unfolded_log_width,
 };
 pub use network::*;
+pub use phases::{PhaseOptions, PhasePicture, describe_replicas, draw_phases, least_phases_size};
 pub use plot::*;
 pub use ring::*;
 pub use scene::element::{SvgElement, draw_value_badge, hatch_pattern, term_class, value_class};
@@ -43,5 +45,6 @@ pub use scene::styles::shapes::{
     shape_style,
 };
 pub use scene::svg::{escape as escape_markup, svg_opening};
+pub use scene::target::ClickTarget;
 pub use scene::text::{MIN_FONT_SIZE, sentence_case, text_width};
 pub use scene::wrap::{max_text_width, wrap_text};

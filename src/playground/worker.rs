@@ -313,6 +313,7 @@ impl Worker {
                 self.update(|run| run.seek(run.current_step().saturating_sub(steps)))
             }
             Command::Seek { step } => self.update(|run| run.seek(step)),
+            Command::Follow { sequence } => self.update(|run| run.follow(sequence)),
             Command::Note { text } => self.try_update(|run| run.set_note(&text)),
             Command::Redeliver { message, step } => {
                 self.try_update(|run| run.reschedule_delivery(&message, step))

@@ -8,6 +8,7 @@ use super::{LoadError, TracePart, event_view};
 use crate::outcome::{ChapterCache, OutcomeCache};
 use crate::route::ChoiceCache;
 use crate::switch::{Blame, Comparison};
+use crate::view::phases::PhaseCache;
 use crate::view::requests::RequestCache;
 use crate::view::value_bands::BandCache;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
@@ -52,6 +53,7 @@ pub struct OpenRun {
     pub(crate) chapters: ChapterCache,
     pub(crate) bands: BandCache,
     pub(crate) requests: RequestCache,
+    pub(crate) phases: PhaseCache,
     /// The diagrams or executions of the imported file, if it has several.
     pub(crate) parts: Vec<TracePart>,
     /// The result of the latest switch that restored a rule.
@@ -103,6 +105,7 @@ impl OpenRun {
             outcomes: OutcomeCache::default(),
             bands: BandCache::default(),
             requests: RequestCache::default(),
+            phases: PhaseCache::default(),
             parts: Vec::new(),
             comparison: None,
             blame: None,

@@ -57,7 +57,7 @@ pub use search::result_table::{
 pub use search::simulation::{FindingKind, SimulatedRuns, TimingCause, describe_latency};
 pub use search::summary::{Conclusion, SearchSummary, describe_unreached_handlers};
 pub use search::valence::AdversaryResult;
-pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};
+pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone};
 pub use view::branches::{BranchView, CounterpartRun, StepNote};
 pub use view::card::Emphasis;
 pub use view::challenge::{
@@ -81,6 +81,10 @@ pub use view::history::{
 };
 pub use view::hybrid::HybridTimestamp;
 pub use view::outcome::{OfferedSetting, Outcome, OutcomeKind, Proposal, RepairResult};
+pub use view::phases::{
+    ChangeTrigger, ChartChange, ChartClient, ChartMark, ChartMessage, ChartPhase, ChartView,
+    Decision, Fate, MarkNote, NULL_REQUEST, Outage, OutageKind, PhaseChart,
+};
 pub use view::process::{
     ForgeableField, Lie, LossView, MessageView, ProcessView, ReplayableMessage, StateField,
     TimerView,

@@ -38,7 +38,7 @@ pub enum ViewKind {
     Route,
     /// The processes by ballots, rounds or the like.
     Grid,
-    /// The messages of one instance of the protocol, with a column per phase.
+    /// One sequence number of PBFT across all views, with a column per phase.
     Phases,
     /// Two overlapping quorums.
     Quorums,
@@ -52,12 +52,11 @@ impl ViewKind {
             Self::Curve => run.curve.is_some(),
             Self::Log => run.log.is_some(),
             Self::Grid => run.grid.is_some(),
-            Self::Phases => !run.phases.is_empty(),
             Self::Quorums => run.tolerated.is_some(),
             Self::History => run.has_history,
             Self::Processes | Self::Pending if run.trace.is_some() => false,
             Self::Processes => run.log.as_ref().is_none_or(|log| log.is_list) && !run.by_hand,
-            Self::Game => run.opens.0 == Self::Game,
+            Self::Game | Self::Phases => run.opens.0 == self,
             Self::Route => run.opens.1 == Self::Route,
             _ => true,
         }
@@ -95,8 +94,6 @@ pub struct Presentation {
     pub has_history: bool,
     /// The protocol's word for its leader, if it has one.
     pub leader: Option<Phrase>,
-    /// The columns of each phase figure: (kind of message, purpose).
-    pub phases: &'static [&'static [(&'static str, Phrase)]],
     /// The properties that the status line always names, if the first ones are not the main ones.
     pub main_properties: &'static [&'static str],
     /// An explanation of each Byzantine behaviour, by name, the most instructive first.
@@ -114,15 +111,15 @@ impl Presentation {
             opens: (first, second),
             has_history: false,
             leader: None,
-            phases: &[],
             main_properties: &[],
             behaviours: &[],
             quorum_attack: None,
         }
     }
 
-    pub const fn with_phases(self, phases: &'static [&'static [(&'static str, Phrase)]]) -> Self {
-        Self { phases, ..self }
+    /// True if the protocol orders requests in the phases of PBFT.
+    pub fn has_phases(&self) -> bool {
+        self.opens.0 == ViewKind::Phases
     }
 
     pub const fn with_quorum_attack(self, template: &'static str) -> Self {

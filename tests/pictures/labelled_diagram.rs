@@ -175,84 +175,14 @@ fn formula_is_shown_only_where_the_clock_follows_it() {
 }
 
 #[test]
-fn phase_figure_has_the_messages_of_the_paper() {
-    let diagram = english("#v1/pbft?name=one-request&at=34", DiagramAxis::Phase);
-    let plan = &diagram.cache.plan;
-    let count = |kind: &str| plan.arrows.iter().filter(|arrow| arrow.kind == kind).count();
-    assert_eq!(
-        ["request", "pre-prepare", "prepare", "commit", "reply"].map(count),
-        [1, 3, 9, 12, 4]
-    );
-    let titles: Vec<&str> = plan.headings.iter().map(|heading| heading.title.as_str()).collect();
-    assert_eq!(titles, ["Request", "Pre-prepare", "Prepare", "Commit", "Reply"]);
-    assert_eq!(plan.instances, ["View 0, sequence number 1"]);
-    assert!(diagram.texts().contains(&"Client".to_owned()));
-}
-
-#[test]
 fn forged_message_is_drawn_once_and_is_not_lost() {
-    for axis in [DiagramAxis::Phase, DiagramAxis::Causal] {
-        for step in [4, 24] {
-            let link = format!("#v1/pbft?do=2:turn.0.hand;forge.0-3.digest.1&at={step}");
-            let diagram = english(&link, axis);
-            let arrows = diagram.cache.plan.arrows.iter().filter(|arrow| arrow.id == "0-3");
-            let forged: Vec<bool> = arrows.map(|arrow| arrow.forged).collect();
-            assert_eq!(forged, [true], "{link}");
-        }
+    for step in [4, 24] {
+        let link = format!("#v1/pbft?do=2:turn.0.hand;forge.0-3.digest.1&at={step}");
+        let diagram = english(&link, DiagramAxis::Causal);
+        let arrows = diagram.cache.plan.arrows.iter().filter(|arrow| arrow.id == "0-3");
+        let forged: Vec<bool> = arrows.map(|arrow| arrow.forged).collect();
+        assert_eq!(forged, [true], "{link}");
     }
-}
-
-#[test]
-fn phase_figure_says_who_was_told_which_request() {
-    let link = "#v1/pbft?n=6&clients=2&do=turn.0.equivocate&at=51";
-    let diagram = english(link, DiagramAxis::Phase);
-    let labels = |process: u32| {
-        let nodes = diagram.cache.plan.nodes.iter().filter(move |it| it.process == process);
-        let labels = nodes.filter_map(|it| it.label.clone());
-        labels.map(|it| it.text + &it.note.unwrap_or_default()).collect::<Vec<_>>()
-    };
-    assert_eq!(labels(0), ["equivocates: X to p1 and p2, Y to p3"]);
-    assert!(labels(2).contains(&"X".to_owned()) && labels(2).contains(&"executed".to_owned()));
-    assert_eq!(labels(3), ["Y", "no quorum for Y"]);
-}
-
-#[test]
-fn replica_that_forwards_two_requests_does_not_equivocate() {
-    let link = "#v1/pbft?n=6&clients=2&do=turn.0-1.collude;lag.0.2400&at=200";
-    let Diagram { view, events, cache, camera, clocks, .. } = english(link, DiagramAxis::Phase);
-
-    let mut accused = Vec::new();
-    for name in &cache.plan.instances {
-        let usual = PlanOptions::new(&camera, &clocks, Language::English);
-        let options = PlanOptions { instance: Some(name.as_str()), ..usual };
-        for node in LayoutCache::new(&view, &events).planned(&view, &events, options).plan.nodes {
-            let note = node.label.and_then(|it| it.note).unwrap_or_default();
-            if note.starts_with("equivocates") {
-                accused.push((node.process, node.position));
-            }
-        }
-    }
-
-    assert!(!accused.is_empty());
-    assert!(accused.iter().all(|(p, position)| *p < 2 && *position > 0.0), "{accused:?}");
-}
-
-#[test]
-fn replies_belong_to_the_slot_that_executed_the_request() {
-    // The result is at step 135, whose figure is that of the view change.
-    let link = "#v1/pbft?n=6&jitter=0&clients=2&do=2:drop.0-1;drop.0-2;drop.0-3;14:crash.0&at=136";
-    let plan = english(link, DiagramAxis::Phase).cache.plan;
-    assert_eq!(plan.instances[0], "View 0, sequence number 1");
-    assert_eq!(plan.instances[plan.instance], "View 1, sequence number 3");
-    assert!(plan.arrows.iter().any(|arrow| arrow.kind == "reply"));
-}
-
-#[test]
-fn view_change_has_its_own_figure() {
-    let diagram =
-        english("#v1/pbft?requests=3&do=13:crash.0;58:recover.0&at=65", DiagramAxis::Phase);
-    let instances = &diagram.cache.plan.instances;
-    assert!(instances.contains(&"View change to view 1".to_owned()), "{instances:?}");
 }
 
 #[test]

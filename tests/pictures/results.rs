@@ -2,13 +2,12 @@
 
 use crate::simulator::actions::{button, gesture, opening, play};
 use bivalent::draw::{
-    DiagramPlan, EventCache, GridOptions, Look, PictureOptions, Point, PreviousFrame, Size,
-    StageHighlights, StageLayout, StageScene, StageViewport, Surface, SvgElement, draw_arrows,
-    draw_grid, draw_links, draw_log_grid, draw_message, draw_process, draw_route, draw_run,
+    GridOptions, Look, Point, PreviousFrame, Size, StageHighlights, StageLayout, StageScene,
+    StageViewport, Surface, SvgElement, draw_arrows, draw_grid, draw_links, draw_log_grid,
+    draw_message, draw_process, draw_route,
 };
 use bivalent::session::{Session, gallery, open};
-use bivalent::wire::link::figure::Figure;
-use bivalent::wire::{DiagramAxis, Emphasis, IdentityRc, MessageView, Move, RunView};
+use bivalent::wire::{Emphasis, IdentityRc, MessageView, Move, RunView};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_playground::catalog;
 use bivalent_testing::sample_size;
@@ -249,14 +248,6 @@ fn at_end(link: &str) -> Box<Session> {
     session
 }
 
-fn phases(session: &mut Session) -> DiagramPlan {
-    let view = session.view(English);
-    let events: EventCache = session.events(0, view.step + 1, English).events.into_iter().collect();
-    let figure = Figure::default();
-    let options = PictureOptions::new(&figure, DESK.width, English);
-    draw_run(&view, &events, &PictureOptions { axis: DiagramAxis::Phase, ..options }).plan
-}
-
 /// Returns the titles of the ballots in a grid that has room for two.
 fn ballots(view: &RunView) -> Vec<String> {
     let frame = Frame::new(view, PHONE, English);
@@ -318,31 +309,6 @@ fn request_stays_in_the_logs_after_a_view_change() {
     let frame = Frame::new(&session.view(English), DESK, English);
     assert_eq!(texts(frame.process(2), "is-committed"), ["#1 X", "#2 Y"]);
     assert!(find(&frame.drawing, "decision").is_empty());
-}
-
-#[test]
-fn crash_precedes_the_timeouts_that_it_causes() {
-    let mut session = after("pbft", &[button("crash-primary")]).unwrap();
-    seek_chapter(&mut session, "takes over");
-
-    let plan = phases(&mut session);
-    assert_eq!(plan.headings[0].kind, "view-change");
-    let first = plan.nodes.iter().min_by_key(|node| node.step).unwrap();
-    let others = plan.nodes.iter().filter(|node| node.step > first.step);
-    assert!(first.process == 0 && others.into_iter().all(|node| node.position > first.position));
-}
-
-#[test]
-fn disagreement_keeps_only_the_messages_that_were_counted() {
-    let mut session = after("pbft", &[button("byzantine"), button("byzantine")]).unwrap();
-    assert_none(&problems(&mut session));
-
-    let plan = phases(&mut session);
-    let count = |kind| plan.arrows.iter().filter(|arrow| arrow.kind == kind).count();
-    assert_eq!(
-        ["request", "pre-prepare", "prepare", "commit", "reply"].map(count),
-        [2, 2, 2, 4, 0]
-    );
 }
 
 #[test]

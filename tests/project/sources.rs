@@ -69,7 +69,7 @@ fn protocols_do_not_import_each_other() {
 
 #[test]
 fn pictures_share_only_the_scene() {
-    for own in ["scene", "diagram", "network", "ring", "grid", "graph"] {
+    for own in ["scene", "diagram", "network", "ring", "grid", "phases", "graph"] {
         for (path, text) in sources(&format!("draw/{own}")) {
             for import in text.split("use crate::").skip(1) {
                 let folder = import.split("::").next().unwrap_or_default();

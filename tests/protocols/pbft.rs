@@ -392,26 +392,17 @@ fn view_at(link: &str, step: u32) -> bivalent::wire::RunView {
 }
 
 #[test]
-fn log_view_shows_phases_votes_and_water_marks() {
+fn log_view_shows_phases_and_discards_up_to_checkpoints() {
     let log = view_at("#v1/pbft", 5).log.expect("PBFT has a log");
     assert_eq!(log.stages, ["pre-prepared", "prepared", "committed", "executed"]);
     assert_eq!(log.holders.len(), 4, "clients hold nothing");
     assert!(log.holders[0].leads && log.holders[0].part.contains("primary"));
-    assert!(log.holders.iter().all(|holder| holder.room == (0, 8)), "K = 4, L = 8");
     assert_eq!((log.focus, log.rows.len()), (Some(1), 1));
     let cell = |p: usize| &log.rows[0].cells[p];
     assert_eq!([0, 1, 2, 3].map(|p| cell(p).stage), [1, 1, 2, 1], "only p2 is prepared");
     assert_eq!(cell(2).what.as_deref(), Some("X"));
-    let votes = |p: usize, stage: u32| {
-        let found = cell(p).votes.iter().find(|(of, _)| *of == stage).map(|(_, votes)| votes);
-        let votes = found.expect("these are gathered");
-        (votes.have.clone(), votes.need)
-    };
-    assert_eq!(votes(2, 1), (vec![0, 1, 2], 3), "the proposal stands for the primary's vote");
-    assert_eq!(votes(2, 2), (vec![2], 3), "its own commit");
-    assert_eq!(votes(3, 1), (vec![0, 3], 3));
     let end = view_at("#v1/pbft?requests=9", 500).log.expect("PBFT has a log");
-    assert!(end.holders.iter().all(|holder| holder.room == (8, 16)), "two checkpoints are stable");
+    assert_eq!(end.rows[0].index, 9, "two checkpoints are stable");
     let done = end.rows.iter().find(|row| row.index == 9).expect("place 9 is in the log");
     assert!(done.cells.iter().all(|cell| cell.stage == 4));
 }
@@ -426,51 +417,6 @@ fn inspector_names_requests_as_the_pictures_do() {
     assert_eq!(field(2, "log"), "1: X prepared");
     assert_eq!(field(2, "pending requests"), "X");
     assert_eq!(field(4, "request"), "X: a := 10");
-}
-
-/// Returns the explanation of a view change, one line per item.
-fn view_change_explanation(link: &str, step: u32) -> String {
-    let summary = view_at(link, step).summary.expect("there is a view change to tell of");
-    let lines = summary.parts.iter().flat_map(|part| &part.lines);
-    let text = lines.map(|line| match line.who {
-        Some(p) => format!("p{p} {}\n", line.text),
-        None => format!("{}\n", line.text),
-    });
-    format!("{}\n{}", summary.title, text.collect::<String>())
-}
-
-#[test]
-fn view_change_explanation_covers_requesters_certificates_and_slots() {
-    assert_eq!(view_at("#v1/pbft", 29).summary, None, "in view 0 there is nothing to tell");
-    let link = "#v1/pbft?requests=3&do=13:crash.0;58:recover.0";
-    let asked = view_change_explanation(link, 52);
-    for line in [
-        "View change to view 1",
-        "p3 suspects p0 and is changing to view 1",
-        "p0 is down",
-        "p1 is still in view 0",
-        "0 of 3 VIEW-CHANGEs: the view cannot start yet",
-    ] {
-        assert!(asked.contains(line), "{line}:\n{asked}");
-    }
-    let begun = view_change_explanation(link, 65);
-    for line in [
-        "1: X prepared in view 0; signed by p0 (PRE-PREPARE), p1 and p2 (PREPARE)",
-        "1: X, with a certificate for view 0 from p1, p2 and p3",
-    ] {
-        assert!(begun.contains(line), "{line}:\n{begun}");
-    }
-    let gap = view_change_explanation(
-        "#v1/pbft?n=6&clients=2&jitter=0&do=2:drop.0-1;drop.0-2;drop.0-3;14:crash.0",
-        136,
-    );
-    assert!(gap.contains("1: null, since no VIEW-CHANGE has a certificate for it"), "{gap}");
-    let built_in = Pbft.scenarios().into_iter().find(|one| one.name == "liar-with-macs");
-    let scenario = built_in.expect("there is one").scenario;
-    let link = Link { scenario, checks: Vec::new() }.write();
-    let claimed = view_change_explanation(&link, 400);
-    assert!(claimed.contains("A1, not contradicted by"), "{claimed}");
-    assert!(claimed.contains("without a certificate"), "{claimed}");
 }
 
 #[test]

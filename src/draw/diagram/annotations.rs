@@ -1,18 +1,15 @@
-//! The words of a space-time diagram: the labels of events and arrows, notes, stops and headings.
+//! The words of a space-time diagram: the labels of events and arrows, notes and stops.
 //!
 //! Words stay upright, so this module works in the coordinates of the screen.
 
 use super::bars::{self, Bar};
 use super::layout::{DiagramLayout, MessageArrow};
-use super::plan::{PhaseHeading, crosses};
+use super::plan::crosses;
 use super::tokens::TokenText;
 use super::words::{NOTE_GAP, Words, is_token};
 use crate::scene::geometry::{Point, Rect, Size, lerp, turned_area};
-use crate::scene::shape::{
-    Primitive, Shape, TextAnchor, baseline_offset, phase_check, rounded_box, value_shape,
-};
+use crate::scene::shape::{Primitive, Shape, baseline_offset, rounded_box, value_shape};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
-use crate::scene::text::text_width;
 use bivalent_wire::{BarTone, EventLabel, LabelTone, Stop, StopKind};
 use std::collections::BTreeMap;
 
@@ -53,8 +50,6 @@ pub struct PlacedLabel<'a> {
     pub at: Point,
     pub label: &'a EventLabel,
     pub tone: ShapeTone,
-    /// The phase whose check mark stands for the label.
-    pub completes: Option<u8>,
     /// True if the bar of an operation stands for the label.
     pub is_in_bar: bool,
 }
@@ -76,11 +71,6 @@ pub struct Annotations<'a> {
     crosses: Vec<Rect>,
     /// The shapes so far: backgrounds, boxes and texts.
     layers: [Vec<Shape>; 3],
-}
-
-fn centred_text(Point { x, y }: Point, text: &str, size: f64, bold: bool) -> Primitive {
-    let (at, text) = (Point::new(x, y + size * 0.35), text.to_owned());
-    Primitive::Text { at, text, size, anchor: TextAnchor::Middle, bold }
 }
 
 /// Returns the roles of a label's box and of its text.
@@ -261,13 +251,6 @@ impl<'a> Annotations<'a> {
             let half =
                 bars::half_thickness(BarTone::Operation, true, camera.time, camera.row_height);
             return Some(Size::new(0.0, half).turned(camera.time));
-        }
-        if let Some(phase) = placed.completes {
-            phase_check(phase, at)
-                .into_iter()
-                .for_each(|(role, form)| self.add(1, role, tone, form));
-            self.keep_clear(at, 8.0);
-            return Some(Size::new(8.0, 8.0));
         }
         let (mut words, half) = Words::of_label(label, camera.time, camera.row_height);
         if text != label.text {
@@ -581,70 +564,6 @@ impl<'a> Annotations<'a> {
         let is_flat = to.y - from.y < 60.0;
         let spots = [(if is_flat { x } else { gap }, 1.0), (gap, 1.0), (gap, 12.0), (gap, 19.0)];
         spots.map(|(x, up)| words.area(Point::new(x, from.y - words.half.height - up))).into()
-    }
-
-    /// Draws the title and purpose of a phase to the left of its rows.
-    fn side_heading(&mut self, heading: &PhaseHeading, role: ShapeRole, (top, bottom): (f64, f64)) {
-        let width = self.layout.camera.margins.above - 14.0;
-        let size = (width / text_width(&heading.title, 1.06)).clamp(9.0, 13.0).floor();
-        let title = Words::line(&heading.title, size, true);
-        let about = Words::new(&heading.about, SMALL_FONT_SIZE, false, width);
-        let about =
-            Some(about).filter(|it| 2.0 * (it.half.height + title.half.height) < bottom - top);
-        let middle = f64::midpoint(top, bottom);
-        let up = about.as_ref().map_or(0.0, |it| it.half.height);
-        let rule = Primitive::Box(Point::new(8.0, top + 2.0), Size::new(2.5, bottom - top - 4.0));
-        for form in title.anchored(Point::new(16.0, middle - up), TextAnchor::Start).chain([rule]) {
-            self.add(2, role, ShapeTone::Plain, form);
-        }
-        for form in about.iter().flat_map(|it| {
-            it.anchored(Point::new(16.0, middle + title.half.height), TextAnchor::Start)
-        }) {
-            self.add(2, ShapeRole::AxisLabel, ShapeTone::Plain, form);
-        }
-        self.taken.push(Rect { min: Point::new(0.0, top), max: Point::new(width + 12.0, bottom) });
-    }
-
-    /// Draws the title and purpose of each phase above its column.
-    pub fn headings(&mut self) {
-        let camera = self.layout.camera;
-        for (nth, heading) in
-            self.layout.plan().into_iter().flat_map(|plan| &plan.headings).enumerate()
-        {
-            let (left, right) =
-                (camera.axis_to_x(heading.span.0), camera.axis_to_x(heading.span.1));
-            let (x, room) = (f64::midpoint(left, right), right - left - 4.0);
-            let role = ShapeRole::PhaseHead(nth as u8);
-            if camera.time.is_down() {
-                self.side_heading(heading, role, (left, right));
-                continue;
-            }
-            let size = (room / text_width(&heading.title, 1.0)).clamp(9.0, 13.0).floor();
-            self.add(
-                0,
-                ShapeRole::Margin,
-                ShapeTone::Plain,
-                Primitive::Box(Point::new(left, 0.0), Size::new(right - left, 38.0)),
-            );
-            self.add(
-                1,
-                role,
-                ShapeTone::Plain,
-                Primitive::Box(Point::new(left + 2.0, 36.0), Size::new(room, 2.5)),
-            );
-            self.add(
-                2,
-                role,
-                ShapeTone::Plain,
-                centred_text(Point::new(x, 10.0), &heading.title, size, true),
-            );
-            if text_width(&heading.about, SMALL_FONT_SIZE) <= room {
-                let about =
-                    centred_text(Point::new(x, 26.0), &heading.about, SMALL_FONT_SIZE, false);
-                self.add(2, ShapeRole::AxisLabel, ShapeTone::Plain, about);
-            }
-            self.taken.push(Rect { min: Point::new(left, 0.0), max: Point::new(right, 39.0) });
-        }
     }
 }
 

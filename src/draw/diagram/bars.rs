@@ -7,7 +7,7 @@ use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::shape::{Primitive, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
 use bivalent_wire::link::figure::TimeDirection;
-use bivalent_wire::{BarChange, BarTone, DiagramAxis, StatusChange};
+use bivalent_wire::{BarChange, BarTone, StatusChange};
 use std::collections::BTreeMap;
 
 /// The number of steps before the visible ones that are searched for the beginning of a bar.
@@ -129,7 +129,7 @@ pub fn visible_bars(layout: DiagramLayout<'_>, end: f64) -> Vec<(Bar, Rect)> {
 fn bars_of_events(layout: DiagramLayout<'_>, end: f64) -> Vec<Bar> {
     let camera = layout.camera;
     let steps = || layout.visible_events().map(|event| event.step);
-    let Some(first) = steps().min().filter(|_| camera.axis != DiagramAxis::Phase) else {
+    let Some(first) = steps().min() else {
         return Vec::new();
     };
     let last = if layout.plan().is_some() {

@@ -38,18 +38,13 @@ impl Margins {
     pub const CAUSAL: Self =
         Self { names: 40.0, above: 14.0, below: 2.0, row_height_range: (30.0, 170.0) };
 
-    /// The margins of a phase figure, which has headings.
-    pub const PHASES: Self = Self { above: 40.0, ..Self::CAUSAL };
-
     /// Returns the margins of a full-size diagram.
     pub fn of(axis: DiagramAxis, time: TimeDirection) -> Self {
         let down = Self { names: 40.0, above: 6.0, below: 6.0, row_height_range: (30.0, 400.0) };
         match axis {
             DiagramAxis::Causal if time.is_down() => down,
-            DiagramAxis::Phase if time.is_down() => Self { above: 88.0, ..down },
             _ if time.is_down() => Self { above: 20.0, below: 60.0, ..down },
             DiagramAxis::Causal => Self::CAUSAL,
-            DiagramAxis::Phase => Self::PHASES,
             _ => Self::DEFAULT,
         }
     }

@@ -2,8 +2,9 @@
 //!
 //! This is a preview based on the loaded events. The engine makes the final decision.
 
+use super::event_cache::EventCache;
 use super::layout::DiagramInput;
-use bivalent_wire::{DiagramAxis, StatusChange};
+use bivalent_wire::{DiagramAxis, RunView, StatusChange};
 
 /// A message whose arrival the user is moving.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +35,12 @@ pub enum DeliveryObstacle {
 impl MovableDelivery {
     /// Looks up a message that is in transit or arrives in a loaded step.
     pub fn from_message_id(run: DiagramInput<'_>, message: &str) -> Option<Self> {
-        let arrived = run.events.values().rev().find_map(|event| {
+        Self::find(run.view, run.events, message)
+    }
+
+    /// Does the same for a picture other than the diagram.
+    pub fn find(view: &RunView, events: &EventCache, message: &str) -> Option<Self> {
+        let arrived = events.values().rev().find_map(|event| {
             let received = event.received.as_ref().filter(|received| received.id == message)?;
             Some(Self {
                 message: message.to_owned(),
@@ -46,7 +52,7 @@ impl MovableDelivery {
             })
         });
         arrived.or_else(|| {
-            let open = run.view.messages.iter().find(|open| open.id == message)?;
+            let open = view.messages.iter().find(|open| open.id == message)?;
             Some(Self {
                 message: message.to_owned(),
                 sent: open.sent_step,

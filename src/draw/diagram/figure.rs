@@ -47,10 +47,6 @@ pub fn render_run_svg(
     story.extend(events);
     view.clocks = if figure.clocks.any() { figure.clocks } else { view.clocks };
     view.clocks.hidden |= figure.clocks.hidden;
-    figure.axis = match figure.axis {
-        DiagramAxis::Phase if view.phases.is_empty() => DiagramAxis::Causal,
-        axis => axis,
-    };
     // Labels fit neither a thumbnail nor a long run.
     let is_crowded = view.trace.is_none() && view.step > MAX_PLANNED_STEPS;
     if !figure.axis.shows_all() && (figure.small || is_crowded) {
@@ -63,10 +59,7 @@ pub fn render_run_svg(
     let (shapes, size) = if figure.axis.shows_all() {
         draw_every_step(&view, &story, figure, &chosen.hidden)
     } else {
-        let options = PictureOptions {
-            axis: figure.axis,
-            ..PictureOptions::new(&chosen, PLAN_WIDTH, language)
-        };
+        let options = PictureOptions::new(&chosen, PLAN_WIDTH, language);
         let picture = draw_run(&view, &story, &options);
         (picture.at_step(view.step), picture.size)
     };

@@ -6,6 +6,7 @@ use super::plan::{ArrowText, DiagramPlan, PlanArrow, PlanNode, PlanOptions};
 use crate::scene::geometry::{Point, Rect, lerp, unit_direction};
 use crate::scene::id_spaces::id_space_of;
 use crate::scene::labels::value_look;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{
     BandFailure, BandToken, DiagramAxis, EventKind, EventLabel, EventMessage, EventView,
     MessageView, RoleKind, RunView,
@@ -140,7 +141,7 @@ impl LayoutCache {
         let replicas = || initial.iter().filter(|it| it.bar.is_some()).map(|it| it.process);
         let is_client =
             |p: &u32| is_client(p) || replicas().count() > 0 && replicas().all(|it| it != *p);
-        if !view.phases.is_empty() {
+        if ViewKind::Phases.is_available(view) {
             let (clients, servers): (Vec<u32>, Vec<u32>) =
                 self.order.iter().partition(|p| is_client(p));
             self.set_order([clients, servers].concat());
@@ -211,7 +212,7 @@ impl<'a> DiagramInput<'a> {
             DiagramAxis::Order => steps,
             DiagramAxis::Lamport => f64::from(self.cache.lamport),
             DiagramAxis::Time => self.cache.time as f64,
-            DiagramAxis::Causal | DiagramAxis::Phase => {
+            DiagramAxis::Causal => {
                 let units = self.cache.plan.length.max(DEFAULT_STEP_SPACING);
                 return RunExtent { steps: units / DEFAULT_STEP_SPACING, units };
             }
@@ -261,7 +262,7 @@ impl<'a> DiagramInput<'a> {
             DiagramAxis::Order => self.order_position(event.step),
             DiagramAxis::Lamport => f64::from(event.lamport),
             DiagramAxis::Time => event.time as f64,
-            DiagramAxis::Causal | DiagramAxis::Phase => self.cache.plan.position(event.step),
+            DiagramAxis::Causal => self.cache.plan.position(event.step),
         }
     }
 
@@ -359,8 +360,6 @@ pub struct MessageArrow<'a> {
     pub text: Option<&'a str>,
     pub is_timestamp: bool,
     pub is_reply: bool,
-    /// True if the message carries another value than most in its phase figure.
-    pub is_conflicting: bool,
     /// True if the event at which the arrow ends is in focus.
     pub is_focused: bool,
     /// The step that sent the message.
@@ -519,7 +518,6 @@ impl<'a> DiagramLayout<'a> {
             text: arrow.text.as_deref(),
             is_timestamp: arrow.is_timestamp,
             is_reply: arrow.is_reply,
-            is_conflicting: arrow.is_conflicting,
             is_focused: head.is_some_and(|head| head.is_focused),
             sent: tail.step.min(arrow.ended),
             ended: arrow.ended,
@@ -573,7 +571,7 @@ impl<'a> DiagramLayout<'a> {
                 (f64::from(chunk.lamport_range.0), f64::from(chunk.lamport_range.1))
             }
             DiagramAxis::Time => (chunk.time_range.0 as f64, chunk.time_range.1 as f64),
-            DiagramAxis::Causal | DiagramAxis::Phase => (0.0, self.run.cache.plan.length),
+            DiagramAxis::Causal => (0.0, self.run.cache.plan.length),
         }
     }
 
@@ -679,7 +677,6 @@ impl<'a> DiagramLayout<'a> {
             text: message.label.text.as_deref(),
             is_timestamp: message.label.is_timestamp,
             is_reply: message.label.is_reply,
-            is_conflicting: false,
             is_focused: false,
             sent: message.sent_step,
             ended,
@@ -711,7 +708,6 @@ impl<'a> DiagramLayout<'a> {
                 text: None,
                 is_timestamp: false,
                 is_reply: false,
-                is_conflicting: false,
                 is_focused: false,
                 sent: message.sent_step,
                 ended: view.step,

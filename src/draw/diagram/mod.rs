@@ -34,8 +34,8 @@ pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
 pub use layout::{ArrowEnd, CutReordering, DiagramInput, DiagramLayout, LayoutCache};
 pub use paint::{DiagramHighlights, DragPreview, draw_diagram, word_areas};
 pub use picture::{
-    ClickTarget, DiagramPicture, HistoryBoard, HistoryOutline, PictureOptions, directions,
-    draw_history, draw_history_board, draw_run, outline_history,
+    DiagramPicture, HistoryBoard, HistoryOutline, PictureOptions, directions, draw_history,
+    draw_history_board, draw_run, outline_history,
 };
 pub use plan::{DiagramPlan, PlanOptions};
 pub use sketch::render_sketch_svg;

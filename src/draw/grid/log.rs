@@ -1,13 +1,13 @@
-//! Replicated logs as grids: all entries, or the phases of one entry.
+//! Replicated logs as grids.
 
 use super::{COMPACT_WIDTH, GridOptions, GridPainter, GridPicture, MAX_TALL_ROWS, rows};
-use crate::scene::labels::{command_label, describe_quorum_progress};
+use crate::scene::labels::command_label;
 use crate::scene::look::Surface;
 use crate::scene::text::bold_width;
-use bivalent_wire::words::{Language, capitalize, list};
+use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{
     CellForm, GridCell, GridGroup, GridRow, GridSymbol, GridView, LogEntryView, LogRowView,
-    ReplicaView, ReplicatedLogView, RoleView, say,
+    ReplicaView, ReplicatedLogView, say,
 };
 
 /// The column width from which a cell shows its command.
@@ -88,36 +88,6 @@ pub fn unfolded_log_width(log: &ReplicatedLogView) -> f64 {
     rows::MAX_HEADER_WIDTH + column_width(log) * (log.rows.len() + 1) as f64
 }
 
-/// Draws the phases that each replica has reached for one entry, with the votes for them.
-pub fn draw_certificates(
-    log: &ReplicatedLogView,
-    entry: &LogRowView,
-    options: GridOptions<'_>,
-) -> GridPicture {
-    let language = options.language;
-    let row = |replica: &ReplicaView| {
-        let (low, high) = replica.room;
-        let marks = say!(language, "water marks {low} to {high}", "水位 {low} 到 {high}");
-        let term = Some((0, format!("{low}–{high}")));
-        let role = Some(RoleView { title: replica.part.clone(), term, ..RoleView::default() });
-        GridRow { role, about: vec![replica.part.clone(), marks], ..row_of(replica) }
-    };
-    let cells = log.holders.iter().zip(&entry.cells).flat_map(|(replica, cell)| {
-        let phases = 0..log.stages.len() as u32;
-        phases.map(move |phase| certificate(log, replica.process, cell, phase, language))
-    });
-    let group =
-        GridGroup { columns: log.stages.clone(), cells: cells.collect(), ..GridGroup::default() };
-    let grid = GridView {
-        title: say!(language, "Certificates", "证书"),
-        corner: say!(language, "Water marks", "水位"),
-        rows: log.holders.iter().map(row).collect(),
-        groups: vec![group],
-        ..GridView::default()
-    };
-    whole(&grid, options, None, log.holders.len() > MAX_TALL_ROWS).draw()
-}
-
 /// Places all groups of a grid.
 fn whole<'a>(
     grid: &'a GridView,
@@ -139,43 +109,6 @@ fn row_of(replica: &ReplicaView) -> GridRow {
         leads: replica.leads,
         about: vec![replica.part.clone()],
         markers: Vec::new(),
-    }
-}
-
-/// Returns the cell for one phase of an entry at one replica.
-fn certificate(
-    log: &ReplicatedLogView,
-    process: u32,
-    entry: &LogEntryView,
-    phase: u32,
-    language: Language,
-) -> GridCell {
-    let title = &log.stages[phase as usize];
-    let is_reached = phase < entry.stage;
-    let about = match is_reached {
-        true => say!(language, "{title}: reached", "{title}：已到达"),
-        false => say!(language, "{title}: not yet", "{title}：尚未到达"),
-    };
-    let form = if is_reached { CellForm::Check } else { CellForm::Plain };
-    let cell = GridCell { process, column: phase, form, about, ..GridCell::default() };
-    let Some((_, votes)) = entry.votes.iter().find(|(of, _)| *of == phase) else { return cell };
-    let (have, need) = (votes.have.len(), votes.need);
-    let voters = log.holders.iter().filter(|replica| votes.have.contains(&replica.process));
-    let names = list(language, voters.map(|replica| &replica.name));
-    let progress = describe_quorum_progress(language, &votes.title, have, need);
-    let numbers: Vec<String> = votes.have.iter().map(u32::to_string).collect();
-    GridCell {
-        form: if is_reached { CellForm::Final } else { CellForm::Tentative },
-        text: match is_reached {
-            true if have == 1 => say!(language, "1 vote", "1 票"),
-            true => say!(language, "{have} votes", "{have} 票"),
-            false => say!(language, "{have} of {need}", "{have}/{need}"),
-        },
-        short: Some(if is_reached { have.to_string() } else { format!("{have}/{need}") }),
-        note: numbers.join(" "),
-        mark: votes.mark,
-        about: format!("{}, {progress} ({names})", cell.about),
-        ..cell
     }
 }
 
@@ -277,8 +210,7 @@ fn conflicts(log: &ReplicatedLogView, row: &LogRowView, cell: &LogEntryView) -> 
         return cell.note.is_some();
     }
     // Where logs cannot diverge, the order of waiting entries may still change.
-    let is_firm =
-        |it: &LogEntryView| it.what.is_some() && (is_final(log, it) || !it.votes.is_empty());
+    let is_firm = |it: &LogEntryView| it.what.is_some() && (is_final(log, it) || it.is_proposed);
     is_firm(cell) && row.cells.iter().any(|other| is_firm(other) && other.what != cell.what)
 }
 

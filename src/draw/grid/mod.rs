@@ -8,7 +8,7 @@ mod route;
 mod routing_table;
 mod rows;
 
-pub use log::{draw_certificates, draw_log_grid, unfolded_log_width};
+pub use log::{draw_log_grid, unfolded_log_width};
 pub use route::draw_route;
 pub use routing_table::{draw_routing_table, routing_node};
 

@@ -180,8 +180,8 @@ impl StageLayout {
             glides,
             motion,
         };
-        picture.hides_quorums =
-            picture.is_plain_card() && matches!(picture.emphasis, Some(Emphasis::Violation(_)));
+        picture.hides_quorums = picture.viewport.look.has_phases
+            || picture.is_plain_card() && matches!(picture.emphasis, Some(Emphasis::Violation(_)));
         if let Some(space) = id_space_of(view) {
             picture.place_nodes(space);
             picture.move_slow_processes();

@@ -6,7 +6,7 @@ use crate::scene::element::{
     SvgElement, group_element, mark_class, path_element, shape_element, term_class, text_element,
 };
 use crate::scene::geometry::{Point, Rect, unit_direction};
-use crate::scene::labels::network_badge_text;
+use crate::scene::labels::{network_badge_text, phase_of};
 use crate::scene::path::round_to_tenths;
 use crate::scene::shape::jagged_outline;
 use bivalent_wire::{MessageView, RunView};
@@ -35,7 +35,7 @@ const MARK_GAP: f64 = 4.0;
 const MAX_LETTERS: usize = 2;
 
 /// The phase of PBFT's Prepare. It travels together with Commit, so they differ by more than colour.
-const PALE_PHASE: usize = 2;
+const PALE_PHASE: u8 = 2;
 
 /// True if a user or a Byzantine process has interfered with a message.
 pub fn is_tampered_with(message: &MessageView) -> bool {
@@ -64,14 +64,9 @@ pub(super) fn token_letters(view: &RunView, message: &MessageView) -> Option<Str
     (1..=MAX_LETTERS).contains(&letters.chars().count()).then_some(letters)
 }
 
-/// Returns a message's column in the protocol's phase diagram.
-fn phase_of(view: &RunView, message: &MessageView) -> Option<usize> {
-    view.phases.iter().find_map(|it| it.iter().position(|phase| phase.kind == message.kind))
-}
-
 /// Returns the CSS class that gives a message's outline, line and name the colour of its phase.
 pub(super) fn phase_class(view: &RunView, message: &MessageView) -> String {
-    phase_of(view, message).map(|phase| format!("phase-{phase}")).unwrap_or_default()
+    phase_of(view, &message.kind).map(|phase| format!("phase-{phase}")).unwrap_or_default()
 }
 
 impl StageLayout {
@@ -119,7 +114,7 @@ impl StageLayout {
         let heading = self.heading(message);
 
         let is_pale =
-            message.label.accepts.is_some() || phase_of(view, message) == Some(PALE_PHASE);
+            message.label.accepts.is_some() || phase_of(view, &message.kind) == Some(PALE_PHASE);
         let colour = match message.label.terms.last() {
             Some(term) => term_class(*term).to_owned(),
             None => mark_class(&view.values, message.mark),

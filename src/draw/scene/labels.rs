@@ -1,5 +1,6 @@
 //! Localized labels for the network drawing and the page around it.
 
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase, duration};
 use bivalent_wire::{LogEntryView, ProcessView, RunView};
 use bivalent_wire::{phrase, say};
@@ -38,6 +39,20 @@ pub fn message_kind_label(language: Language, title: &str, is_forged: bool) -> S
 /// Describes a process's progress towards a quorum.
 pub fn describe_quorum_progress(language: Language, title: &str, have: usize, need: u32) -> String {
     say!(language, "{title}: {have} of {need} needed", "{title}：需要 {need} 个，已有 {have} 个")
+}
+
+/// Returns the position of a kind of message among the phases of a request or of a view change. It
+/// gives PBFT's messages their colours.
+pub fn phase_of(view: &RunView, kind: &str) -> Option<u8> {
+    let position = match kind {
+        "request" | "view-change" => 0,
+        "pre-prepare" | "new-view" => 1,
+        "prepare" => 2,
+        "commit" => 3,
+        "reply" => 4,
+        _ => return None,
+    };
+    ViewKind::Phases.is_available(view).then_some(position)
 }
 
 /// Returns a value's name, or its number if it has none.

@@ -25,7 +25,7 @@ pub struct Look {
     pub has_log_grid: bool,
     /// True if an overlay's route is in view, which also lists the changes of a repair.
     pub has_route: bool,
-    /// True if the phases are in view, whose key also explains the cross of a lost message.
+    /// True if the phases are in view, which count the votes and label a lost message.
     pub has_phases: bool,
 }
 

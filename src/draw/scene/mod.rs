@@ -13,5 +13,6 @@ pub mod shape;
 pub mod spread;
 pub mod styles;
 pub mod svg;
+pub mod target;
 pub mod text;
 pub mod wrap;

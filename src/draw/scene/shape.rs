@@ -70,16 +70,6 @@ impl Shape {
     }
 }
 
-/// Returns a check mark on a disc in the colour of a phase.
-pub fn phase_check(phase: u8, Point { x, y }: Point) -> [(ShapeRole, Primitive); 2] {
-    let corners = [(-4.6, 0.6), (-1.3, 3.9), (4.6, -2.2), (3.3, -3.5), (-1.3, 1.3), (-3.3, -0.7)];
-    let check = Primitive::Polygon(corners.map(|(dx, dy)| Point::new(x + dx, y + dy)).into());
-    [
-        (ShapeRole::PhaseHead(phase), Primitive::Circle(Point::new(x, y), 8.0)),
-        (ShapeRole::CursorLabelText, check),
-    ]
-}
-
 /// The badge shapes of proposed values, as corners around a unit circle in thousandths. A circle
 /// has no corners. The numbers of shapes and colours are coprime, so that thirty values look
 /// different.

@@ -8,6 +8,7 @@ use crate::run::curve::TimeSeriesChart;
 use crate::run::diagram::DiagramWithoutStops;
 use crate::run::graph::{GraphSearch, render_graph};
 use crate::run::node_tables::node_tables;
+use crate::run::phases::render_phases;
 use crate::run::quorums::render_quorums;
 use crate::run::replicated_log::{Grid, GridContent};
 use crate::run::route::route_panel;
@@ -54,8 +55,9 @@ pub fn render_picture(
                 if let Some(grid) = view.grid.clone() { <Grid {look} content={GridContent::Own(grid, state.focus().steps)} /> }
             </div>
         },
-        ViewKind::Diagram | ViewKind::Phases => html! {
-            <DiagramWithoutStops {theme} view={view.clone()} log={state.log.clone()} has_phases={shown == ViewKind::Phases}
+        ViewKind::Phases => render_phases(state, view),
+        ViewKind::Diagram => html! {
+            <DiagramWithoutStops {theme} view={view.clone()} log={state.log.clone()}
                 is_figure=true keeps_frame={state.figure.invitation.is_some() || state.figure.what_if.is_some()}
                 fork={state.figure.alternative().map(|it| it.what_if.fork)}
                 hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} />

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | processes and messages in flight, with their context menus | `stage/`, `menu/`, `shortcuts`, `partition` |
 //! | space-time diagram | `diagram/` |
+//! | one sequence number of PBFT | `phases` |
 //! | playback, undo, branches, run until, notes | `timeline`, `branches`, `until`, `note` |
 //! | the current event and the verdicts | `status`, `properties` |
 //! | details of the selection | `inspector` |
@@ -34,6 +35,7 @@ pub mod note;
 pub mod panel;
 pub mod partition;
 pub mod pending;
+pub mod phases;
 pub mod process_table;
 pub mod program;
 pub mod properties;

@@ -8,6 +8,7 @@ use super::graph::render_graph;
 use super::inspector::Inspector;
 use super::matrix::MessageMatrixPanel;
 use super::pending::PendingEventList;
+use super::phases::render_phases;
 use super::process_table::ProcessTable;
 use super::program::{ProgramListing, ProgramPanel, ProgramTask, reference};
 use super::quorums::render_quorums;
@@ -54,14 +55,15 @@ impl PanelRenderer<'_> {
                 None => Html::default(),
             },
             ViewKind::Quorums => render_quorums(&view),
-            ViewKind::Diagram | ViewKind::Phases if state.course.open_lesson.is_some() => html! {
+            ViewKind::Diagram if state.course.open_lesson.is_some() => html! {
                 <DiagramWithoutStops theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
-                    focus={state.focus().steps} has_phases={panel == ViewKind::Phases} />
+                    focus={state.focus().steps} />
             },
-            ViewKind::Diagram | ViewKind::Phases => html! {
+            ViewKind::Diagram => html! {
                 <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
-                    focus={state.focus().steps} has_phases={panel == ViewKind::Phases} />
+                    focus={state.focus().steps} />
             },
+            ViewKind::Phases => render_phases(state, self.latest),
             ViewKind::Log => html! { <LogPanel {view} {look} /> },
             ViewKind::Grid => html! { <GridPanel {view} {look} focus={state.focus().steps} /> },
             ViewKind::History => html! { <ClientHistory {view} /> },

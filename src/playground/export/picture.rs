@@ -50,12 +50,9 @@ pub fn poster_svg<'a>(
         return Ok(session_svg(&mut run, options, language));
     }
 
-    let has_phases = ViewKind::Phases.is_available(&run.view_without_outcome(language));
     let mut link = run.link();
     let scenario = &mut link.scenario;
-    if options.axis == DiagramAxis::Phase && has_phases {
-        scenario.figure.set_views(ViewKind::Phases.into());
-    } else if figure.view.is_none() {
+    if figure.view.is_none() {
         scenario.figure.set_views(ViewKind::Diagram.into());
         scenario.figure.poster.get_or_insert(end);
     }

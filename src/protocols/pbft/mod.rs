@@ -94,6 +94,7 @@ pub mod bugs;
 pub mod byzantine;
 mod catch_up;
 mod causes;
+pub mod chart;
 pub mod checkpoints;
 mod claims;
 pub mod client;
@@ -102,7 +103,6 @@ pub mod digest;
 mod execution;
 mod explanation;
 pub mod forgery;
-mod justification;
 #[cfg(test)]
 pub(crate) mod lemmas;
 mod lies;
@@ -199,7 +199,6 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     is_store: true,
     presentation: Presentation::new(ViewKind::Phases, ViewKind::Quorums)
         .with_behaviours(byzantine::EXPLANATIONS)
-        .with_phases(picture::PHASES)
         .with_quorum_attack(
             "#v1/pbft?n={n+2}&jitter=0&clients=2&f={f}&quorum=live&do=turn.{byzantine}.collude",
         )

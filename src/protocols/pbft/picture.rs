@@ -1,4 +1,4 @@
-//! The labels of PBFT in the diagram, and the phases of figure 1 of the paper.
+//! The labels of PBFT in the diagram.
 
 use super::digest::{Digest, display_value};
 use super::messages::{Message, Output, Phase, SignedRequest, Timer};
@@ -7,23 +7,8 @@ use super::process::PbftProcess;
 use bivalent_engine::check::KeyValueOperation;
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ArrowLabel, EventLabel, phrase, say};
-
-/// The phases of a request, and those of a view change.
-pub const PHASES: &[&[(&str, Phrase)]] = &[
-    &[
-        ("request", phrase!("client asks", "客户端发出")),
-        ("pre-prepare", phrase!("primary orders", "主节点排序")),
-        ("prepare", phrase!("backups compare", "备份节点核对")),
-        ("commit", phrase!("quorum confirms", "法定人数确认")),
-        ("reply", phrase!("f + 1 must match", "须 f + 1 个一致")),
-    ],
-    &[
-        ("view-change", phrase!("replicas ask for a new primary", "副本要求更换主节点")),
-        ("new-view", phrase!("the new primary takes over", "新的主节点接任")),
-    ],
-];
+use bivalent_wire::words::Language;
+use bivalent_wire::{ArrowLabel, EventLabel, say};
 
 pub(super) fn slot(view: u32, sequence: u32, language: Language) -> String {
     say!(language, "View {view}, sequence number {sequence}", "视图 {view}，序号 {sequence}")
@@ -41,15 +26,10 @@ pub(super) fn name_of(request: &SignedRequest, language: Language) -> String {
     request_name(request.signer(), request.timestamp, language)
 }
 
-/// Places a label in the figure of a slot. After the first slot, a note tells the slots apart.
-fn in_slot(
-    label: EventLabel,
-    (view, sequence): (u32, u32),
-    kind: &str,
-    language: Language,
-) -> EventLabel {
+/// Adds a note that tells the sequence numbers after the first apart.
+fn numbered(label: EventLabel, sequence: u32, language: Language) -> EventLabel {
     let note = (sequence > 1).then(|| say!(language, "seq {sequence}", "序号 {sequence}"));
-    EventLabel { note, ..label }.after(slot(view, sequence, language), kind)
+    EventLabel { note, ..label }
 }
 
 fn colour(digest: Digest) -> Option<u32> {
@@ -60,11 +40,9 @@ pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
     let plain = ArrowLabel::default();
     match message {
         Message::Request(request) => plain.in_instance(name_of(request, language)),
-        Message::PrePrepare(vote, request) => ArrowLabel {
-            related: request.as_ref().map(|request| name_of(request, language)),
-            ..plain.in_instance(slot(vote.view, vote.sequence, language))
-        },
-        Message::Vote(vote) => plain.in_instance(slot(vote.view, vote.sequence, language)),
+        Message::PrePrepare(vote, _) | Message::Vote(vote) => {
+            plain.in_instance(slot(vote.view, vote.sequence, language))
+        }
         Message::Reply(reply) => {
             plain.in_instance(request_name(reply.client, reply.timestamp, language))
         }
@@ -88,7 +66,7 @@ pub fn labels(step: &Step<'_, PbftProcess>, language: Language) -> Vec<EventLabe
         let text =
             request.as_ref().map_or_else(|| vote.digest.to_string(), |it| it.operation.to_string());
         let label = EventLabel::new(text).with_mark(colour(vote.digest));
-        let label = in_slot(label, (vote.view, vote.sequence), "pre-prepare", language);
+        let label = numbered(label, vote.sequence, language);
         labels.extend(step.messages().any(agrees).then_some(label));
     }
     labels.extend(step.outputs.iter().filter_map(|output| label(step, output, language)));
@@ -122,7 +100,7 @@ fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> O
         _ => None,
     };
     Some(match *output {
-        Output::Event(ReplicationEvent::Issued { request, .. }) => {
+        Output::Event(ReplicationEvent::Issued { .. }) => {
             let sent = step.messages().find_map(|message| match message {
                 Message::Request(request) => Some(request),
                 _ => None,
@@ -131,29 +109,28 @@ fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> O
                 Trigger::Timer(Timer::Retry) => {
                     EventLabel::start(say!(language, "resends", "重发"))
                 }
-                _ => EventLabel::start(sent.operation.to_string())
-                    .with_meaning(say!(language, "a client's request", "客户端的请求"))
-                    .after(request_name(request.client, request.timestamp, language), ""),
+                _ => EventLabel::start(sent.operation.to_string()).with_meaning(say!(
+                    language,
+                    "a client's request",
+                    "客户端的请求"
+                )),
             };
             label.with_mark(colour(Digest::of_request(sent))).repeating()
         }
-        Output::Prepared(view, sequence, digest) => {
+        Output::Prepared(_, sequence, digest) => {
             let label = EventLabel::new(say!(language, "prepared", "已准备"))
                 .with_mark(colour(digest))
                 .with_meaning(say!(language, "a quorum agrees on the order", "法定人数认可此顺序"));
-            in_slot(label, (view, sequence), "prepare", language)
+            numbered(label, sequence, language)
         }
         Output::Event(ReplicationEvent::Executed { sequence, .. }) => {
             let label = EventLabel::result(say!(language, "executed", "已执行"))
                 .with_meaning(say!(language, "a quorum has committed", "法定人数已提交"));
             let own = vote.filter(|vote| vote.sequence == sequence);
             let label = label.with_mark(own.and_then(|vote| colour(vote.digest)));
-            match vote {
-                Some(vote) => in_slot(label, (vote.view, sequence), "commit", language),
-                None => label,
-            }
+            numbered(label, sequence, language)
         }
-        Output::Event(ReplicationEvent::Accepted { request, operation, result, .. }) => {
+        Output::Event(ReplicationEvent::Accepted { operation, result, .. }) => {
             let label = match operation {
                 KeyValueOperation::Put(key, _) => {
                     EventLabel::result(say!(language, "done", "完成")).with_note(say!(
@@ -164,9 +141,7 @@ fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> O
                 }
                 _ => EventLabel::result(say!(language, "result {result}", "结果 {result}")),
             };
-            label
-                .after(request_name(request.client, request.timestamp, language), "reply")
-                .with_milestone(say!(language, "{p} accepts a result", "{p} 接受结果"))
+            label.with_milestone(say!(language, "{p} accepts a result", "{p} 接受结果"))
         }
         Output::Event(ReplicationEvent::Restored { .. }) => {
             EventLabel::new(say!(language, "catches up", "已追上"))
@@ -181,17 +156,13 @@ fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> O
                     )),
                 _ => EventLabel::start(say!(language, "view {view}?", "视图 {view}？")),
             };
-            label
-                .with_meaning(say!(language, "asks to replace the primary", "要求更换主节点"))
-                .after(view_change(view, language), "")
+            label.with_meaning(say!(language, "asks to replace the primary", "要求更换主节点"))
         }
         Output::EnteredView(view) => {
             match step.messages().any(|message| matches!(message, Message::NewView(_))) {
                 true => EventLabel::result(say!(language, "leads view {view}", "接管视图 {view}"))
-                    .after(view_change(view, language), "view-change")
                     .with_milestone(say!(language, "{p} becomes primary", "{p} 成为主节点")),
-                false => EventLabel::result(say!(language, "view {view}", "视图 {view}"))
-                    .after(view_change(view, language), "new-view"),
+                false => EventLabel::result(say!(language, "view {view}", "视图 {view}")),
             }
         }
         Output::RolledBack(_) => EventLabel::new(say!(language, "rolls back", "回滚")),

@@ -26,7 +26,7 @@ use bivalent_engine::run::{Cause, Explanation, Moment};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
-use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
+use bivalent_wire::{QuorumProgress, ReplicatedLogView};
 use bivalent_wire::{phrase, say};
 use std::sync::Arc;
 
@@ -507,15 +507,6 @@ impl ProtocolText for Pbft {
         language: Language,
     ) -> Option<ReplicatedLogView> {
         views::log_table(configuration, language)
-    }
-
-    fn progress_summary(
-        &self,
-        configuration: &dyn GlobalState<PbftProcess>,
-        _: Option<Value>,
-        language: Language,
-    ) -> Option<SummaryView> {
-        views::explain_view_change(configuration, language)
     }
 
     /// Returns the number of messages that one request costs on n replicas without faults: 2n² - n + 1,

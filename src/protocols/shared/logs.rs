@@ -107,7 +107,6 @@ pub fn log_table_view(
         process: log.p.0,
         part: log.role.clone(),
         leads: log.is_leader,
-        room: (0, u32::MAX),
         commit_index: log.commit_index,
         progress: log.progress,
         ..ReplicaView::default()

@@ -307,7 +307,6 @@ impl ProtocolText for TotalOrder {
         };
         let holder = |(p, it): &(ProcessId, &Replica)| ReplicaView {
             process: p.0,
-            room: (0, length(it).max(last) as u32),
             commit_index: it.log.len() as u32,
             ..ReplicaView::default()
         };

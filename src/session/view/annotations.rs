@@ -1,13 +1,11 @@
 //! Collects the protocol's labels and cells, and labels the faults, which are alike in all protocols.
 
 use super::roles;
-use bivalent_engine::run::{LogReader, LoggedEffect, Protocol, ProtocolText, TimeMachine};
+use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Action, Event, ProcessId, RecoveredState};
 use bivalent_protocols::{AnyProtocol, AnyReason, python};
 use bivalent_wire::words::Language;
-use bivalent_wire::{
-    EventKind, EventLabel, EventView, GridView, PhaseView, RoleKind, StatusChange, say,
-};
+use bivalent_wire::{EventKind, EventLabel, EventView, GridView, RoleKind, StatusChange, say};
 
 /// The number of latest steps from which a grid is made.
 const GRID_STEPS: u32 = 2000;
@@ -90,14 +88,4 @@ pub(super) fn grid(machine: &TimeMachine<AnyProtocol>, language: Language) -> Op
         row.about.splice(0..0, role.map(|role| role.title));
     }
     Some(grid)
-}
-
-/// Returns the columns of each of the protocol's phase figures.
-pub(super) fn phases(protocol: &AnyProtocol, language: Language) -> Vec<Vec<PhaseView>> {
-    let figures = protocol.info().presentation.phases.iter();
-    let columns = figures.map(|figure| {
-        let columns = figure.iter().map(|(kind, about)| (kind, about.say(language).to_owned()));
-        columns.map(|(kind, about)| PhaseView { kind: (*kind).to_owned(), about }).collect()
-    });
-    columns.collect()
 }

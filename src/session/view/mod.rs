@@ -10,6 +10,7 @@ mod latencies;
 pub(crate) mod matrix;
 mod names;
 mod parameters;
+pub(crate) mod phases;
 pub(crate) mod requests;
 pub(crate) mod roles;
 pub(crate) mod rules;
@@ -63,6 +64,7 @@ impl OpenRun {
         self.add_outcome(&mut view, language);
         self.add_chapters(&mut view, language);
         self.add_ends(&mut view);
+        self.add_phases(&mut view);
         view.screen.headline = self.headline(&view, language);
         view
     }
@@ -97,7 +99,6 @@ impl OpenRun {
         let mut view = RunView {
             protocol: self.protocol().info().name.to_owned(),
             algorithm: self.protocol().info().title.say(language).to_owned(),
-            opens: self.protocol().info().presentation.opens,
             screen: self.screen_view(language),
             has_history: self.protocol().info().presentation.has_history,
             actions: self.action_hints(stage.log.as_ref().is_some_and(|it| !it.is_list), language),
@@ -216,7 +217,7 @@ impl OpenRun {
             values: self.drawn_value_names(language),
             log: roles::replicated_log(self.protocol(), engine, language),
             grid: annotations::grid(machine, language),
-            phases: annotations::phases(self.protocol(), language),
+            opens: self.protocol().info().presentation.opens,
             timed: engine.is_timed(),
             overlay: self.id_space().map(|space| self.overlay_view(&space, language)),
             ..RunView::default()

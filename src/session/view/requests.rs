@@ -54,7 +54,7 @@ pub(crate) struct RequestCache(RefCell<(Requests, (u32, u16))>);
 impl OpenRun {
     /// Returns the requests of the current branch, if its protocol identifies them by digests.
     pub(super) fn requests(&self) -> Option<Requests> {
-        if self.protocol().info().presentation.phases.is_empty() {
+        if !self.protocol().info().presentation.has_phases() {
             return None;
         }
 

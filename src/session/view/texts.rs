@@ -9,13 +9,14 @@ use bivalent_wire::overlays::routing::{
 };
 use bivalent_wire::{
     ActionButton, Announcement, ArrowLabel, BandSegment, BandToken, BarChange, BranchView, Chapter,
-    DataFlow, EventLabel, EventMessage, EventNote, EventView, GridCell, GridGroup, GridQuorum,
-    GridRemark, GridRow, GridView, InjectedBug, KeyLine, Lie, LogEntryView, LogRowView, LossView,
-    MessageLabel, MessageTokens, MessageView, Outcome, OverwrittenEntry, ParameterView,
-    ProcessView, PropertyStatus, Proposal, QuorumProgress, ReadVariable, ReplayableMessage,
-    ReplicaView, ReplicatedLogView, RunDifference, RunView, ScreenView, ScriptView, ScriptedFault,
-    StateField, Stop, StopKind, Story, SummaryLineView, SummarySectionView, SummaryView,
-    TimeSeriesView, TimerMark, TimerView, UserAction, ValueBands, ViolationView,
+    ChartChange, ChartMark, ChartMessage, ChartView, DataFlow, EventLabel, EventMessage, EventNote,
+    EventView, GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView, InjectedBug,
+    KeyLine, Lie, LogEntryView, LogRowView, LossView, MessageLabel, MessageTokens, MessageView,
+    Outcome, OverwrittenEntry, ParameterView, PhaseChart, ProcessView, PropertyStatus, Proposal,
+    QuorumProgress, ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunDifference,
+    RunView, ScreenView, ScriptView, ScriptedFault, StateField, Stop, StopKind, Story,
+    SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView, TimerMark, TimerView,
+    UserAction, ValueBands, ViolationView,
 };
 
 /// A value that contains texts about processes.
@@ -39,12 +40,6 @@ impl Texts for u32 {
 impl Texts for QuorumProgress {
     fn rename(&mut self, names: &Names<'_>) {
         self.mark.rename(names);
-    }
-}
-
-impl Texts for (u32, QuorumProgress) {
-    fn rename(&mut self, names: &Names<'_>) {
-        self.1.rename(names);
     }
 }
 
@@ -117,13 +112,13 @@ macro_rules! texts {
 }
 
 texts! {
-    RunView [title about happened warnings properties processes messages branches log grid summary curve script overlay
+    RunView [title about happened warnings properties processes messages branches log grid phases summary curve script overlay
         broken_rules parameters outcome conclusion screen losses value_bands difference]
         rules rules_note off_rule fails_with_rule
         challenge protocol algorithm opens main_properties failed_property actions lesson beside scenario program step steps
         trace outline target ends now coming timed quiescent digest in_flight topology cuts quality links by_hand
         edge_lag clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
-        schedule_title crashes crashes_title kinds values behaviours tolerated has_history quorum_attack operations phases
+        schedule_title crashes crashes_title kinds values behaviours tolerated has_history quorum_attack operations
         undelivered hidden;
     ValueBands [segments messages timers] last failure;
     BandSegment [tokens] step process status colour is_outlined;
@@ -149,9 +144,9 @@ texts! {
     BranchView [title] id parent at steps current;
     OverwrittenEntry [command] process index;
     ReplicatedLogView [holders rows overwritten] title stages focus parts number index_title commit_title is_list;
-    ReplicaView [name part] process leads room role status byzantine commit_index progress;
+    ReplicaView [name part] process leads role status byzantine commit_index progress;
     LogRowView [cells] index;
-    LogEntryView [what note mark votes] term stage;
+    LogEntryView [what note mark] term stage is_proposed;
     SummaryView [title parts];
     SummarySectionView [title answer lines];
     SummaryLineView [text mark] who;
@@ -183,9 +178,14 @@ texts! {
     IdRegion [title] first;
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
-    EventLabel [sentence text note meaning bar milestone phase mark]
+    EventLabel [sentence text note meaning bar milestone mark]
         process tone repeats is_minor;
     ArrowLabel [text instance related] is_minor is_value is_timestamp is_reply;
+    PhaseChart [views conflict] client sequence previous next is_followed replicas quorum faults outages priority main_view;
+    ChartView [marks messages change] view;
+    ChartMark [request other] phase process step voters prepared_in note;
+    ChartMessage [request] id phase from to sent ended fate;
+    ChartChange [awaited lost] trigger decision;
     GridView [rows groups] title corner links key placeholder pinned;
     GridRow [name about] process role status byzantine leads markers;
     GridGroup [attempt title subtitle columns cells quorums footer] id;

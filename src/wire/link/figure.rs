@@ -102,12 +102,11 @@ impl ViewKind {
         match self {
             Self::Network | Self::Diagram => true,
             Self::Log => run.log.is_some(),
-            Self::Game => run.opens.0 == Self::Game,
+            Self::Game | Self::Phases => run.opens.0 == self,
             Self::History => run.properties.iter().any(|property| property.history.is_some()),
             Self::Program => run.program.is_some(),
             Self::Curve => run.curve.is_some(),
             Self::Grid => run.grid.is_some(),
-            Self::Phases => !run.phases.is_empty(),
             Self::Quorums => run.tolerated.is_some(),
             Self::Inspector | Self::Route => run.overlay.is_some(),
             _ => false,

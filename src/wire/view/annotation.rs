@@ -27,9 +27,6 @@ pub struct EventLabel {
     /// A title, if the event is a milestone: `p2 becomes leader`. A block's caption can name its step
     /// by it, and a protocol without moments takes its chapters from these.
     pub milestone: Option<String>,
-    /// The label's place in a phase figure: (instance, kind of message that it follows). The kind
-    /// is empty for the first column.
-    pub phase: Option<(String, String)>,
     /// The label as a sentence, which the session moves to the end of the event's line.
     #[serde(skip)]
     pub sentence: Option<String>,
@@ -73,11 +70,6 @@ impl EventLabel {
 
     pub fn with_milestone(self, title: String) -> Self {
         Self { milestone: Some(title), ..self }
-    }
-
-    /// Places the label in the phase figure of `instance`, after the messages of `kind`.
-    pub fn after(self, instance: String, kind: &str) -> Self {
-        Self { phase: Some((instance, kind.to_owned())), ..self }
     }
 
     pub fn minor(self) -> Self {
@@ -162,9 +154,6 @@ pub struct ArrowLabel {
     /// The name of the ballot, term or slot that the message belongs to. Replies of one kind and
     /// instance end at one point, where they complete a quorum.
     pub instance: Option<String>,
-    /// Another instance whose messages belong in the same phase figure, such as the request that
-    /// is being ordered.
-    pub related: Option<String>,
     /// True for an acknowledgement or a heartbeat, which is drawn only as the cause of an event.
     pub is_minor: bool,
     /// True if the message carries only a value, whose name in a figure replaces the text.
@@ -194,14 +183,4 @@ impl ArrowLabel {
     pub fn minor(self) -> Self {
         Self { is_minor: true, ..self }
     }
-}
-
-/// A column of a phase figure: the messages of one kind.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct PhaseView {
-    /// The identifier of the kind of message.
-    pub kind: String,
-    /// The purpose of the phase, in two or three words.
-    pub about: String,
 }

@@ -13,6 +13,7 @@ pub(crate) mod grid;
 pub(crate) mod history;
 pub(crate) mod hybrid;
 pub(crate) mod outcome;
+pub(crate) mod phases;
 pub(crate) mod process;
 pub(crate) mod quorums;
 pub(crate) mod replicated_log;

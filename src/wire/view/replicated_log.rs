@@ -79,9 +79,6 @@ pub struct ReplicaView {
     pub part: String,
     /// True for the leader.
     pub leads: bool,
-    /// The replica's low and high water marks: it accepts log indexes above the first and up to the
-    /// second.
-    pub room: (u32, u32),
     /// The display name of the replica's process.
     #[serde(default)]
     pub name: String,
@@ -123,8 +120,9 @@ pub struct LogEntryView {
     pub term: Option<u32>,
     /// The number of phases, such as stored and committed, that the entry has passed.
     pub stage: u32,
-    /// The quorums being gathered for the entry: (index of the phase, votes so far).
-    pub votes: Vec<(u32, QuorumProgress)>,
+    /// True if the replica has accepted a proposal for this index in its current view.
+    #[serde(default)]
+    pub is_proposed: bool,
     /// An optional remark for display.
     pub note: Option<String>,
 }

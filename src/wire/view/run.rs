@@ -1,6 +1,5 @@
 //! The view of a run at one step: plain data, with texts in one language.
 
-use super::annotation::PhaseView;
 use super::branches::{BranchView, CounterpartRun, StepNote};
 use super::challenge::ChallengeView;
 use super::curve::TimeSeriesView;
@@ -8,6 +7,7 @@ use super::ends::RunEnds;
 use super::grid::GridView;
 use super::history::OperationView;
 use super::outcome::Outcome;
+use super::phases::PhaseChart;
 use super::process::{LossView, MessageView, ProcessView};
 use super::replicated_log::{ReplicatedLogView, SummaryView};
 use super::screen::ScreenView;
@@ -192,9 +192,9 @@ pub struct RunView {
     /// The grid of ballots, rounds or the like, if the protocol has one.
     #[serde(default)]
     pub grid: Option<GridView>,
-    /// The columns of each phase figure of the protocol.
+    /// One sequence number across all views, if the protocol is PBFT.
     #[serde(default)]
-    pub phases: Vec<Vec<PhaseView>>,
+    pub phases: Option<PhaseChart>,
     /// A summary of the protocol's progress, if it provides one.
     #[serde(rename = "account")]
     pub summary: Option<SummaryView>,

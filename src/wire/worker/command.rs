@@ -30,6 +30,11 @@ pub enum Command {
         /// The step to go to.
         step: u32,
     },
+    /// Keeps the chart of PBFT's phases on a sequence number, until the user changes the run.
+    Follow {
+        /// The sequence number; null for the one that the run's story is about.
+        sequence: Option<u32>,
+    },
     /// Applies a user action, such as an injected fault, at the current step. It is written as in a
     /// scenario URL: `crash.0`, `drop.2-4`, `ask.1.propose.7`, ... Several, separated by `;`, are
     /// undone together. For overlay networks see `src/overlay/open/action.rs`.
@@ -517,14 +522,12 @@ pub enum DiagramAxis {
     /// Only the events that matter, spaced by causality.
     #[default]
     Causal,
-    /// One instance of the protocol, with a column per kind of message.
-    Phase,
 }
 
 impl DiagramAxis {
     /// True if the axis has a place for every step.
     pub fn shows_all(self) -> bool {
-        !matches!(self, Self::Causal | Self::Phase)
+        self != Self::Causal
     }
 }
 

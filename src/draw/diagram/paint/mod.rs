@@ -20,13 +20,14 @@ use super::layout::{ArrowEnd, DiagramInput, DiagramLayout, MessageArrow};
 use super::plan::PlanNode;
 use super::words::Words;
 use crate::scene::geometry::{Point, Rect, Size, lerp, point_before_end, unit_direction};
+use crate::scene::labels::phase_of;
 use crate::scene::shape::{
     Primitive, Shape, arrowhead_shape, cross, diamond, end_bar_shape, parallel_line, square,
     triangle, value_shape, zigzag,
 };
 use crate::scene::styles::shapes::{ShapeRole, ShapeTone};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::{BarTone, DiagramAxis, EventKind, EventView, StatusChange};
+use bivalent_wire::{BarTone, EventKind, EventView, StatusChange};
 use std::collections::BTreeMap;
 
 /// The amplitude of the zigzag that marks Byzantine processes and forged messages.
@@ -115,7 +116,6 @@ pub(crate) fn paint(
     let walls = drawing.placed_walls();
     drawing.walls(&walls);
     drawing.process_lines();
-    drawing.phase_rules();
     drawing.trace_marks();
     let bars = visible_bars(layout, drawing.end());
     let mut layers = [0; 3];
@@ -351,12 +351,6 @@ impl<'a> DiagramPainter<'a> {
     /// Returns the x coordinate at which each Byzantine process became Byzantine.
     fn byzantine_onsets(&self) -> BTreeMap<u32, f64> {
         let mut since = BTreeMap::new();
-        if self.camera().axis == DiagramAxis::Phase && self.marks.is_recorded {
-            // A zigzag would make a crashed process seem to be active.
-            let all = self.layout.run.view.processes.iter();
-            let byzantine = all.filter(|it| it.is_byzantine && !it.status.is_down());
-            since.extend(byzantine.map(|process| (process.id, 0.0)));
-        }
         for event in self.status_events() {
             for process in &event.turned {
                 since.entry(*process).or_insert(self.layout.event_x(event));
@@ -369,9 +363,7 @@ impl<'a> DiagramPainter<'a> {
     fn status_events(&self) -> impl Iterator<Item = &'a EventView> {
         let events = self.layout.run.events;
         let steps = events.chunks().flat_map(|(_, chunk)| &chunk.status_steps);
-        // A phase figure has no time, so the names show the status instead.
-        let has_time = self.camera().axis != DiagramAxis::Phase;
-        steps.filter(move |_| has_time).filter_map(|step| events.get(step)).map(|event| &**event)
+        steps.filter_map(|step| events.get(step)).map(|event| &**event)
     }
 
     fn line_segment(&mut self, state: LineState, from: f64, to: f64, y: f64) {
@@ -422,21 +414,10 @@ impl<'a> DiagramPainter<'a> {
         drawn
     }
 
-    /// True if the arrows are the evidence of a disagreement, in which only their values matter.
-    fn is_evidence(&self) -> bool {
-        self.layout.plan().is_some_and(|plan| plan.is_evidence)
-    }
-
     /// Returns the roles of an arrow's line and head.
     fn arrow_roles(&self, arrow: &MessageArrow<'_>) -> (ShapeRole, ShapeRole) {
-        let mut figures = self.layout.run.view.phases.iter();
-        let phase = figures.find_map(|it| it.iter().position(|phase| phase.kind == arrow.kind));
-        let (line, head) = match phase {
-            _ if let Some(value) = self.layout.look(arrow.mark).filter(|_| self.is_evidence()) => {
-                (ShapeRole::ValueArrow(value), ShapeRole::ValueHead(value))
-            }
-            _ if arrow.is_conflicting => (ShapeRole::Conflicting, ShapeRole::ConflictingHead),
-            Some(phase) => (ShapeRole::PhaseArrow(phase as u8), ShapeRole::PhaseHead(phase as u8)),
+        let (line, head) = match phase_of(self.layout.run.view, arrow.kind) {
+            Some(phase) => (ShapeRole::PhaseArrow(phase), ShapeRole::PhaseHead(phase)),
             None if let Some(value) = arrow.colour => {
                 (ShapeRole::ValueArrow(value), ShapeRole::ValueHead(value))
             }
@@ -488,7 +469,7 @@ impl<'a> DiagramPainter<'a> {
         // End the line inside the arrowhead, so that it does not blunt the tip.
         let neck = if lost { end } else { point_before_end(from, end, detail.head * 0.6) };
         for (from, to) in arrow.pieces().take(arrow.via.len()).chain([(from, neck)]) {
-            if arrow.forged && !arrow.is_conflicting && !self.is_evidence() {
+            if arrow.forged {
                 zigzag(from, to, ZIGZAG_SIZE * 0.75).into_iter().for_each(|tooth| add(role, tooth));
             } else if arrow.is_duplicate() {
                 add(role, parallel_line(from, to, 1.6));
@@ -538,19 +519,6 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
-    fn phase_rules(&mut self) {
-        for heading in self.layout.plan().into_iter().flat_map(|plan| &plan.headings) {
-            let x = self.camera().axis_to_x(heading.span.1);
-            self.add(
-                ShapeRole::Rule,
-                Primitive::Line(
-                    Point::new(x, self.camera().margins.above),
-                    Point::new(x, self.plot_bottom()),
-                ),
-            );
-        }
-    }
-
     /// Draws the events of the plan as dots, which their labels then cover.
     fn nodes(&mut self) {
         let layout = self.layout;
@@ -560,12 +528,8 @@ impl<'a> DiagramPainter<'a> {
             let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
             let is_ignored =
                 layout.run.events.get(&node.step).is_some_and(|it| it.ignored.is_some());
-            let role = if is_ignored && !node.has_box() && self.camera().axis == DiagramAxis::Causal
-            {
-                ShapeRole::Hollow
-            } else {
-                ShapeRole::Dot
-            };
+            let role =
+                if is_ignored && !node.has_box() { ShapeRole::Hollow } else { ShapeRole::Dot };
             let is_noted = node.label.as_ref().is_some_and(|label| label.note.is_some());
             let radius = layout.detail.dot * if is_noted { 1.2 } else { 0.8 };
             dots.push(Shape { role, tone, form: Primitive::Circle(at, radius) });

@@ -36,7 +36,6 @@ impl<'a> DiagramPainter<'a> {
                     at: node.area(at).centre().turned(time),
                     label: node.label.as_ref()?,
                     tone,
-                    completes: node.completes,
                     is_in_bar: node.is_in_bar,
                 })
             });
@@ -56,7 +55,6 @@ impl<'a> DiagramPainter<'a> {
                 labels.extend(y.map(|y| PlacedLabel {
                     step,
                     at: Point::new(layout.event_x(event), y).turned(time),
-                    completes: None,
                     is_in_bar: false,
                     label,
                     tone,
@@ -95,7 +93,6 @@ impl<'a> DiagramPainter<'a> {
         let obstacles = dots.map(|(node, at)| node.area(at)).chain(thick);
         words.obstacles.extend(obstacles.map(|area| turned_area(time, area)));
         words.lines.extend(lines);
-        words.headings();
         let labels = self.labels();
         let mut sizes = BTreeMap::new();
         for placed in &labels {
@@ -138,8 +135,8 @@ impl<'a> DiagramPainter<'a> {
             else {
                 continue;
             };
-            // Bands and coloured arrows say what a title would, and a title would cover them.
-            let is_evident = !segments.is_empty() || self.is_evidence();
+            // Bands say what a title would, and a title would cover them.
+            let is_evident = !segments.is_empty();
             let is_titled = marks.focus.contains(&stop.step) && !is_evident
                 || layout.plan().is_none() && !has_timestamps;
             titles.extend(

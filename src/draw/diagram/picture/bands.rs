@@ -7,7 +7,7 @@ use crate::scene::geometry::{Point, Rect, turned_area};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use bivalent_wire::link::figure::TimeDirection;
-use bivalent_wire::{DiagramAxis, StepNote, Stop};
+use bivalent_wire::{StepNote, Stop};
 
 const FONT_SIZE: f64 = 13.0;
 
@@ -36,7 +36,7 @@ fn caption(note: &StepNote, width: f64) -> Words {
 
 impl<'a> Bands<'a> {
     pub fn new(options: &PictureOptions<'a>, time: TimeDirection, rows: usize) -> Self {
-        let notes = if options.axis == DiagramAxis::Causal { options.bands } else { &[] };
+        let notes = options.bands;
         let side = match (options.width - LINE_WIDTH * rows as f64).min(options.width * 0.4) {
             _ if notes.is_empty() || !time.is_down() => 0.0,
             spare if spare >= MIN_WIDTH => spare,

@@ -4,7 +4,8 @@ use super::DiagramPicture;
 use crate::diagram::layout::DiagramInput;
 use crate::diagram::words::Words;
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::shape::{Primitive, Shape, TextAnchor, phase_check, rounded_box};
+use crate::scene::labels::phase_of;
+use crate::scene::shape::{Primitive, Shape, TextAnchor, rounded_box};
 use crate::scene::styles::shapes::ShapeRole;
 use bivalent_wire::property::CLOCK_CONDITION;
 use bivalent_wire::view::trace::BRANCH_TIMESTAMPS;
@@ -26,18 +27,8 @@ pub type Entry = (Symbol, String);
 pub fn of_run(run: DiagramInput<'_>, language: Language) -> Vec<Entry> {
     let plan = &run.cache.plan;
     let mut key = Vec::new();
-    if let Some(instance) = plan.instances.get(plan.instance).filter(|_| plan.instances.len() > 1) {
-        let heading = say!(language, "Part shown:", "图中只画出：");
-        key.push((Symbol::Text(heading), instance.clone()));
-    }
-    for (node, text, meaning) in plan.explained() {
-        key.push(match node.completes {
-            Some(phase) => (
-                Symbol::Shape(ShapeRole::PhaseHead(phase)),
-                say!(language, "{text}: {meaning}", "{text}：{meaning}"),
-            ),
-            None => (Symbol::Text(text.to_owned()), meaning.to_owned()),
-        });
+    for (_, text, meaning) in plan.explained() {
+        key.push((Symbol::Text(text.to_owned()), meaning.to_owned()));
     }
     let mut labels = plan.nodes.iter().filter_map(|node| node.label.as_ref());
     if let Some(label) = labels.find(|it| it.tone == LabelTone::Clock && !run.view.clocks.hidden) {
@@ -51,15 +42,12 @@ pub fn of_run(run: DiagramInput<'_>, language: Language) -> Vec<Entry> {
             ));
         }
     }
-    let phases =
-        run.view.phases.iter().take(1).flatten().zip(0..).filter(|_| plan.headings.is_empty());
-    for (phase, nth) in
-        phases.filter(|(phase, _)| plan.arrows.iter().any(|it| it.kind == phase.kind))
-    {
-        let kind = run.view.kinds.iter().find(|(name, _)| *name == phase.kind);
-        key.extend(
-            kind.map(|(_, title)| (Symbol::Shape(ShapeRole::PhaseArrow(nth)), capitalize(title))),
-        );
+    for (kind, title) in &run.view.kinds {
+        if let Some(phase) = phase_of(run.view, kind)
+            && plan.arrows.iter().any(|it| it.kind == *kind && it.text.is_none())
+        {
+            key.push((Symbol::Shape(ShapeRole::PhaseArrow(phase)), capitalize(title)));
+        }
     }
     key
 }
@@ -81,7 +69,6 @@ fn sample(role: ShapeRole, Point { x, y }: Point) -> Vec<(ShapeRole, Primitive)>
     let (from, to) = (Point::new(x - SYMBOL_WIDTH / 2.0, y), Point::new(x + SYMBOL_WIDTH / 2.0, y));
     let line = Primitive::Line(from, to);
     match role {
-        ShapeRole::PhaseHead(phase) => phase_check(phase, Point::new(x, y)).into(),
         ShapeRole::Hollow | ShapeRole::CursorLabel => {
             vec![(role, Primitive::Circle(Point::new(x, y), 4.0))]
         }

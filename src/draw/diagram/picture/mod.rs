@@ -11,7 +11,6 @@ pub(crate) use history::draw_history_thumbnail;
 pub use history::{
     HistoryBoard, HistoryOutline, draw_history, draw_history_board, outline_history,
 };
-pub use targets::ClickTarget;
 
 use super::camera::{Camera, LEFT_PADDING, Margins, RunExtent};
 use super::clocks::Timestamps;
@@ -22,6 +21,7 @@ use super::plan::{DiagramPlan, PlanOptions};
 use crate::scene::geometry::{Rect, Size};
 use crate::scene::shape::Shape;
 use crate::scene::styles::shapes::ShapeTone;
+use crate::scene::target::ClickTarget;
 use bands::Bands;
 use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::property::is_assumption;
@@ -55,8 +55,6 @@ pub struct PictureOptions<'a> {
     pub figure: &'a Figure,
     pub width: f64,
     pub language: Language,
-    /// `Causal` or `Phase`.
-    pub axis: DiagramAxis,
     /// The captioned bands of steps, each of which ends at its step. Captions for which the diagram
     /// has no room are listed below it.
     pub bands: &'a [StepNote],
@@ -68,15 +66,7 @@ pub struct PictureOptions<'a> {
 
 impl<'a> PictureOptions<'a> {
     pub fn new(figure: &'a Figure, width: f64, language: Language) -> Self {
-        Self {
-            figure,
-            width,
-            language,
-            axis: DiagramAxis::Causal,
-            bands: &[],
-            fork: None,
-            is_wordless: false,
-        }
+        Self { figure, width, language, bands: &[], fork: None, is_wordless: false }
     }
 
     /// Returns the margin to the left and right of the key.
@@ -92,7 +82,7 @@ impl<'a> PictureOptions<'a> {
         row_height: f64,
         processes: &[ProcessView],
     ) -> Camera {
-        let Margins { above, below, .. } = Margins::of(self.axis, time);
+        let Margins { above, below, .. } = Margins::of(DiagramAxis::Causal, time);
         let size = match time {
             TimeDirection::Across => Size::new(
                 self.width - self.padding() + 8.0,
@@ -100,7 +90,8 @@ impl<'a> PictureOptions<'a> {
             ),
             TimeDirection::Down => Size::new(self.width, USUAL_HEIGHT),
         };
-        let mut camera = Camera::directed(self.axis, time, size, rows, RunExtent::default());
+        let mut camera =
+            Camera::directed(DiagramAxis::Causal, time, size, rows, RunExtent::default());
         camera.margins.row_height_range =
             (1.0, if time.is_down() { self.width } else { row_height });
         camera.resize(camera.size, rows);
@@ -263,7 +254,6 @@ pub fn draw_run(
         }
         let plan = PlanOptions {
             is_figure: true,
-            is_plain_card: true,
             is_wordless: options.is_wordless,
             narrated: &narrated,
             cited,
@@ -292,7 +282,7 @@ pub fn draw_run(
     let is_too_long = tried.0.plan.length > tried.1.fitting_width() + 1.0;
     let mut drawn = draw(other.filter(|_| is_too_long).map_or(tried, arrange));
     // Labels have more room if time runs down.
-    if let Some(other) = other.filter(|_| !is_too_long && options.axis == DiagramAxis::Causal)
+    if let Some(other) = other.filter(|_| !is_too_long)
         && !drawn.3.dropped_words.is_empty()
     {
         drawn = draw(arrange(other));

@@ -3,20 +3,10 @@
 use crate::diagram::camera::Camera;
 use crate::diagram::layout::{ArrowEnd, DiagramInput, DiagramLayout};
 use crate::scene::geometry::Point;
+use crate::scene::target::ClickTarget;
 
 /// The distance between the ends of a name's target and those of its margin.
 const NAME_INSET: f64 = 12.0;
-
-/// The name of a process, or the arrow of a message.
-#[derive(Clone, Debug, PartialEq)]
-pub struct ClickTarget {
-    /// A process as in `p0`, or a message as in `0-3`.
-    pub item: String,
-    /// The first and the last step at which an action on it is possible.
-    pub steps: (u32, u32),
-    /// The corners of a line through it.
-    pub line: Vec<Point>,
-}
 
 /// Returns the names, and the arrows of the messages that are not lost already.
 pub fn list(run: DiagramInput<'_>, camera: &Camera) -> Vec<ClickTarget> {

@@ -1,14 +1,13 @@
 //! The plan of a labelled diagram: the events and messages that matter, and their positions.
 //!
 //! [`select`] chooses them, [`columns`] spaces them, and [`route`] bends arrows around
-//! labels. [`phases`] arranges one instance of a protocol by the kinds of its messages instead,
-//! [`history`] arranges operations, and [`sequence`] a trace. For a program, [`value_events`] adds
+//! labels. [`history`] arranges operations instead,
+//! and [`sequence`] a trace. For a program, [`value_events`] adds
 //! the bands and arguments, [`values`] measures them, and [`value_room`] places those on arrows.
 //! Positions along time are in pixels at a zoom of 1.
 
 mod columns;
 pub(crate) mod history;
-mod phases;
 mod route;
 mod select;
 mod sequence;
@@ -73,9 +72,6 @@ pub struct PlanOptions<'a> {
     pub time: TimeDirection,
     /// True for a figure, which has a key and no mark for the current step.
     pub is_figure: bool,
-    /// True outside lessons and the workbench. A phase figure then reduces a disagreement to its
-    /// evidence.
-    pub is_plain_card: bool,
     /// True for the thumbnail of a program, which keeps no room for words.
     pub is_wordless: bool,
     /// The last step and the least length of each band of steps.
@@ -90,8 +86,6 @@ pub struct PlanOptions<'a> {
     /// The steps that a verdict cites. Their minor labels are kept.
     pub cited: &'a [u32],
     pub clocks: &'a Timestamps,
-    /// The instance that a phase figure shows; `None` for the one in progress.
-    pub instance: Option<&'a str>,
     pub language: Language,
 }
 
@@ -103,7 +97,6 @@ impl<'a> PlanOptions<'a> {
             axis,
             time,
             is_figure: false,
-            is_plain_card: false,
             is_wordless: false,
             bands: &[],
             width: camera.fitting_width(),
@@ -112,7 +105,6 @@ impl<'a> PlanOptions<'a> {
             narrated: &[],
             cited: &[],
             clocks,
-            instance: None,
             language,
         }
     }
@@ -140,8 +132,6 @@ pub struct PlanNode {
     pub is_in_bar: bool,
     /// True if a message finds the process crashed. The cross of its arrow stands for the event.
     pub is_loss: bool,
-    /// The phase that the event completes, if a check mark stands for its label.
-    pub completes: Option<u8>,
     pub(crate) values: NodeValues,
 }
 
@@ -168,7 +158,6 @@ impl PlanNode {
         PlanOptions { time, row_height, .. }: PlanOptions<'_>,
     ) {
         self.half = match &self.label {
-            _ if self.completes.is_some() => Size::new(8.0, 8.0),
             _ if self.is_loss => Size::new(CROSS_RADIUS, CROSS_RADIUS),
             _ if self.is_in_bar => {
                 Size::new(4.5, bars::half_thickness(BarTone::Operation, true, time, row_height))
@@ -212,8 +201,6 @@ pub struct PlanArrow {
     pub mark: Option<u32>,
     pub forged: bool,
     pub is_minor: bool,
-    /// True if the message carries another value than most in its phase figure.
-    pub is_conflicting: bool,
     /// The control points of a curve, as fractions of the way along time and across the lines.
     pub bend: Option<[Point; 2]>,
     /// The length along time, if the message has not arrived.
@@ -236,15 +223,6 @@ impl PlanArrow {
     fn has_planned_stub(&self) -> bool {
         self.end == ArrowEnd::LostInTransit || self.to.is_none() && !self.tokens.is_empty()
     }
-}
-
-/// The heading of a column of a phase figure.
-#[derive(Clone, Debug, PartialEq)]
-pub struct PhaseHeading {
-    pub kind: String,
-    pub title: String,
-    pub about: String,
-    pub span: (f64, f64),
 }
 
 /// The events and arrows of a labelled diagram, with their positions.
@@ -270,13 +248,6 @@ pub struct DiagramPlan {
     /// The texts of a trace, and its other marks.
     pub(crate) texts: Vec<PlanText>,
     pub(crate) marks: Vec<PlanMark>,
-    pub headings: Vec<PhaseHeading>,
-    /// The instances that a phase figure can show, in the order in which they began.
-    pub instances: Vec<String>,
-    /// The index of the instance that is shown.
-    pub instance: usize,
-    /// True if a phase figure has only the messages that made replicas disagree.
-    pub is_evidence: bool,
 }
 
 impl DiagramPlan {
@@ -284,10 +255,9 @@ impl DiagramPlan {
         let steps = run.cache.planned_steps.clone();
         let events: Vec<&EventView> =
             run.events.range(steps.clone()).map(|(_, it)| &**it).collect();
-        let mut plan = match options.axis {
-            DiagramAxis::Phase => phases::arrange(run, &events, options),
-            _ if run.view.trace.is_some() => sequence::arrange(run, &events, options),
-            _ => by_causality(run, &events, options),
+        let mut plan = match run.view.trace {
+            Some(_) => sequence::arrange(run, &events, options),
+            None => by_causality(run, &events, options),
         };
         (plan.first, plan.language) = (*steps.start(), options.language);
         plan.notes = options.notes(run).cloned().collect();

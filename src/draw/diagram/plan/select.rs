@@ -118,7 +118,6 @@ pub fn arrow(message: &EventMessage, from: usize, ended: u32, end: ArrowEnd) -> 
         mark: message.mark,
         forged: message.forged,
         is_minor: message.label.is_minor,
-        is_conflicting: false,
         bend: None,
         stub_length: STUB_LENGTH,
         barrier: None,

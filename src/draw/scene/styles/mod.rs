@@ -10,6 +10,7 @@ pub const SCENE_STYLES: &str = concat!(
     include_str!("grid.css"),
     include_str!("quorums.css"),
     include_str!("plot.css"),
+    include_str!("phases.css"),
     include_str!("graph.css"),
     include_str!("ring.css"),
     include_str!("pointer.css"),

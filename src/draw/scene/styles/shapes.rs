@@ -113,11 +113,8 @@ pub enum ShapeRole {
     Head,
     /// The arrow of a message in the phase with this index.
     PhaseArrow(u8),
-    /// The arrowheads and the heading of the phase with this index.
+    /// The arrowheads of the phase with this index.
     PhaseHead(u8),
-    /// The arrow of a message that carries a conflicting value.
-    Conflicting,
-    ConflictingHead,
     /// The arrow of a message in focus.
     Focused,
     /// The arrow of a message in transit.
@@ -306,8 +303,6 @@ fn plain(role: ShapeRole) -> ShapeStyle {
         ShapeRole::BadgeCross => stroked(PaletteColour::Background, 1.8),
         ShapeRole::PhaseArrow(phase) => stroked(phase_colour(phase), 1.3),
         ShapeRole::PhaseHead(phase) => filled(phase_colour(phase)),
-        ShapeRole::Conflicting => dashed(PaletteColour::Future, 1.8, (5.0, 3.0)),
-        ShapeRole::ConflictingHead => filled(PaletteColour::Future),
         ShapeRole::Focused => stroked(PaletteColour::Foreground, 1.8),
         ShapeRole::ValueOutline(value) => {
             both(PaletteColour::Background, PaletteColour::Value(value), 1.6)

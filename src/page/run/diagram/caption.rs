@@ -17,10 +17,6 @@ const HINT: Phrase = phrase!(
     "Point at an event to see its causes and effects. Drag an arrowhead to move its arrival.",
     "点一个事件，看看它的前因后果；拖动箭头，改变消息到达的时间。"
 );
-const PHASES_HINT: Phrase = phrase!(
-    "Click an arrow or a process to act on it. A dashed magenta arrow carries another value.",
-    "点击箭头或进程即可操作。紫红色虚线箭头携带的是另一个值。"
-);
 const SEND_HINT: Phrase = phrase!(
     "Drag from one line to another to send a message. Drag an arrowhead to change when it arrives.",
     "从一条线拖到另一条线，就能发送消息；拖动箭头，改变它到达的时间。"
@@ -47,8 +43,6 @@ pub struct CaptionProps {
     pub timestamps: Rc<Timestamps>,
     /// The key: labels with their meanings.
     pub meanings: Vec<(String, String)>,
-    /// True below a phase figure.
-    pub has_phases: bool,
     /// The description of the cut (a line that splits the events into past and future), if one is
     /// shown.
     #[prop_or_default]
@@ -87,7 +81,6 @@ pub fn Caption(props: &CaptionProps) -> Html {
         }
         let can_send = props.view.inputs.iter().any(InputView::is_send);
         let hint = match (can_send, props.view.by_hand) {
-            _ if props.has_phases => PHASES_HINT,
             _ if props.view.clocks.any() && props.view.clocks.hidden => HIDDEN_HINT,
             (true, true) if !browser::has_coarse_pointer() => DRAW_HINT,
             (true, _) => SEND_HINT,

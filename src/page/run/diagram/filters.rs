@@ -51,8 +51,8 @@ pub fn filters(
 pub struct ViewMenuProps {
     pub view: IdentityRc<RunView>,
     pub figure: Figure,
-    /// The direction in which time now runs.
-    pub time: TimeDirection,
+    /// The direction in which time now runs; `None` if the picture cannot turn.
+    pub time: Option<TimeDirection>,
     /// Further tools, for which the diagram's header has no room.
     pub tools: Option<Html>,
     pub onchange: Callback<Figure>,
@@ -69,16 +69,18 @@ pub fn ViewMenu(ViewMenuProps { view, figure, time, tools, onchange }: &ViewMenu
     };
     let direction = |own: TimeDirection, title: String| {
         let next = Figure { time: Some(own), ..figure.clone() };
-        toggle_chip(&title, None, own == *time, onchange.reform(move |_| next.clone()))
+        toggle_chip(&title, None, Some(own) == *time, onchange.reform(move |_| next.clone()))
     };
     html! {
         <Popover icon={Html::default()} {label} class="chip view-menu" is_open={*is_open} ontoggle={state_setter(&is_open)}>
             <div class="diagram-filters">
-                <fieldset>
-                    <legend>{ say!(language, "Time", "时间方向") }</legend>
-                    { direction(TimeDirection::Across, say!(language, "Across", "向右")) }
-                    { direction(TimeDirection::Down, say!(language, "Down", "向下")) }
-                </fieldset>
+                if time.is_some() {
+                    <fieldset>
+                        <legend>{ say!(language, "Time", "时间方向") }</legend>
+                        { direction(TimeDirection::Across, say!(language, "Across", "向右")) }
+                        { direction(TimeDirection::Down, say!(language, "Down", "向下")) }
+                    </fieldset>
+                }
                 if let Some(tools) = tools { <fieldset>{ tools.clone() }</fieldset> }
             </div>
             { filters(view, figure, onchange, language) }

@@ -4,11 +4,11 @@
 //! A [`DiagramCanvas`] paints it on a canvas and handles pointer, wheel and keyboard input. The buttons,
 //! the caption and the arrow menu are ordinary components.
 
-mod arrow;
+pub mod arrow;
 mod caption;
 pub mod filters;
 mod scene;
-mod zoom;
+pub mod zoom;
 
 use self::arrow::ArrowMenu;
 use self::caption::Caption;
@@ -16,7 +16,7 @@ use self::filters::{ViewMenu, filters};
 use self::scene::{DiagramCanvas, DiagramData};
 use self::zoom::Arrangement;
 use crate::components::fitted::{max_zoom, shows_details, slide_zoom};
-use crate::components::{IconButton, icons, on_set, state_setter, step_tool, toggle_chip};
+use crate::components::{IconButton, icons, on_set, state_setter, toggle_chip};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::press::use_escape;
 use crate::platform::theme::Theme;
@@ -25,7 +25,7 @@ use crate::platform::viewport::{use_element_size, use_is_narrow_layout, use_reso
 use crate::state::{IdentityRc, PropertyHighlight};
 use crate::texts;
 use bivalent_draw::{
-    Camera, CausalCone, CrossingMessages, Cut, DiagramInput, DiagramPlan, EventCache, LayoutCache,
+    Camera, CausalCone, CrossingMessages, Cut, DiagramInput, EventCache, LayoutCache,
     MovableDelivery, PlanOptions, RunExtent, Timestamps, directions,
 };
 use bivalent_wire::compact::CompactSort;
@@ -89,8 +89,6 @@ const ABOUT_SHOW_ALL: Phrase = phrase!(
     "Draws every step and message, not only those that matter",
     "画出每一步和每条消息，而不只是关键的那些"
 );
-const PREVIOUS: Phrase = phrase!("Previous figure", "上一张图");
-const NEXT: Phrase = phrase!("Next figure", "下一张图");
 const KEY_HELP: Phrase = phrase!(
     "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X places the cut after it, plus, minus and 0 zoom.",
     "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。"
@@ -122,9 +120,6 @@ pub struct DiagramProps {
     /// The steps in focus. If there are any, all others are dimmed.
     #[prop_or_default]
     pub focus: Vec<u32>,
-    /// True to draw one instance of the protocol by its phases.
-    #[prop_or_default]
-    pub has_phases: bool,
     /// True to lay the diagram out as a figure.
     #[prop_or_default]
     pub is_figure: bool,
@@ -161,9 +156,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let shade = use_resolved_theme(props.theme);
     let axis = use_state_eq(DiagramAxis::default);
     let cut = use_state_eq(|| None::<Cut>);
-    let instance = use_state_eq(|| None::<String>);
     let shown_axis = match *axis {
-        _ if props.has_phases => DiagramAxis::Phase,
         // Drawing by hand and moving a cut need a place for every step.
         DiagramAxis::Causal
             if props.view.by_hand && !props.keeps_frame
@@ -195,7 +188,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let is_changed = props.is_figure && (props.view.script.is_changed || props.fork.is_some());
     let kept = original.borrow().filter(|(width, _)| is_changed && *width == size.width);
     let time = figure.time_in(&props.view).or(kept.map(|(_, time)| time));
-    let choices = (figure.hidden.clone(), time, shown_axis, (*instance).clone(), *clocks, language);
+    let choices = (figure.hidden.clone(), time, shown_axis, *clocks, language);
     let inputs = (props.view.clone(), events.clone(), props.focus.clone(), size, max_zoom, choices);
     let planned = use_memo(inputs, |(view, events, focus, ..)| {
         let cache = LayoutCache::new(view, events).hiding(&figure.hidden);
@@ -206,9 +199,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             camera.fit_header(view);
             let options = PlanOptions {
                 focus,
-                instance: instance.as_deref(),
                 is_figure: props.is_figure,
-                is_plain_card: state.is_simple() && !state.has_lesson_layout(),
                 ..PlanOptions::new(&camera, &timestamps, language)
             };
             let cache = cache.clone().planned(view, events, options);
@@ -233,7 +224,6 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         let stays_across = shown_axis.shows_all()
             || needs_longer_side && size.height < size.width
             || max_zoom.is_some() && !props.is_figure && size.height < size.width
-            || props.has_phases && !props.is_figure
             || size.height < size.width * if props.is_figure { 0.6 } else { 0.78 };
         let time = time.or(stays_across.then_some(TimeDirection::Across));
         let (time, other) = directions(time, size.width, cache.rows());
@@ -244,17 +234,11 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     if !is_changed {
         original.replace(Some((size.width, time)));
     }
-    zoom::use_least_height(&room, shown_axis, index.rows());
+    zoom::use_least_height(&room, zoom::least_height(shown_axis, index.rows()));
     let is_tall = index.rows() > zoom::FEW_LINES;
     let explained = index.plan.explained().into_iter();
     let meanings: Vec<_> =
         explained.map(|(_, text, meaning)| (text.to_owned(), meaning.to_owned())).collect();
-    // The figure that the user chose gives way to that of a new stop.
-    use_effect_with(props.focus.clone(), {
-        let instance = instance.setter();
-        move |_| instance.set(None)
-    });
-    let figures = props.has_phases.then(|| instance_picker(language, &index.plan, &instance));
     let is_straight = use_state_eq(|| false);
     let scene = use_memo((), |()| {
         let bend = cut.setter();
@@ -336,9 +320,9 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         move || session.hold_clock(false)
     });
     let is_narrow = use_is_narrow_layout();
-    let mut toggles = (!props.has_phases).then(|| clock_toggles(page, &clocks, &cut, behind));
-    let mut zooms = (!props.has_phases).then(|| zoom_buttons(language, &scene));
-    let mut choice = Some(figures.unwrap_or_else(|| axes(language, &axis, shown_axis)));
+    let mut toggles = Some(clock_toggles(page, &clocks, &cut, behind));
+    let mut zooms = Some(zoom_buttons(language, &scene));
+    let mut choice = Some(axes(language, &axis, shown_axis));
     let is_tight = is_narrow || state.is_simple();
     let in_menu = [
         choice.take_if(|_| state.is_simple()),
@@ -357,7 +341,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             if shows_details(&state) {
                 <header class="panel-head">
                     <h2>{ texts::DIAGRAM_TITLE.say(language) }</h2>
-                    <ViewMenu view={props.view.clone()} figure={figure.clone()} {time} tools={in_menu} onchange={set_figure.clone()} />
+                    <ViewMenu view={props.view.clone()} figure={figure.clone()} time={Some(time)} tools={in_menu} onchange={set_figure.clone()} />
                     { choice }{ toggles }{ zooms }
                 </header>
             }
@@ -381,7 +365,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         onclose={scene.on(|scene, ()| scene.close_menu())} />
                 }
             </div>
-            <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings} has_phases={props.has_phases}
+            <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings}
                 cut={told} {bend} carry={scene.on(DiagramCanvas::select_delivery)} />
             if props.view.trace.is_some() && !props.is_figure && !state.is_simple() {
                 <div class="trace-filters">{ filters(&props.view, &figure, &set_figure, language) }</div>
@@ -397,7 +381,7 @@ fn is_about_clocks(view: &RunView) -> bool {
 
 /// Returns the figure in the run's link, and a callback that replaces it.
 #[hook]
-fn use_figure(view: &IdentityRc<RunView>) -> (Figure, Callback<Figure>) {
+pub fn use_figure(view: &IdentityRc<RunView>) -> (Figure, Callback<Figure>) {
     let session = use_page_context().session;
     let linked = use_memo(view.link.clone(), |link| Figure::of_link(link));
     // A change applies at once, because the next click may come before the engine's answer.
@@ -448,25 +432,6 @@ fn event_list(
         <ul class="hidden" aria-label={say!(language, "Events in the diagram", "时空图中的事件")}>
             { for events.map(|event| html! { <li>{ &event.text }</li> }) }
         </ul>
-    }
-}
-
-/// Renders the name of the instance that a phase figure shows, between buttons for its neighbours.
-fn instance_picker(
-    language: Language,
-    plan: &DiagramPlan,
-    chosen: &UseStateHandle<Option<String>>,
-) -> Html {
-    let button = |index: Option<usize>, icon: Html, label: Phrase| {
-        let name = index.and_then(|index| plan.instances.get(index)).cloned();
-        step_tool(icon, label.say(language), name.map(|name| on_set(chosen, Some(name))))
-    };
-    html! {
-        <div class="zooms instances">
-            <span>{ plan.instances.get(plan.instance).cloned() }</span>
-            { button(plan.instance.checked_sub(1), icons::step_back(), PREVIOUS) }
-            { button(Some(plan.instance + 1), icons::step_forward(), NEXT) }
-        </div>
     }
 }
 

@@ -76,13 +76,16 @@ pub fn fill(room: Size, lines: usize, arrange: impl Fn(f64) -> Arrangement) -> A
     zooms.map(&arrange).find(|arrangement| arrangement.fits).unwrap_or_else(|| arrange(MIN_ZOOM))
 }
 
-/// Tells the style sheet how high the card's pictures must be to show all `lines` of a diagram.
-#[hook]
-pub fn use_least_height(room: &NodeRef, axis: DiagramAxis, lines: usize) {
+/// Returns the height in which a diagram can show all its `lines`.
+pub fn least_height(axis: DiagramAxis, lines: usize) -> f64 {
     let Margins { above, below, row_height_range: (least, _), .. } =
         Margins::of(axis, TimeDirection::Across);
-    let height = (above + below + least * lines as f64) * fitted::min_zoom(MIN_ZOOM);
+    (above + below + least * lines as f64) * fitted::min_zoom(MIN_ZOOM)
+}
 
+/// Tells the style sheet how high the card's pictures must be.
+#[hook]
+pub fn use_least_height(room: &NodeRef, height: f64) {
     use_effect_with((room.clone(), height.ceil()), |(room, height)| {
         let pictures = room.cast::<Element>().and_then(|it| it.closest(".card-pictures").ok()?);
         if let Some(pictures) = pictures.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {

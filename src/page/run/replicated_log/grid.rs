@@ -10,10 +10,10 @@ use crate::run::menu::floating::{click_process, open_menu_at};
 use crate::session::SessionHandle;
 use crate::state::{PageState, Selection};
 use bivalent_draw::{
-    GridOptions, GridPicture, Look, Size, draw_certificates, draw_grid, draw_log_grid,
-    unfolded_grid_width, unfolded_log_width,
+    GridOptions, GridPicture, Look, Size, draw_grid, draw_log_grid, unfolded_grid_width,
+    unfolded_log_width,
 };
-use bivalent_wire::{GridView, LogRowView, ReplicatedLogView};
+use bivalent_wire::{GridView, ReplicatedLogView};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -34,8 +34,6 @@ pub enum GridContent {
     /// A protocol's own grid, and the steps in focus.
     Own(GridView, Vec<u32>),
     Log(ReplicatedLogView),
-    /// The phases of one entry of a log.
-    Certificates(ReplicatedLogView, LogRowView),
 }
 
 #[derive(PartialEq, Properties)]
@@ -86,7 +84,6 @@ impl GridContent {
         let picture = match self {
             Self::Own(grid, focus) => draw_grid(grid, GridOptions { focus, ..options }),
             Self::Log(log) => draw_log_grid(log, options),
-            Self::Certificates(log, entry) => draw_certificates(log, entry, options),
         };
         if look.has_details() { picture.with_key() } else { picture }
     }
@@ -100,7 +97,6 @@ impl GridContent {
                 (TALL_CELLS_WIDTH, unfolded_log_width(log))
             }
             Self::Log(log) => (LOG_WIDTH, unfolded_log_width(log)),
-            Self::Certificates(..) => (LOG_WIDTH, 0.0),
         };
         let widest = room.width / slide_zoom(state, room);
         let width = usual.min(widest).max(room.width / max_zoom(state, room));

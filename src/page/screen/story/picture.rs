@@ -7,9 +7,9 @@ use crate::platform::viewport::use_element_size;
 use crate::run::diagram::DiagramWithoutStops;
 use crate::state::{Document, PageState};
 use bivalent_draw::{Look, PictureOptions, draw_history, draw_run};
+use bivalent_wire::StepNote;
 use bivalent_wire::link::figure::{Figure, FigureViews};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{DiagramAxis, StepNote};
 use yew::prelude::*;
 
 /// A diagram is enlarged by up to `ZOOM` where it is wider than an article.
@@ -39,12 +39,7 @@ pub fn StoryPicture(
     let named = super::senders_views(state).filter(|views| views.second.is_some());
     let of_screen = whole.and_then(|run| FigureViews::among(&run.screen.pictures, run));
     let is_senders_card = named.is_some() && named == of_screen && state.fits_simple_screen();
-    let axis = match view {
-        _ if is_senders_card => None,
-        Some(ViewKind::Diagram) => Some(DiagramAxis::Causal),
-        Some(ViewKind::Phases) => Some(DiagramAxis::Phase),
-        _ => None,
-    };
+    let is_whole_diagram = view == Some(ViewKind::Diagram) && !is_senders_card;
     let room = use_node_ref();
     let width = use_element_size(&room).width;
     // A history has few lines, so it is enlarged until it fills the card's width.
@@ -57,8 +52,8 @@ pub fn StoryPicture(
     let diagram = use_memo(
         (whole.cloned(), state.log.clone(), width, fork, bands.clone()),
         |(whole, log, ..)| {
-            let options = PictureOptions { axis: axis?, bands, fork, ..options };
-            Some(draw_run(whole.as_ref()?, log, &options))
+            let options = PictureOptions { bands, fork, ..options };
+            Some(draw_run(whole.as_ref().filter(|_| is_whole_diagram)?, log, &options))
         },
     );
     let now = state.run_view().map(|run| run.step).or(*frame).unwrap_or(u32::MAX);
@@ -73,9 +68,9 @@ pub fn StoryPicture(
     let picture = match &state.document {
         Some(Document::Run(run)) => match &*diagram {
             Some(diagram) => render_diagram(diagram, run.step),
-            None if matches!(view, Some(ViewKind::Diagram | ViewKind::Phases)) => html! {
+            None if view == Some(ViewKind::Diagram) => html! {
                 <DiagramWithoutStops theme={state.theme} view={run.clone()} log={state.log.clone()} {fork}
-                    has_phases={view == Some(ViewKind::Phases)} hovered_step={state.selection.hovered_step}
+                    hovered_step={state.selection.hovered_step}
                     highlight={state.selection.highlight.clone()} />
             },
             None => render_picture(state, run, view.unwrap_or_default(), *look),

@@ -5,9 +5,10 @@ use super::{Layout, MAX_STEPS, Target, WIDTHS, pair};
 use crate::{Session, recent_events};
 use bivalent_draw::{
     ClickTarget, DiagramPicture, EventCache, GraphOptions, GridOptions, KeyEntry, Look,
-    PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, Surface, SvgElement, draw_graph,
-    draw_grid, draw_history, draw_log_grid, draw_measurements, draw_quorums, draw_route,
-    draw_routing_table, draw_run, draw_skew, round_to_tenths, shapes_element,
+    PhaseOptions, PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, Surface,
+    SvgElement, describe_replicas, draw_graph, draw_grid, draw_history, draw_log_grid,
+    draw_measurements, draw_phases, draw_quorums, draw_route, draw_routing_table, draw_run,
+    draw_skew, round_to_tenths, shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
 use bivalent_wire::link::figure::{Figure, FigureViews, TimeDirection};
@@ -15,7 +16,7 @@ use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{DiagramAxis, HistoryView, IdentityRc, ProgramView, QuorumSystem, RunView};
+use bivalent_wire::{HistoryView, IdentityRc, ProgramView, QuorumSystem, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -105,20 +106,21 @@ pub fn run_picture(
     let look = Look { is_panel, ..Look::new(Surface::Card, &Vec::from_iter(views.iter())) };
     let mut left_out = BTreeSet::new();
     let mut messages = None;
-    if let ViewKind::Diagram | ViewKind::Phases = view {
-        let axis = if view == ViewKind::Phases { DiagramAxis::Phase } else { DiagramAxis::Causal };
+    if view == ViewKind::Diagram {
         let events: EventCache =
             recent_events(session, MAX_STEPS + 1, language).into_iter().collect();
         for canvas in &mut canvases {
-            let options = PictureOptions { axis, width: canvas.size().width, ..options };
+            let options = PictureOptions { width: canvas.size().width, ..options };
             let picture = draw_run(run, &events, &options);
             canvas.diagram(&picture, first..=run.step);
             canvas.lacks_values = run.value_bands.is_some() && !picture.dropped_words.is_empty();
-            if view == ViewKind::Diagram && run.trace.is_none() {
+            if run.trace.is_none() {
                 left_out.extend(picture.plan.left_out(&events));
             }
             messages.get_or_insert(picture.messages);
         }
+    } else if view == ViewKind::Phases {
+        messages = Some(describe_replicas(run, language));
     } else if view == ViewKind::History
         && let Some(history) = history_of(run, language)
     {
@@ -226,7 +228,8 @@ pub fn draw_step(
     for canvas in &mut picture.canvases {
         let size = canvas.size();
         match view {
-            ViewKind::Diagram | ViewKind::Phases => {}
+            ViewKind::Diagram => {}
+            ViewKind::Phases => canvas.phases(run, language),
             ViewKind::Log | ViewKind::Grid | ViewKind::Inspector | ViewKind::Route => {
                 let margin = margin(size.width);
                 let width = size.width - 2.0 * margin;
@@ -378,6 +381,24 @@ impl Canvas {
                 if let Some(delta) = self.deltas.get_mut(to) {
                     delta.parts.push((layer, name, None));
                 }
+            }
+        }
+    }
+
+    /// Adds a frame with the chart of PBFT's phases.
+    fn phases(&mut self, run: &RunView, language: Language) {
+        let chart = draw_phases(run, PhaseOptions::new(self.size().width, language));
+        self.grow_to(chart.size.height as u32);
+        self.still(chart.element);
+
+        // A target that stays where it is lasts for another step.
+        for target in &chart.targets {
+            let (item, _, _, corners) = shorten(target);
+            let is_same =
+                |it: &&mut Target| it.0 == item && it.2 + 1 == run.step && it.3 == corners;
+            match self.targets.iter_mut().rfind(is_same) {
+                Some(known) => known.2 = run.step,
+                None => self.targets.push((item, run.step, run.step, corners)),
             }
         }
     }

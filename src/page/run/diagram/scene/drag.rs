@@ -9,7 +9,7 @@ use bivalent_draw::{
     DrawnMessage, MovableDelivery, Point,
 };
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{DiagramAxis, Gesture, InputView, phrase, say};
+use bivalent_wire::{Gesture, InputView, phrase, say};
 
 const END_ON_LINE: Phrase =
     phrase!("To send a message, end on another line.", "要发送消息，请拖到另一条线上。");
@@ -28,10 +28,6 @@ const DRAG_ARROWHEAD: Phrase = phrase!(
 const NOT_IN_CHALLENGE: Phrase = phrase!(
     "In this challenge, nothing in the diagram can be dragged.",
     "在这个挑战中，时空图里的内容不能拖动。"
-);
-const NOT_IN_PHASES: Phrase = phrase!(
-    "Nothing in this figure can be dragged. Click an arrow or a process instead.",
-    "这张图里的内容不能拖动，请点击箭头或进程。"
 );
 
 /// A drag in progress.
@@ -132,8 +128,6 @@ impl CanvasState {
         };
         let data = self.data.as_ref()?;
         let may = !is_touch || data.is_direct || data.selected_message.as_ref() == Some(&message);
-        // A phase figure has no time along which an arrival could move.
-        let may = may && data.axis != DiagramAxis::Phase;
         let delivery = MovableDelivery::from_message_id(data.run(), &message).filter(|_| may)?;
         (delivery.from != delivery.to).then_some(delivery)
     }
@@ -203,8 +197,6 @@ impl CanvasState {
             START_ON_LINE
         } else if self.session.state().open_challenge().is_some() {
             NOT_IN_CHALLENGE
-        } else if self.data.as_ref().is_some_and(|data| data.axis == DiagramAxis::Phase) {
-            NOT_IN_PHASES
         } else {
             DRAG_ARROWHEAD
         }

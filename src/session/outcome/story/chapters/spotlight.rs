@@ -19,7 +19,7 @@ const MAX_LIT: usize = 10;
 
 /// Returns the request that a client has had answered, if the protocol orders several at once.
 pub(super) fn answered_request(replay: &OpenRun, answer: Answer) -> Option<Value> {
-    if replay.protocol().info().presentation.phases.is_empty() {
+    if !replay.protocol().info().presentation.has_phases() {
         return None;
     }
 
