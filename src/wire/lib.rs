@@ -80,7 +80,7 @@ pub use view::history::{
     ObjectType, OperationKind, OperationView, OrderArrow, object_name,
 };
 pub use view::hybrid::HybridTimestamp;
-pub use view::outcome::{OfferedSetting, Outcome, OutcomeKind, Proposal, RepairResult};
+pub use view::outcome::{OfferedSetting, Outcome, OutcomeKind, Proposal, RepairResult, Sequel};
 pub use view::phases::{
     ChangeTrigger, ChartChange, ChartClient, ChartMark, ChartMessage, ChartPhase, ChartView,
     Decision, Fate, MarkNote, NULL_REQUEST, Outage, OutageKind, PhaseChart,

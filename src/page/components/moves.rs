@@ -42,7 +42,7 @@ pub fn named_buttons(session: &SessionHandle, view: &RunView) -> Html {
     view.screen.buttons.iter().map(render).collect()
 }
 
-/// Renders the button of an outcome: its setting or remedy, or else a way to look at it again.
+/// Renders the button of an outcome: its setting, remedy or sequel, or else a replay.
 pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome) -> Html {
     const CLASS: &str = "button primary";
     let language = session.state().language;
@@ -54,6 +54,11 @@ pub fn outcome_button(session: &SessionHandle, view: &RunView, outcome: &Outcome
     }
     if let Some(earlier) = &outcome.earlier {
         return move_button(session, CLASS, earlier.label.as_str().into(), (Move::Earlier, false));
+    }
+    if let Some(sequel) = &outcome.sequel {
+        let step = sequel.step;
+        let play = move |session: &SessionHandle| session.play_to(step);
+        return session_button(session, CLASS, sequel.label.as_str().into(), play);
     }
     match outcome.kind {
         OutcomeKind::Violated => {

@@ -158,6 +158,7 @@ fn button<'a>(
         _ if can_skip => Some(Button::Skip),
         Line::Headline(_) => None,
         _ if may_restore && state.fails_without_rule() => Some(Button::ReplayWithRule),
+        Line::Outcome(outcome) if outcome.sequel.is_some() => Some(Button::Outcome(outcome)),
         _ if may_leave && !explains_step && state.invites_to_challenge() => {
             Some(Button::FirstChallenge)
         }

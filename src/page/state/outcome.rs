@@ -29,12 +29,12 @@ pub fn has_survived(view: &RunView, outcome: &Outcome) -> bool {
     }
 }
 
-/// True if an outcome suggests a move, or is a failure that can be replayed or undone.
+/// True if an outcome suggests a move, has a sequel, or is a failure that can be replayed or undone.
 pub fn has_button(view: &RunView, outcome: &Outcome) -> bool {
     let has_move =
         outcome.setting.is_some() || outcome.remedy.is_some() || outcome.earlier.is_some();
     match outcome.kind {
-        _ if has_move => true,
+        _ if has_move || outcome.sequel.is_some() => true,
         OutcomeKind::Violated => true,
         _ if outcome.repair == Some(RepairResult::Failed) => view.can_undo,
         OutcomeKind::Blocked | OutcomeKind::Partial | OutcomeKind::Stalled => view.can_undo,

@@ -58,6 +58,8 @@ pub(super) struct Analysis {
     pub trial: Trial,
     /// The time by which all were served.
     served_time: Option<Time>,
+    /// The step of the first answer despite an attack, and the much later one by which all are served.
+    pub two_results: Option<(u32, u32)>,
     /// The run without the action, at the step where it has served all.
     pub baseline: Option<Trial>,
     /// The differences from that run, if the action concerns a message or is a move.
@@ -167,6 +169,31 @@ impl Analysis {
         self.assumed.first().map_or(self.shown.step(), |request| request.step - 1)
     }
 
+    /// Returns the step by which all are served, if the outcome shows only the first answer.
+    pub fn sequel_step(&self) -> Option<u32> {
+        let (first, last) = self.two_results?;
+        (self.step() == first && self.assumed.is_empty()).then_some(last)
+    }
+
+    /// True if the outcome has moved on from the first answer to the last.
+    pub fn is_sequel(&self) -> bool {
+        self.two_results.is_some_and(|(_, last)| self.step() == last)
+    }
+
+    /// Moves the outcome on to its sequel, if the run has passed the first answer at `step`.
+    pub fn seen_from(mut self, step: u32) -> Self {
+        if let Some(last) = self.sequel_step().filter(|_| step > self.step()) {
+            self.shown.seek(last);
+            self.trial.served = self.start.waiting().without(self.shown.waiting());
+        }
+        self
+    }
+
+    /// Returns the step of the first result, whether or not the outcome has moved on.
+    pub fn first_step(&self) -> u32 {
+        self.two_results.filter(|_| self.is_sequel()).map_or(self.step(), |(first, _)| first)
+    }
+
     /// Returns the disruption, if the outcome's sentence tells of it.
     pub fn told_disruption(&self) -> Option<Disruption> {
         match self.kind {
@@ -249,6 +276,7 @@ impl Analysis {
             start,
             trial,
             served_time: None,
+            two_results: None,
             baseline: None,
             side_effects: SideEffects::default(),
             violated: None,
@@ -334,8 +362,9 @@ impl Analysis {
 
     /// Shows the step by which all are served. If the run ends soon, its last messages arrive first.
     fn show_service(&mut self, step: u32) {
-        let early =
-            self.first_answer_despite_attack(step).or_else(|| self.all_but_slow_served(step));
+        let first = self.first_answer_despite_attack(step);
+        self.two_results = first.as_ref().map(|answered| (answered.step(), step));
+        let early = first.or_else(|| self.all_but_slow_served(step));
         self.shown.seek(step);
         self.served_time = Some(self.shown.now());
         if let Some(answered) = early {

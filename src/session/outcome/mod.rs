@@ -1,6 +1,6 @@
 //! The outcome of a run's last action: what comes of it, why, and what repairs it.
 //!
-//! It is a pure function of the scenario. A `trial` plays a copy of the run on, with a `request` if
+//! It is a function of the scenario. A `trial` plays a copy of the run on, with a `request` if
 //! the protocol is a service. The `analysis` finds its `side_effects` against a trial without the
 //! action. If processes keep waiting, it looks for an `obstacle` and a `remedy`. If the action came
 //! too late, it looks for an `earlier` step. `wording` turns the result into a sentence, and gives
@@ -9,7 +9,8 @@
 //! In free play, the trial of an overlay also includes its `repair`, which repeats a failed `join`.
 //! In Paxos, it gives a `survivor` a value to propose.
 //!
-//! Until the run has come to its outcome, that is worded as a forecast.
+//! Until the run has come to its outcome, that is worded as a forecast. An attack that fails ends with
+//! the first answer. Past that step, the outcome is its sequel, by which all clients are answered.
 //!
 //! After its `ending`, a run may be replaced by a new one, which gets an `announcement`.
 //!
@@ -348,7 +349,13 @@ impl OpenRun {
     fn has_cached_outcome(&self) -> bool {
         self.outcomes.entry.borrow().as_ref().is_some_and(|entry| {
             let origin = (self.has_acted(), self.current_replay());
-            entry.scenario == *self.scenario() && (entry.has_acted, entry.replay) == origin
+            let is_outdated = |it: &Arc<Analysis>| match self.current_step() > it.first_step() {
+                true => it.sequel_step().is_some(),
+                false => it.is_sequel(),
+            };
+            entry.scenario == *self.scenario()
+                && (entry.has_acted, entry.replay) == origin
+                && !entry.analysis.as_ref().is_some_and(is_outdated)
         })
     }
 
@@ -370,7 +377,7 @@ impl OpenRun {
                 scenario,
                 has_acted,
                 replay,
-                analysis: analysis.map(Arc::new),
+                analysis: analysis.map(|it| Arc::new(it.seen_from(self.current_step()))),
                 worded: None,
                 so_far: None,
                 postponed: None,

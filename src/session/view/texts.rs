@@ -127,7 +127,7 @@ texts! {
     TimerMark [name] step is_cancelled changes_variable;
     RunDifference [other] step settings is_scripted;
     InjectedBug [title] parameter restored;
-    Outcome [headline reason remedy earlier overwritten] kind step assumed link is_unproved setting is_forecast log_index repair edited_step;
+    Outcome [headline reason remedy earlier overwritten] sequel kind step assumed link is_unproved setting is_forecast log_index repair edited_step;
     Proposal [label] act step;
     Story [title about stops outcome forecast] bugs captions view second_view poster end;
     PropertyStatus [why progress] name title verdict verdict_title witness conflicting timeline history is_stuck awaits_minority awaits_only_crashed is_unproved;
@@ -180,7 +180,7 @@ texts! {
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
     EventLabel [sentence text note meaning bar milestone mark]
         process tone repeats is_minor;
-    ArrowLabel [text instance related] is_minor is_value is_timestamp is_reply;
+    ArrowLabel [text instance] is_minor is_value is_timestamp is_reply;
     PhaseChart [views conflict] client sequence previous next is_followed replicas quorum faults outages priority main_view;
     ChartView [marks messages change] view;
     ChartMark [request other] phase process step voters prepared_in note;

@@ -56,6 +56,9 @@ pub struct Outcome {
     pub remedy: Option<Proposal>,
     /// For an action that came too late: the same action at the step where it matters most.
     pub earlier: Option<Proposal>,
+    /// The later result that the run has by itself, if this one leaves clients waiting.
+    #[serde(default)]
+    pub sequel: Option<Sequel>,
     /// The requests that the sentence assumes and the run lacks, as in a link. `step` is then the
     /// last step before them.
     #[serde(default)]
@@ -108,6 +111,16 @@ pub struct Proposal {
     /// The actions in the syntax of links, without step numbers: `recover.0`.
     pub act: String,
     /// The step after which the actions are applied.
+    pub step: u32,
+}
+
+/// A later result to which an [`Outcome`] offers to play.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Sequel {
+    /// The button's label: `Play the view change`.
+    pub label: String,
+    /// The step by which every client is answered.
     pub step: u32,
 }
 

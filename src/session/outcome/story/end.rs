@@ -68,7 +68,7 @@ impl OpenRun {
             return step;
         }
 
-        let step = self.analysis_without_requests().map_or(0, |analysis| analysis.step());
+        let step = self.analysis_without_requests().map_or(0, |analysis| analysis.first_step());
         self.known_result_step = Some((branch, step));
         step
     }

@@ -141,6 +141,7 @@ impl<'a> Wording<'a> {
             step: self.analysis.step(),
             remedy: self.remedy(),
             earlier: self.earlier(),
+            sequel: self.sequel(),
             assumed: (!requests.is_empty()).then(|| requests.join(";")),
             link: link_of(self.now.scenario_here()),
             is_unproved: self.run.is_unproved()

@@ -5,7 +5,7 @@ use crate::outcome::request::affected;
 use bivalent_engine::run::{Purpose, format_actions};
 use bivalent_engine::sim::{Action, ProcessSet};
 use bivalent_wire::words::capitalize;
-use bivalent_wire::{OfferedSetting, Proposal, say};
+use bivalent_wire::{OfferedSetting, Proposal, Sequel, say};
 use std::mem::discriminant;
 
 impl Wording<'_> {
@@ -16,6 +16,17 @@ impl Wording<'_> {
         clauses.dedup();
         let label = capitalize(&clauses.join(&say!(self.language, ", then ", "，再")));
         Some(Proposal { label, act: format_actions(parts), step: self.analysis.step() })
+    }
+
+    pub(super) fn sequel(&self) -> Option<Sequel> {
+        let step = self.analysis.sequel_step()?;
+        let leaders =
+            [self.now, &self.analysis.trial.cursor].map(|it| it.leader().map(|it| it.process));
+        let label = match leaders[0] == leaders[1] {
+            true => say!(self.language, "Play on", "继续播放"),
+            false => say!(self.language, "Play the view change", "播放视图切换"),
+        };
+        Some(Sequel { label, step })
     }
 
     pub(super) fn setting(&self) -> Option<OfferedSetting> {

@@ -197,6 +197,17 @@ impl Wording<'_> {
             return self.slow_learners();
         }
 
+        if self.analysis.is_sequel()
+            && self.scope != Scope::Forecast
+            && self.now.waiting().is_empty()
+        {
+            return Some(say!(
+                self.language,
+                "Every client has its answer.",
+                "每个客户端都得到了应答。"
+            ));
+        }
+
         let waiting = self.now.waiting().intersection(self.analysis.start.waiting());
         let waiting = waiting.without(self.analysis.trial.served);
         let (who, s) = (self.names(waiting), agreeing(waiting.len(), "s", ""));
