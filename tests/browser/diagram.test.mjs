@@ -311,14 +311,14 @@ test("the diagram draws what matters, and an arrowhead can be dragged there too"
   await until(async () => (await fact(page, "nodes")) === "", "every step in order");
 });
 
-test("the phase figure shows one sequence number at a time", async (t) => {
+test("the chart of phases shows one sequence number at a time", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pbft?requests=2&at=200");
   await showView(page, "Phases");
   const name = (text) => page.locator(".instances", { hasText: text }).waitFor();
-  await name("View 0, sequence number 2");
-  await page.getByRole("button", { name: "Previous figure" }).click();
-  await name("View 0, sequence number 1");
+  await name("Sequence number 2");
+  await page.getByRole("button", { name: "Previous sequence number" }).click();
+  await name("Sequence number 1");
   await accessible(page);
 });
 

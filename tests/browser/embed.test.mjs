@@ -552,7 +552,7 @@ for (const [name, picture, address] of plainFrames()) {
 test("on a phone, a plain frame follows its chapters until the reader chooses a picture", async (t) => {
   const { inside, story } = await plainFrame(t, censusAddress("pbft-crash"));
   const chapters = story.stops.filter((stop) => stop.chapter);
-  for (const [step, picture] of [[0, "network"], [chapters.at(-1).step, "diagram"], [story.end, "network"]]) {
+  for (const [step, picture] of [[0, "network"], [chapters.at(-1).step, "diagram"], [story.end, "diagram"]]) {
     await seek(inside, step);
     await showsPicture(inside, picture);
   }

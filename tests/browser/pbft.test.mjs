@@ -1,4 +1,4 @@
-// PBFT in the hands of a person: traitors made and led by hand, the log that fills vote by vote, and
+// PBFT in the hands of a person: traitors made and led by hand, the chart that fills vote by vote, and
 // how a view comes about.
 
 import assert from "node:assert/strict";
@@ -7,7 +7,7 @@ import { accessible } from "./support/axe.mjs";
 import { explain, showView } from "./support/frame.mjs";
 import { click, tap } from "./support/hand.mjs";
 import { fragment, handle, inPlace, menu, opened, phone, process, rewritten, stepIs } from "./support/story.mjs";
-import { NOT_IN_DRAFT, chromium, slowly, unsealed, until } from "./support/support.mjs";
+import { NOT_IN_DRAFT, chromium, slowly, until } from "./support/support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const lane = (page, name) => page.locator(".lane", { hasText: name }).first();
@@ -151,28 +151,23 @@ test("a finger sends an old message again", NOT_IN_DRAFT, async (t) => {
   await rewritten(page, /13:replay\.[\d-]+\.3/);
 });
 
-test("the log fills vote by vote, and tells how a view came about", async (t) => {
+test("the chart fills vote by vote, and tells how a view came about", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?requests=3&do=13:crash.0;58:recover.0&at=5", still);
   await stepIs(page, 5);
-  await page.getByRole("tab", { name: "Log" }).click();
-  const log = page.locator(".ledger");
-  const rows = log.getByRole("table", { name: "Certificates" }).locator(".log-row");
-  const phase = (row, column) => rows.nth(row).getByRole("cell").nth(column);
-  assert.match(await phase(2, 1).getAttribute("aria-label"), /prepared: reached, .*3.*\(p0, p1 and p2\)/);
-  assert.match(await phase(3, 1).getAttribute("aria-label"), /prepared: not yet/);
-  assert.deepEqual(await phase(2, 1).locator("text").allTextContents(), ["3 votes", "0 1 2"]);
-  assert.equal(await log.locator(".account").count(), 0, "nobody has asked for another view");
-  await page.goto(unsealed(page.url()).replace(/at=\d+.*/, "at=65"));
-  await page.reload();
-  await stepIs(page, 65);
-  await page.getByRole("tab", { name: "Log" }).click();
-  const account = page.locator(".account");
-  await account.waitFor();
-  const story = await account.innerText();
-  assert.match(story, /View change to view 1/);
-  assert.match(story, /1: X prepared in view 0; signed by p0 \(PRE-PREPARE\)/);
-  assert.match(story, /with a certificate for view 0 from/);
+  await showView(page, "Phases");
+  const chart = page.locator(".phases");
+  const says = (text) => chart.locator("li", { hasText: text }).waitFor({ state: "attached" });
+  await says(/p2 .* 3 of 3 Prepare votes \(p0, p2 and p1\)/);
+  await says(/p3 .* 2 of 3 Prepare votes/);
+  assert.equal(await chart.locator(".phases-tally.is-full").count(), 1);
+  assert.equal(await chart.locator(".phases-band").count(), 0, "nobody has asked for another view");
+  const { height } = await chart.locator("svg[aria-hidden]").last().boundingBox();
+
+  await page.evaluate(() => globalThis.bivalent.seek(65));
+  await chart.getByText(/p1 keeps X/).waitFor();
+  await says(/In view 1, p3 reports X/);
+  assert.equal((await chart.locator("svg[aria-hidden]").last().boundingBox()).height, height);
   await accessible(page);
   await showView(page, "Messages");
   await page.locator(".matrix .price", { hasText: "2n² − n + 1 = 29" }).waitFor();
@@ -186,7 +181,7 @@ test("on a phone, in Chinese and in the dark the log is shown below the diagram"
   await stepIs(page, 12);
   await showView(page, "日志");
   await page.locator(".log-grid .log-entry").first().waitFor();
-  await page.locator(".ledger", { hasText: "已预准备" }).waitFor();
+  await page.locator(".ledger", { hasText: "已准备" }).waitFor();
   await accessible(page);
 });
 
@@ -208,12 +203,26 @@ test("on a phone what is opened in the menu is in sight, and only who can do som
   await menu(page).locator(".offers").getByRole("button").first().waitFor();
 });
 
-test("what committed before the view changed is not told as if too few votes had sufficed", NOT_IN_DRAFT, async (t) => {
+test("in the chart, a mark leads to its step, and an arrow opens its menu", NOT_IN_DRAFT, async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "#v1/pbft?requests=3&do=13:crash.0;58:recover.0&at=65", still);
-  await stepIs(page, 65);
-  await page.getByRole("tab", { name: "Log" }).click();
-  const note = page.locator(".ledger-note", { hasText: "committed in an earlier view" });
-  await note.first().waitFor();
-  assert.match(await note.first().innerText(), /votes are counted again in view 1/);
+  const page = await opened(open, "#v1/pbft?at=12", still);
+  await showView(page, "Phases");
+  await click(page.locator('.phases-tally[data-step="5"]').first());
+  await stepIs(page, 5);
+
+  await click(page.locator('[data-arrow="0-3"]'), { force: true });
+  await page.locator(".arrow-menu").getByRole("button", { name: /^Drop/ }).click();
+  await rewritten(page, /drop\.0-3/);
+});
+
+test("after the lie has failed, a button plays the view change until both clients are answered", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "?algorithm=pbft", { ...still, simple: true });
+  await page.getByRole("button", { name: "Make Byzantine" }).click();
+  await page.locator(".sentence", { hasText: "p5 still waits" }).waitFor();
+  assert.equal(await page.locator(".phases-band").count(), 0);
+
+  await page.getByRole("button", { name: "Play the view change" }).click();
+  await page.locator(".sentence", { hasText: "Every client has its answer" }).waitFor();
+  await page.locator(".phases").getByText(/p1 keeps X/).waitFor();
 });

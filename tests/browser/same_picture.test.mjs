@@ -70,8 +70,8 @@ function readWords() {
  */
 function readDrawing(isPoster) {
   // Controls, the halo of the acting process, and the timers that only the page animates may differ. So may an overlay's table,
-  // the names of messages, which depend on the room around their tokens, and the key that a figure adds.
-  const EXCEPTIONS = "defs, .halo, .invitation, .clock-face, .timer-arc, .node-table, .name-tag, .log-legend, .key-text";
+  // the names of messages, which depend on the room around their tokens, the key that a figure adds, and PBFT's chart, which fills its room.
+  const EXCEPTIONS = "defs, .halo, .invitation, .clock-face, .timer-arc, .node-table, .name-tag, .log-legend, .key-text, .phases-chart";
   const canvas = /** @type {OffscreenCanvasRenderingContext2D} */ (new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true }));
   /** @type {(paint: string) => string} */
   const colour = (paint) => {

@@ -68,6 +68,8 @@ for (const lesson of isDraft ? ["liars"] : LESSONS) {
       await goToPart(page, lesson, name);
       await playPart(page);
       await settle(page);
+      const isCut = (charts) => charts.some((chart) => chart.scrollHeight > chart.clientHeight + 1);
+      await until(async () => !(await page.locator(".phases-drawing").evaluateAll(isCut)), `the whole chart of ${name}`);
       if ((await page.locator(".diagram-drawing").count()) === 0) continue;
 
       const lines = (await runView(page)).processes.length;

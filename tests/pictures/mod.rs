@@ -9,6 +9,7 @@ mod gestures;
 mod labelled_diagram;
 mod legibility;
 mod network;
+mod phases;
 mod results;
 mod tokens;
 mod trace_marks;

@@ -19,8 +19,8 @@ pub fn evidence(views: &[ViewKind], story: &Story, run: &RunView) -> Option<View
         ViewKind::Log => !is_stuck && has_entries(),
         // The diagram of a replicated log is too long to show its end at a glance.
         ViewKind::Diagram => run.log.is_none(),
-        // Phases show one request and a route one lookup, whereas the network has every log and key.
-        ViewKind::Phases | ViewKind::Route | ViewKind::Program | ViewKind::Network => false,
+        // A route shows one lookup, whereas the network has every key.
+        ViewKind::Route | ViewKind::Program | ViewKind::Network => false,
         _ => true,
     };
     let network = views.iter().copied().find(|view| *view == ViewKind::Network);
