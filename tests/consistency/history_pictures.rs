@@ -87,7 +87,7 @@ fn figure_draws_the_sequential_cycle_unless_it_shows_only_linearizability() {
     assert!(only.contains("ended before") && !only.contains("sequentially"), "{only}");
 
     let hidden = draw(&format!("{STALE_READ}&fig-hide=p0"), 700.0, English);
-    assert_eq!(hidden.messages, ["Not linearizable."]);
+    assert_eq!(hidden.messages, ["Not linearizable.", "Sequentially consistent."]);
 }
 
 #[test]
@@ -163,6 +163,20 @@ fn numbered_order_is_legal_and_runs_along_the_axis() {
         assert_eq!(open(&retimed, English).properties[0].status, VerdictStatus::Holds, "{link}");
     }
     assert!(orders > 10, "{orders}");
+}
+
+#[cfg(feature = "cli")]
+#[test]
+fn command_draws_a_file_with_its_verdict() {
+    let file = std::env::temp_dir().join(format!("bivalent-history-{}.txt", std::process::id()));
+    std::fs::write(&file, updates_then_read("write", 70, "70")).expect("the file can be written");
+    let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_bivalent"));
+    let output = command.args(["draw", "--svg", "-"]).arg(&file).output().expect("it starts");
+    std::fs::remove_file(file).expect("the file can be removed");
+    assert!(
+        String::from_utf8_lossy(&output.stdout).contains("Linearizable (8 of 71"),
+        "{output:?}"
+    );
 }
 
 #[test]

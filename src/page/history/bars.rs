@@ -98,8 +98,10 @@ impl BarContext<'_> {
     pub fn render_marks(&self, place: usize, operation: &OperationView) -> Html {
         let language = self.page.language;
         let nth = self.position_in_order(place);
-        let may_return =
-            self.check.filter(|_| self.proposed.is_none()).map(|_| &operation.may_return);
+
+        // The results would stand where an arrow ends.
+        let check = self.check.filter(|it| self.proposed.is_none() && it.arrows.is_empty());
+        let may_return = check.map(|_| &operation.may_return);
         html! {
             <>
                 <span class="hidden">{ &operation.description }{ say!(language, ", ", "，") }{ interval(operation, language) }</span>

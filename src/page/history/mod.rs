@@ -338,28 +338,21 @@ fn Board(props: &BoardProps) -> Html {
         let options = PictureOptions::new(&figure, width, page.language);
         draw_history_board(shown, check.as_ref(), end.now, &options)
     };
-    let fitted_height = use_mut_ref(|| 0.0_f64);
+    let fit = use_mut_ref(|| (0.0_f64, 1.0_f64));
     if *is_fitted && frozen.is_none() {
         // The editor keeps room for a reason, so that a new verdict does not move the operations.
         let board = draw(width);
         let is_editor = challenge.is_none();
-        fitted_height.replace(if is_editor {
-            board.steady_height
-        } else {
-            board.picture.size.height
-        });
-    }
+        let height = if is_editor { board.steady_height } else { board.picture.size.height };
 
-    let fitted_height = *fitted_height.borrow();
-    let zoom = if *is_fitted {
         // A magnified diagram keeps enough width for its labels.
         let needed =
             if view.operations.len() > FEW_OPERATIONS { DEFAULT_WIDTH } else { SHORT_WIDTH };
         let widest = (width / needed).clamp(1.0, MAX_ZOOM);
-        (size.height / fitted_height).clamp(min_zoom(MIN_ZOOM), widest)
-    } else {
-        1.0
-    };
+        fit.replace((height, (size.height / height).clamp(min_zoom(MIN_ZOOM), widest)));
+    }
+
+    let (fitted_height, zoom) = *fit.borrow();
     let board = draw(width / zoom);
     use_effect_with((room.clone(), board.bars, zoom), |(room, bars, zoom)| {
         place_buttons(room, bars, *zoom)

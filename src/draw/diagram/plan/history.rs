@@ -30,8 +30,8 @@ pub struct HistoryPlanner<'a> {
     pub value_lines: Vec<(u32, u32)>,
     /// The step at which each operation appears.
     pub steps: Vec<u32>,
-    /// Two times between which there must be room for arrows.
-    pub gap: Option<(u32, u32)>,
+    /// Two operations between which there must be room for arrows.
+    pub gap: Option<[u32; 2]>,
     /// True if the bar of a pending operation says so, because the picture has no key.
     pub names_pending: bool,
     /// The time at the end of a proportional axis; `None` to space the times by their order.
@@ -129,32 +129,46 @@ impl HistoryPlanner<'_> {
         }
     }
 
-    /// Returns the position of each time at which an operation starts or ends. `u32::MAX` stands for
-    /// the end of the axis.
+    /// Returns the moments at which an operation starts and ends. A time has two moments, so that an
+    /// operation without a duration has room for its text. `u32::MAX` is the end of the axis.
+    fn moments(&self, operation: &OperationView) -> (u32, u32) {
+        let OperationView { client, start, end, .. } = *operation;
+        let at_once = |it: &&OperationView| it.client == client && it.start == start;
+        let is_widened = end == Some(start)
+            && self.axis_end.is_none()
+            && self.history.operations.iter().filter(at_once).count() == 1;
+        (2 * start, end.map_or(u32::MAX, |end| 2 * end + u32::from(is_widened)))
+    }
+
+    /// Returns the position of each moment at which an operation starts or ends.
     fn positions(&self, camera: &Camera, length: f64) -> BTreeMap<u32, f64> {
         let operations = &self.history.operations;
-        let times = operations.iter().flat_map(|it| [Some(it.start), it.end]).flatten();
+        let spans: Vec<(u32, u32)> = operations.iter().map(|it| self.moments(it)).collect();
         let mut positions = BTreeMap::new();
-        for time in times.chain([u32::MAX]) {
-            let part = self.axis_end.map_or(0.0, |end| f64::from(time.min(end)) / f64::from(end));
-            positions.insert(time, part * length);
+        for moment in spans.iter().flat_map(|(start, end)| [*start, *end]).chain([u32::MAX]) {
+            let part =
+                self.axis_end.map_or(0.0, |end| f64::from(end.min(moment / 2)) / f64::from(end));
+            positions.insert(moment, part * length);
         }
         if self.axis_end.is_some() {
             return positions;
         }
+
+        let gap = self.gap.map(|[from, to]| (spans[from as usize].1, spans[to as usize].0));
         let mut last = -TIME_GAP;
-        for time in positions.keys().copied().collect::<Vec<_>>() {
-            let ending = operations.iter().filter(|it| it.end.unwrap_or(u32::MAX) == time);
-            let room = |it: &OperationView| {
-                positions[&it.start]
-                    + bars::text_length(&self.bar_text(it), camera.time, camera.row_height)
-                    + 8.0
-            };
-            last = ending.map(room).fold(last + TIME_GAP, f64::max);
-            if let Some((from, _)) = self.gap.filter(|(from, to)| *to == time && from < to) {
+        for moment in positions.keys().copied().collect::<Vec<_>>() {
+            last += TIME_GAP;
+            for (operation, (start, end)) in operations.iter().zip(&spans) {
+                if *end == moment && start < end {
+                    let text = self.bar_text(operation);
+                    let room = bars::text_length(&text, camera.time, camera.row_height) + 8.0;
+                    last = last.max(positions[start] + room);
+                }
+            }
+            if let Some((from, _)) = gap.filter(|(from, to)| *to == moment && from < to) {
                 last = last.max(positions[&from] + ARROW_GAP);
             }
-            positions.insert(time, last);
+            positions.insert(moment, last);
         }
         let stretch = (length / last.max(1.0)).max(1.0);
         positions.values_mut().for_each(|position| *position *= stretch);
@@ -165,15 +179,16 @@ impl HistoryPlanner<'_> {
     pub fn arrange(&self, camera: &Camera, length: f64) -> DiagramPlan {
         let operations = &self.history.operations;
         let positions = self.positions(camera, length);
-        let at = |time: u32| positions.get(&time).copied().unwrap_or(0.0);
+        let at = |moment: u32| positions.get(&moment).copied().unwrap_or(0.0);
         let mut plan = DiagramPlan { length: at(u32::MAX), ..DiagramPlan::default() };
         for (operation, &step) in operations.iter().zip(&self.steps) {
             let text = self.bar_text(operation);
             let mark = operation_colour(operation);
+            let (start, end) = self.moments(operation);
             plan.bars.push(Bar {
                 step,
                 process: operation.client,
-                span: (at(operation.start), at(operation.end.unwrap_or(u32::MAX))),
+                span: (at(start), at(end)),
                 tone: BarTone::Operation,
                 result: operation.end.map(|_| BarResult { step, text: text.clone(), mark }),
                 mark: mark.filter(|_| !operation.kind.asks()),

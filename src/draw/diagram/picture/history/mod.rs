@@ -224,11 +224,11 @@ impl<'a> Scene<'a> {
         }
 
         // In a challenge, an operation slides before its verdict is known.
-        let times = |it: &OrderArrow| {
-            (self.operation(it.from).end.unwrap_or(u32::MAX), self.operation(it.to).start)
+        let is_apart = |[first, second]: [u32; 2]| {
+            self.operation(first).end.is_some_and(|end| end <= self.operation(second).start)
         };
-        let gap = as_loop(&verdict.arrows).map(|[forward, _]| times(forward));
-        if gap.is_none_or(|(end, start)| end <= start) {
+        let gap = as_loop(&verdict.arrows).map(|[forward, _]| [forward.from, forward.to]);
+        if gap.is_none_or(is_apart) {
             (self.arrows, self.planner.gap) = (&verdict.arrows[..], gap);
         }
     }
