@@ -131,6 +131,16 @@ fn comparison_is_one_frame_with_two_columns_or_one() {
 }
 
 #[test]
+fn changed_run_is_no_longer_compared() {
+    let link = link_of(&format!("{COMMIT}what if: Other\n  link: #v1/paxos?n=3&at=2\n"));
+    let mut run = open_at_link_step(Link::read(&link).expect("a link")).expect("a run");
+    run.seek(1);
+    run.act("crash.0").expect("p0 is up");
+    let figure = run.link().scenario.figure;
+    assert_eq!((figure.comparison, figure.what_ifs), (None, None));
+}
+
+#[test]
 fn histories_can_be_compared() {
     let block = "#v1/history?ops=0.w1.0-10;1.r1.15-25\ncompare: Fresh\n\
                  what if: Stale\n  ops: 0.w1.0-10;1.r0.15-25\n";

@@ -3,20 +3,22 @@
 use super::protocol::Protocol;
 use super::scenario::Scenario;
 use super::time_machine::TimeMachine;
+use bivalent_wire::link::figure::Figure;
 
 /// The maximum number of steps at which two runs are compared. Longer ones count as different.
 const MAX_COMPARED_STEPS: u32 = 2000;
 
 /// Removes the words of `changed` that were written about `original` and no longer apply: the title,
-/// the description, and the captions and notes from the first different step on. The author's run
-/// has `length` steps.
+/// the description, a comparison, and the captions and notes from the first different step on. The
+/// author's run has `length` steps.
 pub(super) fn remove_outdated_words<P: Protocol>(
     protocol: &P,
     original: &Scenario,
     length: u32,
     changed: &mut Scenario,
 ) {
-    let has_heading = changed.figure.title.is_some() || changed.figure.about.is_some();
+    let Figure { title, about, comparison, .. } = &changed.figure;
+    let has_heading = title.is_some() || about.is_some() || comparison.is_some();
     if !has_heading && changed.notes.is_empty() && changed.figure.points.is_empty() {
         return;
     }
@@ -27,6 +29,9 @@ pub(super) fn remove_outdated_words<P: Protocol>(
     };
     if let Some(first) = different_from {
         (changed.figure.title, changed.figure.about) = (None, None);
+        if changed.figure.comparison.is_some() {
+            changed.figure.remove_what_ifs();
+        }
         changed.notes.retain(|step, _| *step < first);
         changed.figure.points.retain(|point| point.step < first);
     }

@@ -145,6 +145,7 @@ impl Shot {
                 from: Some(step),
                 to: Some(step),
                 poster: None,
+                comparison: None,
                 what_ifs: Some(Vec::new()),
                 ..Figure::of_link(&self.link)
             };

@@ -564,6 +564,11 @@ impl Figure {
         self.time.or(run.trace.map(|_| TimeDirection::Down))
     }
 
+    /// Removes the written what-ifs, and with them a comparison.
+    pub fn remove_what_ifs(&mut self) {
+        (self.what_ifs, self.comparison) = (None, None);
+    }
+
     /// Returns the what-ifs without the panels that have their own links, and are no other endings.
     pub fn playable_what_ifs(&self) -> Option<Vec<WhatIf>> {
         let mut all = self.what_ifs.clone()?;

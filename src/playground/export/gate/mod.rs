@@ -93,7 +93,7 @@ fn keep_shown_in_panel(what_if: &mut WhatIf) -> Result<bool, ExportError> {
 
     // A panel shows no what-ifs of its own, so this recursion ends.
     let mut block = source.clone();
-    block.figure.what_ifs = None;
+    block.figure.remove_what_ifs();
     let shown = unseal(&outgoing_link(&block.link(), Extent::Figure)?.link);
     let is_changed = shown != source.link();
     if is_changed {

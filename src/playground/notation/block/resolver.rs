@@ -140,7 +140,8 @@ impl Resolver {
     }
 
     fn search(&mut self, on_progress: OnProgress<'_>) -> Result<Finding, BlockError> {
-        if self.is_lenient && self.program.is_some() {
+        // The first run of a comparison need not fail, and its panels need no property.
+        if self.is_lenient && self.program.is_some() && self.block.figure.comparison.is_none() {
             self.adapt_to_program().map_err(|why| self.at_run(why))?;
         }
         let Some(line) = self.pending.search else { return Ok(Finding::NotSearched) };
@@ -229,7 +230,9 @@ impl Resolver {
         let figure = &mut self.block.figure;
         figure.title = Some(POSSIBLE_RUN.say(self.figure_language).to_owned());
         figure.about = None;
-        figure.what_ifs.take_if(|_| !keeps_fixes);
+        if !keeps_fixes {
+            figure.remove_what_ifs();
+        }
         // A tick in this one run would be taken for the result of the search.
         if !is_proved {
             figure.properties = Some(Vec::new());

@@ -94,7 +94,7 @@ impl TextChecker {
         self.finding = Some(self.resolver.find_run(on_progress)?);
         // Every fix would fail for the same error, or hide it.
         if self.resolver.runtime_error.is_some() {
-            self.resolver.block.figure.what_ifs = None;
+            self.resolver.block.figure.remove_what_ifs();
         }
 
         let count = self.resolver.block.figure.what_ifs.as_ref().map_or(0, Vec::len);
