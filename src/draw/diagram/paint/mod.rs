@@ -129,7 +129,8 @@ pub(crate) fn paint(
     drawing.events();
     let lines = drawing.points();
     layers[2] = drawing.shapes.len();
-    let (word_areas, dropped_words) = drawing.annotate(&arrows, &bars, &segments, &walls, lines);
+    let (word_areas, dropped_words) =
+        drawing.annotate(&arrows, &bars, &segments, &walls, lines, &mut layers);
     drawing.timestamps();
     drawing.cut();
     drawing.drag_preview();

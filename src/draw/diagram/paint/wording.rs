@@ -73,6 +73,7 @@ impl<'a> DiagramPainter<'a> {
         segments: &[PlacedSegment<'a>],
         walls: &[PlacedWall],
         lines: Vec<(Point, Point)>,
+        layers: &mut [usize; 3],
     ) -> (Vec<Rect>, Vec<String>) {
         let (layout, marks) = (self.layout, self.marks);
         let has_timestamps = layout.plan().is_none()
@@ -184,12 +185,11 @@ impl<'a> DiagramPainter<'a> {
         self.name_marks(&mut words, arrows);
         let areas = words.taken.iter().map(|area| area.grown_by(-1.0)).collect();
         let dropped = words.dropped();
-        let first_word = self.shapes.len();
         self.shapes.extend(words.into_shapes());
         let has_outlines = self.failure().is_some_and(|it| !it.processes.is_empty());
         let cited = match has_outlines && marks.is_recorded {
             true => Vec::new(),
-            false => self.evidence(&labels, bars, &size, first_word),
+            false => self.evidence(&labels, bars, &size, layers),
         };
         self.bracket(&cited);
         for step in now.into_iter().chain(pointed) {
@@ -219,14 +219,14 @@ impl<'a> DiagramPainter<'a> {
     }
 
     /// Outlines the operations and events that are evidence for a verdict. A figure outlines only the
-    /// most telling ones. The outline of a bar goes before the shape `first_word`, so that it strikes no
+    /// most telling ones. The outline of a bar joins the bars in `layers`, so that it strikes no
     /// label through. Returns their processes.
     fn evidence(
         &mut self,
         labels: &[PlacedLabel<'_>],
         bars: &[(Bar, Rect)],
         half: &dyn Fn(u32) -> Size,
-        first_word: usize,
+        layers: &mut [usize; 3],
     ) -> Vec<u32> {
         let mut processes = Vec::new();
         let mut steps = self.marks.witness_steps.to_vec();
@@ -256,7 +256,8 @@ impl<'a> DiagramPainter<'a> {
             {
                 steps.retain(|step| !is_recorded && !ends.contains(step));
                 self.extend([Shape { role: ShapeRole::Witness, tone, form: bar.outline(*area) }]);
-                self.shapes[first_word..].rotate_right(1);
+                self.shapes[layers[1]..].rotate_right(1);
+                (layers[1], layers[2]) = (layers[1] + 1, layers[2] + 1);
                 processes.push(bar.process);
             }
         }
