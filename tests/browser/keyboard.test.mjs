@@ -113,7 +113,7 @@ test("a story by keyboard alone", async (t) => {
   await page.keyboard.press("s");
   await dialog(page).waitFor();
   await tabTo(page, ".link-field");
-  const link = await page.evaluate(() => document.activeElement.value);
+  const link = await until(() => page.evaluate(() => document.activeElement.value), "the link");
   assert.equal(decodeURIComponent(unsealed(new URL(link).hash)).replace(/&fig-view=[a-z,]+/, ""), await fragment(page));
   await page.keyboard.press("Escape");
   await dialog(page).waitFor({ state: "detached" });

@@ -122,12 +122,18 @@ async function resize(page, network) {
  * Waits until a page shows what the player shows, and otherwise reports the difference.
  * @param {Page} page
  * @param {Page} player
- * @param {(isPoster: boolean) => object} read
+ * @param {(isPoster: boolean) => Record<string, string[]>} read
  */
 async function assertSame(page, player, read) {
   const expected = await player.evaluate(read, false);
-  const isSame = async () => JSON.stringify(await page.evaluate(read, false)) === JSON.stringify(expected);
-  await until(isSame).catch(async () => assert.deepEqual(await page.evaluate(read, false), expected));
+  const shown = async () => {
+    const all = await page.evaluate(read, false);
+    // The player of a failed run names only the failed property, which the page must then have too.
+    const isNamed = (/** @type {string} */ property) => property === expected.properties?.[0];
+    return expected.properties?.length === 1 ? { ...all, properties: all.properties?.filter(isNamed) } : all;
+  };
+  const isSame = async () => JSON.stringify(await shown()) === JSON.stringify(expected);
+  await until(isSame).catch(async () => assert.deepEqual(await shown(), expected));
 }
 
 for (const [index, [name, link, network]] of RUNS.entries()) {
@@ -140,6 +146,8 @@ for (const [index, [name, link, network]] of RUNS.entries()) {
     const screen = await open(link, options);
     await screen.locator(".card-play").waitFor();
     await screen.evaluate("bivalent.view().then((view) => bivalent.seek(view.script.length))");
+    await sharedText(screen);
+    for (const chip of await screen.getByRole("button", { name: "As on screen" }).all()) await chip.click();
     const shared = /#v1\/[^"\s]*/.exec(await sharedText(screen, "Embed", "Any web page"))?.[0].replaceAll("&amp;", "&");
     await closeShare(screen);
 

@@ -228,7 +228,8 @@ test("a played run is shared as a story that fits a phone, and its sender's relo
   await until(async () => (await fragment(sender)) === link, "the address");
   await sender.reload();
   await sender.locator(".screen:not(.story) .sentence.is-stuck").waitFor();
-  const address = await sharedText(sender);
+  assert.equal(unsealed(new URL(await sharedText(sender)).hash).replace("&fig-view=diagram", ""), link);
+  const address = await sharedText(sender, "Link", "As on screen");
 
   const { hash } = new URL(address);
   assert.equal(unsealed(hash).replace("&fig-view=stage,diagram", ""), link);
@@ -285,7 +286,7 @@ test("a story shows its struck clause, and Share sends the failure during the re
   await page.getByRole("button", { name: "Replay with the rule" }).click();
   await page.locator(".sentence", { hasText: "makes the difference" }).waitFor();
 
-  assert.match(await sharedText(page), /bug=ignore-votes.*&at=16&.*fig-view=stage,grid/);
+  assert.match(await sharedText(page), /bug=ignore-votes.*&at=16&.*fig-view=diagram/);
   await page.locator(".share-notice", { hasText: "fails without the rule" }).waitFor();
   assert.equal((await runView(page)).off_rule, null);
 });

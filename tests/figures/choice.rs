@@ -43,7 +43,7 @@ fn picture_follows_from_what_happened() {
         ("#v1/paxos?proposers=1&backoff=on&name=opening".to_owned(), "network,grid"),
         ("#v1/paxos?proposers=1&backoff=on&name=opening&do=15:ask.4.propose.2".to_owned(), "grid"),
         ("#v1/commit?n=3&name=opening&do=4:crash.0".to_owned(), "diagram"),
-        ("#v1/raft?n=9&do=60:crash.3&at=200".to_owned(), "network,logs"),
+        ("#v1/raft?do=24:crash.3;71:recover.3&at=420".to_owned(), "network,logs"),
         ("#v1/paxos?n=3&do=4:crash.2&fig-view=network".to_owned(), "network"),
     ] {
         assert_eq!(Some(shared_views(&link)), FigureViews::parse(views), "{link}");
@@ -90,11 +90,16 @@ fn failed_run_names_one_property_and_needs_no_key() {
 #[test]
 fn what_if_names_the_originals_property_unless_another_fails() {
     const RUN: &str = "#v1/attempts?n=3&rule=own&at=6";
-    for (change, is_named) in [("rule=all/at=9", [true, false]), ("rule=constant", [false, true])] {
+    for (change, named) in [("rule=all/at=9", "agreement"), ("rule=constant", "validity")] {
         let film = Film::record(&format!("{RUN}&fig-if=Why/0/{change}"), English).expect(change);
         let FileContent::Text(player) = film.player_file().content else { panic!("no player") };
-        let names = [player.contains("\"Agreement\""), player.contains("Validity")];
-        assert_eq!(names, is_named, "{change}");
+
+        // The verdicts of the last step come last in the player's data.
+        let (_, last) = player.rsplit_once("\"verdicts\":").expect("verdicts");
+        let (verdicts, _) = last.split_once("]]").expect("a list");
+        let names = ["agreement", "validity", "termination"].into_iter();
+        let shown = names.filter(|name| verdicts.to_lowercase().contains(name));
+        assert_eq!(Vec::from_iter(shown), [named], "{change}: {verdicts}");
     }
 }
 

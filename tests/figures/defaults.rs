@@ -376,7 +376,7 @@ fn a_crash_in_an_overlay_is_not_lost_among_requests() {
 #[test]
 fn a_figure_has_its_story_and_shows_its_last_step() {
     let story = story(PARTITION, Some(190));
-    assert_eq!((story.view, story.second_view), (ViewKind::Log, Some(ViewKind::Network)));
+    assert_eq!((story.view, story.second_view), (ViewKind::Network, Some(ViewKind::Log)));
     assert_eq!(
         story.outcome.as_ref().expect("an outcome").headline,
         "p3's command 3 is overwritten."
@@ -496,10 +496,10 @@ fn every_button_of_a_first_screen_gives_a_story_with_its_outcome() {
 }
 
 #[test]
-fn timers_fired_by_hand_are_told_and_shown_in_the_network() {
+fn timers_fired_by_hand_are_told_and_shown_in_the_diagram() {
     let split_vote = story("raft?n=4&name=opening&do=fire.0-1;fire.1-1", Some(14));
     assert_eq!(split_vote.title, "Raft: p0 and p1 time out");
-    assert_eq!((split_vote.view, split_vote.second_view), (ViewKind::Network, None));
+    assert_eq!((split_vote.view, split_vote.second_view), (ViewKind::Diagram, None));
 
     let retry = story("paxos?name=opening&do=fire.0-1", Some(20));
     assert!(

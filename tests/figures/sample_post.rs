@@ -45,7 +45,7 @@ const CLAIMS: &[(&str, u32, &str)] = &[
 
 /// The steps whose descriptions support a caption: figure, step, parts of the description.
 const EVENTS: &[(&str, u32, &[&str])] = &[
-    ("naive-consensus", 7, &["X", "but ignores it"]),
+    ("naive-consensus", 7, &["ignores Alice's Value X"]),
     ("amnesia", 15, &["reports its vote for X"]),
     ("amnesia", 16, &["(3, voted X in 1)"]),
     ("amnesia/1", 16, &["no vote yet"]),
