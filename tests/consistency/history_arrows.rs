@@ -60,8 +60,8 @@ pub fn random_link(model: usize, seed: u64) -> String {
     format!("#v1/history?ops={}{fields}", operations.join(";"))
 }
 
-/// Returns what an operation leaves in its object, or `None` if it cannot take place. Its result
-/// matters only if it `is_cited`.
+/// Returns what an operation leaves in its object, or `None` if it cannot take place. The result
+/// of one that changes nothing matters only if it `is_cited`.
 fn apply(
     operation: &OperationView,
     is_cited: bool,
@@ -81,7 +81,8 @@ fn apply(
         Append => Some(vec![HistoryValue::Text(format!("{first}{value}"))]),
         Enqueue => Some([content, std::slice::from_ref(value)].concat()),
         Dequeue => {
-            (!is_checked || first == *value).then(|| content.iter().skip(1).cloned().collect())
+            let takes_its_value = operation.end.is_none() || first == *value;
+            takes_its_value.then(|| content.iter().skip(1).cloned().collect())
         }
         Acquire => content.is_empty().then(|| vec![HistoryValue::Nothing]),
         Release => (!content.is_empty()).then(Vec::new),
