@@ -735,7 +735,7 @@ fn histories_and_overlays_are_drawn_and_exported() {
         assert_rejected(&["draw", link, "--svg", "--to", "3"], &["--to"]);
     }
     let drawn = out(&bivalent(&["draw", history, "--svg"]));
-    assert!(drawn.to_lowercase().contains("linearizable: violated"), "{drawn}");
+    assert!(drawn.contains("Not linearizable"), "{drawn}");
 }
 
 #[test]

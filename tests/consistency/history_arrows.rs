@@ -194,6 +194,12 @@ fn arrows_form_a_cycle_of_true_claims_and_most_are_false_in_reverse() {
 }
 
 #[test]
+fn cycle_names_the_write_that_hides_a_value_and_not_one_that_repeats_it() {
+    let history = open("#v1/history?ops=0.w2.0-;1.r2.2-6;2.w2.8-12;2.w1.14-18;3.r2.20-24");
+    assert!(history.properties[0].arrows.iter().any(|arrow| arrow.from == 3));
+}
+
+#[test]
 fn textbook_violations_get_their_usual_reasons() {
     use ArrowCause::{DequeuedFirst, InitialValue, ProgramOrder, RealTime, SeenInTurn};
     for (fields, model, expected) in [

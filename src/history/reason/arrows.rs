@@ -1,6 +1,6 @@
 //! Finds the cycle of arrows that a picture draws as the reason for a violation.
 
-use super::cycle::{Cause, Edge, Graph};
+use super::cycle::{Cause, Edge, Graph, last_update_before};
 use super::problem::{Constraint, Problem};
 use crate::{Action, RecordedHistory, TypedHistory};
 use bivalent_consistency::{Conflict, QueueAction, RegisterAction};
@@ -121,10 +121,32 @@ impl Problem<'_> {
 
     /// Returns a short cycle in which no arrow rests on another derived one.
     fn simple_cycle(&self, listed: &[usize]) -> Option<Vec<OrderArrow>> {
-        let mut graph = Graph::new(self, listed)?;
-        let cycle = graph.find_cycle().filter(|cycle| cycle.len() <= MAX_ARROWS)?;
-        let edges = &graph.edges;
-        cycle.into_iter().map(|edge| self.arrow_of(&edges[edge], edges, listed)).collect()
+        let mut listed = listed.to_vec();
+        for _ in 0..MAX_ARROWS {
+            let mut graph = Graph::new(self, &listed)?;
+            let cycle = graph.find_cycle().filter(|cycle| cycle.len() <= MAX_ARROWS)?;
+            let cycle = || cycle.iter().map(|edge| &graph.edges[*edge]);
+            let Some((write, read)) = cycle().find_map(|edge| self.repeated_write(edge)) else {
+                return cycle().map(|edge| self.arrow_of(edge, &graph.edges, &listed)).collect();
+            };
+
+            // That write would seem to explain the read, so the one that overwrote it takes its place.
+            let last = last_update_before(self, read)?;
+            listed.retain(|it| *it != write && *it != last);
+            listed.insert(listed.partition_point(|it| *it < last), last);
+        }
+        None
+    }
+
+    /// Returns a write and a read, if an edge says that the write hides the value which the read
+    /// observed, although it has the same value.
+    fn repeated_write(&self, edge: &Edge) -> Option<(usize, usize)> {
+        let (write, read) = match edge.cause {
+            Cause::SeenLast { read } => (edge.from, read),
+            Cause::Replaces { .. } | Cause::Initial => (edge.to, edge.from),
+            _ => return None,
+        };
+        (self.stored(write) == self.observed(read).as_ref()).then_some((write, read))
     }
 
     fn arrow_of(&self, edge: &Edge, edges: &[Edge], listed: &[usize]) -> Option<OrderArrow> {

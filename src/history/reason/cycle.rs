@@ -271,6 +271,12 @@ fn has_updated(problem: &Problem, index: usize) -> bool {
         )
 }
 
+/// Returns the last operation to begin that certainly changed the register before `read`.
+pub fn last_update_before(problem: &Problem, read: usize) -> Option<usize> {
+    let is_update = |it: &usize| problem.precedes(*it, read) && has_updated(problem, *it);
+    problem.peers(read).filter(is_update).max_by_key(|it| problem.operations[*it].start)
+}
+
 /// Returns the origin of the value that `read` observed, if only one is possible.
 fn only_source(problem: &Problem, read: usize) -> Option<Source> {
     let value = problem.observed(read)?;
@@ -288,8 +294,7 @@ fn only_source(problem: &Problem, read: usize) -> Option<Source> {
     let mut sources: Vec<Source> = writes.map(Source::Operation).chain(initial).collect();
     if sources.len() > 1 {
         let earlier = peers.filter(|it| problem.precedes(*it, read));
-        let updates = earlier.clone().filter(|it| has_updated(problem, *it));
-        let last = updates.max_by_key(|it| problem.operations[*it].start);
+        let last = last_update_before(problem, read);
         let saw_another = |it| problem.observed(it).is_some_and(|seen| seen != value);
         if last.is_some() || earlier.clone().any(saw_another) {
             sources.retain(|source| *source != Source::Initial);

@@ -513,10 +513,15 @@ fn record_history(
             if let Some(verdict) = outline.verdict {
                 // The sentence about a cycle would only repeat the labels of its ring.
                 moment.text = match outline.has_ring {
+                    true if verdict.name == "linearizable" => say!(
+                        language,
+                        "No order that respects real time explains every result.",
+                        "符合真实时间的顺序都无法解释所有返回值。"
+                    ),
                     true => say!(
                         language,
-                        "No order explains every result.",
-                        "任何顺序都无法解释所有返回值。"
+                        "No order that respects program order explains every result.",
+                        "符合程序顺序的排列都无法解释所有返回值。"
                     ),
                     false => capitalize(&verdict.why),
                 };

@@ -9,7 +9,7 @@ use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use bivalent_wire::{ArrowCause, OrderArrow, say};
 
 /// The distances from the end of a bar at which an arrow may leave it, the best first.
-const INSETS: [f64; 4] = [18.0, 7.0, 34.0, 56.0];
+const INSETS: [f64; 5] = [18.0, 7.0, 34.0, 56.0, 90.0];
 
 /// The widths to which a label may be wrapped.
 const LABEL_WIDTHS: [f64; 4] = [260.0, 150.0, 100.0, 70.0];
@@ -29,7 +29,7 @@ pub fn as_loop(arrows: &[OrderArrow]) -> Option<[&OrderArrow; 2]> {
 
 /// Returns the paths from `first` to `second` and back, with time along x. `others` are the other bars.
 fn paths(first: Rect, second: Rect, inset: f64, others: &[Rect]) -> [Vec<Point>; 2] {
-    let inset = |bar: Rect| inset.min(bar.size().width / 2.0);
+    let inset = |bar: Rect| inset.min(bar.size().width * 0.75);
     let (leaves, returns) = (first.max.x - inset(first), second.min.x + inset(second));
     let (first_y, second_y) = (first.centre().y, second.centre().y);
 
