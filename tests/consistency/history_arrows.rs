@@ -164,6 +164,7 @@ impl Oracle<'_> {
 #[test]
 fn arrows_form_a_cycle_of_true_claims_and_most_are_false_in_reverse() {
     let (mut inferred, mut rejected) = (0, 0);
+    let mut unconfirmed = Vec::new();
     for model in 0..MODELS.len() {
         let mut cycles = 0;
         for seed in 0..sample_size(300, 5000) {
@@ -179,7 +180,9 @@ fn arrows_form_a_cycle_of_true_claims_and_most_are_false_in_reverse() {
                 for (arrow, next) in arrows.iter().zip(arrows.iter().cycle().skip(1)) {
                     let [from, to] = [arrow.from, arrow.to].map(|it| it as usize);
                     assert_eq!(arrow.to, next.from, "{link}");
-                    assert!(oracle.confirms(arrow, from, to), "{arrow:?} in {link}");
+                    if !oracle.confirms(arrow, from, to) {
+                        unconfirmed.push(format!("{arrow:?} in {link}"));
+                    }
                     if !matches!(arrow.cause, ArrowCause::RealTime | ArrowCause::ProgramOrder) {
                         inferred += 1;
                         rejected += u32::from(!oracle.confirms(arrow, to, from));
@@ -189,6 +192,7 @@ fn arrows_form_a_cycle_of_true_claims_and_most_are_false_in_reverse() {
         }
         assert!(cycles > 0, "model {model} has no cycle");
     }
+    assert!(unconfirmed.is_empty(), "{unconfirmed:#?}");
     println!("{rejected} of {inferred} reversed arrows are rejected");
     assert!(3 * rejected > 2 * inferred, "{rejected} of {inferred}");
 }

@@ -100,12 +100,15 @@ impl Problem<'_> {
         sources.max_by_key(|it| (!is_doubtful(*it), self.operations[*it].start))
     }
 
-    /// Returns an earlier read which shows that `read` saw a write of the initial value, and not that
-    /// value itself.
+    /// Returns an earlier operation which shows that `read` saw a write of the initial value, and not
+    /// that value itself.
     fn witness_of_change(&self, read: usize) -> Option<usize> {
-        self.latest_source(read).filter(|_| self.saw_initial_value(read))?;
-        let saw_another = |it: usize| self.observed(it).is_some() && !self.saw_initial_value(it);
-        self.peers(read).filter(|it| self.precedes(*it, read) && saw_another(*it)).last()
+        let value = self.observed(read).filter(|_| self.saw_initial_value(read))?;
+        self.peers(read).find(|it| self.stored(*it) == Some(&value))?;
+
+        let saw_another = |it: usize| self.observed(it).is_some_and(|seen| seen != value);
+        let earlier_read = self.peers(read).find(|it| self.precedes(*it, read) && saw_another(*it));
+        last_update_before(self, read).or(earlier_read)
     }
 
     /// Returns the additions and appends that `read` can have seen, unless there are many.
