@@ -25,7 +25,7 @@ jobs:
     env:
       BIVALENT_HOST: ${{ inputs.host }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/machine
       - name: Run the checks of pull requests
         if: ${{ !inputs.all && !inputs.untested }}

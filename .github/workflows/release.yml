@@ -15,7 +15,7 @@ jobs:
   manifest:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: Check the tag against the manifests
         run: node tools/release/addresses.mjs --release "$TAG" "$GITHUB_SERVER_URL/$GH_REPO"
   checks:
@@ -63,7 +63,7 @@ jobs:
       # Users then need no Visual C++ runtime.
       CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/machine
         with:
           page: false
@@ -103,7 +103,7 @@ jobs:
         with:
           name: built
       # Trusted publishing needs npm 11.5.1 or later, which Node 26 includes.
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           check-latest: true

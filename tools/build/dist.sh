@@ -29,6 +29,8 @@ build_site() {
 
     stage "Building the site"
     quiet_trunk build --release
+    # This file of Trunk would be published with the site.
+    rm -f dist/.trunk-lock
     node tools/build/inputs.mjs record "$sources"
 }
 

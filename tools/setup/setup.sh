@@ -6,9 +6,12 @@
 # is present. Otherwise they are compiled. wasm-bindgen also comes from `cargo binstall`, or is
 # compiled from the small wrapper in tools/setup/bindgen.
 
-trunk_version=0.21.14
-# www/manual/ and tools/site/manual.mjs rely on this version's theme.
-mdbook_version=0.5.2
+# The second version of each tool is the latest on conda-forge. It is accepted to save compiling the first.
+trunk_version=0.22.1
+older_trunk_version=0.21.14
+# www/manual/ and tools/site/manual.mjs rely on the theme of these versions.
+mdbook_version=0.5.4
+older_mdbook_version=0.5.2
 
 cargo_root=${CARGO_INSTALL_ROOT:-${CARGO_HOME:-$HOME/.cargo}}
 export PATH="$PWD/.tools/bin:$PWD/node_modules/.bin:$cargo_root/bin:$PATH"
@@ -111,21 +114,23 @@ conda_tool() {
 
 need_trunk() {
     has_version trunk "$trunk_version" && return
+    has_version trunk "$older_trunk_version" && return
     # Another version, installed for another project, is left in place.
     local root=$cargo_root
     ! command -v trunk >/dev/null || root=$PWD/.tools
-    say "Installing Trunk $trunk_version."
+    say "Installing Trunk."
     download_tool "$root" trunk "$trunk_version" && return
-    conda_tool trunk "$trunk_version" && return
+    conda_tool trunk "$older_trunk_version" && return
     say "Found no prebuilt Trunk (tried cargo-binstall, micromamba and conda). Compiling it takes a few minutes."
-    compile_tool "$root" trunk --version "$trunk_version" --locked --no-default-features
+    compile_tool "$root" trunk --version "$trunk_version" --locked --no-default-features --features rustls
 }
 
 need_mdbook() {
     has_version mdbook "$mdbook_version" && return
-    say "Installing mdBook $mdbook_version into .tools/."
+    has_version mdbook "$older_mdbook_version" && return
+    say "Installing mdBook into .tools/."
     download_tool "$PWD/.tools" mdbook "$mdbook_version" && return
-    conda_tool mdbook "$mdbook_version" && return
+    conda_tool mdbook "$older_mdbook_version" && return
     say "Found no prebuilt mdBook (tried cargo-binstall, micromamba and conda). Compiling it takes a few minutes."
     compile_tool "$PWD/.tools" mdbook --version "$mdbook_version" --locked --no-default-features --features search
 }

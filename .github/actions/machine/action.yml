@@ -19,7 +19,7 @@ runs:
         rustup toolchain install 1.100 --profile minimal --component clippy,rustfmt
         rustup default 1.100
     - if: inputs.page == 'true'
-      uses: actions/setup-node@v5
+      uses: actions/setup-node@v7
       with:
         node-version: 26
         cache: npm
