@@ -100,9 +100,14 @@ impl<'a> Columns<'a> {
             }
         }
 
-        // Arrows between views need more than the least gaps to be told apart.
-        let least = if columns.views.len() > 1 { 1.2 } else { 1.0 };
         for forms in FORMS {
+            // Arrows between views need more than the least gaps to be told apart, but the last
+            // boxes matter more.
+            let least = match forms {
+                (Form::Blank, Form::Dot) => 0.9,
+                _ if columns.views.len() > 1 => 1.2,
+                _ => 1.0,
+            };
             columns.forms = forms;
             if columns.stretch(room) >= least {
                 break;

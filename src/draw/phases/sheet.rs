@@ -20,6 +20,9 @@ const CROSS_DISTANCE: f64 = 22.0;
 /// The least distance from a text to the sides.
 const EDGE: f64 = 2.0;
 
+/// The factor by which the bold letters of a reader's typeface may be wider than regular ones.
+const WIDEST_BOLD: f64 = 1.11;
+
 const LETTER_RADIUS: f64 = 8.0;
 
 #[derive(Clone, Copy)]
@@ -55,7 +58,11 @@ impl Tone {
     }
 
     pub fn width(self, text: &str, size: f64) -> f64 {
-        if self < Self::Plain { bold_width(text, size) } else { text_width(text, size) }
+        match self < Self::Plain {
+            true if text.is_ascii() => text_width(text, size) * WIDEST_BOLD,
+            true => bold_width(text, size),
+            false => text_width(text, size),
+        }
     }
 }
 

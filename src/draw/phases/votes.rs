@@ -55,7 +55,7 @@ impl<'a> Painter<'a> {
             );
         }
 
-        // Each name stands over the arrows of its messages and the column in which they end.
+        // A name stands over the tallies of its messages, or else over their arrows.
         let names = [
             (ChartPhase::Request, ChartPhase::Propose, say!(language, "Request", "请求")),
             (ChartPhase::Propose, ChartPhase::PrePrepare, say!(language, "Pre-prepare", "预准备")),
@@ -67,8 +67,10 @@ impl<'a> Painter<'a> {
         for (from, to, name) in names {
             let spans = self.columns.span(view, from).zip(self.columns.span(view, to));
             let is_in_band = view.change.is_some() && to == ChartPhase::PrePrepare;
+            let has_tallies = matches!(to, ChartPhase::Prepare | ChartPhase::Commit);
             if let Some((from, to)) = spans.filter(|_| !is_in_band) {
-                placed.push((name, f64::midpoint(from.right, to.right).max(to.left - 16.0)));
+                let over_arrows = f64::midpoint(from.right, to.right).max(to.left - 16.0);
+                placed.push((name, if has_tallies { to.middle() } else { over_arrows }));
             }
         }
 
@@ -265,7 +267,10 @@ impl<'a> Painter<'a> {
         for message in &messages {
             let mut from = Point::new(source.right, self.y(message.from));
             if view.mark(before, message.from).is_none() {
-                let dot = self.draw_dot(message.from, message.sent, source.right - 4.0);
+                // A Prepare leaves from the dot at which its proposal has arrived.
+                let x =
+                    if phase == ChartPhase::Prepare { source.middle() } else { source.right - 4.0 };
+                let dot = self.draw_dot(message.from, message.sent, x);
                 from = dot.centre();
                 if messages
                     .iter()

@@ -4,6 +4,7 @@ use super::sheet::{Spot, Tone};
 use super::{LINE_HEIGHT, Painter};
 use crate::scene::labels::value_name;
 use crate::scene::text::MIN_FONT_SIZE;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, agreeing, capitalize, join_chinese, list, spell_count};
 use bivalent_wire::{
     ChartMark, ChartPhase, MarkNote, NULL_REQUEST, OutageKind, PhaseChart, RunView, say,
@@ -97,6 +98,7 @@ impl Painter<'_> {
             }
         }
 
+        names.compact_sort();
         let all = list(language, &names);
         match names.len() {
             0 => say!(language, "Sequence number {sequence}.", "序号 {sequence}。"),

@@ -185,11 +185,8 @@ impl Record {
             return View::MAX;
         }
 
-        let has_begun = |view: &View| self.changes.get(view).is_some_and(|it| it.begun.is_some());
-        let carrying = views
-            .iter()
-            .copied()
-            .find(|view| *view > views[0] && *view >= first && has_begun(view));
+        let prepared = self.views_with(sequence, |row| row.prepared.is_some());
+        let carrying = prepared.into_iter().find(|view| *view > views[0] && *view >= first);
         let faulty = views.iter().copied().find(|view| self.has_fault(sequence, *view));
         let last_result = self.views_with(sequence, |row| row.committed.is_some()).last().copied();
         carrying.map_or(View::MAX, |view| view.max(faulty.max(last_result).unwrap_or(0)))
