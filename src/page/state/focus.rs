@@ -16,6 +16,11 @@ fn view_of_bug(view: &RunView) -> Option<ViewKind> {
     }
 }
 
+/// Returns the view of a scenario whose story is not that of one sequence number.
+fn view_instead_of_phases(view: &RunView) -> Option<ViewKind> {
+    view.script.picture.filter(|_| view.opens.0 == ViewKind::Phases)
+}
+
 impl PageState {
     /// Returns the lesson's section, if it has a run of its own.
     fn lesson_section(&self) -> Option<&LessonSection> {
@@ -32,7 +37,8 @@ impl PageState {
         let step = self.run_view().map_or(0, |view| view.step);
         let stops = self.script().into_iter().flat_map(|script| &script.stops);
         let reached = stops.filter(|stop| stop.step <= step);
-        let first = self.script().and(self.run_view()).and_then(|it| view_of_bug(it)).into_iter();
+        let first = self.script().and(self.run_view()).into_iter();
+        let first = first.flat_map(|it| [view_of_bug(it), view_instead_of_phases(it)]).flatten();
         first.chain(reached.filter_map(|stop| stop.focus.view)).collect()
     }
 

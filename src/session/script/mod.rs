@@ -256,6 +256,7 @@ impl OpenRun {
         let original = self.script.built_in.as_ref();
         let changed_from = original.map_or(Some(0), |original| original.parts_from(scenario));
         view.is_built_in = changed_from.is_none();
+        view.picture = self.script.picture.filter(|_| view.is_built_in);
         let name = scenario.name.as_deref();
         let named = |name| self.protocol().scenarios().into_iter().find(|one| one.name == name);
         let built_in = name.and_then(named);

@@ -152,7 +152,7 @@ texts! {
     SummaryLineView [text mark] who;
     TimeSeriesView [title promised] points bound since series;
     ScriptView [faults stops violation missed_goal points] length allow_restarts is_changed is_built_in is_counterexample intervened_at what_ifs
-        faded attempt;
+        picture faded attempt;
     Chapter [reason] rules breaks_rule kinds is_latest;
     ScreenView [buttons acted announcement]
         headline ladder promise challenge pictures is_wide is_endless opening is_opening keeps_drawing run_number;

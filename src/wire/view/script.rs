@@ -39,6 +39,9 @@ pub struct ScriptView {
     /// The what-ifs of the built-in scenario, unless the run differs from it.
     #[serde(default)]
     pub what_ifs: Vec<crate::link::what_if::WhatIf>,
+    /// The picture that the built-in scenario names, unless the run differs from it.
+    #[serde(default)]
+    pub picture: Option<crate::presentation::ViewKind>,
     /// The IDs of the messages in flight that the coming chapter is not about; null if no chapter
     /// fades any at the current step.
     #[serde(default)]

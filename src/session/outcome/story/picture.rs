@@ -18,7 +18,7 @@ pub type DiagramTest = fn(&mut OpenRun) -> bool;
 /// Returns the picture that shows what happened up to the step of `view`, at which `run` is.
 pub(super) fn choose(run: &mut OpenRun, view: &RunView, diagram_fits: DiagramTest) -> FigureViews {
     let figure = &run.scenario().figure;
-    let named = run.script.picture.filter(|it| view.script.is_built_in && it.is_available(view));
+    let named = view.script.picture.filter(|it| it.is_available(view));
     let needs_diagram = view.trace.is_some() || !figure.points.is_empty();
     let given = figure.views().or(needs_diagram.then(|| ViewKind::Diagram.into()));
     if let Some(views) = given.or(named.map(FigureViews::from)).or(Story::screen_views(view)) {
