@@ -60,19 +60,19 @@ test("a picture grows with its frame, and stays whole", async (t) => {
 });
 
 test("on a phone, the player follows the picture that is changing", async (t) => {
-  const link = "#v1/pbft?name=opening&do=5:crash.0;26:ask.4.put-a.7&at=99&fig-view=stage,phases";
+  const link = "#v1/pbft?name=opening&do=5:crash.0;26:ask.4.put-a.7&at=99&fig-view=stage,diagram&fig-time=down";
   const page = await openPlayer(t, link, { viewport: PHONE });
   const { layouts } = JSON.parse(await page.locator("#figure").textContent()).tracks[0];
   const eventSteps = layouts.at(-1).deltas.flatMap(({ parts }, step) => (parts.some(([, name]) => name.includes("event-")) ? [step] : []));
-  const [crash, viewChange] = eventSteps;
-  assert.ok(crash === 5 && viewChange > 26, `the phases have no pause: ${eventSteps}`);
+  const resumes = eventSteps.findIndex((step, nth) => nth > 0 && step - eventSteps[nth - 1] > 8);
+  assert.ok(resumes > 0, `the diagram has no pause: ${eventSteps}`);
 
   const showsNetwork = async (step) => {
     await page.getByRole("slider").fill(`${step}`);
     return isInView(page.locator(".picture > svg .process").last());
   };
-  for (const step of [1, crash, 10, 26]) assert.equal(await showsNetwork(step), true, `step ${step}`);
-  assert.equal(await showsNetwork(viewChange), false);
+  assert.equal(await showsNetwork(eventSteps[resumes] - 4), true);
+  assert.equal(await showsNetwork(3), false);
 });
 
 test("a tall diagram opens at the step of its poster", async (t) => {

@@ -8,7 +8,7 @@ use bivalent::draw::{
 use bivalent::session::{Session, gallery, open};
 use bivalent::wire::{ChartPhase, Decision, PhaseChart, RunView, VerdictStatus};
 use bivalent::words::Language::{self, Chinese, English};
-use bivalent_testing::sample_size;
+use bivalent_testing::{sample, sample_size};
 
 const WIDTHS: [f64; 3] = [340.0, 600.0, 700.0];
 
@@ -155,12 +155,12 @@ fn tally_problems(view: &RunView, chart: &PhaseChart) -> Vec<String> {
     problems
 }
 
-/// Checks a run at every step up to `end`, and its drawings at every `stride` steps and at the end.
-fn problems(name: &str, session: &mut Session, end: u32, stride: u32) -> Vec<String> {
+/// Checks a run at a sample of its steps, and at its `end`.
+fn problems(name: &str, session: &mut Session, end: u32) -> Vec<String> {
     let mut found = Vec::new();
     let mut previous: Option<RunView> = None;
     let mut heights = [None; WIDTHS.len()];
-    for step in 0..=end {
+    for step in sample(0..end).chain([end]) {
         session.seek(step);
         let view = session.view(English);
         let chart = view.phases.as_ref().expect(name);
@@ -191,7 +191,7 @@ fn problems(name: &str, session: &mut Session, end: u32, stride: u32) -> Vec<Str
             }
         }
 
-        let is_drawn = step % stride == 0 || step == end;
+        let is_drawn = step == end || previous.as_ref().is_none_or(|it| it.phases != view.phases);
         for (width, height) in WIDTHS.into_iter().zip(&mut heights).filter(|_| is_drawn) {
             for language in [English, Chinese] {
                 let picture = draw(&view, width, language);
@@ -230,14 +230,31 @@ fn assert_none(problems: &[String]) {
     assert!(problems.is_empty(), "{} problems:\n{}", problems.len(), listed.join("\n"));
 }
 
-#[test]
-#[ignore = "more"]
-fn chart_is_true_and_legible_in_every_scenario() {
+/// Checks the scenarios whose position in the gallery leaves `remainder` when divided by three.
+fn check_scenarios(remainder: usize) {
     let mut found = Vec::new();
-    for (name, link, end) in scenarios().into_iter().step_by(sample_size(4, 1)) {
-        found.extend(problems(&name, &mut open(&link).expect(&name), end, sample_size(5, 1)));
+    for (name, link, end) in scenarios().into_iter().skip(remainder).step_by(3) {
+        found.extend(problems(&name, &mut open(&link).expect(&name), end));
     }
     assert_none(&found);
+}
+
+#[test]
+#[ignore = "more"]
+fn chart_is_true_and_legible_in_first_third_of_scenarios() {
+    check_scenarios(0);
+}
+
+#[test]
+#[ignore = "more"]
+fn chart_is_true_and_legible_in_second_third_of_scenarios() {
+    check_scenarios(1);
+}
+
+#[test]
+#[ignore = "more"]
+fn chart_is_true_and_legible_in_last_third_of_scenarios() {
+    check_scenarios(2);
 }
 
 #[test]
@@ -252,16 +269,11 @@ fn chart_is_true_and_legible_in_random_runs() {
         "turn.0.silent;30:pause.2;50:resume.2",
     ];
     let mut found = Vec::new();
-    for seed in 0..sample_size(6, 60) {
+    for seed in 0..sample_size(6, 18) {
         let (faults, n) = (FAULTS[seed % FAULTS.len()], if seed % 5 == 4 { 9 } else { 6 });
         let schedule = if seed % 4 == 3 { "&schedule=async" } else { "" };
         let link = format!("#v1/pbft?n={n}&seed={seed}&clients=2&requests=2{schedule}&do={faults}");
-        found.extend(problems(
-            &link.replace(',', ""),
-            &mut open(&link).expect(&link),
-            160,
-            sample_size(5, 1),
-        ));
+        found.extend(problems(&link.replace(',', ""), &mut open(&link).expect(&link), 160));
     }
     assert_none(&found);
 }

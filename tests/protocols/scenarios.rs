@@ -253,12 +253,12 @@ fn modified_scenario_is_marked_and_loses_its_description() {
     // An intervention that replaces the scenario's own later ones.
     let mut session =
         open("#v1/pbft?name=view-change&requests=3&do=13:crash.0;58:recover.0").expect("it opens");
-    assert_eq!(session.view(English).title, "The primary crashes");
+    assert_eq!(session.view(English).title, "A crashed primary returns as a backup");
     session.seek(20);
     session.act("pause.1").expect("it is possible");
-    assert_eq!(session.view(English).title, "The primary crashes, changed");
+    assert_eq!(session.view(English).title, "A crashed primary returns as a backup, changed");
     session.undo();
-    assert_eq!(session.view(English).title, "The primary crashes");
+    assert_eq!(session.view(English).title, "A crashed primary returns as a backup");
 
     // A scenario that invites interventions keeps its title after one.
     let mut session = open(&first_link()).expect("it opens");
