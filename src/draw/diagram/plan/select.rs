@@ -171,10 +171,9 @@ fn interrupted(event: &EventView, process: u32) -> Option<(&EventLabel, &EventLa
     (crash.tone == LabelTone::Fault).then_some((done, crash))
 }
 
-/// True for a timeout, a heartbeat or an acknowledgement that has no label.
+/// True for a timeout without a label, such as that of a heartbeat.
 fn is_routine(event: &EventView) -> bool {
-    let is_minor = event.received.as_ref().is_some_and(|message| message.label.is_minor);
-    event.labels.is_empty() && (is_minor || event.kind == EventKind::Timer)
+    event.labels.is_empty() && event.kind == EventKind::Timer
 }
 
 /// True if a message from another process finds its receiver crashed.
