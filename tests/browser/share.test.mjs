@@ -343,7 +343,7 @@ test("a link that is shared while an action still plays ends at its outcome", as
   const address = page.locator(".link-field").last();
   await address.waitFor();
   const { outcome } = await runView(page);
-  assert.match(await address.inputValue(), new RegExp(`^[^?]*#v1/.*&at=${outcome.step}&`));
+  assert.match(await until(() => address.inputValue(), "the link"), new RegExp(`^[^?]*#v1/.*&at=${outcome.step}&`));
 });
 
 test("a prepared run that is still playing is shared to its end", async (t) => {

@@ -79,7 +79,7 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
     await t.test("a link names the file, and Share says that its reader needs it", async () => {
       await press(page, ".top-share");
       await shown(page, ".share-local", "needs this file too");
-      const link = await page.evaluate(() => document.querySelector(".share .link-field").value);
+      const link = await until(() => page.evaluate(() => document.querySelector(".share .link-field").value), "the link");
       assert.ok(link.startsWith(onDisk), link);
       await page.keyboard.press("Escape");
     });

@@ -257,8 +257,8 @@ fn hiding_timestamps_leaves_other_numbers_on_arrows() {
 
 #[test]
 fn key_explains_each_kind_of_label_once() {
-    let plan = english("#v1/paxos?proposers=3&at=80", DiagramAxis::Causal).cache.plan;
-    assert_eq!(plan.explained().len(), 2, "promises and votes");
+    let plan = english("#v1/pbft?jitter=0&at=29", DiagramAxis::Causal).cache.plan;
+    assert_eq!(plan.explained().len(), 3, "the request, prepared and executed");
 }
 
 #[test]

@@ -234,7 +234,7 @@ fn diagram_texts(link: &str, step: u32) -> Vec<String> {
 #[test]
 fn diagram_of_all_steps_has_the_labels_too() {
     let raft = diagram_texts("#v1/raft", 14);
-    assert!(["term 1", "vote"].iter().all(|name| raft.contains(&name.to_string())), "{raft:?}");
+    assert!(["term 1", "vote p3"].iter().all(|name| raft.contains(&name.to_string())), "{raft:?}");
 }
 
 #[test]

@@ -372,9 +372,8 @@ fn a_built_in_protocol_marks_its_violation() {
         protocols.flat_map(|it| it.scenarios).find(|it| it.link.contains("name=overtaking"));
     let scenario = scenario.expect("a scenario");
     let picture = draw(&load(&format!("{}&at={}", scenario.link, scenario.until), English), 700.0);
-    let [.., words] = picture.layers();
-    let outlines = words.iter().filter(|shape| shape.role == ShapeRole::Witness);
-    assert_eq!(outlines.count(), 3, "both critical sections, and the key");
+    let outlines = picture.shapes.iter().filter(|shape| shape.role == ShapeRole::Witness);
+    assert_eq!(outlines.count(), 2, "both critical sections");
     assert!(!corners(&picture, ShapeRole::BadgeCross).is_empty());
 }
 

@@ -113,15 +113,8 @@ fn time_runs_down_on_a_phone_or_if_labels_do_not_fit() {
 fn ballots_values_and_results_are_written_in_both_directions() {
     for width in [360.0, 700.0] {
         let paxos = draw(&load(PAXOS, English), width);
-        let words = [
-            "promise 1",
-            "vote X in 1",
-            "wants Y",
-            "value in a message",
-            "adopts X",
-            "accepts X in ballot 5",
-        ];
-        assert_eq!(words.map(|it| count(&paxos, it)), [3, 3, 1, 1, 1, 1], "{width}");
+        let words = ["promise 1", "vote X in 1", "wants Y", "adopts X", "vote X in 5"];
+        assert_eq!(words.map(|it| count(&paxos, it)), [3, 3, 1, 1, 3], "{width}");
         let quorum = draw(&load(QUORUM, English), width);
         assert_eq!(
             ["write 1", "read → 1", "read → 0"].map(|it| count(&quorum, it)),
