@@ -1,7 +1,7 @@
 //! Converts some operations of a file to those of the editor, whose values and times are small.
 
 use super::{DrawnHistory, MAX_OPERATIONS};
-use crate::value_text::{visible, without_middle};
+use crate::value_text::{format_value, visible, without_middle};
 use crate::{Action, RecordedHistory, TypedHistory};
 use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
 use bivalent_wire::link::figure::{Figure, MAX_ENTRIES, MAX_NAME_CHARS};
@@ -44,6 +44,12 @@ impl ImportedOperation {
             Action::Set(_) | Action::Versioned(_) => return None,
         };
         Some(Self { client, object, start, end, kind, value, expected })
+    }
+
+    /// Returns the operation's text as sentences quote it and as `drawn` abbreviates it, if those differ.
+    pub fn abbreviation(&self, drawn: &OperationView) -> Option<(String, String)> {
+        let HistoryValue::Text(letters) = &drawn.value else { return None };
+        (*letters != text(&self.value)).then(|| (format_value(&self.value), letters.clone()))
     }
 
     /// True if this operation may have written all or part of the value that `other` observed.

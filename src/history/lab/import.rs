@@ -32,6 +32,8 @@ pub struct ImportedHistory {
     verdicts: Vec<ConsistencyVerdict>,
     /// The drawn operations, as indices into the file's history.
     drawn: Vec<usize>,
+    /// The quoted texts that are drawn with one letter per appended part, and those letters.
+    abbreviations: BTreeMap<String, String>,
 }
 
 impl ImportedHistory {
@@ -92,7 +94,13 @@ impl ImportedHistory {
         let drawn = Vec::from_iter(self.drawn.iter().map(|index| *index as u32));
         let answers = self.record.strong_models().iter().zip(&self.verdicts);
         let answer = |(model, it): (&ConsistencyModel, _)| {
-            self.record.answer_for_drawing(*model, it, language).within(&drawn)
+            let mut answer = self.record.answer_for_drawing(*model, it, language).within(&drawn);
+            for (text, letters) in &self.abbreviations {
+                let both =
+                    say!(language, "{text} (drawn as {letters})", "{text}（图中记作 {letters}）");
+                answer.why = answer.why.replacen(text, &both, 1);
+            }
+            answer
         };
         answers.map(answer).collect()
     }
@@ -181,7 +189,10 @@ pub fn check_and_draw(record: RecordedHistory) -> HistoryEditor {
     });
     history.is_untimed = record.is_untimed;
 
-    let file = ImportedHistory { record: Arc::new(record), verdicts, drawn: Vec::from_iter(drawn) };
+    let drawn = Vec::from_iter(drawn);
+    let pairs = drawn.iter().zip(&history.operations);
+    let abbreviations = pairs.filter_map(|(index, it)| all[*index].abbreviation(it)).collect();
+    let file = ImportedHistory { record: Arc::new(record), verdicts, drawn, abbreviations };
     history.excerpt = file.as_excerpt(&history);
 
     // A textbook's history is meant to be edited, so its names belong to the figure, which keeps them.
