@@ -149,12 +149,12 @@ fn worded_labels(event: &EventView, process: u32) -> impl Iterator<Item = &Event
     })
 }
 
-/// Notes beside a label what it would hide: the start of something, or another value.
+/// Notes beside a label what it would hide: a timeout, a proposal or another value.
 fn with_hidden_label(mut label: EventLabel, event: &EventView) -> EventLabel {
-    let is_news = |other: &&EventLabel| {
-        let has_other_value =
-            other.mark.is_some() && other.mark != label.mark && label.tone != LabelTone::Fault;
-        other.text != label.text && (other.tone == LabelTone::Start || has_other_value)
+    let is_news = |other: &&EventLabel| match other.tone {
+        _ if other.text == label.text => false,
+        LabelTone::Start => other.mark.is_some() || event.kind == EventKind::Timer,
+        _ => other.mark.is_some() && other.mark != label.mark && label.tone != LabelTone::Fault,
     };
     let hidden = worded_labels(event, label.process).find(is_news);
     if label.note.is_none() && label.tone != LabelTone::Clock {
