@@ -18,7 +18,7 @@ const STUB_FRACTION: f64 = 0.6;
 const CROSS_DISTANCE: f64 = 22.0;
 
 /// The least distance from a text to the sides.
-const EDGE: f64 = 2.0;
+const EDGE: f64 = 5.0;
 
 /// The factor by which the bold letters of a reader's typeface may be wider than regular ones.
 const WIDEST_BOLD: f64 = 1.11;

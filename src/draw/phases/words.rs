@@ -70,7 +70,7 @@ impl Painter<'_> {
     }
 
     fn margin(&self) -> f64 {
-        if self.is_narrow() { 4.0 } else { 14.0 }
+        if self.is_narrow() { 14.0 } else { 24.0 }
     }
 
     /// Writes the first wording that fits on a line, in the largest size at which it does.
