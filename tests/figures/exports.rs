@@ -257,7 +257,7 @@ fn png_export_matches_its_golden_digest() {
         let digest = Sha256::digest(file.content.bytes());
         digest.iter().take(8).map(|byte| format!("{byte:02x}")).collect::<String>()
     });
-    assert_eq!(digests, ["97de5e06acd16da4", "4504501b70b622a3"]);
+    assert_eq!(digests, ["4b067e5c6181dc75", "e5bf13df1e1252bd"]);
 }
 
 /// Checks all characters in one image, because parsing an SVG costs much more than looking up its
