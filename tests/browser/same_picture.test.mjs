@@ -188,12 +188,11 @@ test("on a phone, a figure of PBFT opens with the disagreeing replicas in view",
   writeFileSync(file, command("export", link, "--format", "player"));
 
   const player = await open(pathToFileURL(file).href, { viewport: { width: 390, height: 664 } });
-  /** @type {(picture: Element) => string} */
-  const lettersInView = (picture) => {
+  /** @type {(picture: Element) => number} */
+  const conflictsInView = (picture) => {
     const { top, bottom } = picture.getBoundingClientRect();
-    const letters = [...picture.querySelectorAll(":scope > svg .decided-letter")];
-    const inView = letters.filter((it) => it.getBoundingClientRect().top >= top && it.getBoundingClientRect().bottom <= bottom);
-    return inView.map((it) => it.textContent).sort().join("");
+    const rings = [...picture.querySelectorAll(":scope > svg .phases-conflict")];
+    return rings.filter((it) => it.getBoundingClientRect().top >= top && it.getBoundingClientRect().bottom <= bottom).length;
   };
-  await until(async () => (await player.locator(".picture").evaluate(lettersInView)) === "XXY", "the executed requests");
+  await until(async () => (await player.locator(".picture").evaluate(conflictsInView)) === 3, "the executed requests");
 });
