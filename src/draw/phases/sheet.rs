@@ -3,7 +3,7 @@
 use crate::scene::element::{
     SvgElement, circle_element, group_element, path_element, text_element,
 };
-use crate::scene::geometry::{Point, Rect, lerp, point_before_end};
+use crate::scene::geometry::{Point, Rect, Size, lerp, point_before_end};
 use crate::scene::path::{arrowhead, line_path};
 use crate::scene::text::{MIN_FONT_SIZE, bold_width, text_width};
 use bivalent_wire::Fate;
@@ -248,7 +248,11 @@ impl Sheet {
                 .with_attribute("text-anchor", anchor);
             self.add(Layer::Words, element);
         }
-        self.reserve(area);
+
+        // The counts of neighbouring tallies would otherwise read as one phrase.
+        let gap = if tone == Tone::Plain { 5.0 } else { 0.0 };
+        let Size { width, height } = area.size();
+        self.reserve(Rect::from_centre(area.centre(), width / 2.0 + gap, height / 2.0));
     }
 
     /// Draws the letter of a stop at a free corner of its mark.
