@@ -519,7 +519,8 @@ fn the_last_picture_of_pbft_shows_the_view_change() {
     visit.watch();
 
     visit.read(|line, _, _| assert!(matches!(line, Line::Outcome(_))));
-    let views = &visit.view().phases.as_ref().unwrap().views;
+    let view = visit.view();
+    let views = &view.phases.as_ref().unwrap().views;
     assert!(views.iter().any(|it| it.view == 1 && it.change.is_some()), "{views:?}");
 }
 
