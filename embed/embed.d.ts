@@ -257,6 +257,17 @@ export type Answer =
   | { story: Story }
   | { checked: TextCheck };
 
+/** The reason why one operation must come before another. */
+export type ArrowCause =
+  | "real_time"
+  | "program_order"
+  | "source"
+  | "result"
+  | "initial_value"
+  | "seen_in_turn"
+  | "seen_last"
+  | "dequeued_first";
+
 export type ArrowHead = "filled" | "hollow" | "open" | "upperfilled" | "lowerfilled" | "upperopen" | "loweropen";
 
 /** The way in which the diagram treats a message. */
@@ -268,11 +279,6 @@ export interface ArrowLabel {
    * instance end at one point, where they complete a quorum.
    */
   instance: string | null;
-  /**
-   * Another instance whose messages belong in the same phase figure, such as the request that
-   * is being ordered.
-   */
-  related: string | null;
   /** True for an acknowledgement or a heartbeat, which is drawn only as the cause of an event. */
   is_minor: boolean;
   /** True if the message carries only a value, whose name in a figure replaces the text. */
@@ -424,6 +430,9 @@ export interface ChallengeView {
   history: HistoryView | null;
 }
 
+/** The timeout with which a view change begins. */
+export type ChangeTrigger = "request" | "view-change";
+
 /**
  * A stop between a move and its result, such as a timeout or an election. Its caption is its title
  * and its reason.
@@ -439,6 +448,75 @@ export interface Chapter {
   kinds: Array<string>;
   /** True if it follows the latest move. */
   is_latest: boolean;
+}
+
+/** A view change, as far as it concerns one sequence number. */
+export interface ChartChange {
+  /** The first timeout of a correct replica; null if there was none. */
+  trigger: ChangeTrigger | null;
+  /** The request whose timer has expired, if only one can be meant. */
+  awaited: number | null;
+  decision: Decision;
+  /** The prepared request that a wrong decision passes over. */
+  lost: number | null;
+}
+
+/** The client of a chart's request. */
+export interface ChartClient {
+  process: number;
+  /** The results that have been sent in full: (replica, result). */
+  replies: Array<[number, number]>;
+  /** The number of matching replies that the client should wait for. */
+  needed: number;
+  /** The result that it has accepted. */
+  accepted: number | null;
+}
+
+/** The state that a process has reached in one column. */
+export interface ChartMark {
+  phase: ChartPhase;
+  process: number;
+  /** The last step that has changed the mark. */
+  step: number;
+  /** The request; null for a report of nothing. */
+  request: number | null;
+  /** The first processes whose votes or replies match, in the order in which they were counted. */
+  voters: Array<number>;
+  /** For a report: the view in which its request is said to have prepared. */
+  prepared_in: number | null;
+  note: MarkNote | null;
+  /** Another request, which the note is about. */
+  other: number | null;
+}
+
+/** A message that is worth an arrow. */
+export interface ChartMessage {
+  /** The message ID: `2-4`. */
+  id: string;
+  /** The column that the message belongs to. */
+  phase: ChartPhase;
+  /** The process that has signed the message. */
+  from: number;
+  to: number;
+  /** The request; null for a report of nothing. */
+  request: number | null;
+  /** The step that sent the message. */
+  sent: number;
+  /** The step in which the message arrived or was lost; `sent` while it is in flight. */
+  ended: number;
+  fate: Fate;
+}
+
+/** A column of a view, from left to right. */
+export type ChartPhase = "request" | "report" | "propose" | "pre-prepare" | "prepare" | "commit" | "execute" | "reply";
+
+/** The part of a chart that belongs to one view. */
+export interface ChartView {
+  view: number;
+  /** The change to this view; null if the chart begins in it. */
+  change: ChartChange | null;
+  marks: Array<ChartMark>;
+  messages: Array<ChartMessage>;
 }
 
 export type CheckResult = "pending" | "error" | "counterexample" | "proved" | "notProved" | "noProperty" | "shown";
@@ -514,6 +592,12 @@ export type Command =
       seek: {
         /** The step to go to. */
         step: number;
+      };
+    }
+  | {
+      follow: {
+        /** The sequence number; null for the one that the run's story is about. */
+        sequence: number | null;
       };
     }
   | {
@@ -739,6 +823,11 @@ export interface ConsistencyVerdictView {
   order: Array<number>;
   /** Operations that no legal order explains. */
   conflict: Array<number>;
+  /**
+   * A cycle that proves the violation, in which each arrow begins where the previous one ends.
+   * Empty if there is no simple one.
+   */
+  arrows: Array<OrderArrow>;
 }
 
 /** A counterexample that a search found. */
@@ -810,6 +899,21 @@ export interface DataFlow {
   variables: Array<ReadVariable>;
 }
 
+/** What a new primary makes of the reports. */
+export type Decision =
+  | { waits: number }
+  | "keeps"
+  | "keeps-newer"
+  | "is-free"
+  | "fills-gap"
+  | "skips"
+  | "lies"
+  | "picks-older"
+  | { believes: number }
+  | "drops"
+  | "loses"
+  | "leaves-gap";
+
 /** An error or warning in a user-written program. */
 export interface DiagnosticView {
   /** The line, counted from 1. */
@@ -821,7 +925,7 @@ export interface DiagnosticView {
 }
 
 /** The horizontal axis of a space-time diagram. */
-export type DiagramAxis = "order" | "lamport" | "time" | "causal" | "phase";
+export type DiagramAxis = "order" | "lamport" | "time" | "causal";
 
 /** A message that announced a node's join or departure. */
 export interface DisseminationView {
@@ -889,8 +993,6 @@ export interface EventLabel {
   note: string | null;
   /** An explanation of the text, for the diagram's key: `promises ballot 5`. */
   meaning: string | null;
-  /** An identifier for labels that share one entry of the key although their meanings differ. */
-  kind: string | null;
   /** The bar that begins or ends at this event. */
   bar: BarChange | null;
   /** True if the label is dropped when the process has had the same one, as in a retransmission. */
@@ -902,11 +1004,6 @@ export interface EventLabel {
    * by it, and a protocol without moments takes its chapters from these.
    */
   milestone: string | null;
-  /**
-   * The label's place in a phase figure: (instance, kind of message that it follows). The kind
-   * is empty for the first column.
-   */
-  phase: [string, string] | null;
 }
 
 /** A message as part of a send or receive event. */
@@ -933,6 +1030,16 @@ export interface EventMessage {
   forged: boolean;
   /** The way in which the diagram treats the message. */
   label: ArrowLabel;
+}
+
+/** A few words that point at an event of a diagram. */
+export interface EventNote {
+  step: number;
+  text: string;
+  /** The step from which the note is shown. That of a cause waits for the violation. */
+  since: number;
+  /** True if the link's author wrote the text, which is then never markup. */
+  is_authors: boolean;
 }
 
 /** The event of one step. */
@@ -1012,6 +1119,9 @@ export interface ExportedFile {
  */
 export type FailureModel = "any" | "amnesia" | "recovery" | "omission" | "stop" | "correct";
 
+/** What has become of a message. Of several copies, a chart shows the first in this order. */
+export type Fate = "arrived" | "in-flight" | "uncounted" | "lost";
+
 /** The fault budget of a search. Messages may always be late or lost. */
 export interface FaultBudget {
   /** The maximum number of crashes with recovery. */
@@ -1057,6 +1167,8 @@ export interface FigureFiles {
   link: string;
   /** True if the figure's source holds events or names that `link` does not. */
   omits: boolean;
+  /** The comparisons that are related to the figure's run. */
+  comparisons: Array<OfferedComparison>;
 }
 
 /** Options for drawing a space-time diagram. */
@@ -1364,13 +1476,10 @@ export interface HistoryView {
   is_drawn: boolean;
   /** True if `operations` are only a part of an imported file. `about` then gives both counts. */
   is_excerpt: boolean;
+  /** The number of operations in the whole history, which exceeds that of an excerpt. */
+  total: number;
   /** The conflicting operations or a valid order, as text, if `is_drawn` is false. */
   listed: Array<string>;
-  /**
-   * The interval in which each value had to be current, if there is one register and all values
-   * are distinct.
-   */
-  zones: Array<ZoneView>;
   /** A prefix of the linearization that the user proposes, as indexes into `operations`. */
   proposed: Array<number>;
   /**
@@ -1672,8 +1781,8 @@ export interface LogEntryView {
   term: number | null;
   /** The number of phases, such as stored and committed, that the entry has passed. */
   stage: number;
-  /** The quorums being gathered for the entry: (index of the phase, votes so far). */
-  votes: Array<[number, QuorumProgress]>;
+  /** True if the replica has accepted a proposal for this index in its current view. */
+  is_proposed: boolean;
   /** An optional remark for display. */
   note: string | null;
 }
@@ -1770,6 +1879,19 @@ export interface ManualLookupView {
   /** The number of hops that automatic routing takes from the same start node. */
   usual: number;
 }
+
+/** Something unusual about a mark. */
+export type MarkNote =
+  | "bad-digest"
+  | "bad-mac"
+  | "too-high"
+  | "bad-new-view"
+  | "swapped"
+  | "late"
+  | "unexecuted"
+  | "omits"
+  | "made-up"
+  | "checkpointed";
 
 /** A join or departure that every node must learn of. */
 export interface MembershipEventView {
@@ -2016,6 +2138,13 @@ export interface Offer {
   difference: string;
 }
 
+/** A ready-made comparison. */
+export interface OfferedComparison {
+  /** The text of its button. */
+  title: string;
+  link: string;
+}
+
 /** A flag that an [`Outcome`] offers to turn on. */
 export interface OfferedSetting {
   /** The button's label: `Turn on exponential backoff`. */
@@ -2062,6 +2191,27 @@ export interface OperationView {
   may_return: Array<HistoryValue>;
 }
 
+/** The claim that one operation must come before another. Operations are indexes of the history. */
+export interface OrderArrow {
+  from: number;
+  to: number;
+  cause: ArrowCause;
+  /** The other operations that the cause relies on. A read that it names is the first. */
+  support: Array<number>;
+}
+
+/** A time in which a replica takes no part. */
+export interface Outage {
+  process: number;
+  kind: OutageKind;
+  /** The step with which it begins. */
+  start: number;
+  /** The step that ends it; null while it lasts. */
+  end: number | null;
+}
+
+export type OutageKind = "crash" | "pause" | "partition";
+
 /** The result of a run after its last intervention. */
 export interface Outcome {
   kind: OutcomeKind;
@@ -2075,6 +2225,8 @@ export interface Outcome {
   remedy: Proposal | null;
   /** For an action that came too late: the same action at the step where it matters most. */
   earlier: Proposal | null;
+  /** The later result that the run has by itself, if this one leaves clients waiting. */
+  sequel: Sequel | null;
   /**
    * The requests that the sentence assumes and the run lacks, as in a link. `step` is then the
    * last step before them.
@@ -2361,12 +2513,31 @@ export interface PeerView {
   tables: Array<PeerTable>;
 }
 
-/** A column of a phase figure: the messages of one kind. */
-export interface PhaseView {
-  /** The identifier of the kind of message. */
-  kind: string;
-  /** The purpose of the phase, in two or three words. */
-  about: string;
+/** One sequence number across all views. */
+export interface PhaseChart {
+  sequence: number;
+  /** The nearest lower sequence number that has a chart. */
+  previous: number | null;
+  /** The nearest higher sequence number that has a chart. */
+  next: number | null;
+  /** True if the user has chosen the sequence number. */
+  is_followed: boolean;
+  /** The number of replicas. They are the first processes. */
+  replicas: number;
+  quorum: number;
+  /** The number of faulty replicas that the run is configured to tolerate. */
+  faults: number;
+  /** The most important views, in ascending order. */
+  views: Array<ChartView>;
+  /** The numbers of all views that concern the sequence number, the most important first. */
+  priority: Array<number>;
+  /** The view whose votes matter most. */
+  main_view: number;
+  outages: Array<Outage>;
+  /** The client, if its request is ordered in one view and has no rival. */
+  client: ChartClient | null;
+  /** The first two results of correct replicas that differ; empty if none do. */
+  conflict: Array<ChartMark>;
 }
 
 /** The table that a pointer comes from. */
@@ -2590,11 +2761,6 @@ export interface ReplicaView {
   part: string;
   /** True for the leader. */
   leads: boolean;
-  /**
-   * The replica's low and high water marks: it accepts log indexes above the first and up to the
-   * second.
-   */
-  room: [number, number];
   /** The display name of the replica's process. */
   name: string;
   role: RoleView | null;
@@ -2968,8 +3134,8 @@ export interface RunView {
   ledger: ReplicatedLogView | null;
   /** The grid of ballots, rounds or the like, if the protocol has one. */
   grid: GridView | null;
-  /** The columns of each phase figure of the protocol. */
-  phases: Array<Array<PhaseView>>;
+  /** One sequence number across all views, if the protocol is PBFT. */
+  phases: PhaseChart | null;
   /** A summary of the protocol's progress, if it provides one. */
   account: SummaryView | null;
   /** A quantity plotted over time, if one of the properties sets a bound on it. */
@@ -3084,6 +3250,8 @@ export interface ScriptView {
    * violation.
    */
   missed_goal: ViolationView | null;
+  /** The notes that a figure's diagram writes at events. A step has at most one. */
+  points: Array<EventNote>;
   /**
    * If an injected bug needs a restart and the failure model forbids restarts: the value of the
    * parameter `crashes` that allows them.
@@ -3099,6 +3267,8 @@ export interface ScriptView {
   intervened_at: number;
   /** The what-ifs of the built-in scenario, unless the run differs from it. */
   what_ifs: Array<WhatIf>;
+  /** The picture that the built-in scenario names, unless the run differs from it. */
+  picture: ViewKind | null;
   /**
    * The IDs of the messages in flight that the coming chapter is not about; null if no chapter
    * fades any at the current step.
@@ -3253,6 +3423,14 @@ export type SectionKind =
   | { deactivate: number }
   | { create: number }
   | { destroy: number };
+
+/** A later result to which an [`Outcome`] offers to play. */
+export interface Sequel {
+  /** The button's label: `Play the view change`. */
+  label: string;
+  /** The step by which every client is answered. */
+  step: number;
+}
 
 /** The course of one process's clock relative to real time. */
 export interface Series {
@@ -3793,12 +3971,3 @@ export type WhatIfCommand =
   | { invite: { end: number } }
   | { rewind: { step: number } }
   | { record: { original: string } };
-
-/** An interval during which a register must have held a value for the history to be linearizable. */
-export interface ZoneView {
-  value: HistoryValue;
-  from: number;
-  to: number;
-  /** A description of the interval. */
-  told: string;
-}
