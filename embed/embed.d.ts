@@ -456,7 +456,7 @@ export interface ChartChange {
   trigger: ChangeTrigger | null;
   /** The request whose timer has expired, if only one can be meant. */
   awaited: number | null;
-  decision: Decision;
+  decision: NewViewChoice;
   /** The prepared request that a wrong decision passes over. */
   lost: number | null;
 }
@@ -898,21 +898,6 @@ export interface DataFlow {
   /** The variables on which the property's result depends. */
   variables: Array<ReadVariable>;
 }
-
-/** What a new primary makes of the reports. */
-export type Decision =
-  | { waits: number }
-  | "keeps"
-  | "keeps-newer"
-  | "is-free"
-  | "fills-gap"
-  | "skips"
-  | "lies"
-  | "picks-older"
-  | { believes: number }
-  | "drops"
-  | "loses"
-  | "leaves-gap";
 
 /** An error or warning in a user-written program. */
 export interface DiagnosticView {
@@ -2041,6 +2026,21 @@ export interface NetworkLinkView {
   to: number;
   quality: LinkQualityView;
 }
+
+/** What a new primary makes of the reports. */
+export type NewViewChoice =
+  | { waits: number }
+  | "keeps"
+  | "keeps-newer"
+  | "is-free"
+  | "fills-gap"
+  | "skips"
+  | "lies"
+  | "picks-older"
+  | { believes: number }
+  | "drops"
+  | "loses"
+  | "leaves-gap";
 
 /** A preview of the next step. */
 export interface NextStep {

@@ -82,8 +82,8 @@ pub use view::history::{
 pub use view::hybrid::HybridTimestamp;
 pub use view::outcome::{OfferedSetting, Outcome, OutcomeKind, Proposal, RepairResult, Sequel};
 pub use view::phases::{
-    ChangeTrigger, ChartChange, ChartClient, ChartMark, ChartMessage, ChartPhase, ChartView,
-    Decision, Fate, MarkNote, NULL_REQUEST, Outage, OutageKind, PhaseChart,
+    ChangeTrigger, ChartChange, ChartClient, ChartMark, ChartMessage, ChartPhase, ChartView, Fate,
+    MarkNote, NULL_REQUEST, NewViewChoice, Outage, OutageKind, PhaseChart,
 };
 pub use view::process::{
     ForgeableField, Lie, LossView, MessageView, ProcessView, ReplayableMessage, StateField,

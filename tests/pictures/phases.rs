@@ -6,7 +6,7 @@ use bivalent::draw::{
     text_width,
 };
 use bivalent::session::{Session, gallery, open};
-use bivalent::wire::{ChartPhase, Decision, PhaseChart, RunView, VerdictStatus};
+use bivalent::wire::{ChartPhase, NewViewChoice, PhaseChart, RunView, VerdictStatus};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_testing::{sample, sample_size};
 
@@ -368,7 +368,7 @@ fn forged_proposal_takes_the_place_of_its_original() {
 fn null_request_fills_a_gap() {
     let chart =
         view("n=6&jitter=0&clients=2&do=2:drop.0-1;drop.0-2;drop.0-3;14:crash.0&at=136").phases;
-    assert_eq!(chart.unwrap().views[1].change.as_ref().unwrap().decision, Decision::FillsGap);
+    assert_eq!(chart.unwrap().views[1].change.as_ref().unwrap().decision, NewViewChoice::FillsGap);
 }
 
 #[test]

@@ -7,7 +7,8 @@ use crate::scene::element::rect_element;
 use crate::scene::geometry::{Point, Rect};
 use bivalent_wire::words::list;
 use bivalent_wire::{
-    ChangeTrigger, ChartChange, ChartMark, ChartPhase, ChartView, Decision, Fate, MarkNote, say,
+    ChangeTrigger, ChartChange, ChartMark, ChartPhase, ChartView, Fate, MarkNote, NewViewChoice,
+    say,
 };
 
 impl<'a> Painter<'a> {
@@ -66,17 +67,17 @@ impl<'a> Painter<'a> {
         let keeps = say!(language, "keeps {name}", "沿用 {name}");
         let drops = say!(language, "drops {lost}", "丢掉 {lost}");
         let predicates = match change.decision {
-            Decision::Waits(_) if is_down => vec![say!(language, "is down", "已崩溃")],
-            Decision::Waits(heard) if heard >= quorum && self.is_byzantine(primary) => {
+            NewViewChoice::Waits(_) if is_down => vec![say!(language, "is down", "已崩溃")],
+            NewViewChoice::Waits(heard) if heard >= quorum && self.is_byzantine(primary) => {
                 vec![say!(language, "is silent", "保持沉默")]
             }
-            Decision::Waits(heard) if heard >= quorum => {
+            NewViewChoice::Waits(heard) if heard >= quorum => {
                 vec![
                     say!(language, "needs more reports", "还需要更多报告"),
                     say!(language, "waits", "在等待"),
                 ]
             }
-            Decision::Waits(heard) => vec![
+            NewViewChoice::Waits(heard) => vec![
                 say!(
                     language,
                     "has {heard} of {quorum} reports",
@@ -84,41 +85,41 @@ impl<'a> Painter<'a> {
                 ),
                 say!(language, "has {heard} of {quorum}", "已有 {heard}/{quorum}"),
             ],
-            Decision::Keeps => vec![keeps],
-            Decision::KeepsNewer => {
+            NewViewChoice::Keeps => vec![keeps],
+            NewViewChoice::KeepsNewer => {
                 vec![say!(language, "keeps the newer {name}", "沿用较新的 {name}"), keeps]
             }
-            Decision::IsFree if name.is_empty() => {
+            NewViewChoice::IsFree if name.is_empty() => {
                 vec![
                     say!(language, "has nothing to keep", "无需沿用请求"),
                     say!(language, "is free", "可任选"),
                 ]
             }
-            Decision::IsFree => {
+            NewViewChoice::IsFree => {
                 vec![say!(language, "is free to pick {name}", "可以任选，选了 {name}"), picks]
             }
-            Decision::FillsGap => vec![
+            NewViewChoice::FillsGap => vec![
                 say!(language, "fills the gap with null", "用空请求填补空缺"),
                 say!(language, "picks null", "选空请求"),
             ],
-            Decision::Skips => vec![say!(language, "starts later", "从检查点开始")],
-            Decision::Lies => vec![
+            NewViewChoice::Skips => vec![say!(language, "starts later", "从检查点开始")],
+            NewViewChoice::Lies => vec![
                 say!(language, "proposes {name}", "同时提议 {name}"),
                 say!(language, "lies", "说谎"),
             ],
-            Decision::PicksOlder => vec![
+            NewViewChoice::PicksOlder => vec![
                 say!(language, "picks the older {name}", "选了较旧的 {name}"),
                 say!(language, "picks old {name}", "选旧的 {name}"),
             ],
-            Decision::Believes(liar) => {
+            NewViewChoice::Believes(liar) => {
                 let liar = self.run.name(liar);
                 vec![say!(language, "believes {liar}", "轻信 {liar}")]
             }
-            Decision::Drops => vec![drops],
-            Decision::Loses => {
+            NewViewChoice::Drops => vec![drops],
+            NewViewChoice::Loses => {
                 vec![say!(language, "never hears of {lost}", "没听说过 {lost}"), drops]
             }
-            Decision::LeavesGap => vec![say!(language, "leaves a gap", "留下空缺")],
+            NewViewChoice::LeavesGap => vec![say!(language, "leaves a gap", "留下空缺")],
         };
 
         let primary = self.run.name(primary);
@@ -154,7 +155,7 @@ impl<'a> Painter<'a> {
             let offset = ((from.y - tip.y) * 0.07).clamp(-self.tile * 0.45, self.tile * 0.45);
             let end = self.draw_arrow(message, from, Point::new(tip.x, tip.y + offset));
 
-            let has_begun = !matches!(change.decision, Decision::Waits(_));
+            let has_begun = !matches!(change.decision, NewViewChoice::Waits(_));
             let wording = match message.fate {
                 Fate::Lost => say!(self.language, "lost", "丢失"),
                 Fate::Uncounted => say!(self.language, "not used", "未采用"),

@@ -1,7 +1,7 @@
 //! Chooses the views that fit, the form of their tallies, and the position of each column.
 
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::{ChartPhase, ChartView, Decision, PhaseChart};
+use bivalent_wire::{ChartPhase, ChartView, NewViewChoice, PhaseChart};
 
 /// The width of a tally that is only a dot.
 const DOT_WIDTH: f64 = 9.0;
@@ -139,8 +139,10 @@ impl<'a> Columns<'a> {
                 let gap = if all.is_empty() { 0.0 } else { gap };
                 all.push(Column { view: view.view, phase, gap, width, left: 0.0 });
             };
-            let is_waiting =
-                view.change.as_ref().is_some_and(|it| matches!(it.decision, Decision::Waits(_)));
+            let is_waiting = view
+                .change
+                .as_ref()
+                .is_some_and(|it| matches!(it.decision, NewViewChoice::Waits(_)));
             let is_open = index + 1 == self.views.len();
             let reaches = |phase| {
                 is_open

@@ -171,7 +171,7 @@ pub struct ChartChange {
     pub trigger: Option<ChangeTrigger>,
     /// The request whose timer has expired, if only one can be meant.
     pub awaited: Option<u32>,
-    pub decision: Decision,
+    pub decision: NewViewChoice,
     /// The prepared request that a wrong decision passes over.
     pub lost: Option<u32>,
 }
@@ -191,7 +191,7 @@ pub enum ChangeTrigger {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
-pub enum Decision {
+pub enum NewViewChoice {
     /// It has this many reports, and has not begun its view.
     Waits(u32),
     /// It proposes the reported request again.
@@ -218,10 +218,10 @@ pub enum Decision {
     LeavesGap,
 }
 
-impl Decision {
+impl NewViewChoice {
     /// True if only a bug or a Byzantine primary leads to the decision.
     pub fn is_wrong(self) -> bool {
-        use Decision::{Believes, Drops, LeavesGap, Lies, Loses, PicksOlder};
+        use NewViewChoice::{Believes, Drops, LeavesGap, Lies, Loses, PicksOlder};
         matches!(self, Lies | PicksOlder | Believes(_) | Drops | Loses | LeavesGap)
     }
 }

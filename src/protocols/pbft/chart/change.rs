@@ -12,7 +12,7 @@ use crate::pbft::monitors::SequenceNumber;
 use crate::pbft::view_change::compute_view_start;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::{
-    ChartChange, ChartMark, ChartMessage, ChartPhase, ChartView, Decision, Fate, MarkNote,
+    ChartChange, ChartMark, ChartMessage, ChartPhase, ChartView, Fate, MarkNote, NewViewChoice,
 };
 
 impl Record {
@@ -50,7 +50,7 @@ impl Record {
                 let primary = self.config.primary(part.view).0;
                 let own = reports.iter().filter(|it| it.process == primary).count();
                 let heard = mail.iter().filter(|it| it.fate == Fate::Arrived).count();
-                (Decision::Waits((own + heard) as u32), None)
+                (NewViewChoice::Waits((own + heard) as u32), None)
             }
         };
         let Change { trigger, awaited, .. } = *change;
@@ -115,16 +115,16 @@ impl Record {
         sequence: SequenceNumber,
         new_view: &NewView,
         reports: &[ChartMark],
-    ) -> (Decision, Option<u32>) {
+    ) -> (NewViewChoice, Option<u32>) {
         let changes = &new_view.view_changes;
         let proposed = self.slots.get(&(sequence, new_view.view)).map(|rows| proposals(rows));
         let chosen = match proposed.as_deref().unwrap_or_default() {
             [] => None,
             [(digest, _)] => Some(identifier(*digest)),
-            _ => return (Decision::Lies, None),
+            _ => return (NewViewChoice::Lies, None),
         };
         if chosen.is_none() && changes.iter().any(|change| change.stable >= sequence) {
-            return (Decision::Skips, None);
+            return (NewViewChoice::Skips, None);
         }
 
         let is_used =
@@ -134,7 +134,10 @@ impl Record {
         let newest = truthful().max_by_key(|it| it.prepared_in).and_then(|it| it.request);
         if newest.is_some() && chosen == newest {
             let is_contested = truthful().any(|it| it.request != newest);
-            return (if is_contested { Decision::KeepsNewer } else { Decision::Keeps }, None);
+            return (
+                if is_contested { NewViewChoice::KeepsNewer } else { NewViewChoice::Keeps },
+                None,
+            );
         }
 
         // With MACs, the rules may pass over a claim that too few replicas share.
@@ -150,15 +153,15 @@ impl Record {
         let forgotten =
             correct.find_map(|it| it.other).filter(|it| chosen.is_some_and(|own| own != *it));
         match (newest, liar) {
-            (Some(_), Some(liar)) if !follows => (Decision::Believes(liar.process), newest),
+            (Some(_), Some(liar)) if !follows => (NewViewChoice::Believes(liar.process), newest),
             (Some(_), None) if !follows && truthful().any(|it| it.request == chosen) => {
-                (Decision::PicksOlder, newest)
+                (NewViewChoice::PicksOlder, newest)
             }
-            (Some(_), None) if !follows => (Decision::Drops, newest),
-            _ if forgotten.is_some() => (Decision::Loses, forgotten),
-            _ if chosen.is_none() && required.is_some() => (Decision::LeavesGap, None),
-            _ if chosen == Some(identifier(Digest::NULL)) => (Decision::FillsGap, None),
-            _ => (Decision::IsFree, None),
+            (Some(_), None) if !follows => (NewViewChoice::Drops, newest),
+            _ if forgotten.is_some() => (NewViewChoice::Loses, forgotten),
+            _ if chosen.is_none() && required.is_some() => (NewViewChoice::LeavesGap, None),
+            _ if chosen == Some(identifier(Digest::NULL)) => (NewViewChoice::FillsGap, None),
+            _ => (NewViewChoice::IsFree, None),
         }
     }
 }
