@@ -48,7 +48,7 @@ test("an answer is judged at once, is still there on the way back, and is not in
   assert.match(await page.evaluate(() => localStorage["bivalent.lesson.liars"]), /view-change=2$/, "the answer's place in the file");
 
   // The text about a step waits for the run.
-  const later = page.locator('.lesson-beat [data-to="65"]');
+  const later = page.locator('.lesson-beat [data-to="56"]');
   assert.equal(await later.count(), 0);
   await page.locator(".lesson-next").click();
   await later.waitFor();
