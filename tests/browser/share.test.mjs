@@ -385,6 +385,9 @@ test("the sentence of a story with two pictures covers no part of the network", 
   for (const [width, height, pictures] of [[390, 664, 1], [1280, 720, 2]]) {
     const page = await open(link, { reducedMotion: "reduce", viewport: { width, height }, simple: true });
     await page.locator(".story .sentence.is-broken").waitFor();
+    // A phone opens the chart, which proves the result.
+    if (pictures === 1) await page.getByRole("tab", { name: "Network" }).click();
+    await page.locator(".stage").waitFor();
     assert.equal(await page.locator(".card-picture:visible").count(), pictures);
     const [network, foot] = await Promise.all([".stage", ".card-foot"].map((part) => page.locator(part).boundingBox()));
     assert.ok(network.y + network.height <= foot.y);
