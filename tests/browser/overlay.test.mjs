@@ -263,7 +263,7 @@ test("One-Hop's event reaches everybody along its slices and units, and its time
   await tab(page, "Actions").click();
   await panel(page).getByRole("button", { name: "Advance time" }).click();
   await settled(page);
-  await until(async () => (await panel(page).locator(".series").count()) >= 2, "the charts");
+  await until(async () => (await panel(page).locator(`.chart[viewBox="0 0 320 48"]`).count()) >= 2, "the charts");
 });
 
 test("a damaged link opens its readable part with a warning", NOT_IN_DRAFT, async (t) => {
