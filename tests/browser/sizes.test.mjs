@@ -14,8 +14,8 @@ import { SHARE_PROCESS, borrow } from "./support/profiles.mjs";
 import { dist, engineTable, until } from "./support/support.mjs";
 
 /**
- * The limits in bytes, with Brotli. They are an alarm: if a feature needs more, raise them. Do not add a variant of a
- * program to meet one. Programs and the search behind FLP need the full engine, so their tiles have a limit of their own.
+ * The limits in bytes, with Brotli. Each is 1% above its measured size, because another machine's build embeds other paths,
+ * and a release must pass there. Programs and the search behind FLP need the full engine, so their tiles have a limit of their own.
  */
 const LIMITS = { embed: 1_592_000, page: 2_103_000, tile: 701_000, fullEngineTile: 3_091_000, total: 6_094_000 };
 
