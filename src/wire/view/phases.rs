@@ -104,7 +104,7 @@ pub struct ChartMark {
     pub other: Option<u32>,
 }
 
-/// Something unusual about a mark.
+/// An unusual fact about a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -151,7 +151,7 @@ pub struct ChartMessage {
     pub fate: Fate,
 }
 
-/// What has become of a message. Of several copies, a chart shows the first in this order.
+/// The fate of a message. Of several copies, a chart shows the first in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -187,7 +187,7 @@ pub enum ChangeTrigger {
     ViewChange,
 }
 
-/// What a new primary makes of the reports.
+/// The decision that a new primary derives from the reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]

@@ -1,4 +1,4 @@
-//! What a figure is recorded from.
+//! The source from which a figure is recorded.
 
 use bivalent_history::lab::HistoryEditor;
 

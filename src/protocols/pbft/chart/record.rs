@@ -85,7 +85,7 @@ pub(super) struct Conflict {
     pub sides: [(View, ProcessId); 2],
 }
 
-/// What has happened in a range of steps, by sequence number and view.
+/// The events in a range of steps, by sequence number and view.
 pub struct Record {
     pub(super) config: Config,
     /// The first step that has been read.
