@@ -255,7 +255,7 @@ fn a_repeated_action_has_one_sentence() {
 #[test]
 fn key_explains_the_marks_that_the_poster_has_and_no_others() {
     let entries =
-        ["Cut off by a partition", "Dashed: not known", "A majority voted", "First majority"];
+        ["Cut off by a partition", "Dashed: not known", "A majority voted", "Solid: held now"];
     for (link, explained) in [
         (
             "raft?name=opening&do=32:split.3;ask.3.command.901&at=50&fig-view=network,log",

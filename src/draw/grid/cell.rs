@@ -1,15 +1,15 @@
 //! The cells of a grid.
 
-use super::key::CHECK_PATH;
+use super::key::marker;
 use super::{FONT_SIZE, GridPainter, fitted, with_role};
 use crate::scene::element::{
-    SvgElement, draw_value_badge, group_element, mark_class, path_element, rect_element,
-    term_class, text_element, tooltip_element,
+    SvgElement, draw_value_badge, group_element, mark_class, rect_element, term_class,
+    text_element, tooltip_element,
 };
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::value_name;
 use crate::scene::text::{MIN_FONT_SIZE, bold_width, text_width};
-use bivalent_wire::{CellForm, GridCell};
+use bivalent_wire::{CellForm, GridCell, GridSymbol};
 
 impl GridPainter<'_> {
     pub(super) fn cell(&self, cell: Option<&GridCell>, area: Rect) -> SvgElement {
@@ -70,14 +70,15 @@ impl GridPainter<'_> {
             false => (fitted_note(cell, Point::new(x, y + 14.0), room), Point::new(x, y - 7.0)),
         };
         let at = if note.is_some() { at } else { Point::new(x, y) };
+        let has_words = !cell.text.is_empty() && bold_width(&cell.text, MIN_FONT_SIZE) <= room;
         let symbol = match (cell.form, cell.mark) {
-            (CellForm::Check, _) => path_element("check", CHECK_PATH).translated_to(at),
-            (CellForm::Badge | CellForm::Ringed, Some(value)) => {
+            (CellForm::Check, _) => marker(GridSymbol::Cell(cell.form), 0.0).translated_to(at),
+            (CellForm::Badge | CellForm::Ringed, Some(value)) if !has_words => {
                 draw_value_badge(self.options.values, value, at, 8.0, cell.form == CellForm::Ringed)
             }
             _ => return self.text(cell, text, area),
         };
-        [symbol].into_iter().chain(note).collect()
+        [symbol.with_class_if(cell.is_faint, "dimmed")].into_iter().chain(note).collect()
     }
 
     /// Draws as much of a cell's text as fits: the main text or its short form, and the note.
@@ -128,7 +129,8 @@ fn compact_text(cell: &GridCell, heading: &str, area: Rect) -> Option<Vec<SvgEle
 
     // Side by side, two numbers would read as one.
     let fits = |text: &str| text_width(text, MIN_FONT_SIZE) <= room;
-    let note = cell.short_note.as_deref().filter(|note| fits(note) && fits(heading))?;
+    let notes = [&cell.note, cell.short_note.as_ref()?];
+    let note = notes.into_iter().find(|note| fits(note) && fits(heading))?;
     Some(vec![
         small("heading", heading, Point::new(x, y - 1.5)),
         small("", note, Point::new(x, y + 8.5)),

@@ -7,9 +7,7 @@ use crate::scene::element::{
 };
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::key::{KeyEntry, draw_key, no_symbol};
-use bivalent_wire::{CellForm, GridCell, GridSymbol, LabelTone};
-
-pub(super) const CHECK_PATH: &str = "M-4.5 .5l3 3l6-7";
+use bivalent_wire::{CellForm, GridCell, GridSymbol};
 
 /// Draws a symbol around the origin. `height` is half the height of a bar.
 pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
@@ -17,12 +15,11 @@ pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
         |class, half| rect_element(class, Rect::from_centre(Point::ZERO, half, height), half / 2.0);
     match symbol {
         GridSymbol::Cell(CellForm::Plain) => text_element("key-number", Point::new(0.0, 4.2), "?"),
-        GridSymbol::Cell(CellForm::Check) => path_element("check", CHECK_PATH),
+        GridSymbol::Cell(CellForm::Check) => path_element("check", "M-4.5 .5l3 3l6-7"),
         GridSymbol::Cell(CellForm::Badge | CellForm::Ringed) => circle_element("key-filled", 5.0),
         GridSymbol::Cell(CellForm::Tentative) => tile("key-open", 6.0),
         GridSymbol::Cell(CellForm::Final) => tile("key-filled", 6.0),
-        GridSymbol::Quorum => group_element("quorum").with_children([tile("", 4.5)]),
-        GridSymbol::Link => group_element("grid-link stressed").with_children([
+        GridSymbol::Link => group_element("grid-link").with_children([
             path_element("link-line", "M-7 0H3"),
             path_element("link-head", "M8 0L1-3V3z"),
         ]),
@@ -33,7 +30,6 @@ pub(super) fn marker(symbol: GridSymbol, height: f64) -> SvgElement {
         }
         GridSymbol::Bar => tile("commit-bar", 1.5),
         GridSymbol::Triangle => path_element("next-index", "M0-3.5l4 6.5h-8z"),
-        GridSymbol::Faint => path_element("check faint", CHECK_PATH),
         GridSymbol::Dot => circle_element("match-index", 2.8),
     }
 }
@@ -48,21 +44,14 @@ impl GridPainter<'_> {
 
     /// Draws a symbol as it looks in the grid. Returns `None` if it is not there.
     fn sample(&self, symbol: GridSymbol) -> Option<SvgElement> {
-        let groups = || self.groups.iter().map(|placed| placed.group);
-        let mut cells = groups().flat_map(|group| &group.cells);
-        let is_shown = match symbol {
+        let mut cells = self.groups.iter().flat_map(|placed| &placed.group.cells);
+        match symbol {
             GridSymbol::Cell(form) => {
-                return cells.rfind(|cell| cell.form == form).map(|cell| self.sample_of(cell));
+                cells.rfind(|it| it.form == form).map(|it| self.sample_of(it))
             }
-            GridSymbol::Quorum => {
-                let quorum = groups().flat_map(|group| &group.quorums).next_back()?;
-                return Some(marker(symbol, 6.0).with_class_if(quorum.outcome.is_some(), "final"));
-            }
-            GridSymbol::Faint => cells.any(|cell| cell.is_faint),
-            GridSymbol::Link => self.grid.links.iter().any(|link| link.tone == LabelTone::Start),
-            _ => true,
-        };
-        is_shown.then(|| marker(symbol, 6.0))
+            GridSymbol::Link if self.grid.links.is_empty() => None,
+            _ => Some(marker(symbol, 6.0)),
+        }
     }
 
     fn sample_of(&self, cell: &GridCell) -> SvgElement {

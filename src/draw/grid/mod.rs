@@ -48,6 +48,9 @@ const GROUP_GAP: f64 = 12.0;
 
 const LINE_HEIGHT: f64 = 20.0;
 
+/// The radius of the corners of a quorum's outline.
+const QUORUM_RADIUS: f64 = 9.0;
+
 /// The height of two remarks, so that a centred grid does not move when the second appears.
 const FOOTER_HEIGHT: f64 = 50.0;
 
@@ -400,7 +403,8 @@ impl<'a> GridPainter<'a> {
         (footer, bottom)
     }
 
-    /// Outlines each run of adjacent members, and joins the outlines with dotted sides.
+    /// Outlines each run of adjacent members, joins the outlines along their left sides, and writes
+    /// the quorum's title on the last.
     fn quorum(&self, placed: &Placed<'_>, quorum: &GridQuorum) -> SvgElement {
         let mut rows: Vec<usize> = quorum.members.iter().filter_map(|p| self.row_of(*p)).collect();
         rows.compact_sort();
@@ -412,19 +416,28 @@ impl<'a> GridPainter<'a> {
             Rect { min: first.min, max: last.max }.grown_by(margin)
         };
         let runs: Vec<Rect> = rows.chunk_by(|a, b| a + 1 == *b).map(around).collect();
-        let joins = runs.windows(2).flat_map(|pair| {
-            let (top, bottom) = (pair[0].max.y, pair[1].min.y);
-            [pair[0].min.x + 4.0, pair[0].max.x - 4.0].map(|x| {
-                path_element("", line_path(Point::new(x, top), Point::new(x, bottom)))
-                    .with_attribute("stroke-dasharray", "2 3")
-            })
+        let joins = runs.windows(2).map(|pair| {
+            let top = Point::new(pair[0].min.x, pair[0].max.y - QUORUM_RADIUS);
+            path_element("", line_path(top, Point::new(top.x, pair[1].min.y + QUORUM_RADIUS)))
+        });
+
+        let title = self.grid.quorum_title.as_str();
+        let half = text_width(title, MIN_FONT_SIZE) / 2.0 + 2.0;
+        let title = runs.last().filter(|_| !title.is_empty()).map(|run| {
+            let Point { x, y } = Point::new(run.centre().x, run.max.y);
+            let text = text_element("", Point::new(x, y + 3.2), title);
+            group_element("outline-title").with_children([
+                rect_element("", Rect::from_centre(Point::new(x, y), half, 5.5), 4.0),
+                text.with_attribute("font-size", MIN_FONT_SIZE as u32),
+            ])
         });
         group_element("quorum")
             .with_class_if(quorum.outcome.is_some(), "final")
             .with_class_if(quorum.is_conflict, "wrong")
             .with_class_if(self.is_dimmed(placed.group), "dimmed")
-            .with_children(runs.iter().map(|run| rect_element("", *run, 9.0)))
+            .with_children(runs.iter().map(|run| rect_element("", *run, QUORUM_RADIUS)))
             .with_children(joins)
+            .with_children(title)
     }
 
     fn link(&self, link: &GridLink) -> Option<SvgElement> {

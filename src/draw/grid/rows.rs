@@ -1,7 +1,7 @@
 //! The rows of a grid: the name of each process, its cells and its markers.
 
 use super::key::marker;
-use super::{FONT_SIZE, GridPainter, column_count, with_role};
+use super::{FONT_SIZE, GridPainter, column_count, tone_class, with_role};
 use crate::scene::element::{
     SvgElement, circle_element, group_element, name_element, name_size, shape_element,
     text_element, tooltip_element,
@@ -32,7 +32,11 @@ impl GridPainter<'_> {
                 let mut cells = placed.group.cells.iter();
                 let cell = cells.rfind(|it| (it.process, it.column) == (row.process, column));
                 let drawn = self.cell(cell, self.area(placed, column, nth));
-                drawn.with_class_if(self.is_dimmed(placed.group), "dimmed")
+                let place = (placed.group.id, column, row.process);
+                let link = self.grid.links.iter().find(|link| link.to == place);
+                drawn
+                    .with_class(link.map_or("", |link| tone_class(link.tone)))
+                    .with_class_if(self.is_dimmed(placed.group), "dimmed")
             })
         });
         let markers = row.markers.iter().filter_map(|(symbol, id)| {
@@ -82,7 +86,7 @@ impl GridPainter<'_> {
         let about = about.collect::<Vec<_>>().join(", ");
         with_role(group_element("replica"), "rowheader", &about)
             .with_class(&format!("status-{}", row.status))
-            .with_class_if(row.leads, "leader")
+            .with_class_if(row.leads && role.is_some(), "leader")
             .with_class_if(role.is_some_and(|role| role.is_replaced(roles)), "replaced")
             .with_attribute("data-replica", row.process)
             .translated_to(Point::new(radius + 2.0, y))

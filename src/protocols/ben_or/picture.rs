@@ -159,10 +159,10 @@ pub fn grid<'a>(
     for group in grid.groups.iter_mut().filter(|group| group.footer.is_empty()) {
         group.footer.extend(tally(group, language));
     }
+    grid.quorum_title = say!(language, "quorum", "法定人数");
     grid.key = vec![
         (GridSymbol::Cell(CellForm::Ringed), say!(language, "Coin flip", "抛硬币")),
         (GridSymbol::Cell(CellForm::Plain), say!(language, "Votes for no value", "不投给任何值")),
-        (GridSymbol::Quorum, say!(language, "Quorum", "法定人数")),
         (GridSymbol::Link, say!(language, "Forces the value", "决定了取值")),
     ];
     grid

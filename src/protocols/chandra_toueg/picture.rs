@@ -240,9 +240,9 @@ pub fn grid<'a>(
     };
     steps().iter().for_each(|step| builder.add(step));
     let mut grid = builder.rounds.finish(language);
+    grid.quorum_title = say!(language, "majority", "多数派");
     grid.key = vec![
         (GridSymbol::Cell(CellForm::Tentative), say!(language, "Adopts the proposal", "采纳提议")),
-        (GridSymbol::Quorum, say!(language, "Majority", "多数派")),
         (GridSymbol::Link, say!(language, "Estimate that is proposed", "被提议的估计值")),
     ];
     grid

@@ -185,10 +185,10 @@ pub fn grid<'a>(
     };
     group.footer.push(GridRemark::new(text, None).with_tone(tone));
     let mut grid = table.finish(language);
+    grid.quorum_title = say!(language, "all yes", "全体赞成");
     grid.key = vec![
         (GridSymbol::Cell(CellForm::Tentative), say!(language, "Vote", "投票")),
         (GridSymbol::Cell(CellForm::Final), say!(language, "Logged outcome", "已写入日志的结果")),
-        (GridSymbol::Quorum, say!(language, "All voted yes", "全体赞成")),
     ];
     grid
 }

@@ -164,9 +164,9 @@ pub fn grid<'a>(
             group.footer.push(GridRemark::new(say!(language, "no proposal", "没有提议"), None));
         }
     }
+    grid.quorum_title = say!(language, "t + 1 acks", "t + 1 个确认");
     grid.key = vec![
         (GridSymbol::Cell(CellForm::Badge), say!(language, "Lock", "锁定")),
-        (GridSymbol::Quorum, say!(language, "t + 1 acks", "t + 1 个确认")),
         (GridSymbol::Link, say!(language, "A lock admits only its value", "锁定后只接受该值")),
     ];
     grid

@@ -7,8 +7,7 @@ use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, agreeing};
 use bivalent_wire::{
-    CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridSymbol, GridView,
-    LabelTone, say,
+    CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone, say,
 };
 use std::collections::BTreeMap;
 
@@ -146,33 +145,7 @@ pub fn grid(
         "No ballot has begun. Ask a process to propose a value.",
         "还没有任何一轮开始。请让一个进程提议一个值。"
     );
-    grid.key = vec![
-        (GridSymbol::Cell(CellForm::Check), say!(language, "Promise", "承诺")),
-        (
-            GridSymbol::Cell(CellForm::Badge),
-            say!(
-                language,
-                "Promise that reports a vote in an earlier ballot",
-                "报告了此前某轮投票的承诺"
-            ),
-        ),
-        (
-            GridSymbol::Faint,
-            say!(
-                language,
-                "Faint: sent, but not counted by the proposer",
-                "浅色：已发出，但提案者未计入"
-            ),
-        ),
-        (
-            GridSymbol::Quorum,
-            match sizes.are_majorities(all.processes()) {
-                true => say!(language, "Majority", "多数派"),
-                false => say!(language, "Quorum", "法定人数"),
-            },
-        ),
-        (GridSymbol::Link, say!(language, "Vote that the proposer adopts", "提案者采纳的投票")),
-    ];
+    grid.quorum_title = quorum.to_owned();
     grid
 }
 
@@ -212,14 +185,17 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
                     "{p} promised ballot {promised}, and reported its vote for {value} in ballot {ballot}",
                     "{p} 承诺了第 {promised} 轮，并报告它在第 {ballot} 轮投给了 {value}"
                 );
-                let note = say!(language, "ballot {ballot}", "第 {ballot} 轮");
+                let text = say!(language, "voted {value}", "投过 {value}");
+                let note = say!(language, "in ballot {ballot}", "在第 {ballot} 轮");
                 let (mark, short_note) = (Some(value.0), Some(ballot.to_string()));
-                GridCell { form: CellForm::Badge, mark, note, short_note, about, ..cell }
+                GridCell { form: CellForm::Badge, mark, text, note, short_note, about, ..cell }
             }
         };
         if !attempt.counted.contains(&(p, vote)) {
             let GridCell { about, .. } = &cell;
             cell.about = say!(language, "{about} (not counted)", "{about}（未计入）");
+            cell.note = say!(language, "not counted", "未计入");
+            cell.short_note = Some(say!(language, "unused", "未计入"));
             cell.is_faint = true;
         }
         group.cells.push(cell);
@@ -257,7 +233,7 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
     group.footer.push(GridRemark::new(text, Some(value.0)).with_tone(tone));
 }
 
-/// What the votes of a ballot amount to, given those of the others.
+/// The facts that determine the result of a ballot's votes.
 struct Tally {
     needed: usize,
     /// True if two ballots have chosen different values.
@@ -317,19 +293,18 @@ fn add_votes(
     });
 }
 
-/// Links each vote that the proposer of attempt `id` was told of to the promise that reported it.
+/// Links each vote that the proposer of attempt `id` has adopted to the promise that reported it.
 fn links(attempts: &[Attempt], id: u32) -> impl Iterator<Item = GridLink> {
     let attempt = &attempts[id as usize];
     let proposed = attempt.proposal.map(|(value, _)| value);
     let highest = attempt.highest_report();
     attempt.counted.iter().filter_map(move |&(p, report)| {
-        let vote = report?;
+        let vote = report.filter(|vote| proposed == Some(vote.value))?;
         let source = attempts.iter().position(|it| it.vote() == report)? as u32;
-        let tone = match highest {
-            _ if proposed != Some(vote.value) => LabelTone::Plain,
-            Some(highest) if highest == vote => LabelTone::Start,
-            Some(highest) if highest.value != vote.value => LabelTone::Fault,
-            _ => LabelTone::Plain,
+        let tone = match highest? {
+            highest if highest == vote => LabelTone::Start,
+            highest if highest.value != vote.value => LabelTone::Fault,
+            _ => return None,
         };
         (source < id).then_some(GridLink {
             from: (source, VOTE, p.0),

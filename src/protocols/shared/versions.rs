@@ -66,8 +66,6 @@ pub fn versions_grid(
             say!(language, "Dashed: held earlier", "虚线：曾经持有"),
         ),
     ];
-    grid.key.extend(quorum.map(|_| {
-        (GridSymbol::Quorum, say!(language, "First majority to respond", "最先响应的多数派"))
-    }));
+    grid.quorum_title = say!(language, "majority", "多数派");
     grid
 }

@@ -186,7 +186,7 @@ texts! {
     ChartMark [request other] phase process step voters prepared_in note;
     ChartMessage [request] id phase from to sent ended fate;
     ChartChange [awaited lost] trigger decision;
-    GridView [rows groups] title corner links key placeholder pinned;
+    GridView [rows groups] title corner links quorum_title key placeholder pinned;
     GridRow [name about] process role status byzantine leads markers;
     GridGroup [attempt title subtitle columns cells quorums footer] id;
     GridRemark [text mark] tone;

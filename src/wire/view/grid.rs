@@ -15,6 +15,9 @@ pub struct GridView {
     /// The groups from left to right. If they do not all fit, the first ones are folded.
     pub groups: Vec<GridGroup>,
     pub links: Vec<GridLink>,
+    /// The word on the outline of each quorum, such as `majority`.
+    #[serde(default)]
+    pub quorum_title: String,
     /// The symbols in use, with their meanings.
     pub key: Vec<(GridSymbol, String)>,
     /// A sentence that stands in for the groups while there are none.
@@ -91,7 +94,7 @@ pub struct GridCell {
     /// The step that filled the cell, if it is known.
     pub step: Option<u32>,
     pub form: CellForm,
-    /// The main text. If it is empty, the name of the value is shown.
+    /// The main text. If it is empty, the name of the value is shown. It replaces a badge if it fits.
     pub text: String,
     /// The text to show if the main one does not fit.
     pub short: Option<String>,
@@ -106,8 +109,8 @@ pub struct GridCell {
     pub term: Option<u32>,
     /// True if the cell contradicts another one.
     pub is_conflict: bool,
-    /// True if the cell is a reply that its receiver has not counted. It is faint, without a
-    /// background.
+    /// True if the cell is a reply that its receiver has not counted. Its symbol is faint, and
+    /// it has no background.
     #[serde(default)]
     pub is_faint: bool,
     /// A description, for tooltips and screen readers.
@@ -161,7 +164,7 @@ pub struct GridLink {
     /// The earlier cell: (`id` of its group, column, process).
     pub from: (u32, u32, u32),
     pub to: (u32, u32, u32),
-    /// `plain` is dashed. `start` marks the arrow that determines a value, and `fault` a wrong one.
+    /// `start` if the arrow determines a value, and `fault` if it does so wrongly.
     pub tone: LabelTone,
 }
 
@@ -171,7 +174,6 @@ pub struct GridLink {
 #[serde(rename_all = "camelCase")]
 pub enum GridSymbol {
     Cell(CellForm),
-    Quorum,
     Link,
     Conflict,
     /// A number in a cell.
@@ -184,8 +186,6 @@ pub enum GridSymbol {
     Triangle,
     /// A dot below a cell.
     Dot,
-    /// A faint check mark, which stands for all faint cells.
-    Faint,
 }
 
 impl GridView {
