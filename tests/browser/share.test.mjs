@@ -269,11 +269,11 @@ test("an opening is shared with its headline and pictures, and opens on the card
   const sender = await opened(open, "#v1/pbft?name=opening&at=29", options);
   const { link, screen } = await runView(sender);
   assert.equal(unsealed(new URL(await sharedText(sender)).hash), link);
-  assert.match(await sharedText(sender, "Embed", "Files"), /fig-view=stage,phases/);
+  assert.match(await sharedText(sender, "Embed", "Files"), /fig-view=phases/);
   await sender.locator(".share-terms", { hasText: "Readers can watch the run." }).waitFor();
   await until(async () => (await sender.getByLabel("Title").inputValue()) === screen.promise, "the headline");
 
-  assert.match(await sharedText(sender, "Link", "Phases only"), /fig-view=phases/);
+  assert.match(await sharedText(sender, "Embed", "As on screen"), /fig-view=stage,phases/);
   const reader = await open(new URL(await sharedText(sender, "Link", "Sequence diagram")).hash, options);
   await reader.locator(".story h1", { hasText: screen.promise }).waitFor();
   await reader.locator(".card-picture:only-child .story-picture > svg").waitFor();

@@ -40,7 +40,8 @@ fn picture_follows_from_what_happened() {
         (link_of("raft/leader-crashes"), "diagram"),
         (link_of("total-order/own-first"), "logs"),
         (link_of("physical-clocks/together"), "plot"),
-        ("#v1/paxos?proposers=1&backoff=on&name=opening".to_owned(), "network,grid"),
+        ("#v1/paxos?proposers=1&backoff=on&name=opening".to_owned(), "grid"),
+        ("#v1/pbft?name=opening".to_owned(), "phases"),
         ("#v1/paxos?proposers=1&backoff=on&name=opening&do=15:ask.4.propose.2".to_owned(), "grid"),
         ("#v1/commit?n=3&name=opening&do=4:crash.0".to_owned(), "diagram"),
         ("#v1/raft?do=24:crash.3;71:recover.3&at=420".to_owned(), "network,logs"),
@@ -85,6 +86,21 @@ fn failed_run_names_one_property_and_needs_no_key() {
         assert!(!svg.contains(words), "{words}");
     }
     assert!(poster(&format!("{link}&fig-show=agreement,validity")).contains("Validity"));
+}
+
+#[test]
+fn openings_and_ballots_label_their_marks_in_place() {
+    const ADOPTION: &str = "paxos?proposers=1&backoff=on&name=opening&do=15:ask.4.propose.2";
+    const CLOCKS: &str = "lamport?n=3&pattern=quiet&do=ask.0.event;ask.0.send.1&at=3";
+    for (link, labels) in [
+        (ADOPTION, &["majority", "not counted", "voted X", "in ballot 1"][..]),
+        (CLOCKS, &["timestamp", "Timestamps grow along every path"]),
+    ] {
+        let svg = poster(&format!("#v1/{link}"));
+        for label in labels {
+            assert!(svg.contains(&format!(">{label}<")), "{link}: {label}");
+        }
+    }
 }
 
 #[test]

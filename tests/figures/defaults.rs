@@ -435,11 +435,11 @@ fn a_clause_that_is_off_is_struck_out_in_place_of_its_bug() {
 }
 
 #[test]
-fn an_opening_has_the_headline_and_the_pictures_of_its_screen() {
+fn an_opening_has_the_headline_of_its_screen_and_its_telling_pictures() {
     for link in ["pbft?name=opening&at=29", "pbft?n=8&name=opening&at=29"] {
         let (told, screen) = (story(link, Some(29)), run(open(&format!("#v1/{link}")).1).screen);
         assert_eq!(told.title, screen.promise);
-        assert!(told.views().iter().eq(screen.pictures), "{link}");
+        assert_eq!(told.views(), ViewKind::Phases.into(), "{link}");
     }
 
     let pastry = run(open("#v1/pastry?n=8").1).screen.opening;

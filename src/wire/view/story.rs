@@ -82,7 +82,14 @@ impl Story {
             |action: &Action| matches!(action, Action::Input(_, text) if text.starts_with("flip"));
         let applies =
             Self::is_plain_opening(run) || (run.grid.is_some() && has_action(run, flips_bit));
-        FigureViews::among(&run.screen.pictures, run).filter(|_| applies)
+        let views = FigureViews::among(&run.screen.pictures, run).filter(|_| applies)?;
+
+        // Beside a picture that tells the whole run without a key, a network at rest adds nothing.
+        let stands_alone = |view: &ViewKind| match view {
+            ViewKind::Grid => run.grid.as_ref().is_some_and(|grid| grid.key.is_empty()),
+            _ => *view == ViewKind::Phases,
+        };
+        Some(views.iter().find(stands_alone).map_or(views, FigureViews::from))
     }
 
     pub fn views(&self) -> FigureViews {
