@@ -119,12 +119,13 @@ impl Timestamps {
     }
 
     /// Returns the label of an event: its timestamp if a clock is selected, and otherwise `own`. The
-    /// note of a timestamp shows how the receiver computed it.
+    /// note of a timestamp shows how the receiver computed it. The first has `name` instead.
     pub(crate) fn label(
         &self,
         events: &EventCache,
         event: &EventView,
         own: Option<&EventLabel>,
+        name: Option<&str>,
     ) -> Option<EventLabel> {
         let is_fault = own.is_some_and(|label| label.tone == LabelTone::Fault);
         let stamp = self.format_label(event).filter(|_| !is_fault).map(|text| EventLabel {
@@ -134,7 +135,14 @@ impl Timestamps {
         });
         let mut label = stamp.or_else(|| own.cloned())?;
         if label.tone == LabelTone::Clock {
-            label.note = self.formula(events, event);
+            let is_stamped = |it: &EventView| {
+                it.labels.iter().any(|own| own.tone == LabelTone::Clock)
+                    || self.format_label(it).is_some()
+            };
+            let is_first =
+                events.values().find(|it| is_stamped(it)).is_some_and(|it| it.step == event.step);
+            let name = name.filter(|_| is_first).map(str::to_owned);
+            label.note = self.formula(events, event).or(name);
         }
         Some(label)
     }

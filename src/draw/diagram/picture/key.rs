@@ -7,10 +7,9 @@ use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::phase_of;
 use crate::scene::shape::{Primitive, Shape, TextAnchor, rounded_box};
 use crate::scene::styles::shapes::ShapeRole;
-use bivalent_wire::property::CLOCK_CONDITION;
+use bivalent_wire::LabelTone;
 use bivalent_wire::view::trace::BRANCH_TIMESTAMPS;
 use bivalent_wire::words::{Language, capitalize};
-use bivalent_wire::{LabelTone, say};
 
 const FONT_SIZE: f64 = 12.0;
 const SYMBOL_WIDTH: f64 = 18.0;
@@ -31,16 +30,9 @@ pub fn of_run(run: DiagramInput<'_>, language: Language) -> Vec<Entry> {
         key.push((Symbol::Text(text.to_owned()), meaning.to_owned()));
     }
     let mut labels = plan.nodes.iter().filter_map(|node| node.label.as_ref());
-    if let Some(label) = labels.find(|it| it.tone == LabelTone::Clock && !run.view.clocks.hidden) {
-        let meaning = say!(language, "timestamp of an event or a message", "事件或消息的时间戳");
-        key.push((Symbol::Text(label.text.clone()), meaning));
-        key.extend(clock_condition(run, language));
-        if run.view.outline.has_branches() {
-            key.push((
-                Symbol::Shape(ShapeRole::Divider),
-                BRANCH_TIMESTAMPS.say(language).to_owned(),
-            ));
-        }
+    let has_timestamps = !run.view.clocks.hidden && labels.any(|it| it.tone == LabelTone::Clock);
+    if has_timestamps && run.view.outline.has_branches() {
+        key.push((Symbol::Shape(ShapeRole::Divider), BRANCH_TIMESTAMPS.say(language).to_owned()));
     }
     for (kind, title) in &run.view.kinds {
         if let Some(phase) = phase_of(run.view, kind)
@@ -50,18 +42,6 @@ pub fn of_run(run: DiagramInput<'_>, language: Language) -> Vec<Entry> {
         }
     }
     key
-}
-
-/// Defines the clock condition, if the run checks it. Its name says nothing to a beginner.
-fn clock_condition(run: DiagramInput<'_>, language: Language) -> Option<Entry> {
-    let property = run.view.properties.iter().find(|it| it.name == CLOCK_CONDITION)?;
-    let meaning = say!(
-        language,
-        "if one event happened before another, it has the smaller timestamp",
-        "若一个事件先于另一个发生，则它的时间戳更小"
-    );
-    let title = capitalize(&property.title);
-    Some((Symbol::Text(say!(language, "{title}:", "{title}：")), meaning))
 }
 
 /// Returns a sample of a mark, around a point.

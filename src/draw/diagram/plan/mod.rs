@@ -32,6 +32,7 @@ use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     BandToken, BarTone, DiagramAxis, EventKind, EventLabel, EventNote, EventView, ValueBands,
+    phrase,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -107,6 +108,12 @@ impl<'a> PlanOptions<'a> {
             clocks,
             language,
         }
+    }
+
+    /// Returns the word beside the first timestamp. Outside figures, a sentence explains it.
+    fn timestamp_name(&self) -> Option<&'static str> {
+        let name = phrase!("timestamp", "时间戳").say(self.language);
+        (self.is_figure && !self.is_wordless).then_some(name)
     }
 
     /// Returns the notes that point at events. Outside figures, lettered stops mark those.

@@ -255,7 +255,7 @@ impl<'a> EventGraph<'a> {
                     let is_new = seen.insert((process, label.text.as_str(), label.mark));
                     is_new || is_required || is_cited || !label.repeats
                 });
-                let label = options.clocks.label(run.events, event, own);
+                let label = options.clocks.label(run.events, event, own, options.timestamp_name());
                 let label = label.map(|label| with_hidden_label(label, event));
                 let mut label =
                     label.filter(|it| it.tone == LabelTone::Clock || !run.hides_event(event));

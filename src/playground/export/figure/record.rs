@@ -14,7 +14,7 @@ use bivalent_wire::link::what_if::Alternative;
 use bivalent_wire::overlays::node_names::NodeNames;
 use bivalent_wire::overlays::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::property::is_assumption;
+use bivalent_wire::property::{CLOCK_CONDITION, is_assumption};
 use bivalent_wire::words::{Language, capitalize, clip, concat_spaced};
 use bivalent_wire::{
     HistoryView, IdentityRc, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote,
@@ -414,7 +414,14 @@ impl Replay<'_> {
 /// Names the properties of a run at one step.
 fn verdicts(view: &RunView, figure: &Figure, language: Language) -> Vec<(VerdictStatus, String)> {
     let label = |property| verdict(property, view.program.is_some(), language);
-    let shown = view.card_properties(figure.properties.as_deref(), false, language);
+    let mut shown = view.card_properties(figure.properties.as_deref(), false, language);
+
+    // The name of this property says nothing to a beginner, who cannot click it in a figure.
+    let clocks =
+        shown.iter_mut().find(|it| it.name == CLOCK_CONDITION && figure.properties.is_none());
+    if let Some(clocks) = clocks.filter(|it| it.verdict == VerdictStatus::Holds) {
+        clocks.title = say!(language, "timestamps grow along every path", "时间戳沿每条路径递增");
+    }
     let mut verdicts: Vec<_> = shown.into_iter().map(label).collect();
 
     let fails = verdicts.iter().any(|(status, _)| *status == VerdictStatus::Violated);

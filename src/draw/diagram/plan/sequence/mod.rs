@@ -274,7 +274,8 @@ impl<'a> Arranger<'a> {
         {
             return;
         }
-        let label = self.options.clocks.label(run.events, event, fault);
+        let label =
+            self.options.clocks.label(run.events, event, fault, self.options.timestamp_name());
         let label = label.map(|label| EventLabel { note: None, ..label });
         let mut node = PlanNode { step: event.step, process, label, ..PlanNode::default() };
         node.measure(run, self.options);
