@@ -149,7 +149,7 @@ impl<'a> Painter<'a> {
             self.y(primary),
         );
 
-        let messages = self.messages(view, ChartPhase::Report, "view-change");
+        let messages = self.messages(view, ChartPhase::Report);
         for message in &messages {
             let from = Point::new(column.right, self.y(message.from));
             let offset = ((from.y - tip.y) * 0.07).clamp(-self.tile * 0.45, self.tile * 0.45);

@@ -26,14 +26,14 @@ impl<'a> Painter<'a> {
             let wording = say!(language, "client sends {name}", "客户端发出 {name}");
             self.sheet.label(Tone::Quiet, vec![wording], Spot::above(dot)[1..2].to_vec());
         }
-        for message in self.messages(view, ChartPhase::Request, "request") {
+        for message in self.messages(view, ChartPhase::Request) {
             let to = Point::new(primary.left - 1.0, self.y(message.to) - 2.0);
             let end = self.draw_arrow(message, Point::new(start.middle(), y), to);
             crosses.extend((message.fate == Fate::Lost).then_some(end));
         }
 
         let (mut groups, half) = (Vec::new(), self.tile / 2.0);
-        for message in self.messages(view, ChartPhase::Reply, "reply") {
+        for message in self.messages(view, ChartPhase::Reply) {
             let from = Point::new(source.right, self.y(message.from));
             let mut area = Rect::from_centre(Point::new(source.middle(), from.y), half, half);
             if view.mark(ChartPhase::Execute, message.from).is_none() {

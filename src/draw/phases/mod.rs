@@ -249,17 +249,13 @@ impl<'a> Painter<'a> {
         self.rows.iter().filter_map(|p| view.mark(phase, *p)).collect()
     }
 
-    /// Returns the messages of a column that the figure does not hide. `kind` is their name in links.
-    fn messages(
-        &self,
-        view: &'a ChartView,
-        phase: ChartPhase,
-        kind: &str,
-    ) -> Vec<&'a ChartMessage> {
-        let is_hidden = self.run.hidden.iter().any(|hidden| hidden == kind);
-        let has_lines =
-            |it: &ChartMessage| self.rows.contains(&it.from) && self.rows.contains(&it.to);
-        view.messages.iter().filter(|it| it.phase == phase && !is_hidden && has_lines(it)).collect()
+    /// Returns the messages of a column that the figure does not hide.
+    fn messages(&self, view: &'a ChartView, phase: ChartPhase) -> Vec<&'a ChartMessage> {
+        let is_shown = |it: &&ChartMessage| {
+            let has_lines = self.rows.contains(&it.from) && self.rows.contains(&it.to);
+            it.phase == phase && has_lines && !self.run.hidden.contains(&it.kind)
+        };
+        view.messages.iter().filter(is_shown).collect()
     }
 
     fn request_name(&self, request: u32) -> String {

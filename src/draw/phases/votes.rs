@@ -126,10 +126,9 @@ impl<'a> Painter<'a> {
         }
         let Some(column) = self.columns.span(view, ChartPhase::PrePrepare) else { return };
 
-        let kind = if view.change.is_some() { "new-view" } else { "pre-prepare" };
         let from = Point::new(source.right - 1.0, self.y(primary));
         let mut crosses = Vec::new();
-        for message in self.messages(view, ChartPhase::PrePrepare, kind) {
+        for message in self.messages(view, ChartPhase::PrePrepare) {
             let (y, has_tile) =
                 (self.y(message.to), view.mark(ChartPhase::PrePrepare, message.to).is_some());
             let to = match has_tile || !self.is_byzantine(message.to) {
@@ -242,9 +241,9 @@ impl<'a> Painter<'a> {
 
     /// Draws one round of votes: the tallies, and the arrows that lead to them.
     pub(super) fn votes(&mut self, view: &'a ChartView, phase: ChartPhase) {
-        let (before, kind) = match phase {
-            ChartPhase::Prepare => (ChartPhase::PrePrepare, "prepare"),
-            _ => (ChartPhase::Prepare, "commit"),
+        let before = match phase {
+            ChartPhase::Prepare => ChartPhase::PrePrepare,
+            _ => ChartPhase::Prepare,
         };
         let spans = self.columns.span(view, before).zip(self.columns.span(view, phase));
         let Some((source, column)) = spans else { return };
@@ -263,7 +262,7 @@ impl<'a> Painter<'a> {
         }
 
         let (mut crosses, mut two_faced) = (Vec::new(), Vec::new());
-        let messages = self.messages(view, phase, kind);
+        let messages = self.messages(view, phase);
         for message in &messages {
             let mut from = Point::new(source.right, self.y(message.from));
             if view.mark(before, message.from).is_none() {

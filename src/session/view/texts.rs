@@ -184,7 +184,7 @@ texts! {
     PhaseChart [views conflict] client sequence previous next is_followed replicas quorum faults outages priority main_view;
     ChartView [marks messages change] view;
     ChartMark [request other] phase process step voters prepared_in note;
-    ChartMessage [request] id phase from to sent ended fate;
+    ChartMessage [request] id kind phase from to sent ended fate;
     ChartChange [awaited lost] trigger decision;
     GridView [rows groups] title corner links quorum_title key placeholder pinned;
     GridRow [name about] process role status byzantine leads markers;

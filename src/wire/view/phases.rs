@@ -137,6 +137,8 @@ pub enum MarkNote {
 pub struct ChartMessage {
     /// The message ID: `2-4`.
     pub id: String,
+    /// The name of the message's kind in links: `pre-prepare`.
+    pub kind: String,
     /// The column that the message belongs to.
     pub phase: ChartPhase,
     /// The process that has signed the message.

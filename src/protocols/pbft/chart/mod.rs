@@ -37,6 +37,7 @@ fn mark(phase: ChartPhase, p: ProcessId, (digest, step): (Digest, u32)) -> Chart
 fn message(mail: &Mail) -> ChartMessage {
     ChartMessage {
         id: mail.id.to_string(),
+        kind: mail.kind.to_owned(),
         phase: mail.phase,
         from: mail.from.0,
         to: mail.to.0,

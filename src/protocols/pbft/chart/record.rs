@@ -1,14 +1,16 @@
 //! Reads from the event log what each replica has sent, received, prepared and executed.
 
+use crate::pbft::Pbft;
 use crate::pbft::config::Config;
 use crate::pbft::digest::Digest;
 use crate::pbft::messages::{
     Message, NewView, Output, Phase, Reason, ReplyResult, Timer, View, ViewChange, Vote,
 };
 use crate::pbft::monitors::{ReplicationEvent, RequestId, SequenceNumber};
+use crate::pbft::text::MESSAGE_KINDS;
 use crate::{AnyMessage, AnyOutput, AnyProcess, AnyProtocol, AnyReason, AnyTimer, parts};
 use bivalent_engine::check::KeyValueOperation;
-use bivalent_engine::run::{LogReader, LoggedEffect};
+use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText};
 use bivalent_engine::sim::{
     Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId, ProcessSet, Signed,
 };
@@ -20,6 +22,7 @@ use std::sync::Arc;
 #[derive(Clone, Copy)]
 pub(super) struct Mail {
     pub id: MessageId,
+    pub kind: &'static str,
     pub phase: ChartPhase,
     /// The signer, which differs from the sender if the message is passed on.
     pub from: ProcessId,
@@ -244,9 +247,10 @@ impl Record {
         step: u32,
         change: &mut dyn FnMut(&mut Vec<Mail>, Mail),
     ) {
-        let fate = Fate::InFlight;
+        let (fate, (kind, _)) = (Fate::InFlight, MESSAGE_KINDS[Pbft.kind_of(message)]);
         let mail = |phase, from, digest| Mail {
             id,
+            kind,
             phase,
             from,
             to,
