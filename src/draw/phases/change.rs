@@ -61,13 +61,14 @@ impl<'a> Painter<'a> {
         let (language, quorum, primary) = (self.language, self.chart.quorum, self.primary(view));
         let name = list(language, view.proposals().iter().map(|it| self.request_name(*it)));
         let lost = change.lost.map(|it| self.request_name(it)).unwrap_or_default();
-        let is_down = self.run.process(primary).is_some_and(|it| it.status.is_down());
 
         let picks = say!(language, "picks {name}", "选 {name}");
         let keeps = say!(language, "keeps {name}", "沿用 {name}");
         let drops = say!(language, "drops {lost}", "丢掉 {lost}");
         let predicates = match change.decision {
-            NewViewChoice::Waits(_) if is_down => vec![say!(language, "is down", "已崩溃")],
+            NewViewChoice::Waits(_) if self.is_down(primary) => {
+                vec![say!(language, "is down", "已崩溃")]
+            }
             NewViewChoice::Waits(heard) if heard >= quorum && self.is_byzantine(primary) => {
                 vec![say!(language, "is silent", "保持沉默")]
             }
@@ -149,15 +150,13 @@ impl<'a> Painter<'a> {
             self.y(primary),
         );
 
-        let messages = self.messages(view, ChartPhase::Report);
-        for message in &messages {
+        for message in self.messages(view, ChartPhase::Report) {
             let from = Point::new(column.right, self.y(message.from));
             let offset = ((from.y - tip.y) * 0.07).clamp(-self.tile * 0.45, self.tile * 0.45);
             let end = self.draw_arrow(message, from, Point::new(tip.x, tip.y + offset));
 
             let has_begun = !matches!(change.decision, NewViewChoice::Waits(_));
             let wording = match message.fate {
-                Fate::Lost => say!(self.language, "lost", "丢失"),
                 Fate::Uncounted => say!(self.language, "not used", "未采用"),
                 Fate::InFlight if has_begun => say!(self.language, "too late", "太迟"),
                 _ => continue,
@@ -166,6 +165,7 @@ impl<'a> Painter<'a> {
                 Spot::beside(if message.fate == Fate::Uncounted { from } else { end });
             self.sheet.label(Tone::Plain, vec![wording], vec![right, left]);
         }
+        self.label_losses();
 
         let mut groups = Vec::new();
         for report in self.marks(view, ChartPhase::Report) {

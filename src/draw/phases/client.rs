@@ -5,7 +5,7 @@ use super::sheet::{Spot, Tone};
 use super::votes::join;
 use crate::scene::geometry::{Point, Rect};
 use bivalent_wire::words::agreeing;
-use bivalent_wire::{ChartClient, ChartPhase, ChartView, Fate, say};
+use bivalent_wire::{ChartClient, ChartPhase, ChartView, say};
 
 impl<'a> Painter<'a> {
     pub(super) fn client(&mut self, view: &'a ChartView) {
@@ -19,7 +19,6 @@ impl<'a> Painter<'a> {
         let Some(client) = &self.chart.client else { return };
         let (language, y) = (self.language, self.y(client.process));
 
-        let mut crosses = Vec::new();
         for mark in self.marks(view, ChartPhase::Request) {
             let dot = self.draw_dot(mark.process, mark.step, start.middle());
             let name = self.request_name(mark.request.unwrap_or_default());
@@ -28,8 +27,7 @@ impl<'a> Painter<'a> {
         }
         for message in self.messages(view, ChartPhase::Request) {
             let to = Point::new(primary.left - 1.0, self.y(message.to) - 2.0);
-            let end = self.draw_arrow(message, Point::new(start.middle(), y), to);
-            crosses.extend((message.fate == Fate::Lost).then_some(end));
+            self.draw_arrow(message, Point::new(start.middle(), y), to);
         }
 
         let (mut groups, half) = (Vec::new(), self.tile / 2.0);
@@ -44,14 +42,13 @@ impl<'a> Painter<'a> {
             let fraction = f64::from(message.from + 1) / f64::from(self.chart.replicas + 1);
             let to =
                 Point::new(column.left + (column.right - column.left) * fraction, y + half + 2.0);
-            let end = self.draw_arrow(message, from, to);
-            crosses.extend((message.fate == Fate::Lost).then_some(end));
+            self.draw_arrow(message, from, to);
             if let Some(label) = self.reply_label(client, message.from) {
                 join(&mut groups, label, area);
             }
         }
         self.label_groups(groups);
-        self.label_losses(&crosses);
+        self.label_losses();
 
         for tally in self.marks(view, ChartPhase::Reply) {
             let area = self.draw_tally(view, tally, column.left, client.needed);

@@ -4,9 +4,10 @@
 use super::Painter;
 use super::columns::Span;
 use super::sheet::{Layer, Spot, Tone};
+use super::words::short_name;
 use crate::scene::element::{group_element, path_element, rect_element, text_element};
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::labels::{BYZANTINE_LABEL, abbreviation};
+use crate::scene::labels::BYZANTINE_LABEL;
 use crate::scene::target::ClickTarget;
 use crate::scene::text::{MIN_FONT_SIZE, bold_width};
 use bivalent_wire::{ChartPhase, Outage, OutageKind, RunView, say};
@@ -22,20 +23,10 @@ fn name_metrics(is_narrow: bool) -> (f64, f64, f64) {
     if is_narrow { (4.0, 12.0, 34.0) } else { (14.0, 14.0, 70.0) }
 }
 
-/// Returns the name of a process, or its abbreviation if the name is too wide.
-fn short_name(run: &RunView, p: u32, is_narrow: bool) -> String {
-    let (_, size, widest) = name_metrics(is_narrow);
-    let name = run.name(p);
-    if bold_width(&name, size) <= widest {
-        return name;
-    }
-    abbreviation(&name, &Vec::from_iter(run.processes.iter().map(|it| it.name.as_str())))
-}
-
 /// Returns the x coordinate at which the lines begin.
 pub fn names_width(run: &RunView, rows: &[u32], is_narrow: bool) -> f64 {
-    let (margin, size, _) = name_metrics(is_narrow);
-    let widths = rows.iter().map(|p| bold_width(&short_name(run, *p, is_narrow), size));
+    let (margin, size, widest) = name_metrics(is_narrow);
+    let widths = rows.iter().map(|p| bold_width(&short_name(run, *p, size, widest), size));
     margin + widths.fold(0.0, f64::max) + if is_narrow { 3.0 } else { 12.0 }
 }
 
@@ -62,9 +53,9 @@ impl Painter<'_> {
 
     fn name(&mut self, p: u32) {
         let (language, y) = (self.language, self.y(p));
-        let (margin, size, _) = name_metrics(self.is_narrow());
+        let (margin, size, widest) = name_metrics(self.is_narrow());
         let is_byzantine = self.is_byzantine(p);
-        let name = short_name(self.run, p, self.is_narrow());
+        let name = short_name(self.run, p, size, widest);
         let right = margin + bold_width(&name, size);
         self.sheet.reserve(Rect { min: Point::new(0.0, y - 6.0), max: Point::new(right, y + 6.0) });
 

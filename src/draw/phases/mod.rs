@@ -181,6 +181,8 @@ struct Painter<'a> {
     tile: f64,
     sheet: Sheet,
     placed: Vec<Placed>,
+    /// The crosses of lost messages that have no label yet.
+    crosses: Vec<Point>,
     targets: Vec<ClickTarget>,
 }
 
@@ -205,6 +207,7 @@ impl<'a> Painter<'a> {
             tile,
             sheet: Sheet::new(options.width, font),
             placed: Vec::new(),
+            crosses: Vec::new(),
             targets: Vec::new(),
         }
     }
@@ -228,6 +231,10 @@ impl<'a> Painter<'a> {
 
     fn is_byzantine(&self, p: u32) -> bool {
         self.run.process(p).is_some_and(|process| process.is_byzantine)
+    }
+
+    fn is_down(&self, p: u32) -> bool {
+        self.run.process(p).is_some_and(|process| process.status.is_down())
     }
 
     fn primary(&self, view: &ChartView) -> u32 {
@@ -318,6 +325,7 @@ impl<'a> Painter<'a> {
     fn draw_arrow(&mut self, message: &ChartMessage, from: Point, to: Point) -> Point {
         let id = self.options.is_interactive.then_some(message.id.as_str());
         let end = self.sheet.arrow((from, to), &self.colour(message.request), message.fate, id);
+        self.crosses.extend((message.fate == Fate::Lost).then_some(end));
         if message.fate == Fate::InFlight {
             let steps = (message.sent, self.run.step);
             self.targets.push(ClickTarget {
@@ -329,9 +337,9 @@ impl<'a> Painter<'a> {
         end
     }
 
-    /// Labels the crosses of lost messages once.
-    fn label_losses(&mut self, crosses: &[Point]) {
-        let spots = crosses.iter().rev().flat_map(|cross| Spot::beside(*cross)).collect();
+    /// Gives one label to the crosses that have been drawn since the last call.
+    fn label_losses(&mut self) {
+        let spots = self.crosses.drain(..).rev().flat_map(Spot::beside).collect();
         self.sheet.label(Tone::Quiet, vec![say!(self.language, "lost", "丢失")], spots);
     }
 }

@@ -3,11 +3,11 @@
 use super::Painter;
 use super::columns::{Form, Span, TALLY_PADDING};
 use super::sheet::{Layer, Spot, Tone};
+use super::words::{describe_mark, short_name};
 use crate::scene::element::{
     circle_element, group_element, path_element, rect_element, text_element,
 };
 use crate::scene::geometry::{Point, Rect};
-use crate::scene::labels::abbreviation;
 use crate::scene::text::{MIN_FONT_SIZE, bold_width};
 use bivalent_wire::words::{agreeing, list};
 use bivalent_wire::{ChartMark, ChartPhase, ChartView, Fate, MarkNote, say};
@@ -127,7 +127,6 @@ impl<'a> Painter<'a> {
         let Some(column) = self.columns.span(view, ChartPhase::PrePrepare) else { return };
 
         let from = Point::new(source.right - 1.0, self.y(primary));
-        let mut crosses = Vec::new();
         for message in self.messages(view, ChartPhase::PrePrepare) {
             let (y, has_tile) =
                 (self.y(message.to), view.mark(ChartPhase::PrePrepare, message.to).is_some());
@@ -137,7 +136,6 @@ impl<'a> Painter<'a> {
             };
             let end = self.draw_arrow(message, from, to);
             match message.fate {
-                Fate::Lost => crosses.push(end),
                 Fate::Arrived if !has_tile => {
                     _ = self.draw_dot(message.to, message.ended, column.middle())
                 }
@@ -152,7 +150,7 @@ impl<'a> Painter<'a> {
                 _ => {}
             }
         }
-        self.label_losses(&crosses);
+        self.label_losses();
 
         let mut groups = Vec::new();
         for mark in self.marks(view, ChartPhase::PrePrepare) {
@@ -261,7 +259,7 @@ impl<'a> Painter<'a> {
             self.explain_primarys_vote(view, &areas);
         }
 
-        let (mut crosses, mut two_faced) = (Vec::new(), Vec::new());
+        let mut two_faced = Vec::new();
         let messages = self.messages(view, phase);
         for message in &messages {
             let mut from = Point::new(source.right, self.y(message.from));
@@ -284,10 +282,9 @@ impl<'a> Painter<'a> {
             let spread = if self.columns.form(view) == Form::Dot { 3.0 } else { self.tile * 0.4 };
             let offset = (from.y - y) / (self.frame.pitch * (self.rows.len() - 1) as f64) * 1.5;
             let to = Point::new(column.left - 1.5, y + spread * offset.clamp(-1.0, 1.0));
-            let end = self.draw_arrow(message, from, to);
-            crosses.extend((message.fate == Fate::Lost).then_some(end));
+            self.draw_arrow(message, from, to);
         }
-        self.label_losses(&crosses);
+        self.label_losses();
 
         // The lie is told once, in the first round in which it appears.
         let is_told = |dot: &Rect| {
@@ -343,21 +340,16 @@ impl<'a> Painter<'a> {
                 cell,
                 2.5,
             ));
-            if let Some(name) = voter.filter(|_| is_named).and_then(|p| self.voter_name(*p, slot)) {
+            let room = slot - 1.0;
+            let name =
+                voter.filter(|_| is_named).map(|p| short_name(self.run, *p, MIN_FONT_SIZE, room));
+            if let Some(name) = name.filter(|name| bold_width(name, MIN_FONT_SIZE) <= room) {
                 let name = text_element("phases-letter", Point::new(x, y + 3.4), name);
                 parts.push(name.with_attribute("font-size", MIN_FONT_SIZE));
             }
         }
         self.place(tally.process, tally.step, area, group.with_children(parts));
         area
-    }
-
-    /// Returns the name of a process or its abbreviation, whichever fits into a slot.
-    fn voter_name(&self, p: u32, slot: f64) -> Option<String> {
-        let all: Vec<&str> = self.run.processes.iter().map(|it| it.name.as_str()).collect();
-        let name = self.run.name(p);
-        let fits = |text: &String| bold_width(text, MIN_FONT_SIZE) <= slot - 1.0;
-        Some(name.clone()).filter(fits).or_else(|| Some(abbreviation(&name, &all)).filter(fits))
     }
 
     /// Says why the primary is in the tallies of Prepares, although it sends none.
@@ -475,10 +467,7 @@ impl<'a> Painter<'a> {
         let tally = view.mark(ChartPhase::Commit, result.process);
         let count = tally.map_or(0, |tally| tally.voters.len() as u32);
         let noun = agreeing(count, "vote", "votes");
-        let action = match result.note {
-            None => say!(language, "executes {name}", "执行 {name}"),
-            Some(_) => say!(language, "commits {name}", "提交 {name}"),
-        };
+        let action = describe_mark(self.run, self.chart, result, language);
 
         if count < self.chart.quorum {
             let long = say!(

@@ -2,8 +2,8 @@
 
 use super::sheet::{Spot, Tone};
 use super::{LINE_HEIGHT, Painter};
-use crate::scene::labels::value_name;
-use crate::scene::text::MIN_FONT_SIZE;
+use crate::scene::labels::{abbreviation, value_name};
+use crate::scene::text::{MIN_FONT_SIZE, bold_width};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, agreeing, capitalize, join_chinese, list, spell_count};
 use bivalent_wire::{
@@ -17,18 +17,29 @@ pub(super) fn request_name(run: &RunView, request: u32, language: Language) -> S
     }
 }
 
+/// Returns the name of a process, or its abbreviation if the name is wider than `room`.
+pub(super) fn short_name(run: &RunView, p: u32, size: f64, room: f64) -> String {
+    let name = run.name(p);
+    if bold_width(&name, size) <= room {
+        return name;
+    }
+    abbreviation(&name, &Vec::from_iter(run.processes.iter().map(|it| it.name.as_str())))
+}
+
 impl Painter<'_> {
     /// Writes the premise above the chart, and the conclusion below it.
     pub(super) fn sentences(&mut self) {
         let language = self.language;
         let PhaseChart { sequence, quorum, replicas, .. } = *self.chart;
-        let (subject, threshold, omission) = (self.subject(), self.threshold(), self.omission());
         let number = say!(language, "Sequence number {sequence}.", "序号 {sequence}。");
         let short = say!(
             language,
             "A quorum is {quorum} of {replicas}.",
             "法定人数为 {quorum}/{replicas}。"
         );
+        let subject = self.subject().unwrap_or_else(|| number.clone());
+        let threshold = self.threshold().unwrap_or_else(|| short.clone());
+        let omission = self.omission();
         let both =
             |first: &str, second: &str| [first, second].join(language.gap()).trim().to_owned();
 
@@ -87,8 +98,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Names the requests and the sequence number.
-    fn subject(&self) -> String {
+    /// Names the requests and the sequence number, if any request has been proposed.
+    fn subject(&self) -> Option<String> {
         let (language, sequence) = (self.language, self.chart.sequence);
         let mut names: Vec<String> = Vec::new();
         for request in self.columns.views.iter().flat_map(|view| view.proposals()) {
@@ -100,8 +111,8 @@ impl Painter<'_> {
 
         names.compact_sort();
         let all = list(language, &names);
-        match names.len() {
-            0 => say!(language, "Sequence number {sequence}.", "序号 {sequence}。"),
+        Some(match names.len() {
+            0 => return None,
             1 => say!(
                 language,
                 "Request {all}, sequence number {sequence}.",
@@ -112,7 +123,7 @@ impl Painter<'_> {
                 "Requests {all} compete for sequence number {sequence}.",
                 "请求 {all} 争夺序号 {sequence}。"
             ),
-        }
+        })
     }
 
     fn byzantine_count(&self) -> u32 {
@@ -124,14 +135,13 @@ impl Painter<'_> {
         (2 * self.chart.quorum).saturating_sub(self.chart.replicas)
     }
 
-    /// Explains the size of a quorum, or why it does not suffice in this run.
-    fn threshold(&self) -> String {
+    /// Explains the size of a quorum, or why it does not suffice in this run, if there is a reason.
+    fn threshold(&self) -> Option<String> {
         let language = self.language;
         let PhaseChart { quorum, replicas, faults, .. } = *self.chart;
-        let is_up = |p: &u32| self.run.process(*p).is_some_and(|it| !it.status.is_down());
-        let up = (0..replicas).filter(is_up).count() as u32;
+        let up = (0..replicas).filter(|p| !self.is_down(*p)).count() as u32;
 
-        if self.overlap() <= faults {
+        Some(if self.overlap() <= faults {
             say!(
                 language,
                 "A quorum is only {quorum} of {replicas} replicas.",
@@ -152,11 +162,7 @@ impl Painter<'_> {
                 "法定人数为 {quorum}/{replicas}，只能容忍 {faults} 个拜占庭节点。"
             )
         } else if faults == 0 {
-            say!(
-                language,
-                "A quorum is {quorum} of {replicas}.",
-                "法定人数为 {quorum}/{replicas}。"
-            )
+            return None;
         } else {
             let some = capitalize(&spell_count(faults, language));
             say!(
@@ -164,7 +170,7 @@ impl Painter<'_> {
                 "{some} of {replicas} replicas may be faulty, so a quorum is {quorum}.",
                 "{replicas} 个副本中可能有 {faults} 个出错，所以法定人数为 {quorum}。"
             )
-        }
+        })
     }
 
     /// Names the views for which there is no room; empty if all are shown.
@@ -232,7 +238,7 @@ fn describe_conflict(run: &RunView, chart: &PhaseChart, language: Language) -> O
 }
 
 /// Describes a mark as the predicate of a sentence about its process.
-fn describe_mark(
+pub(super) fn describe_mark(
     run: &RunView,
     chart: &PhaseChart,
     mark: &ChartMark,

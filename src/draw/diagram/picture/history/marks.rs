@@ -1,6 +1,6 @@
 //! The marks that the parts of a history's reason share: headings, arrows and words.
 
-use super::DiagramPicture;
+use super::{DiagramPicture, PictureOptions};
 use crate::diagram::words::Words;
 use crate::scene::geometry::{Point, Rect, lerp, point_before_end};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, arrowhead_shape, cross};
@@ -68,26 +68,28 @@ impl Marks {
         self.add(ink.fill, arrowhead_shape(before, tip, HEAD_LENGTH));
     }
 
-    /// Adds a verdict below the other marks, after its tick or cross.
-    pub fn heading(&mut self, status: VerdictStatus, text: &str, padding: f64, width: f64) {
-        let icon = Point::new(padding + 5.0, self.height + 12.5);
+    /// Returns a verdict after its tick or cross.
+    pub fn heading(status: VerdictStatus, text: &str, options: &PictureOptions<'_>) -> Self {
+        let (mut marks, padding) = (Self::default(), options.padding());
+        let icon = Point::new(padding + 5.0, 12.5);
         let (role, indent) = match status {
             VerdictStatus::Violated => {
-                cross(icon, 5.0).into_iter().for_each(|line| self.add(Ink::VIOLATED.line, line));
+                cross(icon, 5.0).into_iter().for_each(|line| marks.add(Ink::VIOLATED.line, line));
                 (Ink::VIOLATED.fill, ICON_WIDTH)
             }
             VerdictStatus::Holds => {
                 let [left, bottom, right] = [(-5.0, 0.5), (-1.5, 4.5), (5.5, -5.0)]
                     .map(|(dx, dy)| Point::new(icon.x + dx, icon.y + dy));
-                self.add(Ink::HOLDS.line, Primitive::Line(left, bottom));
-                self.add(Ink::HOLDS.line, Primitive::Line(bottom, right));
+                marks.add(Ink::HOLDS.line, Primitive::Line(left, bottom));
+                marks.add(Ink::HOLDS.line, Primitive::Line(bottom, right));
                 (Ink::HOLDS.fill, ICON_WIDTH)
             }
             _ => (ShapeRole::AxisLabel, 0.0),
         };
 
-        let words = Words::new(text, HEADING_SIZE, true, width - 2.0 * padding - indent);
-        self.paragraph(role, &words, padding + indent);
+        let words = Words::new(text, HEADING_SIZE, true, options.width - 2.0 * padding - indent);
+        marks.paragraph(role, &words, padding + indent);
+        marks
     }
 
     /// Adds words below the other marks, from the x coordinate `left`.

@@ -80,7 +80,7 @@ pub struct HistoryOutline<'a> {
 pub fn outline_history<'a>(history: &'a HistoryView, figure: &Figure) -> HistoryOutline<'a> {
     let verdict = history.verdict_in(figure);
     let violated = verdict.filter(|it| it.status == VerdictStatus::Violated);
-    let is_visible = |index: &u32| !is_hidden(history, figure, *index);
+    let is_visible = |index: &u32| is_drawn(history, &figure.hidden, *index);
 
     let all = Vec::from_iter(0..history.operations.len() as u32);
     let is_long = history.is_excerpt || all.len() > MAX_WHOLE_OPERATIONS;
@@ -114,8 +114,10 @@ pub fn outline_history<'a>(history: &'a HistoryView, figure: &Figure) -> History
     }
 }
 
-fn is_hidden(history: &HistoryView, figure: &Figure, operation: u32) -> bool {
-    figure.hidden.contains(&format!("p{}", history.operations[operation as usize].client))
+/// True if an operation exists, and its client is not among the `hidden` ones.
+fn is_drawn(history: &HistoryView, hidden: &[String], operation: u32) -> bool {
+    let operation = history.operations.get(operation as usize);
+    operation.is_some_and(|it| !hidden.contains(&format!("p{}", it.client)))
 }
 
 /// A history as a run without events, whose processes are the lines to draw.
@@ -214,12 +216,7 @@ impl<'a> Scene<'a> {
     /// Takes the arrows of the violation, unless the picture would not bear them out.
     fn add_arrows(&mut self) {
         let Some(verdict) = self.violation else { return };
-        let history = self.planner.history;
-        let is_drawn = |index: &u32| {
-            let operation = history.operations.get(*index as usize);
-            operation.is_some_and(|it| !self.hidden.contains(&format!("p{}", it.client)))
-        };
-        if !verdict.cited().iter().all(is_drawn) {
+        if !verdict.cited().iter().all(|it| is_drawn(self.planner.history, &self.hidden, *it)) {
             return;
         }
 
@@ -357,13 +354,13 @@ impl<'a> Scene<'a> {
 
     /// Arranges a figure in the first direction of time in which its labels fit.
     fn arrange_figure(&self, order: Option<&[u32]>) -> (Camera, DiagramPlan) {
-        let chosen = self.options.figure.time;
+        let (chosen, rows) = (self.options.figure.time, self.cache().rows());
         let row_height = match as_loop(self.arrows) {
-            Some(_) if self.cache().rows() <= 3 => WIDE_ROW_HEIGHT,
+            Some(_) if rows <= 3 => WIDE_ROW_HEIGHT,
             None if !self.arrows.is_empty() => COMPACT_ROW_HEIGHT,
             _ => ROW_HEIGHT,
         };
-        let (time, other) = match directions(chosen, self.options.width, self.cache().rows()) {
+        let (time, other) = match directions(chosen, self.options.width, rows) {
             // A reason is tall, so even a phone tries the direction that takes less height.
             (TimeDirection::Down, _) if chosen.is_none() && self.violation.is_some() => {
                 (TimeDirection::Across, Some(TimeDirection::Down))
@@ -435,17 +432,12 @@ pub fn draw_history(history: &HistoryView, options: &PictureOptions<'_>) -> Diag
     };
     if is_sequential && order.is_none() {
         let text = say!(options.language, "Sequentially consistent", "满足顺序一致性");
-        let mut heading = Marks::default();
-        heading.heading(VerdictStatus::Holds, &text, options.padding(), options.width);
-        scene.add_below(&mut picture, heading);
+        scene.add_below(&mut picture, Marks::heading(VerdictStatus::Holds, &text, options));
         picture.messages.push(say!(options.language, "{text}.", "{text}。"));
     }
-    if scene.violation.is_some() || history.is_excerpt && verdict.is_some() {
-        let status = verdict.as_ref().map_or(VerdictStatus::Unknown, |it| it.status);
-        let text = scene.heading(verdict.as_ref());
-        let mut heading = Marks::default();
-        heading.heading(status, &text, options.padding(), options.width);
-        picture.add_above(heading, scene.view.step);
+    if let Some(verdict) = scene.violation.or(verdict.as_ref().filter(|_| history.is_excerpt)) {
+        let (status, text) = (verdict.status, scene.heading(verdict));
+        picture.add_above(Marks::heading(status, &text, options), scene.view.step);
         picture.messages.insert(0, say!(options.language, "{text}.", "{text}。"));
     }
     Bands::new(options, camera.time, scene.cache().rows()).draw(&mut picture, &camera, &[]);

@@ -78,7 +78,7 @@ impl Scene<'_> {
     ) -> Marks {
         let mut camera = self.camera(time, COMPACT_ROW_HEIGHT);
         let lengths = self.slot_lengths(order, time, camera.row_height);
-        let length = timeline.length.max(self.order_length(order, time, camera.row_height));
+        let length = timeline.length.max(lengths.iter().sum::<f64>() - SLOT_GAP);
         let original = |index: u32| {
             let bar = &timeline.bars[index as usize];
             let stretch = length / timeline.length;
@@ -116,13 +116,12 @@ impl Scene<'_> {
             number.centred(centre).for_each(|form| rows.add(ShapeRole::CursorLabelText, form));
         }
 
-        let mut marks = Marks::default();
         let heading = say!(
             self.options.language,
             "Sequentially consistent, in this order",
             "按下面的顺序，满足顺序一致性"
         );
-        marks.heading(VerdictStatus::Holds, &heading, self.options.padding(), self.options.width);
+        let mut marks = Marks::heading(VerdictStatus::Holds, &heading, &self.options);
         // The lines have a margin of their own above them.
         marks.height -= if time.is_down() { 0.0 } else { 10.0 };
         marks.append(rows);

@@ -17,25 +17,26 @@ impl Scene<'_> {
     }
 
     /// Returns the verdict in a few words, with the number of operations if some are left out.
-    pub(super) fn heading(&self, verdict: Option<&ConsistencyVerdictView>) -> String {
+    pub(super) fn heading(&self, verdict: &ConsistencyVerdictView) -> String {
         let (history, language) = (self.planner.history, self.options.language);
         let refutes_both = !history.is_untimed && self.options.figure.shows("linearizable");
-        let answer = match verdict.map(|it| (it.status, it.name.as_str(), capitalize(&it.title))) {
-            Some((VerdictStatus::Violated, "linearizable", _)) => {
+        let title = capitalize(&verdict.title);
+        let answer = match (verdict.status, verdict.name.as_str()) {
+            (VerdictStatus::Violated, "linearizable") => {
                 say!(language, "Not linearizable", "不满足线性一致性")
             }
-            Some((VerdictStatus::Violated, "sequential", _)) if refutes_both => say!(
+            (VerdictStatus::Violated, "sequential") if refutes_both => say!(
                 language,
                 "Not sequentially consistent, so not linearizable",
                 "不满足顺序一致性，因而也不满足线性一致性"
             ),
-            Some((VerdictStatus::Violated, "sequential", _)) => {
+            (VerdictStatus::Violated, "sequential") => {
                 say!(language, "Not sequentially consistent", "不满足顺序一致性")
             }
-            Some((VerdictStatus::Violated, _, title)) => {
+            (VerdictStatus::Violated, _) => {
                 say!(language, "{title}: violated", "{title}：不成立")
             }
-            Some((VerdictStatus::Holds, _, title)) => title,
+            (VerdictStatus::Holds, _) => title,
             _ => say!(language, "Excerpt", "节选"),
         };
 
