@@ -7,6 +7,7 @@ use super::panels::{self, Panel};
 use super::{ExportError, Film, FilmError, Moment, record};
 use crate::what_if::{self, failure};
 use crate::{Document, Session, recent_events, story};
+use bivalent_protocols::python::is_user_program;
 use bivalent_wire::link::block::Block;
 use bivalent_wire::link::figure::{Figure, FigureViews, TimeDirection};
 use bivalent_wire::link::fragment::{LinkFragment, unseal};
@@ -20,6 +21,7 @@ struct ComparedRun {
     label: String,
     block: Block,
     document: Document,
+    end: u32,
     /// The caption that the author wrote for the last step, or an empty text.
     caption: String,
     properties: Vec<PropertyStatus>,
@@ -83,8 +85,8 @@ pub fn record(link: &str, label: &str, language: Language) -> Result<Film, Expor
 
 /// Opens the link's own run, and then its what-ifs.
 fn open_all(link: &str, label: &str, language: Language) -> Result<Vec<ComparedRun>, ExportError> {
-    let mut first = ComparedRun::open(label, link, language).map_err(in_panel(label))?;
-    let end = first.document.run(language).map_or(0, |run| run.current_step());
+    let first = ComparedRun::open(label, link, language).map_err(in_panel(label))?;
+    let end = if matches!(first.document, Document::Run(_)) { first.end } else { 0 };
     let played = what_if::list(link, end, language).map_err(FilmError::WhatIf)?;
     let original = LinkFragment::read(&played.original)
         .map_err(|error| FilmError::WhatIf(error.explain(language)))?;
@@ -185,6 +187,7 @@ impl ComparedRun {
             label: label.to_owned(),
             caption: caption.map(|it| it.text.clone()).unwrap_or_default(),
             failed: failed.map(|it| it.name).collect(),
+            end,
             properties,
             is_inconclusive,
             has_own_link: false,
@@ -217,6 +220,12 @@ impl ComparedRun {
         if block.trace.is_none() {
             block.figure.time.get_or_insert(time);
         }
+
+        // Only a diagram shows the steps before the last.
+        let has_diagram = block.figure.views().is_none_or(|it| it.contains(ViewKind::Diagram));
+        if matches!(self.document, Document::Run(_)) && !has_diagram {
+            block.figure.from = Some(self.end);
+        }
         record::record((&block.link()).into(), language, None)
     }
 
@@ -229,7 +238,8 @@ impl ComparedRun {
             None if self.failed.is_empty() => all.iter().any(|run| run.failed.contains(name)),
             None => self.failed.contains(name),
         };
-        let is_program = matches!(&self.document, Document::Run(run) if is_program(run));
+        let is_program =
+            matches!(&self.document, Document::Run(run) if is_user_program(&run.link().scenario));
 
         let (mut names, mut verdicts) = (Vec::new(), Vec::new());
         for property in self.properties.iter().filter(|it| is_named(&it.name)) {
@@ -246,10 +256,6 @@ impl ComparedRun {
         }
         verdicts
     }
-}
-
-fn is_program(run: &Session) -> bool {
-    bivalent_protocols::python::is_user_program(&run.link().scenario)
 }
 
 /// Refuses a run with an intervention that was not possible, because its label would be untrue.
