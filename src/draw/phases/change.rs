@@ -123,17 +123,21 @@ impl<'a> Painter<'a> {
             NewViewChoice::LeavesGap => vec![say!(language, "leaves a gap", "留下空缺")],
         };
 
-        let primary = self.run.name(primary);
-        let mut wordings = Vec::new();
+        let (name, mut wordings) = (self.run.name(primary), Vec::new());
         for predicate in predicates {
             wordings.push(say!(
                 language,
-                "new primary {primary} {predicate}",
-                "新主节点 {primary} {predicate}"
+                "new primary {name} {predicate}",
+                "新主节点 {name} {predicate}"
             ));
-            wordings.push(format!("{primary} {predicate}"));
+            wordings.push(format!("{name} {predicate}"));
         }
-        (if change.decision.is_wrong() { Tone::Fault } else { Tone::Change }, wordings)
+        match change.decision {
+            // The fault is that of the replicas that forgot, or the wording names it already.
+            NewViewChoice::Loses | NewViewChoice::Lies => (Tone::Fault, wordings),
+            wrong if wrong.is_wrong() => (Tone::Fault, self.with_blame(primary, wordings)),
+            _ => (Tone::Change, wordings),
+        }
     }
 
     /// Draws what each replica reports, and the way of the reports to the new primary.
@@ -194,23 +198,23 @@ impl<'a> Painter<'a> {
             view.marks_of(ChartPhase::Report).filter(|it| it.request.is_some() && it.note.is_none())
         };
         let is_contested = truthful().any(|other| other.request != report.request);
+        let fault = |long: String, short: String| {
+            let mut wordings = self.with_blame(report.process, vec![long]);
+            wordings.push(short);
+            (Tone::Fault, wordings)
+        };
 
         match (report.note, report.prepared_in) {
-            (Some(MarkNote::Omits), _) if self.is_byzantine(report.process) => (
-                Tone::Fault,
-                vec![say!(language, "hides {name}", "隐瞒 {name}"), say!(language, "lies", "说谎")],
+            (Some(MarkNote::Omits), _) if self.is_byzantine(report.process) => {
+                fault(say!(language, "hides {name}", "隐瞒 {name}"), say!(language, "lies", "说谎"))
+            }
+            (Some(MarkNote::Omits), _) => fault(
+                say!(language, "forgot {name}", "忘了 {name}"),
+                say!(language, "forgot", "忘了"),
             ),
-            (Some(MarkNote::Omits), _) => (
-                Tone::Fault,
-                vec![
-                    say!(language, "forgot {name}", "忘了 {name}"),
-                    say!(language, "forgot", "忘了"),
-                ],
-            ),
-            (Some(MarkNote::MadeUp), _) => (
-                Tone::Fault,
-                vec![say!(language, "made up", "捏造的"), say!(language, "false", "假的")],
-            ),
+            (Some(MarkNote::MadeUp), _) => {
+                fault(say!(language, "made up", "捏造的"), say!(language, "false", "假的"))
+            }
             (Some(_), _) => (Tone::Quiet, vec![say!(language, "checkpoint", "检查点")]),
             (None, Some(prepared_in)) if is_contested => {
                 let is_newest = truthful().all(|other| other.prepared_in <= report.prepared_in);

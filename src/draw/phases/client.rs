@@ -92,7 +92,11 @@ impl<'a> Painter<'a> {
         if self.is_false(client, result) {
             let accepts = say!(language, "accepts the false {result}", "接受了错误的 {result}");
             let long = say!(language, "{replies}: {accepts}", "仅凭 {count} 份应答{accepts}");
-            return (Tone::Fault, vec![long, accepts]);
+            let wordings = match count < needed {
+                true => self.with_blame(client.process, vec![long, accepts]),
+                false => vec![long, accepts],
+            };
+            return (Tone::Fault, wordings);
         }
 
         let accepts = say!(language, "accepted", "已接受");

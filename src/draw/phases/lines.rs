@@ -4,6 +4,7 @@
 use super::Painter;
 use super::columns::Span;
 use super::sheet::{Layer, Spot, Tone};
+use super::votes::join;
 use super::words::short_name;
 use crate::scene::element::{group_element, path_element, rect_element, text_element};
 use crate::scene::geometry::{Point, Rect};
@@ -32,6 +33,7 @@ pub fn names_width(run: &RunView, rows: &[u32], is_narrow: bool) -> f64 {
 
 impl Painter<'_> {
     pub(super) fn lines(&mut self) {
+        let mut groups = Vec::new();
         for p in self.rows.clone() {
             self.name(p);
 
@@ -47,8 +49,24 @@ impl Painter<'_> {
             self.draw_line(p, self.columns.lines, &gaps, "phases-line");
             for (span, request) in self.carried(p) {
                 self.draw_line(p, span, &gaps, &format!("phases-carried {}", self.colour(request)));
+
+                let name = self.request_name(request.unwrap_or_default());
+                let wordings = vec![
+                    say!(self.language, "remembers {name}", "记住 {name}"),
+                    say!(self.language, "holds {name}", "存 {name}"),
+                ];
+                for part in [0.3, 0.7, 0.5] {
+                    let on_line =
+                        Point::new(span.left + (span.right - span.left) * part, self.y(p));
+                    join(
+                        &mut groups,
+                        (Tone::Plain, wordings.clone()),
+                        Rect::from_centre(on_line, 0.0, 0.0),
+                    );
+                }
             }
         }
+        self.label_groups(groups);
     }
 
     fn name(&mut self, p: u32) {

@@ -26,7 +26,8 @@ use crate::scene::target::ClickTarget;
 use crate::scene::text::bold_width;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    ChartMark, ChartMessage, ChartPhase, ChartView, Fate, NULL_REQUEST, PhaseChart, RunView, say,
+    ChartMark, ChartMessage, ChartPhase, ChartView, Fate, NULL_REQUEST, Outage, OutageKind,
+    PhaseChart, RunView, say,
 };
 use columns::Columns;
 use sheet::{Layer, Sheet, Spot, Tone};
@@ -263,6 +264,21 @@ impl<'a> Painter<'a> {
             it.phase == phase && has_lines && !self.run.hidden.contains(&it.kind)
         };
         view.messages.iter().filter(is_shown).collect()
+    }
+
+    /// Returns a fault's wordings, preceded by those that say whether it is a lie of the replica `p`
+    /// or an injected bug.
+    fn with_blame(&self, p: u32, wordings: Vec<String>) -> Vec<String> {
+        // A replica that has crashed may have lost its disk, which needs no bug.
+        let is_crash = |it: &Outage| it.process == p && it.kind == OutageKind::Crash;
+        let is_bug = !self.run.broken_rules.is_empty() && !self.chart.outages.iter().any(is_crash);
+        let cause = match self.is_byzantine(p) {
+            true => say!(self.language, "lie: ", "说谎："),
+            false if is_bug => say!(self.language, "bug: ", "缺陷："),
+            false => return wordings,
+        };
+        let blamed: Vec<String> = wordings.iter().map(|text| format!("{cause}{text}")).collect();
+        [blamed, wordings].concat()
     }
 
     fn request_name(&self, request: u32) -> String {

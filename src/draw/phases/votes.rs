@@ -259,9 +259,8 @@ impl<'a> Painter<'a> {
             self.explain_primarys_vote(view, &areas);
         }
 
-        let mut two_faced = Vec::new();
-        let messages = self.messages(view, phase);
-        for message in &messages {
+        let mut dots: Vec<(u32, Rect)> = Vec::new();
+        for message in self.messages(view, phase) {
             let mut from = Point::new(source.right, self.y(message.from));
             if view.mark(before, message.from).is_none() {
                 // A Prepare leaves from the dot at which its proposal has arrived.
@@ -269,11 +268,8 @@ impl<'a> Painter<'a> {
                     if phase == ChartPhase::Prepare { source.middle() } else { source.right - 4.0 };
                 let dot = self.draw_dot(message.from, message.sent, x);
                 from = dot.centre();
-                if messages
-                    .iter()
-                    .any(|it| it.from == message.from && it.request != message.request)
-                {
-                    two_faced.push(dot);
+                if !dots.contains(&(message.from, dot)) {
+                    dots.push((message.from, dot));
                 }
             }
 
@@ -286,24 +282,42 @@ impl<'a> Painter<'a> {
         }
         self.label_losses();
 
-        // The lie is told once, in the first round in which it appears.
-        let is_told = |dot: &Rect| {
-            let own = view
-                .messages
-                .iter()
-                .filter(|it| it.phase == before && self.y(it.from) == dot.centre().y);
-            phase == ChartPhase::Commit && own.count() > 0
-        };
-        two_faced.retain(|dot| !is_told(dot));
-        let wordings = vec![
-            say!(self.language, "votes for both", "两边都投票"),
-            say!(self.language, "lies", "说谎"),
-        ];
-        let spots = two_faced
-            .iter()
-            .flat_map(|dot| Spot::above(*dot)[1..2].to_vec())
-            .chain(Spot::around(&two_faced));
-        self.sheet.label(Tone::Fault, wordings, spots.collect());
+        let mut groups = Vec::new();
+        for (sender, dot) in dots {
+            join(&mut groups, self.dot_label(view, phase, sender), dot);
+        }
+        for Group { tone, wordings, areas } in groups {
+            let beside = areas.iter().map(|dot| Spot::above(*dot)[1]);
+            self.sheet.label(tone, wordings, beside.chain(Spot::around(&areas)).collect());
+        }
+    }
+
+    /// Returns the label of the dot from which a replica without a tally sends its votes.
+    fn dot_label(&self, view: &ChartView, phase: ChartPhase, sender: u32) -> (Tone, Vec<String>) {
+        let language = self.language;
+        let sent =
+            |phase| view.messages.iter().filter(move |it| (it.phase, it.from) == (phase, sender));
+        let request = sent(phase).find_map(|it| it.request);
+        if sent(phase).all(|it| it.request == request) {
+            let name = self.request_name(request.unwrap_or_default());
+            return (
+                Tone::Plain,
+                vec![
+                    say!(language, "votes for {name}", "投票给 {name}"),
+                    say!(language, "votes", "投票"),
+                ],
+            );
+        }
+
+        // The lie stands out in the first round in which it appears.
+        let is_told = phase == ChartPhase::Commit && sent(ChartPhase::Prepare).next().is_some();
+        let both = say!(language, "votes for both", "两边都投票");
+        if is_told {
+            return (Tone::Plain, vec![both, say!(language, "votes", "投票")]);
+        }
+        let mut wordings = self.with_blame(sender, vec![both]);
+        wordings.push(say!(language, "lies", "说谎"));
+        (Tone::Fault, wordings)
     }
 
     /// Draws a box with a slot for each vote that is needed, or else a dot. Returns its area.
@@ -386,7 +400,8 @@ impl<'a> Painter<'a> {
         if tally.note == Some(MarkNote::Late) {
             let long = say!(language, "prepared after its report", "报告之后才准备好");
             let broken = say!(language, "prepared after\nits report", "报告之后\n才准备好");
-            return Some((Tone::Fault, vec![long, broken, say!(language, "late", "太迟")]));
+            let wordings = vec![long, broken, say!(language, "late", "太迟")];
+            return Some((Tone::Fault, self.with_blame(tally.process, wordings)));
         }
         if self.is_quorum(tally) {
             let has_results = view.marks_of(ChartPhase::Execute).next().is_some();
@@ -476,7 +491,10 @@ impl<'a> Painter<'a> {
                 "仅凭 {count} 张提交票\n就{action}"
             );
             let broken = say!(language, "{action}\ntoo early", "过早\n{action}");
-            return (Tone::Fault, vec![long, broken, say!(language, "too early", "过早"), name]);
+            let wordings = vec![long, broken, say!(language, "too early", "过早")];
+            let mut wordings = self.with_blame(result.process, wordings);
+            wordings.push(name);
+            return (Tone::Fault, wordings);
         }
         if !self.chart.conflict.is_empty() {
             return (Tone::Fault, vec![action, name]);

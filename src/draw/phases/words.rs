@@ -203,13 +203,13 @@ impl Painter<'_> {
         }
 
         let losers = view.proposals().into_iter().filter(|request| *request != winner);
-        let (winner, number) = (self.request_name(winner), view.view);
+        let winner = self.request_name(winner);
         let losers = list(language, losers.map(|request| self.request_name(request)));
         let wordings = vec![
             say!(
                 language,
-                "The lie fails: {winner} has a quorum, so {losers} cannot get one in view {number}.",
-                "欺骗没有得逞：{winner} 已达到法定人数，{losers} 在视图 {number} 中就不可能达到。"
+                "The lie fails: {winner} has a quorum, so the proposal of {losers} cannot get one.",
+                "欺骗没有得逞：{winner} 已达到法定人数，{losers} 的提议就不可能达到。"
             ),
             say!(
                 language,
