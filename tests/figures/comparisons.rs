@@ -131,6 +131,12 @@ fn comparison_is_one_frame_with_two_columns_or_one() {
 }
 
 #[test]
+fn editor_calls_a_comparison_by_its_name() {
+    let text = "#v1/attempts?n=2&at=4\ncompare: Wait\nwhat if: Hurry\n  rule: first\n";
+    assert_eq!(super::editor::check(text).headline, "Comparison.");
+}
+
+#[test]
 fn changed_run_is_no_longer_compared() {
     let link = link_of(&format!("{COMMIT}what if: Other\n  link: #v1/paxos?n=3&at=2\n"));
     let mut run = open_at_link_step(Link::read(&link).expect("a link")).expect("a run");

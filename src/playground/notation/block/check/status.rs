@@ -242,6 +242,13 @@ fn of_run(
         return Status::new(CheckResult::Error, headline, error.why.clone());
     }
 
+    if run.figure().comparison.is_some() && !is_failure {
+        let headline = say!(language, "Comparison.", "对比。");
+        let detail =
+            say!(language, "Each panel shows how its run ends.", "每个分图显示一次运行的结局。");
+        return Status::new(CheckResult::Shown, headline, detail);
+    }
+
     let fails = failure::violated(run).is_some() || !failure::missed_goals(run).is_empty();
     if is_failure || fails && view.program.is_some() {
         let headline = match steps {
