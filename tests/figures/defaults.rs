@@ -448,6 +448,13 @@ fn an_opening_has_the_headline_of_its_screen_and_its_telling_pictures() {
 }
 
 #[test]
+fn a_story_names_the_property_that_has_failed_by_its_end() {
+    let failed = story("attempts?n=3&rule=own", Some(6)).failed_property;
+    assert_eq!(failed.as_deref(), Some("agreement"));
+    assert_eq!(story("paxos?n=3", Some(6)).failed_property, None);
+}
+
+#[test]
 fn a_flipped_bit_is_shown_among_the_bits() {
     let told = story("memory?n=3&jitter=0&protection=ecc&do=ask.0.flip.11", Some(1));
     assert_eq!((told.view, told.second_view), (ViewKind::Network, Some(ViewKind::Grid)));

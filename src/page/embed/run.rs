@@ -125,6 +125,10 @@ pub fn run_parts(
     captions.retain(|caption| {
         caption.step >= figure.from.unwrap_or(0) && (!is_asking || caption.step <= view.step)
     });
+
+    // Like its recorded figure, a failed run names only the property that fails.
+    let failed = embed.story.and_then(|story| story.failed_property.clone());
+    let properties = figure.properties.clone().or(failed.map(|name| vec![name]));
     EmbedParts {
         faults: fault_lines(view.off_rule.as_ref(), &view.other_bugs(), language),
         tabs,
@@ -132,7 +136,7 @@ pub fn run_parts(
         pictures: shown.iter().map(|it| render_picture(state, view, *it, look)).collect(),
         is_side_by_side: own.are_side_by_side(view) && embed.width > NARROW_WIDTH,
         hints: html! { if !options.readonly { { figure_hints(&shown, view, language) } } },
-        properties: card::properties(state, view, figure),
+        properties: card::properties(state, view, &Figure { properties, ..figure.clone() }),
         caption: sentence(embed, view, &captions).unwrap_or_default(),
         warnings: view.warnings.clone(),
         controls: match options.controls {

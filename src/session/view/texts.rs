@@ -129,7 +129,7 @@ texts! {
     InjectedBug [title] parameter restored;
     Outcome [headline reason remedy earlier overwritten] sequel kind step assumed link is_unproved setting is_forecast log_index repair edited_step;
     Proposal [label] act step;
-    Story [title about stops outcome forecast] bugs captions view second_view poster end;
+    Story [title about stops outcome forecast] bugs captions view second_view failed_property poster end;
     PropertyStatus [why progress] name title verdict verdict_title witness conflicting timeline history is_stuck awaits_minority awaits_only_crashed is_unproved;
     ProcessView [name glance caption state stable timers choices seen gathering]
         id status status_title role x y clock clock_offset clock_drift decided doomed

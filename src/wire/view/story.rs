@@ -4,6 +4,7 @@ use crate::intervention::Action;
 use crate::link::figure::{Figure, FigureViews};
 use crate::link::fragment::LinkFragment;
 use crate::presentation::ViewKind;
+use crate::property::is_assumption;
 use crate::{InjectedBug, Outcome, RunView, StepNote, Stop};
 use serde::{Deserialize, Serialize};
 
@@ -24,6 +25,9 @@ pub struct Story {
     pub captions: Vec<StepNote>,
     pub view: ViewKind,
     pub second_view: Option<ViewKind>,
+    /// The name of the failed property, if a figure names no other.
+    #[serde(default)]
+    pub failed_property: Option<String>,
     /// The step whose picture stands for the whole run.
     pub poster: u32,
     /// The last step.
@@ -90,6 +94,13 @@ impl Story {
             _ => *view == ViewKind::Phases,
         };
         Some(views.iter().find(stands_alone).map_or(views, FigureViews::from))
+    }
+
+    /// Returns the failed property that stands for a run's verdicts. An overlay's properties fail
+    /// independently, and those of a flipped bit tell how far it got.
+    pub fn sole_failure(run: &RunView) -> Option<String> {
+        let failed = run.failure().filter(|it| !is_assumption(&it.name))?;
+        (run.overlay.is_none() && Self::screen_views(run).is_none()).then(|| failed.name.clone())
     }
 
     pub fn views(&self) -> FigureViews {

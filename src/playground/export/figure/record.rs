@@ -14,7 +14,7 @@ use bivalent_wire::link::what_if::Alternative;
 use bivalent_wire::overlays::node_names::NodeNames;
 use bivalent_wire::overlays::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::property::{CLOCK_CONDITION, is_assumption};
+use bivalent_wire::property::CLOCK_CONDITION;
 use bivalent_wire::words::{Language, capitalize, clip, concat_spaced};
 use bivalent_wire::{
     HistoryView, IdentityRc, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote,
@@ -285,12 +285,8 @@ fn property_at_issue(
     let mut end = session.view(language);
     failure::mark_missed_goals(session, &mut end, language);
 
-    // An overlay's properties fail independently, and those of a flipped bit tell how far it got.
-    if end.overlay.is_some() || Story::screen_views(&end).is_some() {
-        return None;
-    }
-    if let Some(failed) = end.failure() {
-        return (!is_assumption(&failed.name)).then(|| failed.name.clone());
+    if end.failure().is_some() {
+        return Story::sole_failure(&end);
     }
 
     // A what-if may restore the property at the price of another.

@@ -101,6 +101,7 @@ pub fn illustrated_story(
         false => forecast(&run, &view, language),
     };
 
+    story.failed_property = Story::sole_failure(&view);
     defer_to_author(&mut story, &scenario, &view);
     Ok(story)
 }
