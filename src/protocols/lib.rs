@@ -44,7 +44,7 @@ use bivalent_engine::run::{
     BuiltInScenario, InputError, InputSpec, LazyTrace, MessageComplexity, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
 };
-use bivalent_engine::run::{Cause, IdSpace, KeyRef, Step};
+use bivalent_engine::run::{Cause, IdSpace, KeyRef, Step, Transition};
 use bivalent_engine::sim::{
     Context, Effect, Effects, ForgeError, GlobalState, LocalClock, MessageField, Process,
     ProcessId, ProcessSet,

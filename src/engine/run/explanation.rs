@@ -3,7 +3,31 @@
 use super::log::{LogReader, LoggedEffect};
 use super::presentation::ProtocolText;
 use super::step::{Step, Trigger};
+use crate::sim::{GlobalState, Process};
 use bivalent_wire::words::Language;
+
+/// A step with the states around it, and the language in which to tell of it.
+pub struct Transition<'a, P: Process> {
+    pub step: &'a Step<'a, P>,
+    /// The step's process before it.
+    pub before: &'a P,
+    /// The step's process after it.
+    pub after: &'a P,
+    /// The state of all processes after the step.
+    pub all: &'a dyn GlobalState<P>,
+    pub language: Language,
+}
+
+impl<'a, P: Process> Transition<'a, P> {
+    pub fn new(
+        step: &'a Step<'a, P>,
+        before: &'a P,
+        all: &'a dyn GlobalState<P>,
+        language: Language,
+    ) -> Self {
+        Self { step, before, after: all.state_of(step.process).process, all, language }
+    }
+}
 
 /// What a protocol adds to the event line of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,8 +57,8 @@ impl<'a, P: ProtocolText> LogReader<'a, P> {
         }
         let Some(step) = self.completed_reaction(number) else { return Explanation::default() };
 
-        self.around_step(number, step.process, |before, after| {
-            self.protocol().explain_step(&step, before, after, language)
+        self.around_step(number, step.process, |before, all| {
+            self.protocol().explain_step(&Transition::new(&step, before, all, language))
         })
     }
 

@@ -37,7 +37,7 @@ pub use bivalent_wire::intervention::{
 pub use built_in::{BuiltInScenario, Caption, RunSpec, ScenarioSpec, WhatIfSpec};
 pub use cause::{Cause, KeyStep, LazyTrace, Restarts, Trace, Transfer};
 pub use changes::{changed_title, describe_changed_parameters, title_with_changes};
-pub use explanation::Explanation;
+pub use explanation::{Explanation, Transition};
 pub use fault_injection::random_faults;
 pub use goal::{Goal, News, Purpose, Quorum, Upkeep};
 pub use goal_text::{Answer, Decision, GoalText, UsualText};

@@ -2,6 +2,7 @@
 //!
 //! A protocol names the moments of a step, and the session chooses a run's chapters among them.
 
+use super::explanation::Transition;
 use super::log::LogReader;
 use super::presentation::ProtocolText;
 use bivalent_wire::words::Language;
@@ -111,8 +112,8 @@ impl<P: ProtocolText> LogReader<'_, P> {
         let Some(step) = self.completed_reaction(number) else { return Vec::new() };
         let earlier = (0..number).rev().flat_map(|number| self.reactions(number));
 
-        self.around_step(number, step.process, |before, after| {
-            self.protocol().moments(&step, earlier, before, after, language)
+        self.around_step(number, step.process, |before, all| {
+            self.protocol().moments(&Transition::new(&step, before, all, language), earlier)
         })
     }
 }

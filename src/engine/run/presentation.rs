@@ -2,7 +2,7 @@
 //! events.
 
 use super::cause::{Cause, LazyTrace};
-use super::explanation::Explanation;
+use super::explanation::{Explanation, Transition};
 use super::goal::Goal;
 use super::identifiers::{IdSpace, KeyRef, OverlayEvent};
 use super::moment::Moment;
@@ -432,15 +432,8 @@ pub trait ProtocolText: Protocol {
         false
     }
 
-    /// Says why a process acted as it did. `before` is that process before the step, and `after`
-    /// the state of all after it.
-    fn explain_step(
-        &self,
-        _: &Step<'_, Self::Process>,
-        _before: &Self::Process,
-        _after: &dyn GlobalState<Self::Process>,
-        _: Language,
-    ) -> Explanation {
+    /// Says why a process acted as it did.
+    fn explain_step(&self, _: &Transition<'_, Self::Process>) -> Explanation {
         Explanation::default()
     }
 
@@ -451,14 +444,11 @@ pub trait ProtocolText: Protocol {
     }
 
     /// Returns the moments of a step, in the order in which they happen. `earlier` yields the steps
-    /// before it, the latest first. The states are those of [`Self::explain_step`].
+    /// before it, the latest first.
     fn moments<'a>(
         &self,
-        _: &Step<'a, Self::Process>,
+        _: &Transition<'_, Self::Process>,
         _earlier: impl Iterator<Item = Step<'a, Self::Process>>,
-        _before: &Self::Process,
-        _after: &dyn GlobalState<Self::Process>,
-        _: Language,
     ) -> Vec<Moment> {
         Vec::new()
     }

@@ -195,8 +195,11 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explains_steps(),)* }
             }
 
-            fn explain_step(&self, step: &Step<'_, AnyProcess>, before: &AnyProcess, after: &dyn GlobalState<AnyProcess>, language: Language) -> bivalent_engine::run::Explanation {
-                match before { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).explain_step(&downcast_step(step), &it.process, &TypedState(after), language),)* }
+            fn explain_step(&self, transition: &Transition<'_, AnyProcess>) -> bivalent_engine::run::Explanation {
+                let Transition { step, before, all, language, .. } = *transition;
+                match before {
+                    $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).explain_step(&Transition::new(&downcast_step(step), &it.process, &TypedState(all), language)),)*
+                }
             }
 
             fn has_moments(&self) -> bool {
@@ -205,17 +208,14 @@ macro_rules! define_any_protocol {
 
             fn moments<'a>(
                 &self,
-                step: &Step<'a, AnyProcess>,
+                &Transition { step, before, all, language, .. }: &Transition<'_, AnyProcess>,
                 earlier: impl Iterator<Item = Step<'a, AnyProcess>>,
-                before: &AnyProcess,
-                after: &dyn GlobalState<AnyProcess>,
-                language: Language,
             ) -> Vec<bivalent_engine::run::Moment> {
                 match before {
                     // The constant guard keeps the conversions of the other protocols out of the program.
                     $(AnyProcess::$Protocol(it) if $module::$Protocol.has_moments() => {
                         let earlier = earlier.map(|it| downcast_step(&it));
-                        linked!($module, $module::$Protocol).moments(&downcast_step(step), earlier, &it.process, &TypedState(after), language)
+                        linked!($module, $module::$Protocol).moments(&Transition::new(&downcast_step(step), &it.process, &TypedState(all), language), earlier)
                     })*
                     _ => Vec::new(),
                 }

@@ -3,16 +3,14 @@
 use super::messages::Message;
 use super::process::{APPOINTED, NaiveProcess, PickRule, Strategy};
 use bivalent_engine::check::Value;
+use bivalent_engine::run::{Transition, Trigger};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
-/// Returns the reason for the decision that `message` has led to, if it has led to one.
-pub fn of_delivery(
-    message: &Message,
-    before: &NaiveProcess,
-    after: &NaiveProcess,
-    language: Language,
-) -> Option<String> {
+/// Returns the reason for the decision that a message has led to, if it has led to one.
+pub fn of_step(transition: &Transition<'_, NaiveProcess>) -> Option<String> {
+    let Transition { step, before, after, language, .. } = *transition;
+    let Trigger::Message(_, message) = step.trigger else { return None };
     if before.state.decided.is_some() {
         return None;
     }

@@ -60,7 +60,7 @@ use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, EnumOption, Explanation, Goal, Guarantee, InputError, InputSpec, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario,
-    ScenarioSpec, StateEntry, Step, Trigger, option_names,
+    ScenarioSpec, StateEntry, Transition, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::MessageLabel;
@@ -328,16 +328,8 @@ impl ProtocolText for Attempts {
         true
     }
 
-    fn explain_step(
-        &self,
-        step: &Step<'_, NaiveProcess>,
-        before: &NaiveProcess,
-        after: &dyn GlobalState<NaiveProcess>,
-        language: Language,
-    ) -> Explanation {
-        let Trigger::Message(_, message) = step.trigger else { return Explanation::default() };
-        let after = after.state_of(step.process).process;
-        Explanation::because(explanation::of_delivery(message, before, after, language))
+    fn explain_step(&self, transition: &Transition<'_, NaiveProcess>) -> Explanation {
+        Explanation::because(explanation::of_step(transition))
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -3,27 +3,24 @@
 use super::messages::{Message, Outcome, TransactionState};
 use super::process::{COORDINATOR, CommitProcess};
 use crate::shared::tally::tally;
-use bivalent_engine::run::{Step, Trigger};
+use bivalent_engine::run::{Transition, Trigger};
 use bivalent_engine::sim::ProcessSet;
-use bivalent_wire::words::{Language, list};
+use bivalent_wire::words::list;
 use bivalent_wire::{phrase, say};
 
 const ABORTED: TransactionState = TransactionState::Decided(Outcome::Abort);
 
-pub fn of_step(
-    step: &Step<'_, CommitProcess>,
-    before: &CommitProcess,
-    after: &CommitProcess,
-    language: Language,
-) -> Option<String> {
+pub fn of_step(transition: &Transition<'_, CommitProcess>) -> Option<String> {
+    let Transition { step, after, language, .. } = *transition;
+
     // The event line already has the reason for ignoring an event.
     if step.is_ignored {
         return None;
     }
 
     match step.trigger {
-        Trigger::Message(_, message) => of_message(step, *message, before, after, language),
-        Trigger::Timer(_) => of_timeout(step, before, after, language),
+        Trigger::Message(_, message) => of_message(transition, *message),
+        Trigger::Timer(_) => of_timeout(transition),
         Trigger::Restart if after.record.stage == TransactionState::Prepared => Some(say!(
             language,
             "Its log says that it voted yes, so it may not decide alone.",
@@ -36,13 +33,8 @@ pub fn of_step(
     }
 }
 
-fn of_message(
-    step: &Step<'_, CommitProcess>,
-    message: Message,
-    before: &CommitProcess,
-    after: &CommitProcess,
-    language: Language,
-) -> Option<String> {
+fn of_message(transition: &Transition<'_, CommitProcess>, message: Message) -> Option<String> {
+    let Transition { step, before, after, language, .. } = *transition;
     let (stage, n) = (after.record.stage, step.processes);
     let sentence = match message {
         Message::Prepare if before.record.stage == ABORTED => {
@@ -84,12 +76,8 @@ fn of_message(
     Some(sentence.say(language).to_owned())
 }
 
-fn of_timeout(
-    step: &Step<'_, CommitProcess>,
-    before: &CommitProcess,
-    after: &CommitProcess,
-    language: Language,
-) -> Option<String> {
+fn of_timeout(transition: &Transition<'_, CommitProcess>) -> Option<String> {
+    let Transition { step, before, after, language, .. } = *transition;
     let has_aborted = after.record.stage == ABORTED;
     Some(match before.record.stage {
         TransactionState::Working if step.process == COORDINATOR => {

@@ -40,7 +40,7 @@ use bivalent_engine::check::{Monitor, Termination, Value};
 use bivalent_engine::run::{
     self, EnumOption, Guarantee, InputError, InputSpec, LazyTrace, Milestone, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, ScenarioSpec,
-    StateEntry, Survivor, Voice, option_names,
+    StateEntry, Survivor, Transition, Voice, option_names,
 };
 use bivalent_engine::run::{Cause, Explanation, Moment, Step};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Standing};
@@ -289,15 +289,8 @@ impl ProtocolText for TwoPhaseCommit {
         true
     }
 
-    fn explain_step(
-        &self,
-        step: &Step<'_, CommitProcess>,
-        before: &CommitProcess,
-        after: &dyn GlobalState<CommitProcess>,
-        language: Language,
-    ) -> Explanation {
-        let after = after.state_of(step.process).process;
-        Explanation::because(explanation::of_step(step, before, after, language))
+    fn explain_step(&self, transition: &Transition<'_, CommitProcess>) -> Explanation {
+        Explanation::because(explanation::of_step(transition))
     }
 
     fn has_moments(&self) -> bool {
@@ -306,13 +299,10 @@ impl ProtocolText for TwoPhaseCommit {
 
     fn moments<'a>(
         &self,
-        step: &Step<'a, CommitProcess>,
+        transition: &Transition<'_, CommitProcess>,
         _: impl Iterator<Item = Step<'a, CommitProcess>>,
-        before: &CommitProcess,
-        _: &dyn GlobalState<CommitProcess>,
-        language: Language,
     ) -> Vec<Moment> {
-        moments::of_step(step, before, language).into_iter().collect()
+        moments::of_step(transition).into_iter().collect()
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -2,7 +2,7 @@
 
 use super::messages::{AbortCause, CommitOutput, Message, Outcome, TransactionState};
 use super::process::{COORDINATOR, CommitProcess};
-use bivalent_engine::run::{Moment, MomentKind, Step, Trigger};
+use bivalent_engine::run::{Moment, MomentKind, Transition, Trigger};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
@@ -23,12 +23,9 @@ const REPEATS_COMMIT: MomentKind = MomentKind::new(7, "announce", BOTH_PHASES, D
 /// The most processes whose missing votes a sentence names.
 const MAX_NAMED: u32 = 3;
 
-/// Returns the moment of a step, if it has one. `before` is its process before it.
-pub fn of_step(
-    step: &Step<'_, CommitProcess>,
-    before: &CommitProcess,
-    language: Language,
-) -> Option<Moment> {
+/// Returns the moment of a step, if it has one.
+pub fn of_step(transition: &Transition<'_, CommitProcess>) -> Option<Moment> {
+    let Transition { step, before, language, .. } = *transition;
     let sent = step.messages().next().copied();
     let abort = step.outputs.iter().find_map(|output| match **output {
         CommitOutput::UnilateralAbort(cause) => Some(cause),
@@ -37,9 +34,7 @@ pub fn of_step(
 
     match step.trigger {
         Trigger::Restart => restart(step.process, sent, abort.is_some(), language),
-        Trigger::Timer(_) if abort == Some(AbortCause::Timeout) => {
-            Some(impatience(step, before, language))
-        }
+        Trigger::Timer(_) if abort == Some(AbortCause::Timeout) => Some(impatience(transition)),
         Trigger::Timer(_) => repetition(sent?, language),
         Trigger::Message(from, Message::DecisionRequest) => match sent {
             Some(Message::Outcome(outcome)) => {
@@ -110,11 +105,8 @@ fn restart(
 }
 
 /// Tells of a process that aborts at its timeout.
-fn impatience(
-    step: &Step<'_, CommitProcess>,
-    before: &CommitProcess,
-    language: Language,
-) -> Moment {
+fn impatience(transition: &Transition<'_, CommitProcess>) -> Moment {
+    let Transition { step, before, language, .. } = *transition;
     let predicate = say!(language, "times out, and aborts", "超时，中止事务");
     if step.process != COORDINATOR {
         let reason = say!(

@@ -2,15 +2,12 @@
 
 use super::process::LamportProcess;
 use bivalent_engine::check::LogicalClock;
-use bivalent_engine::run::{Step, Trigger};
+use bivalent_engine::run::{Transition, Trigger};
 use bivalent_wire::say;
-use bivalent_wire::words::Language;
 
-pub fn of_step(
-    step: &Step<'_, LamportProcess>,
-    before: &LamportProcess,
-    language: Language,
-) -> Option<String> {
+pub fn of_step(transition: &Transition<'_, LamportProcess>) -> Option<String> {
+    let Transition { step, before, language, .. } = *transition;
+
     if matches!(step.trigger, Trigger::Timer(_)) {
         return Some(say!(
             language,

@@ -7,9 +7,9 @@ use crate::shared::events::Input;
 use bivalent_engine::check::{ClockEventKind, LogicalClock};
 use bivalent_engine::run::{
     Cause, Explanation, LazyTrace, ProcessSummary, Protocol, ProtocolText, StateEntry, Step,
-    Trigger,
+    Transition, Trigger,
 };
-use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ArrowLabel, EventLabel, LabelTone};
 use bivalent_wire::{phrase, say};
@@ -57,14 +57,8 @@ impl ProtocolText for LamportClocks {
         true
     }
 
-    fn explain_step(
-        &self,
-        step: &Step<'_, LamportProcess>,
-        before: &LamportProcess,
-        _: &dyn GlobalState<LamportProcess>,
-        language: Language,
-    ) -> Explanation {
-        Explanation::because(explanation::of_step(step, before, language))
+    fn explain_step(&self, transition: &Transition<'_, LamportProcess>) -> Explanation {
+        Explanation::because(explanation::of_step(transition))
     }
 
     fn kind_of(&self, _: &Message) -> usize {

@@ -3,17 +3,14 @@
 use super::messages::{MessageKind, MutexOutput};
 use super::process::{Bug, MutexProcess, Phase};
 use crate::shared::ordering::Timestamp;
-use bivalent_engine::run::Step;
+use bivalent_engine::run::Transition;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
-pub fn of_step(
-    step: &Step<'_, MutexProcess>,
-    before: &MutexProcess,
-    after: &MutexProcess,
-    language: Language,
-) -> Vec<String> {
+pub fn of_step(transition: &Transition<'_, MutexProcess>) -> Vec<String> {
+    let Transition { step, after, language, .. } = *transition;
+
     // The event line already says why a message is not handled.
     let is_unhandled = step.is_ignored || step.outputs.contains(&&MutexOutput::Buffered);
     // A central scheduler uses neither the queues nor the timestamps.
@@ -27,16 +24,12 @@ pub fn of_step(
         Phase::Holding(request) if has_entered => Some(of_entering(request.stamp, after, language)),
         Phase::Holding(_) | Phase::Idle => None,
     };
-    of_message(step, before, after, language).into_iter().chain(own_request).collect()
+    of_message(transition).into_iter().chain(own_request).collect()
 }
 
 /// Says how a message changes the queue, or that the clock stays behind it.
-fn of_message(
-    step: &Step<'_, MutexProcess>,
-    before: &MutexProcess,
-    after: &MutexProcess,
-    language: Language,
-) -> Option<String> {
+fn of_message(transition: &Transition<'_, MutexProcess>) -> Option<String> {
+    let Transition { step, before, after, language, .. } = *transition;
     let (from, message) = step.received()?;
     let (clock, sent) = (after.peer.clock, message.timestamp);
     if clock <= sent {

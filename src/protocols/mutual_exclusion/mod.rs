@@ -47,7 +47,7 @@ use bivalent_engine::check::{
 use bivalent_engine::run::{
     Cause, EnumOption, Explanation, Goal, GoalText, Guarantee, InputError, InputSpec, LazyTrace,
     MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
-    ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry, Step,
+    ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry, Step, Transition,
     option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time};
@@ -272,15 +272,8 @@ impl ProtocolText for MutualExclusion {
         true
     }
 
-    fn explain_step(
-        &self,
-        step: &Step<'_, MutexProcess>,
-        before: &MutexProcess,
-        after: &dyn GlobalState<MutexProcess>,
-        language: Language,
-    ) -> Explanation {
-        let after = after.state_of(step.process).process;
-        Explanation::because(explanation::of_step(step, before, after, language))
+    fn explain_step(&self, transition: &Transition<'_, MutexProcess>) -> Explanation {
+        Explanation::because(explanation::of_step(transition))
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -4,16 +4,13 @@ use super::messages::{Disk, Message, Timer, Vote};
 use super::process::{PaxosProcess, ProposerState};
 use crate::shared::tally::tally;
 use bivalent_engine::check::{Ballot, ConsensusEvent};
-use bivalent_engine::run::{Step, Trigger};
+use bivalent_engine::run::{Transition, Trigger};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 
-pub fn of_step(
-    step: &Step<'_, PaxosProcess>,
-    before: &PaxosProcess,
-    after: &PaxosProcess,
-    language: Language,
-) -> Option<String> {
+pub fn of_step(transition: &Transition<'_, PaxosProcess>) -> Option<String> {
+    let Transition { step, before, after, language, .. } = *transition;
+
     // The event line already has the reason for ignoring an event.
     if step.is_ignored {
         return None;
@@ -22,11 +19,9 @@ pub fn of_step(
     match step.trigger {
         Trigger::Message(from, message) => match *message {
             Message::Prepare(_) => Some(promise(before.disk.accepted, language)),
-            Message::Promise(_, vote) => count_promises(before, after, vote, language),
+            Message::Promise(_, vote) => count_promises(transition, vote),
             Message::Accept(ballot, _) => Some(vote(before, ballot, language)),
-            Message::Accepted(ballot, value) => {
-                count_votes(step, after, Vote { ballot, value }, language)
-            }
+            Message::Accepted(ballot, value) => count_votes(transition, Vote { ballot, value }),
             Message::Chosen(_, value, _) => Some(say!(
                 language,
                 "{from} has counted the votes for {value}.",
@@ -61,10 +56,8 @@ fn promise(last_vote: Option<Vote>, language: Language) -> String {
 }
 
 fn count_promises(
-    before: &PaxosProcess,
-    after: &PaxosProcess,
+    &Transition { before, after, language, .. }: &Transition<'_, PaxosProcess>,
     reported: Option<Vote>,
-    language: Language,
 ) -> Option<String> {
     if let ProposerState::Preparing { promises, count, .. } = after.proposer {
         let need = after.config.quorums.promises;
@@ -89,10 +82,8 @@ fn vote(before: &PaxosProcess, ballot: Ballot, language: Language) -> String {
 }
 
 fn count_votes(
-    step: &Step<'_, PaxosProcess>,
-    after: &PaxosProcess,
+    &Transition { step, after, language, .. }: &Transition<'_, PaxosProcess>,
     Vote { ballot, value }: Vote,
-    language: Language,
 ) -> Option<String> {
     let need = after.config.quorums.votes;
     let adds_up_ballots = after.config.bug.counts_votes_across_ballots();

@@ -10,7 +10,7 @@ use super::{
 use bivalent_engine::check::{Consensus, ConsensusEvent, Value};
 use bivalent_engine::run::{
     Cause, Explanation, Goal, GoalText, LazyTrace, Moment, ProcessSummary, ProtocolText, Purpose,
-    Scenario, StateEntry, Step,
+    Scenario, StateEntry, Step, Transition,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, Language, Phrase};
@@ -94,15 +94,8 @@ impl ProtocolText for Paxos {
         true
     }
 
-    fn explain_step(
-        &self,
-        step: &Step<'_, PaxosProcess>,
-        before: &PaxosProcess,
-        after: &dyn GlobalState<PaxosProcess>,
-        language: Language,
-    ) -> Explanation {
-        let after = after.state_of(step.process).process;
-        Explanation::because(explanation::of_step(step, before, after, language))
+    fn explain_step(&self, transition: &Transition<'_, PaxosProcess>) -> Explanation {
+        Explanation::because(explanation::of_step(transition))
     }
 
     fn has_moments(&self) -> bool {
@@ -111,13 +104,10 @@ impl ProtocolText for Paxos {
 
     fn moments<'a>(
         &self,
-        step: &Step<'a, PaxosProcess>,
+        transition: &Transition<'_, PaxosProcess>,
         earlier: impl Iterator<Item = Step<'a, PaxosProcess>>,
-        before: &PaxosProcess,
-        all: &dyn GlobalState<PaxosProcess>,
-        language: Language,
     ) -> Vec<Moment> {
-        moments::Transition { step, before, all, language }.moments(earlier)
+        moments::of_step(transition, earlier)
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -8,7 +8,7 @@ use super::picture::{name_of, slot, view_change};
 use super::process::PbftProcess;
 use super::replica::Replica;
 use super::text::request_name;
-use bivalent_engine::run::{Moment, MomentKind, Step, Trigger};
+use bivalent_engine::run::{Moment, MomentKind, Step, Transition, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, agreeing, capitalize, list, spell_count};
@@ -30,19 +30,15 @@ const IS_PREPARED: MomentKind = MomentKind::new(7, "commit", ORDERING, &["prepar
 /// The most processes that a sentence names.
 const MAX_NAMED: u32 = 3;
 
-/// Returns the moments of a step. `before` is its process before it, and `all` the state after it.
-pub fn of_step(
-    step: &Step<'_, PbftProcess>,
-    before: &PbftProcess,
-    all: &dyn GlobalState<PbftProcess>,
-    language: Language,
-) -> Vec<Moment> {
+/// Returns the moments of a step.
+pub fn of_step(transition: &Transition<'_, PbftProcess>) -> Vec<Moment> {
+    let Transition { step, before, all, language, .. } = *transition;
     let state = all.state_of(step.process);
     match (before, state.process) {
         // What a Byzantine process does for itself says nothing about the protocol.
         _ if state.is_byzantine => equivocation(step, language).into_iter().collect(),
         (PbftProcess::Replica(before), PbftProcess::Replica(after)) => {
-            Transition { step, before, after, all, language }.moments()
+            ReplicaTransition { step, before, after, all, language }.moments()
         }
         (PbftProcess::Client(before), _) => resending(step, before, language).into_iter().collect(),
         (PbftProcess::Replica(_), PbftProcess::Client(_)) => Vec::new(),
@@ -122,7 +118,7 @@ fn resending(step: &Step<'_, PbftProcess>, before: &Client, language: Language) 
 }
 
 /// A step of a correct replica, with the states around it.
-struct Transition<'a> {
+struct ReplicaTransition<'a> {
     step: &'a Step<'a, PbftProcess>,
     before: &'a Replica,
     after: &'a Replica,
@@ -130,7 +126,7 @@ struct Transition<'a> {
     language: Language,
 }
 
-impl Transition<'_> {
+impl ReplicaTransition<'_> {
     fn moments(&self) -> Vec<Moment> {
         let mut moments = Vec::new();
         if matches!(self.step.trigger, Trigger::Restart) {

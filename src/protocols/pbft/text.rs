@@ -21,6 +21,7 @@ use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{KEY_COUNT, Value};
 use bivalent_engine::run::{
     self, LazyTrace, MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry,
+    Transition,
 };
 use bivalent_engine::run::{Cause, Explanation, Moment};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
@@ -339,17 +340,10 @@ impl ProtocolText for Pbft {
         true
     }
 
-    fn explain_step(
-        &self,
-        step: &Step<'_, PbftProcess>,
-        before: &PbftProcess,
-        after: &dyn GlobalState<PbftProcess>,
-        language: Language,
-    ) -> Explanation {
-        let after = after.state_of(step.process);
+    fn explain_step(&self, transition: &Transition<'_, PbftProcess>) -> Explanation {
         Explanation {
-            keeps_message: explanation::keeps_vote(before, after.process),
-            ..Explanation::because(explanation::of_step(step, before, after, language))
+            keeps_message: explanation::keeps_vote(transition.before, transition.after),
+            ..Explanation::because(explanation::of_step(transition))
         }
     }
 
@@ -359,13 +353,10 @@ impl ProtocolText for Pbft {
 
     fn moments<'a>(
         &self,
-        step: &Step<'a, PbftProcess>,
+        transition: &Transition<'_, PbftProcess>,
         _: impl Iterator<Item = Step<'a, PbftProcess>>,
-        before: &PbftProcess,
-        after: &dyn GlobalState<PbftProcess>,
-        language: Language,
     ) -> Vec<Moment> {
-        moments::of_step(step, before, after, language)
+        moments::of_step(transition)
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -6,8 +6,8 @@ use super::{
 };
 use bivalent_engine::run::{
     Cause, Explanation, Goal, IdSpace, KeyRef, LazyTrace, LookupResult, OverlayEvent,
-    ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Step, Trigger,
-    Voice,
+    ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Step,
+    Transition, Trigger, Voice,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_overlay::peer::LookupTrace;
@@ -118,15 +118,10 @@ impl<P: OverlayText> ProtocolText for OverlayProtocol<P> {
         P::EXPLAINS_STEPS
     }
 
-    fn explain_step(
-        &self,
-        step: &Step<'_, PeerProcess<P>>,
-        before: &PeerProcess<P>,
-        all: &dyn GlobalState<PeerProcess<P>>,
-        language: Language,
-    ) -> Explanation {
+    fn explain_step(&self, transition: &Transition<'_, PeerProcess<P>>) -> Explanation {
+        let Transition { step, before, after: process, all, language } = *transition;
+
         // The event line already has the reason for turning an event down.
-        let process = all.state_of(step.process).process;
         let Some(after) = process.peer().filter(|_| !step.is_ignored && !step.is_rejected) else {
             return Explanation::default();
         };

@@ -3,12 +3,12 @@
 //! A chapter stands beside a picture of the present, and a message can be much older. A moment that
 //! speaks of a message's sender therefore looks at that sender as it is now.
 
-use super::explanation::Transition;
+use super::explanation::recovered;
 use super::messages::{EntryPayload, Input, Message, Timer};
 use super::picture::entry_range;
 use super::process::{Role, Server};
 use bivalent_engine::check::link_works;
-use bivalent_engine::run::{Moment, MomentKind, Trigger};
+use bivalent_engine::run::{Moment, MomentKind, Transition, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessStatus};
 use bivalent_wire::say;
 use bivalent_wire::words::spell_count;
@@ -34,12 +34,12 @@ const CATCHES_UP: MomentKind = MomentKind::new(12, "replicate", REPLICATION, REP
 /// A leader that steps down for lack of replies follows no listed rule.
 const GIVES_UP: MomentKind = MomentKind { rule: "", ..STEPS_DOWN };
 
-/// Returns the moments of a step. `all` is the state after it.
-pub fn of_step(transition: &Transition<'_>, all: &dyn GlobalState<Server>) -> Vec<Moment> {
-    let Transition { step, language, .. } = *transition;
+/// Returns the moments of a step.
+pub fn of_step(transition: &Transition<'_, Server>) -> Vec<Moment> {
+    let Transition { step, all, language, .. } = *transition;
     let of_trigger = match step.trigger {
         Trigger::Message(from, Message::RequestVote { term, .. }) if step.is_rejected => {
-            refusal(transition, all, from, *term)
+            refusal(transition, from, *term)
         }
         Trigger::Message(from, Message::AppendEntries { term, leader_commit, .. }) => {
             let still_leads = unless_down(all, from)
@@ -54,9 +54,9 @@ pub fn of_step(transition: &Transition<'_>, all: &dyn GlobalState<Server>) -> Ve
             }
         }
         Trigger::Timer(Timer::Election) => campaign(transition),
-        Trigger::Input(Input::Command(_)) => stranded_command(transition, all),
+        Trigger::Input(Input::Command(_)) => stranded_command(transition),
         Trigger::Restart => {
-            Some(Moment::new(&RESTARTS, say!(language, "restarts", "重启"), transition.recovered()))
+            Some(Moment::new(&RESTARTS, say!(language, "restarts", "重启"), recovered(transition)))
         }
         _ => None,
     };
@@ -73,7 +73,7 @@ fn is_campaigning(server: &Server) -> bool {
     matches!(server.role, Role::Candidate { .. } | Role::PreCandidate { .. })
 }
 
-fn campaign(&Transition { step, before, language, .. }: &Transition<'_>) -> Option<Moment> {
+fn campaign(&Transition { step, before, language, .. }: &Transition<'_, Server>) -> Option<Moment> {
     let (term, is_pre_vote) = step.messages().find_map(|message| match *message {
         Message::RequestVote { term, .. } => Some((term, false)),
         Message::PreVote { term, .. } => Some((term, true)),
@@ -111,12 +111,8 @@ fn campaign(&Transition { step, before, language, .. }: &Transition<'_>) -> Opti
 }
 
 /// Tells why a server refuses its vote to one that is still a candidate.
-fn refusal(
-    &Transition { step, after, language, .. }: &Transition<'_>,
-    all: &dyn GlobalState<Server>,
-    candidate: ProcessId,
-    term: u32,
-) -> Option<Moment> {
+fn refusal(transition: &Transition<'_, Server>, candidate: ProcessId, term: u32) -> Option<Moment> {
+    let Transition { step, after, all, language, .. } = *transition;
     let sender = unless_down(all, candidate).filter(|sender| is_campaigning(sender))?;
     if term < after.disk.current_term {
         return None;
@@ -164,7 +160,9 @@ fn refusal(
     }
 }
 
-fn victory(&Transition { step, before, after, language }: &Transition<'_>) -> Option<Moment> {
+fn victory(transition: &Transition<'_, Server>) -> Option<Moment> {
+    let Transition { step, before, after, language, .. } = *transition;
+
     if before.is_leader() || !after.is_leader() {
         return None;
     }
@@ -189,7 +187,9 @@ fn victory(&Transition { step, before, after, language }: &Transition<'_>) -> Op
     Some(Moment::new(&WINS, predicate, reason).in_attempt(term))
 }
 
-fn stepping_down(&Transition { step, before, after, language }: &Transition<'_>) -> Option<Moment> {
+fn stepping_down(transition: &Transition<'_, Server>) -> Option<Moment> {
+    let Transition { step, before, after, language, .. } = *transition;
+
     if !before.is_leader() || after.is_leader() {
         return None;
     }
@@ -214,10 +214,8 @@ fn stepping_down(&Transition { step, before, after, language }: &Transition<'_>)
 }
 
 /// Tells of a command for which the leader can collect no majority in the present network.
-fn stranded_command(
-    &Transition { step, after, language, .. }: &Transition<'_>,
-    all: &dyn GlobalState<Server>,
-) -> Option<Moment> {
+fn stranded_command(transition: &Transition<'_, Server>) -> Option<Moment> {
+    let Transition { step, after, all, language, .. } = *transition;
     let Trigger::Input(Input::Command(command)) = step.trigger else { return None };
     let leader = step.process;
     let can_answer = |p: &ProcessId| {
@@ -247,11 +245,8 @@ fn stranded_command(
 }
 
 /// Tells why a server rejects an AppendEntries that `leader` sent in `term`.
-fn rejection(
-    &Transition { after, language, .. }: &Transition<'_>,
-    leader: ProcessId,
-    term: u32,
-) -> Moment {
+fn rejection(transition: &Transition<'_, Server>, leader: ProcessId, term: u32) -> Moment {
+    let Transition { after, language, .. } = *transition;
     let own_term = after.disk.current_term;
     let [one, several] = ["rejects", "reject"].map(|rejects| {
         say!(language, "{rejects} an AppendEntries from {leader}", "拒绝了 {leader} 的追加请求")
@@ -276,7 +271,7 @@ fn rejection(
 
 /// Tells of an entry that gives way to the leader's, or to that of a `former_leader`.
 fn overwrite(
-    &Transition { before, after, language, .. }: &Transition<'_>,
+    &Transition { before, after, language, .. }: &Transition<'_, Server>,
     former_leader: Option<ProcessId>,
 ) -> Option<Moment> {
     let (old, new) = (&before.disk.log, &after.disk.log);
@@ -308,10 +303,8 @@ fn overwrite(
 }
 
 /// Tells of a follower that gets entries which were committed without it.
-fn catching_up(
-    &Transition { before, after, language, .. }: &Transition<'_>,
-    leader_commit: u32,
-) -> Option<Moment> {
+fn catching_up(transition: &Transition<'_, Server>, leader_commit: u32) -> Option<Moment> {
+    let Transition { before, after, language, .. } = *transition;
     let (first, last) = (before.disk.log.length() + 1, after.disk.log.length());
     if first > last.min(leader_commit) {
         return None;

@@ -2,7 +2,7 @@
 
 use super::Raft;
 use super::durability::{Durability, EntryRange, durability_ranges};
-use super::explanation::Transition;
+use super::explanation;
 use super::initial_logs::explain_impossible_election;
 use super::log;
 use super::membership::MembershipChange;
@@ -24,7 +24,7 @@ use crate::shared::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{
     self, Goal, LazyTrace, Moment, ProcessSummary, ProtocolSettings, ProtocolText, Purpose,
-    Scenario, StateEntry, Voice,
+    Scenario, StateEntry, Transition, Voice,
 };
 use bivalent_engine::run::{Cause, Explanation, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId};
@@ -317,15 +317,8 @@ impl ProtocolText for Raft {
         true
     }
 
-    fn explain_step(
-        &self,
-        step: &Step<'_, Server>,
-        before: &Server,
-        after: &dyn GlobalState<Server>,
-        language: Language,
-    ) -> Explanation {
-        let after = after.state_of(step.process).process;
-        Transition { step, before, after, language }.explain()
+    fn explain_step(&self, transition: &Transition<'_, Server>) -> Explanation {
+        explanation::of_step(transition)
     }
 
     fn has_moments(&self) -> bool {
@@ -334,14 +327,10 @@ impl ProtocolText for Raft {
 
     fn moments<'a>(
         &self,
-        step: &Step<'a, Server>,
+        transition: &Transition<'_, Server>,
         _: impl Iterator<Item = Step<'a, Server>>,
-        before: &Server,
-        all: &dyn GlobalState<Server>,
-        language: Language,
     ) -> Vec<Moment> {
-        let after = all.state_of(step.process).process;
-        moments::of_step(&Transition { step, before, after, language }, all)
+        moments::of_step(transition)
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -10,7 +10,7 @@ use crate::sim::{Engine, GlobalState, Process, ProcessId};
 const KEPT_TRANSITIONS: usize = 2;
 
 /// The states around one step.
-pub(super) struct Transition<P: Process> {
+pub(super) struct KeptTransition<P: Process> {
     /// The step's process before it.
     before: P,
     after: Engine<P>,
@@ -35,7 +35,7 @@ impl<P: Protocol> TimeMachine<P> {
                 self.replay_to(&mut engine, step - 1);
                 let before = engine.configuration().state_of(p).process.clone();
                 self.replay_to(&mut engine, step);
-                Transition { before, after: engine }
+                KeptTransition { before, after: engine }
             }
         };
         let result = read(&transition.before, &transition.after);
@@ -47,7 +47,7 @@ impl<P: Protocol> TimeMachine<P> {
     }
 
     /// Removes and returns the latest kept transition up to `step`, unless another state is nearer.
-    fn take_transition_up_to(&self, step: u32) -> Option<Transition<P::Process>> {
+    fn take_transition_up_to(&self, step: u32) -> Option<KeptTransition<P::Process>> {
         let useful = self.nearest_state(step - 1).engine.step_count()..=step;
         let mut kept = self.transitions.borrow_mut();
         let steps = kept.iter().map(|it| it.after.step_count()).enumerate();

@@ -24,7 +24,7 @@ use bivalent_wire::OperationView;
 use bivalent_wire::intervention::Intervention;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use lookback::Transition;
+use lookback::KeptTransition;
 use observers::{MonitorObserver, PageObserver, PreviewObserver, RecordingObserver};
 use plan::{InterventionPlan, parse_inputs, take_step};
 use std::cell::RefCell;
@@ -109,7 +109,7 @@ pub struct TimeMachine<P: Protocol> {
     /// page continues.
     replay_cursor: RefCell<Option<Engine<P::Process>>>,
     /// The states around the steps that were explained last, the latest first.
-    transitions: RefCell<Vec<Transition<P::Process>>>,
+    transitions: RefCell<Vec<KeptTransition<P::Process>>>,
 }
 
 impl<P: Protocol> TimeMachine<P> {

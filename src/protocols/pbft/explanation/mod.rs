@@ -9,17 +9,15 @@ use super::messages::{Checkpoint, Message, Output, Timer};
 use super::process::PbftProcess;
 use super::state::ReplicaState;
 use crate::shared::tally::tally;
-use bivalent_engine::run::{Step, Trigger};
-use bivalent_engine::sim::{LocalState, ProcessId, ProcessSet};
+use bivalent_engine::run::{Step, Transition, Trigger};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::Language;
 use bivalent_wire::{phrase, say};
 
-pub fn of_step(
-    step: &Step<'_, PbftProcess>,
-    before: &PbftProcess,
-    after: LocalState<'_, PbftProcess>,
-    language: Language,
-) -> Vec<String> {
+pub fn of_step(transition: &Transition<'_, PbftProcess>) -> Vec<String> {
+    let Transition { step, before, all, language, .. } = *transition;
+    let after = all.state_of(step.process);
+
     // What a Byzantine process sends need not follow from its state.
     if after.is_byzantine && !step.sent.is_empty() {
         return Vec::new();
@@ -27,7 +25,7 @@ pub fn of_step(
 
     match (before, after.process) {
         (PbftProcess::Replica(old), PbftProcess::Replica(new)) => {
-            let transition = Transition {
+            let transition = ReplicaTransition {
                 step,
                 config: &new.config,
                 before: &old.state,
@@ -51,7 +49,7 @@ pub fn keeps_vote(before: &PbftProcess, after: &PbftProcess) -> bool {
 }
 
 /// A step with the replica's states around it.
-struct Transition<'a> {
+struct ReplicaTransition<'a> {
     step: &'a Step<'a, PbftProcess>,
     config: &'a Config,
     before: &'a ReplicaState,
@@ -60,7 +58,7 @@ struct Transition<'a> {
     language: Language,
 }
 
-impl Transition<'_> {
+impl ReplicaTransition<'_> {
     fn explain(&self) -> Vec<String> {
         let language = self.language;
         let (from, message) = match self.step.trigger {

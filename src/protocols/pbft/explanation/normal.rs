@@ -1,6 +1,6 @@
 //! Explains a replica's steps in the three phases of a request.
 
-use super::Transition;
+use super::ReplicaTransition;
 use crate::pbft::digest::Digest;
 use crate::pbft::messages::{Message, Phase, SignedRequest, Vote};
 use crate::pbft::replica::matches_proposal;
@@ -16,7 +16,7 @@ fn supporters(votes: &[Signed<Vote>], proposal: &Signed<Vote>) -> ProcessSet {
     votes.iter().filter(|vote| matches_proposal(vote, proposal)).map(Signed::signer).collect()
 }
 
-impl Transition<'_> {
+impl ReplicaTransition<'_> {
     pub(super) fn request(&self, request: &SignedRequest) -> Option<String> {
         let (state, language) = (self.after, self.language);
         let digest = Digest::of_request(request);

@@ -1,6 +1,6 @@
 //! Explains a replica's steps in a view change.
 
-use super::Transition;
+use super::ReplicaTransition;
 use crate::pbft::digest::Digest;
 use crate::pbft::messages::{NewView, Output, View, Vote};
 use crate::pbft::text::request_name;
@@ -12,7 +12,7 @@ use bivalent_wire::{phrase, say};
 /// The number of a new view's sequence numbers that are explained.
 const EXPLAINED_NUMBERS: usize = 2;
 
-impl Transition<'_> {
+impl ReplicaTransition<'_> {
     pub(super) fn view_timeout(&self) -> Option<String> {
         let (state, language) = (self.before, self.language);
         if !state.active {
