@@ -1,5 +1,6 @@
 //! Says why a Raft server acted as it did in a step, and what it still waits for.
 
+use super::log::Log;
 use super::messages::{AppendResult, Entry, Input, LogPosition, Message, Timer};
 use super::picture::entry_range;
 use super::process::{Role, Server};
@@ -7,7 +8,7 @@ use super::rules::concedes;
 use crate::shared::tally::tally;
 use bivalent_engine::run::{Explanation, Transition, Trigger};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_wire::words::{Phrase, list};
+use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
 pub fn of_step(transition: &Transition<'_, Server>) -> Explanation {
@@ -95,25 +96,11 @@ fn of_timer(transition: &Transition<'_, Server>, timer: Timer) -> Option<String>
     let Transition { step, before, after, language, .. } = *transition;
 
     match timer {
-        Timer::Election if step.sent.is_empty() => None,
-        Timer::Election => Some(match before.role {
-            Role::Candidate { .. } | Role::PreCandidate { .. } => say!(
-                language,
-                "Its last attempt did not get a majority in time.",
-                "它上一次竞选没能按时得到多数派的票。"
-            ),
-            _ => say!(
-                language,
-                "It has heard from no leader in time.",
-                "它没有按时收到领导者的消息。"
-            ),
-        }),
+        Timer::Election if !step.sent.is_empty() => Some(timed_out(before, language)),
         Timer::Heartbeat => heartbeats(transition),
-        Timer::CheckQuorum if before.is_leader() && !after.is_leader() => Some(say!(
-            language,
-            "No majority has replied since its last check.",
-            "自上次检查以来，应答的服务器不到多数派。"
-        )),
+        Timer::CheckQuorum if before.is_leader() && !after.is_leader() => {
+            Some(lost_quorum(language))
+        }
         Timer::ClientRetry if !step.sent.is_empty() => Some(say!(
             language,
             "Its client has no result yet, and tries the next server.",
@@ -121,6 +108,29 @@ fn of_timer(transition: &Transition<'_, Server>, timer: Timer) -> Option<String>
         )),
         _ => None,
     }
+}
+
+/// Says why a server starts an election. `before` is the server before its timeout.
+pub fn timed_out(before: &Server, language: Language) -> String {
+    match before.is_campaigning() {
+        true => say!(
+            language,
+            "Its last attempt did not get a majority in time.",
+            "它上一次竞选没能按时得到多数派的票。"
+        ),
+        false => {
+            say!(language, "It has heard from no leader in time.", "它没有按时收到领导者的消息。")
+        }
+    }
+}
+
+/// Says why CheckQuorum makes a leader step down.
+pub fn lost_quorum(language: Language) -> String {
+    say!(
+        language,
+        "No majority has replied since its last check.",
+        "自上次检查以来，应答的服务器不到多数派。"
+    )
 }
 
 pub fn recovered(&Transition { after, language, .. }: &Transition<'_, Server>) -> String {
@@ -224,14 +234,19 @@ fn count_votes(transition: &Transition<'_, Server>, voter: ProcessId) -> Option<
 
 // Replication at a follower
 
+/// Returns the first index whose entry a step has overwritten or deleted. Entries that the step has
+/// moved into a snapshot are not lost.
+pub fn first_lost_index(old: &Log, new: &Log) -> Option<u32> {
+    let kept = old.common_prefix_end(new, 0);
+    (kept < old.length()).then_some(kept + 1)
+}
+
 /// Says what an accepted AppendEntries has done to the log.
 fn append(transition: &Transition<'_, Server>, prev_log: LogPosition, entries: &[Entry]) -> String {
     let Transition { before, after, language, .. } = *transition;
     let (old, new) = (&before.disk.log, &after.disk.log);
 
-    // Entries that the step has moved into a snapshot are not lost.
-    let kept = prev_log.index.max(new.snapshot_position().index);
-    if let Some(first) = (kept + 1..=old.length()).find(|at| old.get(*at) != new.get(*at)) {
+    if let Some(first) = first_lost_index(old, new) {
         let lost = entry_range(first, old.length(), language);
         return match new.get(first) {
             Some(Entry { term, .. }) => say!(

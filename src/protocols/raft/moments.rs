@@ -3,10 +3,10 @@
 //! A chapter stands beside a picture of the present, and a message can be much older. A moment that
 //! speaks of a message's sender therefore looks at that sender as it is now.
 
-use super::explanation::recovered;
+use super::explanation::{first_lost_index, lost_quorum, recovered, timed_out};
 use super::messages::{EntryPayload, Input, Message, Timer};
 use super::picture::entry_range;
-use super::process::{Role, Server};
+use super::process::Server;
 use bivalent_engine::check::link_works;
 use bivalent_engine::run::{Moment, MomentKind, Transition, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessStatus};
@@ -69,10 +69,6 @@ fn unless_down(all: &dyn GlobalState<Server>, p: ProcessId) -> Option<&Server> {
     (!state.status.is_down()).then_some(state.process)
 }
 
-fn is_campaigning(server: &Server) -> bool {
-    matches!(server.role, Role::Candidate { .. } | Role::PreCandidate { .. })
-}
-
 fn campaign(&Transition { step, before, language, .. }: &Transition<'_, Server>) -> Option<Moment> {
     let (term, is_pre_vote) = step.messages().find_map(|message| match *message {
         Message::RequestVote { term, .. } => Some((term, false)),
@@ -80,25 +76,17 @@ fn campaign(&Transition { step, before, language, .. }: &Transition<'_, Server>)
         _ => None,
     })?;
 
-    if is_campaigning(before) {
-        let retry = Moment::new(
-            &RETRIES,
-            say!(language, "tries again, for term {term}", "再次发起选举，竞选任期 {term}"),
-            say!(
-                language,
-                "Its last attempt did not get a majority in time.",
-                "它上一次竞选没能按时得到多数派的票。"
-            ),
-        );
-        return Some(retry.in_attempt(term));
+    let reason = timed_out(before, language);
+    if before.is_campaigning() {
+        let predicate =
+            say!(language, "tries again, for term {term}", "再次发起选举，竞选任期 {term}");
+        return Some(Moment::new(&RETRIES, predicate, reason).in_attempt(term));
     }
 
     let [one, several] = ["asks", "ask"].map(|asks| match is_pre_vote {
         true => say!(language, "{asks} for pre-votes for term {term}", "为任期 {term} 发起预投票"),
         false => say!(language, "{asks} for votes in term {term}", "发起任期 {term} 的选举"),
     });
-    let reason =
-        say!(language, "It has heard from no leader in time.", "它没有按时收到领导者的消息。");
     Some(Moment::new(&TIMES_OUT, one, reason).in_attempt(term).with_plural(
         term,
         several,
@@ -113,7 +101,7 @@ fn campaign(&Transition { step, before, language, .. }: &Transition<'_, Server>)
 /// Tells why a server refuses its vote to one that is still a candidate.
 fn refusal(transition: &Transition<'_, Server>, candidate: ProcessId, term: u32) -> Option<Moment> {
     let Transition { step, after, all, language, .. } = *transition;
-    let sender = unless_down(all, candidate).filter(|sender| is_campaigning(sender))?;
+    let sender = unless_down(all, candidate).filter(|sender| sender.is_campaigning())?;
     if term < after.disk.current_term {
         return None;
     }
@@ -200,14 +188,7 @@ fn stepping_down(transition: &Transition<'_, Server>) -> Option<Moment> {
             &STEPS_DOWN,
             say!(language, "It has seen a later term, {term}.", "它看到了更高的任期 {term}。"),
         ),
-        Trigger::Timer(Timer::CheckQuorum) => (
-            &GIVES_UP,
-            say!(
-                language,
-                "No majority has replied since its last check.",
-                "自上次检查以来，应答的服务器不到多数派。"
-            ),
-        ),
+        Trigger::Timer(Timer::CheckQuorum) => (&GIVES_UP, lost_quorum(language)),
         _ => return None,
     };
     Some(Moment::new(kind, say!(language, "steps down", "退为跟随者"), reason).in_attempt(term))
@@ -275,11 +256,9 @@ fn overwrite(
     former_leader: Option<ProcessId>,
 ) -> Option<Moment> {
     let (old, new) = (&before.disk.log, &after.disk.log);
-    let first = old.snapshot_position().index + 1;
-    let (index, lost) = (first..=old.length()).find_map(|index| {
-        let (was, is) = (old.get(index)?, new.get(index)?);
-        (was.term != is.term).then_some((index, was))
-    })?;
+    let index = first_lost_index(old, new)?;
+    let replacement = new.get(index)?;
+    let lost = old.get(index).filter(|lost| lost.term != replacement.term)?;
 
     let predicate = match lost.content {
         EntryPayload::Command(command) => {

@@ -199,6 +199,11 @@ impl Server {
         matches!(self.role, Role::Leader { .. })
     }
 
+    /// True if the server is collecting votes or pre-votes.
+    pub fn is_campaigning(&self) -> bool {
+        matches!(self.role, Role::Candidate { .. } | Role::PreCandidate { .. })
+    }
+
     pub fn has_bug(&self, bug: Bug) -> bool {
         self.config.bug == bug
     }
