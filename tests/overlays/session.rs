@@ -448,10 +448,7 @@ fn comparison_leaves_the_open_overlay_unchanged() {
     let names: Vec<&str> = overlays.iter().map(|one| one.name.as_str()).collect();
     assert_eq!(names, ["pastry", "one-hop", "chord", "kademlia"]);
     for one in &overlays {
-        assert!(
-            one.path.len() >= 2 && one.hops.iter().sum::<u64>() + one.failed == 1000,
-            "{one:?}"
-        );
+        assert_eq!(one.hops.iter().sum::<u64>() + one.failed, 1000, "{one:?}");
     }
     assert!(overlays[1].mean < overlays[0].mean && overlays[0].mean < overlays[2].mean);
     assert_eq!(view(&session), before, "the open one is as it was");
@@ -503,14 +500,14 @@ fn comparison_cancelled_while_building_tables_can_be_resumed() {
     let OverlayAnswer::Compared { work: None, overlays, .. } = stopped else {
         panic!("{stopped:?}")
     };
-    assert!(overlays.iter().all(|one| one.path.is_empty() && one.lookups == 0));
+    assert!(overlays.iter().all(|one| one.lookups == 0));
     assert!(!view(&session).comparing);
     let mut answer = command(&mut session, compare);
     while matches!(answer, OverlayAnswer::Compared { work: Some(_), .. }) {
         answer = command(&mut session, OverlayCommand::Advance { budget: 100_000 });
     }
     let OverlayAnswer::Compared { overlays, .. } = answer else { panic!("{answer:?}") };
-    assert!(overlays.iter().all(|one| one.path.len() >= 2 && one.lookups == 100));
+    assert!(overlays.iter().all(|one| one.lookups == 100));
 }
 
 /// Generates untrusted links, from nearly valid to arbitrary.

@@ -13,10 +13,7 @@ mod without_churn;
 pub use converged::Converged;
 
 use super::dht::{Dht, DhtPeer};
-use super::id::Id;
 use super::measure::{Histogram, LookupStats};
-use super::peer::LookupTrace;
-use super::population::NodeSet;
 use super::{Node, Progress, Work};
 use bivalent_engine::sim::Time;
 use with_churn::WithChurn;
@@ -71,14 +68,6 @@ impl Plan {
 pub trait Comparison: Work {
     /// Returns the measurements so far.
     fn summaries(&self) -> &[Summary];
-
-    /// Returns the nodes that are up.
-    fn live(&self) -> &NodeSet;
-
-    /// Makes one lookup in each overlay. Returns none under churn, where lookups take time.
-    fn look_up(&mut self, _from: Node, _key: Id) -> Vec<LookupTrace> {
-        Vec::new()
-    }
 }
 
 /// An overlay that takes part in a comparison.

@@ -131,10 +131,6 @@ impl Comparison for WithChurn {
     fn summaries(&self) -> &[Summary] {
         &self.summaries
     }
-
-    fn live(&self) -> &NodeSet {
-        &self.up
-    }
 }
 
 /// The maximum number of draws of a node that is a member of all overlays.

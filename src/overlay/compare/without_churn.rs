@@ -8,9 +8,8 @@ use crate::id::Id;
 use crate::kademlia::Kademlia;
 use crate::measure::{LookupResult, table_sizes};
 use crate::pastry::Pastry;
-use crate::peer::LookupTrace;
 use crate::population::{NodeSet, Population};
-use crate::{Node, Progress, Work};
+use crate::{Progress, Work};
 use bivalent_engine::sim::{KeyedRng, RngStream};
 
 pub(super) struct WithoutChurn {
@@ -81,14 +80,6 @@ impl WithoutChurn {
 impl Comparison for WithoutChurn {
     fn summaries(&self) -> &[Summary] {
         &self.summaries
-    }
-
-    fn live(&self) -> &NodeSet {
-        &self.live
-    }
-
-    fn look_up(&mut self, from: Node, key: Id) -> Vec<LookupTrace> {
-        self.overlays.iter_mut().map(|overlay| overlay.look_up(from, key)).collect()
     }
 }
 

@@ -1,9 +1,8 @@
 //! The four overlays side by side on the nodes of the one that is open.
 
+use crate::Progress;
 use crate::compare::{ChurnPlan, Comparison, Plan, Summary};
-use crate::id::Id;
 use crate::open::OverlayKind;
-use crate::{Node, Progress};
 use bivalent_engine::sim::Time;
 use bivalent_wire::overlays::overlay::{JobProgressView, OverlayAnswer, OverlayStatsView};
 use bivalent_wire::phrase;
@@ -15,10 +14,6 @@ pub struct ComparisonJob {
     progress: Progress,
     /// True if the user has stopped it.
     is_stopped: bool,
-    /// The path to the open route's key in each overlay.
-    paths: Vec<Vec<Node>>,
-    /// The source and the key of `paths`.
-    route: Option<(Node, Id)>,
 }
 
 /// The maximum number of lookups per overlay.
@@ -57,8 +52,6 @@ impl ComparisonJob {
             plan,
             progress: Progress { done: 0, total: 1 },
             is_stopped: false,
-            paths: Vec::new(),
-            route: None,
         }
     }
 
@@ -84,28 +77,8 @@ impl ComparisonJob {
         }
     }
 
-    /// Looks up the open route's key in every overlay, from the first live node at or after its source.
-    /// It waits for the end of the comparison, because tables may be missing before.
-    fn follow(&mut self, route: Option<(Node, Id)>) {
-        if !self.progress.is_done() || self.route == route {
-            return;
-        }
-        self.route = route;
-        let live = self.comparison.live();
-        let from =
-            route.and_then(|(from, key)| Some((live.next(from).or_else(|| live.next(0))?, key)));
-        self.paths = match from {
-            Some((from, key)) => {
-                let found = self.comparison.look_up(from, key);
-                found.into_iter().map(|found| found.path).collect()
-            }
-            None => Vec::new(),
-        };
-    }
-
     /// Returns the measurements so far.
-    pub fn answer(&mut self, route: Option<(Node, Id)>, language: Language) -> OverlayAnswer {
-        self.follow(route);
+    pub fn answer(&self, language: Language) -> OverlayAnswer {
         let Progress { done, total } = self.progress;
         let work = self.is_running().then(|| JobProgressView {
             what: phrase!("comparing four overlays", "正在比较四种覆盖网络")
@@ -115,17 +88,13 @@ impl ComparisonJob {
             total,
             can_cancel: true,
         });
-        let summaries = self.comparison.summaries().iter().enumerate();
-        let view = |(nth, summary): (usize, &Summary)| {
-            let path = self.paths.get(nth).cloned().unwrap_or_default();
-            compared(summary, path, language)
-        };
-        let nodes = self.plan.nodes;
-        OverlayAnswer::Compared { work, nodes, overlays: summaries.map(view).collect() }
+        let overlays =
+            self.comparison.summaries().iter().map(|it| compared(it, language)).collect();
+        OverlayAnswer::Compared { work, nodes: self.plan.nodes, overlays }
     }
 }
 
-fn compared(summary: &Summary, path: Vec<Node>, language: Language) -> OverlayStatsView {
+fn compared(summary: &Summary, language: Language) -> OverlayStatsView {
     let (kind, found) = (OverlayKind::named(summary.name), &summary.found);
     OverlayStatsView {
         name: summary.name.to_owned(),
@@ -141,6 +110,5 @@ fn compared(summary: &Summary, path: Vec<Node>, language: Language) -> OverlaySt
         upkeep: summary.upkeep,
         looking: summary.lookups,
         bytes: summary.bytes,
-        path,
     }
 }

@@ -6,7 +6,6 @@
 //! whose size does not affect the result.
 
 use crate::chord::node::ChordNode;
-use crate::id::Id;
 use crate::kademlia::node::KademliaNode;
 use crate::open::action::{ActionError, OverlayAction};
 use crate::open::comparison::{self, ComparisonJob};
@@ -306,21 +305,11 @@ impl OverlaySession {
         Some(self.comparison_answer(language))
     }
 
-    fn comparison_answer(&mut self, language: Language) -> OverlayAnswer {
-        let routed = self.routed();
-        match &mut self.comparison {
-            Some(job) => job.answer(routed, language),
+    fn comparison_answer(&self, language: Language) -> OverlayAnswer {
+        match &self.comparison {
+            Some(job) => job.answer(language),
             None => OverlayAnswer::View(Box::new(self.view(language))),
         }
-    }
-
-    /// The source and the key of the latest `route` action.
-    fn routed(&self) -> Option<(Node, Id)> {
-        let begun = self.link.actions.iter().take(self.begun).rev();
-        begun.into_iter().find_map(|action| match action {
-            OverlayAction::Route(from, key, _) => Some((*from, *key)),
-            _ => None,
-        })
     }
 
     /// Returns the 32 highest bits of all identifiers.

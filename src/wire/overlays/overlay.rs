@@ -620,6 +620,4 @@ pub struct OverlayStatsView {
     pub looking: u64,
     /// The simulator's memory for the tables without churn, in bytes.
     pub bytes: u64,
-    /// The nodes that a lookup for the user's last key visits in this network.
-    pub path: Vec<u32>,
 }
