@@ -126,10 +126,8 @@ pub struct Program {
     pub(crate) labels: OnceLock<Labels>,
     /// Probable bugs that do not prevent the program from running.
     pub warnings: Vec<Diagnostic>,
-    /// True if one of these warnings withholds the tick, usually because some code means something
-    /// else in Python. See also [`Process::differences`].
-    pub differs_from_python: bool,
-    /// The line of the first such warning.
+    /// The line of the first of these warnings that withholds the tick, usually because some code
+    /// means something else in Python. See also [`Process::differences`].
     pub difference_line: Option<u32>,
     /// True if the program calls `decide`, and so implements consensus.
     pub decides: bool,
@@ -225,7 +223,6 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
 
     let ineffective = ineffective_properties(&program, &uses);
     program.warnings.extend(differences.into_iter().chain(ineffective));
-    program.differs_from_python = !program.warnings.is_empty();
     program.difference_line = program.warnings.iter().map(|warning| warning.at.line).min();
     program.warnings = find_warnings(&program);
     calls::rewrite(&mut program);
@@ -296,7 +293,6 @@ impl Program {
             properties: Vec::new(),
             assertions: Vec::new(),
             warnings: parsed.warnings,
-            differs_from_python: false,
             difference_line: None,
             labels: OnceLock::new(),
             functions,

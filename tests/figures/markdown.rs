@@ -47,7 +47,9 @@ fn block_survives_being_a_link() {
         again.attributes.clone_from(&block.attributes);
         assert_eq!(again.to_string(), text);
     }
-    assert!(parse(trace).fenced().starts_with("````bivalent\n"));
+    assert!(
+        bivalent_wire::link::block::fenced(&parse(trace).to_string()).starts_with("````bivalent\n")
+    );
     let figure = Figure::of_link(&parse(WHOLE).link());
     assert_eq!(figure.title.as_deref(), Some("100% sure: A & B #1"));
     assert_eq!(figure.names, ["Ann", "", "Bo, Jr"]);

@@ -258,8 +258,7 @@ fn every_event_eventually_reaches_every_node() {
 
 #[test]
 #[ignore = "slow"]
-fn event_rate_is_19_per_second_at_100000_nodes() {
-    assert_eq!(Settings::for_nodes(100_000).event_rate() / 10, 1915);
+fn event_rate_is_two_per_node_and_session() {
     let table = figure("one-hop-events");
     let rate = table.rows[0].cells[0].measured.expect("it was measured");
     // With 2,000 nodes, the expected rate is 0.383 per second.

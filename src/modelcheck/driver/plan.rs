@@ -48,11 +48,7 @@ impl Driver<'_> {
             // Its search fails, and says why.
             systems.push(own);
         }
-        SearchPlan {
-            systems,
-            prepared: of_bug.and_then(|one| prepared_finding(one, language)),
-            has_bug,
-        }
+        SearchPlan { systems, prepared: of_bug.and_then(|one| prepared_finding(one, language)) }
     }
 
     pub(super) fn is_overlay(&self) -> bool {

@@ -16,8 +16,6 @@ pub struct Lookups {
     pub first_try_failed: u64,
     /// Requests to failed nodes.
     pub timeouts: u64,
-    /// Replies that named a closer node, whose join the origin had not heard of.
-    pub redirects: u64,
     /// Lookups that were abandoned.
     pub abandoned: u64,
     /// Lookups that ended at a node that wrongly claimed the key.
@@ -85,8 +83,6 @@ pub struct Trace {
     pub right: bool,
     /// The path length, in thousandths of a unit.
     pub travelled: u64,
-    /// The first node asked was the owner.
-    pub first_try: bool,
 }
 
 impl OneHop {
@@ -131,13 +127,7 @@ impl OneHop {
             self.lookups.direct += self.distance(from, owner);
             self.lookups.time += lookup.spent.0;
         }
-        Some(Trace {
-            requests: lookup.requests,
-            found,
-            right,
-            travelled: lookup.travelled,
-            first_try: right && lookup.clean,
-        })
+        Some(Trace { requests: lookup.requests, found, right, travelled: lookup.travelled })
     }
 
     /// Returns the number of failed nodes that the table of `from` lists between a key and its
@@ -206,7 +196,6 @@ impl OneHop {
                 return Some(next);
             }
             lookup.clean = false;
-            self.lookups.redirects += 1;
             self.learn(origin, owner, next);
             named = Some(owner);
         }

@@ -145,15 +145,6 @@ impl Settings {
             seed: 1,
         }
     }
-
-    /// Returns the expected membership events per 1,000 seconds. Each session causes two.
-    pub fn event_rate(&self) -> u64 {
-        if self.session == Time::NEVER {
-            return 0;
-        }
-        let per_session = 2 * u128::from(self.nodes) * 1_000_000_000;
-        (per_session / u128::from(self.session.0.max(1))) as u64
-    }
 }
 
 /// A live node, or one that may join.

@@ -23,7 +23,7 @@ fn start(text: &str) -> Started {
     process.react(Stimulus::Start);
     assert_eq!(process.failure(), None, "{source}");
 
-    assert_eq!(program.differs_from_python, !program.warnings.is_empty(), "{source}");
+    assert_eq!(program.difference_line.is_some(), !program.warnings.is_empty(), "{source}");
     let differences = process.differences().into_iter();
     Started {
         compiler_warnings: program.warnings.iter().map(ToString::to_string).collect(),
@@ -225,7 +225,7 @@ fn shipped_programs_do_not_differ_from_python() {
     for path in files.filter(|path| path.is_file()) {
         let source = std::fs::read_to_string(&path).expect("a program");
         let program = compile(&in_language(&source, Language::English)).expect("no errors");
-        assert!(!program.differs_from_python, "{}: {:?}", path.display(), program.warnings);
+        assert!(program.difference_line.is_none(), "{}: {:?}", path.display(), program.warnings);
         count += 1;
     }
     assert!(count >= 40, "{count}");

@@ -51,7 +51,7 @@ pub fn count_messages(machine: &TimeMachine<AnyProtocol>, language: Language) ->
     }
     let kinds = message_kinds(machine, language);
     let cells = cells.0.into_values().collect();
-    MessageMatrix { step, kinds, cells, complexity: message_complexity(machine) }
+    MessageMatrix { kinds, cells, complexity: message_complexity(machine) }
 }
 
 /// Returns the protocol's message complexity per request without faults, and the number of requests

@@ -634,18 +634,17 @@ impl Figure {
         properties: &[PropertyStatus],
         language: Language,
     ) -> Vec<(VerdictStatus, String)> {
-        self.shown_properties(properties, &[]).iter().map(|it| it.label(language)).collect()
+        self.shown_properties(properties).iter().map(|it| it.label(language)).collect()
     }
 
-    /// Returns the properties that the author chose, or else the `main` ones and a failed one.
+    /// Returns the properties that the author chose, or else the main ones and a failed one.
     /// For a run, use [`RunView::card_properties`].
     pub fn shown_properties<'a>(
         &self,
         properties: &'a [PropertyStatus],
-        main: &[String],
     ) -> Vec<&'a PropertyStatus> {
         let names: Vec<&str> = properties.iter().map(|it| it.name.as_str()).collect();
-        let main = if main.is_empty() { main_properties(&names, &[]) } else { main.to_vec() };
+        let main = main_properties(&names, &[]);
 
         let first = |verdict| properties.iter().find(|it| it.verdict == verdict);
         let failed = first(VerdictStatus::Violated).or(first(VerdictStatus::Impossible));

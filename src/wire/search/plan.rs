@@ -38,7 +38,6 @@ pub struct SearchPlan {
     pub systems: Vec<SearchSystem>,
     /// The injected bug's own scenario, for a search that finds nothing.
     pub prepared: Option<ShownFinding>,
-    pub has_bug: bool,
 }
 
 /// A counterexample, with the link of the run that shows it.

@@ -62,11 +62,6 @@ impl SearchSummary {
         Self { conclusion: Conclusion::Unproved, headline: NO_PROOF.say(language).to_owned(), text }
     }
 
-    /// Summarizes a search that found a stuck run, without naming its cause.
-    pub fn stuck(language: Language) -> Self {
-        Self::of_stuck_run(None, language)
-    }
-
     /// Summarizes a search that found a stuck run, but no counterexample.
     pub fn of_stuck_run(cause: Option<&StuckCause>, language: Language) -> Self {
         let headline = match cause.and_then(|cause| cause.deadlock_line) {

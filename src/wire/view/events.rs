@@ -91,12 +91,10 @@ pub struct EventMessage {
     pub label: ArrowLabel,
 }
 
-/// Message counts by sender, receiver and kind, up to one step.
+/// Message counts by sender, receiver and kind, up to the current step.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageMatrix {
-    /// The last step whose messages are counted.
-    pub step: u32,
     /// The kinds of message: (name in code, display name).
     pub kinds: Vec<(String, String)>,
     /// The cells that are not empty.

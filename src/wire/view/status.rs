@@ -285,11 +285,6 @@ pub struct PropertyStatus {
 }
 
 impl PropertyStatus {
-    /// False for the absence of errors in a program, unless it has one.
-    pub fn is_noteworthy(&self) -> bool {
-        self.name != crate::property::NO_ERRORS || self.verdict == VerdictStatus::Violated
-    }
-
     /// True if the property is shown as a failure. To go on without a minority is none.
     pub fn is_shown_as_stuck(&self) -> bool {
         self.is_stuck && !self.awaits_minority

@@ -485,7 +485,7 @@ fn record_history(
         outline.headed.contains(&it.name.as_str())
             || is_violated && it.verdict == VerdictStatus::Unknown
     };
-    let shown = figure.shown_properties(&properties, &[]);
+    let shown = figure.shown_properties(&properties);
     let verdicts = shown.iter().filter(|it| !is_left_out(it)).map(|it| it.label(language));
     let verdicts: Vec<_> = verdicts.collect();
 

@@ -26,10 +26,9 @@ use bivalent_engine::sim::{Action, ProcessId, ProcessSet, Schedule};
 use bivalent_wire::link::figure::{MAX_NAME_CHARS, MAX_NAMED_VALUE};
 use bivalent_wire::notation::{self, Row, SyntaxError};
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::words::Language;
 use replay::Replay;
 use std::convert::Infallible;
-use std::fmt;
 
 /// The key of the line that injects a bug.
 pub const BUG: &str = "bug";
@@ -103,20 +102,6 @@ impl TableError {
     pub fn reason(&self, language: Language) -> String {
         let [en, zh] = &self.reasons;
         say!(language, "{en}", "{zh}")
-    }
-}
-
-impl fmt::Display for TableError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}: {}", self.line, self.reason(Language::English))
-    }
-}
-
-impl std::error::Error for TableError {}
-
-impl LocalizedError for TableError {
-    fn chinese(&self) -> String {
-        format!("第 {} 行：{}", self.line, self.reason(Language::Chinese))
     }
 }
 

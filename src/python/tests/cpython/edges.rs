@@ -28,7 +28,7 @@ fn run(case: &str) -> (String, bool) {
         (None, Some(Value::List(result))) => result[0].to_literal(),
         _ => "error".to_owned(),
     };
-    (result, program.differs_from_python || !process.differences().is_empty())
+    (result, program.difference_line.is_some() || !process.differences().is_empty())
 }
 
 #[test]

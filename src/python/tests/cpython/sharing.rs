@@ -35,7 +35,7 @@ fn run(source: &str) -> (String, bool) {
         Some(error) if error.contains("changed during the loop") => "changed in a loop".to_owned(),
         Some(error) => error,
     };
-    (result, program.differs_from_python || !process.differences().is_empty())
+    (result, program.difference_line.is_some() || !process.differences().is_empty())
 }
 
 fn compare_with_cpython(output: &str, count: usize) {

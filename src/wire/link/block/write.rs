@@ -13,11 +13,6 @@ pub fn fenced(text: &str) -> String {
 }
 
 impl Block {
-    /// Returns the block with its fences, as Markdown.
-    pub fn fenced(&self) -> String {
-        fenced(&self.to_string())
-    }
-
     /// Returns the text of a block whose link runs the program `source`, with that program at its
     /// end and the link's other fields as lines. The link must be readable.
     pub fn with_program(&self, source: &str) -> String {
