@@ -13,14 +13,6 @@ pub use bivalent_draw::labels::{
     value_name,
 };
 
-/// Returns the language tag used in the `lang` attribute and in URLs.
-pub fn language_tag(language: Language) -> &'static str {
-    match language {
-        Language::English => "en",
-        Language::Chinese => "zh-Hans",
-    }
-}
-
 /// Parses a language tag such as `zh-CN`. Returns `None` for unsupported languages.
 pub fn parse_language_tag(name: &str) -> Option<Language> {
     match name.get(..2)?.to_ascii_lowercase().as_str() {

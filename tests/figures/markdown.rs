@@ -1,7 +1,7 @@
 //! Tests the fenced block, and the command that turns the blocks of Markdown files into figures.
 #![cfg(feature = "cli")]
 
-use bivalent::wire::link::block::Block;
+use bivalent::wire::link::block::{self, Block};
 use bivalent::wire::link::figure::Figure;
 use bivalent::wire::link::fragment;
 use bivalent::words::Language::English;
@@ -47,9 +47,7 @@ fn block_survives_being_a_link() {
         again.attributes.clone_from(&block.attributes);
         assert_eq!(again.to_string(), text);
     }
-    assert!(
-        bivalent_wire::link::block::fenced(&parse(trace).to_string()).starts_with("````bivalent\n")
-    );
+    assert!(block::fenced(&parse(trace).to_string()).starts_with("````bivalent\n"));
     let figure = Figure::of_link(&parse(WHOLE).link());
     assert_eq!(figure.title.as_deref(), Some("100% sure: A & B #1"));
     assert_eq!(figure.names, ["Ann", "", "Bo, Jr"]);

@@ -13,7 +13,7 @@ use bivalent_wire::link::block::{Block, BlockError, BlockLines};
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::link::snippet::Recording;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ColourTheme, ExportFormat, FigureOptions, say};
+use bivalent_wire::{ColourTheme, ExportFormat, FigureOptions};
 use sha2::{Digest, Sha256};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -71,7 +71,7 @@ impl Figure {
             ..
         } = resolve_block(text, default, &read_file)?;
         if block.attribute("lang").is_none() {
-            block.attributes.push(("lang", say!(default, "en", "zh-Hans")));
+            block.attributes.push(("lang", default.tag().to_owned()));
         }
         block.attributes.push(("data-markdown", String::new()));
         Ok(Self {

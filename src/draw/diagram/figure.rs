@@ -66,12 +66,11 @@ pub fn render_run_svg(
     let heading = title_with_bugs(&view.title, &view.broken_rules);
     let title = format!("{heading} · {}", describe_position(&view, language));
     let about = about(&view);
-    let code = if language == Language::Chinese { "zh-Hans" } else { "en" };
     render_svg(&SvgDocument {
         size,
         title: &title,
         description: &about,
-        language: code,
+        language: language.tag(),
         theme: figure.shade,
         shapes: &shapes,
     })
@@ -94,7 +93,7 @@ pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: L
         size,
         title,
         description: &format!("{}. {}", operations.join("; "), verdicts.join(" ")),
-        language: if language == Language::Chinese { "zh-Hans" } else { "en" },
+        language: language.tag(),
         theme: figure.shade,
         shapes: &shapes,
     })

@@ -5,7 +5,6 @@ use crate::platform::files::svg_data_url;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use crate::session::catalog::fetch_data;
-use crate::texts;
 use bivalent_wire::{ColourTheme, ComparisonPictures};
 use yew::prelude::*;
 
@@ -22,7 +21,7 @@ pub fn LessonComparison(LessonComparisonProps { name, theme }: &LessonComparison
     let pictures = use_state(|| None::<ComparisonPictures>);
     let set_pictures = pictures.setter();
     use_effect_with((name.clone(), language), |(name, language)| {
-        let (file, tag) = (format!("comparison-{name}"), texts::language_tag(*language));
+        let (file, tag) = (format!("comparison-{name}"), language.tag());
         fetch_data(&file, tag, move |fetched| set_pictures.set(fetched));
     });
 

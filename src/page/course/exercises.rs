@@ -48,7 +48,7 @@ const REMOVE: Phrase = phrase!("Remove", "移除");
 pub fn AlgorithmExercises(props: &ProtocolProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let loaded = use_data::<ExerciseList>("exercises", texts::language_tag(language));
+    let loaded = use_data::<ExerciseList>("exercises", language.tag());
     let algorithm = page.catalog.as_ref().and_then(|catalog| catalog.algorithm(&props.protocol));
     let (algorithm, all) = match (algorithm, loaded) {
         (Some(algorithm), Ok(all)) => (algorithm, all),
@@ -97,7 +97,7 @@ fn open_button(page: &PageContext, exercise: &ExerciseView) -> Html {
 pub fn ExerciseIndex() -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let loaded = use_data::<ExerciseList>("exercises", texts::language_tag(language));
+    let loaded = use_data::<ExerciseList>("exercises", language.tag());
     let composed = use_state_eq(WorksheetDraft::load);
     let onchange = state_setter(&composed).reform(|now: WorksheetDraft| {
         now.save();

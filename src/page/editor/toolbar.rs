@@ -182,7 +182,7 @@ fn Examples(ExamplesProps { onchoose }: &ExamplesProps) -> Html {
     let cases = use_state(|| Err::<Vec<CaseBlock>, _>(LOADING));
     let set_cases = cases.setter();
     use_effect_with(language, move |language| {
-        fetch_data("case-blocks", texts::language_tag(*language), move |cases| {
+        fetch_data("case-blocks", language.tag(), move |cases| {
             set_cases.set(cases.ok_or(NO_EXAMPLES));
         });
     });

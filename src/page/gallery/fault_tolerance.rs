@@ -8,7 +8,6 @@ use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use crate::platform::{browser, files};
 use crate::state::{Dialog, LayoutAction};
-use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ColourTheme, FailureCell, FailureRow, VerdictStatus};
@@ -50,7 +49,7 @@ pub fn FailureTable(props: &FailureTableProps) -> Html {
     let theme = if shade == ColourTheme::Dark { "dark" } else { "light" };
     let thumbnails = use_data::<Vec<String>>("thumbnails", theme);
     let thumbnails = thumbnails.as_ref().map_or(&[][..], |all| all.as_slice());
-    let rows = use_data::<Vec<FailureRow>>("tolerance", texts::language_tag(language));
+    let rows = use_data::<Vec<FailureRow>>("tolerance", language.tag());
     let rows = match rows {
         Ok(rows) => rows,
         Err(notice) => return notice,

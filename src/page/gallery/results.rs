@@ -29,7 +29,7 @@ pub struct SearchResultsProps {
 pub fn SearchResults(props: &SearchResultsProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let index = use_data::<SearchIndex>("search", texts::language_tag(language));
+    let index = use_data::<SearchIndex>("search", language.tag());
     let expanded = use_state_eq(|| None::<EntryKind>);
     let (query, index) = match (Query::new(&props.query), index) {
         (None, _) => return html! { <div class="results"><p class="found" role="status" /></div> },

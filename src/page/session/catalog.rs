@@ -4,7 +4,6 @@ use super::{SessionHandle, lesson};
 use crate::platform::browser;
 use crate::state::address::{Address, LESSON, LessonAddress};
 use crate::state::{IdentityRc, LayoutAction, OpenedText, PageAction, Screen};
-use crate::texts;
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::navigation::catalog::{Algorithm, Catalog};
 use bivalent_wire::words::{Language, Phrase, clip};
@@ -67,7 +66,7 @@ impl SessionHandle {
     fn fetch_catalog(&self, file: &str, language: Language, then: CatalogCallback) {
         self.dispatch(PageAction::CatalogUnavailable(false));
         let session = self.clone();
-        fetch_data(file, texts::language_tag(language), move |file| {
+        fetch_data(file, language.tag(), move |file| {
             let Some((gallery, catalog)): Option<(Gallery, Catalog)> = file else {
                 session.dispatch(PageAction::CatalogUnavailable(true));
                 return then(&session, None);

@@ -167,7 +167,7 @@ fn fetch(session: &SessionHandle, language: Language, part: LessonAddress, opens
         return session.open_lesson_by_alias(part);
     }
     let (session, id) = (session.clone(), part.id.clone());
-    fetch_data(&id, texts::language_tag(language), move |lesson: Option<Lesson>| {
+    fetch_data(&id, language.tag(), move |lesson: Option<Lesson>| {
         // The user may have gone back, or opened another lesson, while this one was loading.
         if session.state().course.open_lesson.as_ref().is_none_or(|open| open.id != part.id) {
             return;
@@ -196,7 +196,7 @@ fn translate_run(session: &SessionHandle, translation: &Lesson) {
 }
 
 pub fn fetch_exercise_list(language: Language, then: impl FnOnce(Option<ExerciseList>) + 'static) {
-    fetch_data("exercises", texts::language_tag(language), then);
+    fetch_data("exercises", language.tag(), then);
 }
 
 /// Brings the stored work on built-in exercises to the URLs `tasks`, which may be in either

@@ -560,9 +560,9 @@ impl SessionHandle {
 
     /// Switches the language and saves the preference.
     pub fn set_language(&self, language: Language) {
-        browser::save_local("bivalent.language", texts::language_tag(language));
+        browser::save_local("bivalent.language", language.tag());
         if browser::query_parameter("lang").is_some() {
-            self.set_query_parameter("lang", texts::language_tag(language));
+            self.set_query_parameter("lang", language.tag());
         }
         self.dispatch(PageAction::SetLanguage(language));
         self.send_request(Command::SetLanguage { language });

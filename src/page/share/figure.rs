@@ -4,7 +4,6 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
 use crate::state::IdentityRc;
-use crate::texts;
 use bivalent_wire::link::block::{Attribute, Block, leading_settings};
 use bivalent_wire::link::figure::{Figure, FigureFiles, may_exceed_figure};
 use bivalent_wire::link::fragment::LinkFragment;
@@ -97,7 +96,7 @@ impl SharedFigure {
         let parsed = parse(&self.block).or_else(|_| parse(&with_link()));
         let mut block = parsed.map(|(block, _)| block).unwrap_or_default();
         if block.attribute("lang").is_none() {
-            let tag = texts::language_tag(self.page_language);
+            let tag = self.page_language.tag();
             block.attributes.insert(0, ("lang", tag.to_owned()));
         }
         block.attributes

@@ -4,7 +4,6 @@
 use crate::gallery::results::case_address;
 use crate::platform::browser;
 use crate::session::catalog::fetch_data;
-use crate::texts;
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::navigation::catalog::CaseBlock;
 use bivalent_wire::words::Language;
@@ -17,7 +16,7 @@ pub fn has_previews() -> bool {
 
 /// Returns the path of the preview page of an algorithm or a scenario, which the build generates.
 pub fn preview_page(name: &str, language: Language) -> String {
-    format!("previews/{name}.{}.html", texts::language_tag(language))
+    format!("previews/{name}.{}.html", language.tag())
 }
 
 /// Returns the preview page of a run: that of the case with its title, once the list of cases is
@@ -63,5 +62,5 @@ pub fn find_case_page(
         let case = cases.into_iter().flatten().find(is_wanted);
         page.set(case.map(|case| case_address(&case.name, language)));
     };
-    fetch_data("case-blocks", texts::language_tag(language), find);
+    fetch_data("case-blocks", language.tag(), find);
 }

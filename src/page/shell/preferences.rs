@@ -21,7 +21,7 @@ pub fn preferred_theme() -> Theme {
 pub fn apply_preferences(language: Language, theme: Theme) {
     if let Some(root) = browser::root_element() {
         // Both attributes can always be set.
-        let _ = root.set_attribute("lang", texts::language_tag(language));
+        let _ = root.set_attribute("lang", language.tag());
         let _ = root.set_attribute("data-theme", theme.name());
     }
 }

@@ -20,6 +20,14 @@ pub enum Language {
 }
 
 impl Language {
+    /// Returns the language tag, as in HTML's `lang` attribute, in URLs and in file names.
+    pub fn tag(self) -> &'static str {
+        match self {
+            Self::English => "en",
+            Self::Chinese => "zh-Hans",
+        }
+    }
+
     /// Returns the separator between sentences: empty in Chinese, whose punctuation includes the
     /// space.
     pub fn gap(self) -> &'static str {

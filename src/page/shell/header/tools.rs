@@ -17,7 +17,7 @@ const DOWNLOAD: Phrase = phrase!("Download for offline use", "下载离线版");
 pub fn language_button(page: &PageContext) -> Html {
     let other = texts::other_language(page.language);
     html! {
-        <button type="button" class="top-tool" lang={texts::language_tag(other)} onclick={page.session.callback(move |session| session.set_language(other))}>
+        <button type="button" class="top-tool" lang={other.tag()} onclick={page.session.callback(move |session| session.set_language(other))}>
             { texts::SWITCH_LANGUAGE_LABEL.say(page.language) }
         </button>
     }

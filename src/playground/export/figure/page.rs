@@ -3,7 +3,7 @@
 //! Its content security policy allows only its own script and style sheet, and no request.
 
 use super::code::CodeLine;
-use super::style::{SCENE_STYLES, colours, language_tag};
+use super::style::{SCENE_STYLES, colours};
 use super::{Film, HOMEPAGE, Layout, Moment, WIDTHS, still};
 use base64ct::{Base64UrlUnpadded, Encoding};
 use bivalent_draw::{escape_markup as escape, max_text_width, wrap_text};
@@ -146,7 +146,7 @@ impl Page {
              <header><h1>{heading}</h1><p>{bugs}</p>{header}</header>\
              <noscript>{description}</noscript></main>\n\
              {after}{data}<script nonce=\"{nonce}\">{script}</script>\n</body>\n</html>\n",
-            language_tag(film.language),
+            film.language.tag(),
         )
     }
 }

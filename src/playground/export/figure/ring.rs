@@ -2,7 +2,7 @@
 
 use super::cascade::Cascade;
 use super::parts::flatten;
-use super::style::{SCENE_STYLES, colours, language_tag};
+use super::style::{SCENE_STYLES, colours};
 use bivalent_draw::{Size, draw_large_ring, svg_opening};
 use bivalent_wire::overlays::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
@@ -25,7 +25,7 @@ pub fn ring_thumbnail(
         size,
         &title_with_bugs(&view.title, &view.broken_rules),
         &format!("{} {}", view.about, verdicts.join(" ")),
-        language_tag(language),
+        language.tag(),
         &cascade.colour("sheet"),
     );
 

@@ -4,7 +4,7 @@ use super::super::animation::Animation;
 use super::cascade::Cascade;
 use super::panels::{self, Panel};
 use super::parts::{flatten, parts};
-use super::style::{SCENE_STYLES, colours, language_tag};
+use super::style::{SCENE_STYLES, colours};
 use super::{Film, Layout};
 use bivalent_draw::{
     Point, Size, SvgElement, escape_markup as escape, round_to_tenths, sentence_case, spread_marks,
@@ -344,7 +344,7 @@ impl<'a> Still<'a> {
     fn opening(&self, size: Size) -> String {
         let Film { title, description, language, .. } = self.film;
         let paper = self.cascade.colour("sheet");
-        svg_opening(size, title, description, language_tag(*language), &paper)
+        svg_opening(size, title, description, language.tag(), &paper)
     }
 
     fn picture(&mut self, layout: &Layout, corner: Point) {

@@ -2,7 +2,6 @@
 
 use bivalent_draw::{PALETTE, PaletteColour, VALUE_COLOURS};
 use bivalent_wire::ColourTheme;
-use bivalent_wire::words::Language;
 
 pub use bivalent_draw::SCENE_STYLES;
 
@@ -31,8 +30,4 @@ pub fn colours(theme: ColourTheme) -> String {
 
 fn scheme(theme: ColourTheme) -> &'static str {
     if theme == ColourTheme::Light { "light" } else { "dark" }
-}
-
-pub fn language_tag(language: Language) -> &'static str {
-    if language == Language::Chinese { "zh-Hans" } else { "en" }
 }
