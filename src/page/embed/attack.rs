@@ -1,5 +1,6 @@
 //! Tells a reader who has broken a fix which assumption of its proof no longer holds.
 
+use crate::state::outcome::reached_outcome;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::link::what_if::FixCheck;
 use bivalent_wire::words::Phrase;
@@ -27,7 +28,7 @@ const OTHER: Explanation = (
 
 /// Explains the failure of a proved fix, once the run has come to it.
 pub fn explain_failure(view: &RunView, check: FixCheck) -> Option<Explanation> {
-    let outcome = view.outcome.as_ref().filter(|outcome| outcome.step <= view.step)?;
+    let outcome = reached_outcome(view)?;
     let fails =
         matches!(outcome.kind, OutcomeKind::Violated | OutcomeKind::Blocked | OutcomeKind::Partial);
     // A run that merely stops has broken no property.

@@ -38,8 +38,6 @@ pub struct ChecklistItem {
 pub struct TaskAttempt {
     /// True if the goal is reached and no restriction is violated.
     pub solved: bool,
-    /// For a task whose goal is a count, such as `decided >= 3`: (current number, required number).
-    pub progress: Option<(u32, u32)>,
     /// A description of the violated restriction; null if there is none.
     pub refused: Option<String>,
     /// The number of user actions since the task began.

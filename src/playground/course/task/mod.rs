@@ -104,7 +104,7 @@ pub fn grade(
 /// allows. `run` describes those actions, unless the document is of another kind.
 pub(super) fn grade_run(
     means: TaskRestrictions,
-    ConditionResult { met, progress }: ConditionResult,
+    ConditionResult { met, .. }: ConditionResult,
     begin: &LinkInterventions,
     now: LinkInterventions,
     run: Option<&Session>,
@@ -121,7 +121,6 @@ pub(super) fn grade_run(
     let own = own.unwrap_or(now.acts);
     TaskAttempt {
         solved: met && refused.is_none(),
-        progress,
         refused,
         acts: own.len() as u32,
         means: count_by_category(&own, language),
