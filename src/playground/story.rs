@@ -3,7 +3,7 @@
 use crate::{OpenError, OpenRun, recent_events};
 use bivalent_draw::{EventCache, PictureOptions, draw_run};
 use bivalent_engine::run::Scenario;
-use bivalent_session::outcome::illustrated_story;
+use bivalent_session::illustrated_story;
 use bivalent_wire::Story;
 use bivalent_wire::words::Language;
 

@@ -4,50 +4,39 @@
 //! This crate looks protocols up in their registry. It does not depend on the model checker, the
 //! overlay networks or its caller.
 
-mod cited;
+mod chapters;
 mod command_number;
 mod damaged_link;
-mod event_counts;
-mod exempt;
-mod explain;
-mod failure;
-mod file;
-mod join;
-mod large_link;
+mod describe;
 mod link;
-mod lookup;
 pub mod outcome;
 mod overlay;
 mod perform;
+mod recent;
 mod rounds;
-mod route;
 mod run;
-mod saved;
-mod script;
-mod stored_keys;
+mod script_view;
+mod story;
 mod switch;
-mod timely;
-mod trace;
-mod until;
-mod upkeep;
 mod view;
 
 pub use damaged_link::open_leniently;
-pub use file::{RunFileError, export_run_json, import_run, recent_events};
+pub use describe::{event_view, message_text_from_id};
+pub use link::file::{RunFileError, export_run_json, import_run, recent_events};
+pub use link::saved::SavedTreeError;
 pub use link::{Link, LinkError, built_in_link, built_in_link_at};
 pub use outcome::blocked_reason;
 pub use perform::{PerformError, Timing, timed_gesture};
 pub use rounds::fair_rounds;
 pub use run::OpenRun;
-pub use saved::SavedTreeError;
-pub use script::chosen_steps;
-pub use trace::TracePart;
-pub use view::describe::{event_view, message_text_from_id};
+pub use run::chosen::chosen_steps;
+pub use run::trace::TracePart;
+pub use story::{illustrated_story, story};
 pub use view::process_summaries;
 
 use bivalent_engine::run::{InputError, Scenario};
 use bivalent_protocols::AnyProtocol;
-use saved::SavedTree;
+use link::saved::SavedTree;
 
 /// An error from opening a run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

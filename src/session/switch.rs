@@ -1,10 +1,10 @@
 //! Finds where a rule matters: the steps that use it, the step at which a run without it differs,
 //! and the failures that it prevents.
 
-use crate::failure::Failure;
+use crate::describe::event_view;
 use crate::run::OpenRun;
-use crate::timely::TIMELY;
-use crate::view::describe::event_view;
+use crate::run::failure::Failure;
+use crate::run::timely::TIMELY;
 use crate::view::rules::rules_at_current_step;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, RunError, RunTree, Scenario, TimeMachine};

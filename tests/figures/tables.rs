@@ -39,7 +39,7 @@ fn run(table: &str) -> Box<Session> {
 }
 
 fn story(run: &Session) -> Story {
-    bivalent_session::outcome::story(run.link().scenario, None, English).expect("a story")
+    bivalent_session::story(run.link().scenario, None, English).expect("a story")
 }
 
 #[test]

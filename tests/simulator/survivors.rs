@@ -5,7 +5,7 @@ use bivalent::session::{Session, open};
 use bivalent::wire::OutcomeKind::{Blocked, Partial, Survived};
 use bivalent::words::Language::English;
 use bivalent_playground::course::challenge::Challenge;
-use bivalent_session::outcome::story;
+use bivalent_session::story;
 use bivalent_testing::sample_size;
 
 const OPENING: &str = "#v1/paxos?proposers=1&backoff=on&name=opening";

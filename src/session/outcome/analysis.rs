@@ -9,17 +9,17 @@
 //! playback it stays where it was, and the sentence names its step.
 
 use super::attempt::Attempt;
-use super::cursor::{Cursor, Tenure};
 use super::disruption::Disruption;
-use super::join::FailedJoins;
-use super::lookup::Lookup;
 use super::obstacle::{Obstacle, awaits_old_message};
-use super::repair::{Maintenance, Repair, reconnects, resumption};
 use super::request::{Request, RequestStatus, affected};
 use super::side_effects::{SideEffects, TOLERANCE};
 use super::trial::{Trial, budget};
 use super::{earlier, remedy};
-use crate::failure::Failure;
+use crate::overlay::failed_joins::FailedJoins;
+use crate::overlay::lookup_report::Lookup;
+use crate::overlay::repair::{Maintenance, Repair, reconnects, resumption};
+use crate::run::cursor::{Cursor, Tenure};
+use crate::run::failure::Failure;
 use crate::{Link, OpenRun, open_at_start};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Intervention, Parameter, Protocol, Purpose};
@@ -41,7 +41,7 @@ const CLOSING_ROUNDS: u32 = 3;
 /// The steps after a violation in which a more important property may fail too.
 const STEPS_AFTER_VIOLATION: u32 = 100;
 
-pub(super) struct Analysis {
+pub(crate) struct Analysis {
     pub kind: OutcomeKind,
     /// The interventions of the user's last gesture. Empty if it was not possible, or there is none.
     pub actions: Vec<Action>,

@@ -1,9 +1,9 @@
 //! Announces a new run: "Run 2, with p2 down."
 
-use super::cursor::Cursor;
 use super::obstacle::groups_among;
 use crate::OpenRun;
-use crate::view::describe::message_text_from_id;
+use crate::describe::message_text_from_id;
+use crate::run::cursor::Cursor;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Protocol, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};

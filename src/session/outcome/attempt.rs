@@ -1,13 +1,13 @@
 //! Tries a gesture with the requests that it needs.
 
-use super::cursor::Cursor;
-use super::join::FailedJoins;
-use super::repair::{Maintenance, at_rest, reconnects};
 use super::request::{Request, RequestStatus, is_usual};
 use super::trial::{Trial, budget};
 use crate::OpenRun;
-use crate::join::asked_to_join;
-use crate::lookup::RequestKind;
+use crate::overlay::failed_joins::FailedJoins;
+use crate::overlay::join::asked_to_join;
+use crate::overlay::lookup::RequestKind;
+use crate::overlay::repair::{Maintenance, at_rest, reconnects};
+use crate::run::cursor::Cursor;
 use crate::view::screen::is_one_drag;
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, ProcessSet};

@@ -2,11 +2,11 @@
 
 use super::MAX_EAGER_PROCESSES;
 use super::analysis::Analysis;
-use super::cursor::Cursor;
 use super::request::Request;
 use super::wording::{Sentence, Wording};
 use crate::OpenRun;
-use crate::failure::Failure;
+use crate::run::cursor::Cursor;
+use crate::run::failure::Failure;
 use bivalent_engine::run::ProtocolText;
 use bivalent_wire::property::{as_noun, describe_violation};
 use bivalent_wire::words::{Clause, Language, join_chinese};
@@ -64,7 +64,7 @@ impl OpenRun {
     }
 
     /// Says what the run of `view` has come to: a violation, an obstacle, or what it has achieved.
-    pub(super) fn conclusion(&self, view: &RunView, language: Language) -> Option<Outcome> {
+    pub(crate) fn conclusion(&self, view: &RunView, language: Language) -> Option<Outcome> {
         let failure = self.failure_of(view, language);
         if failure.as_ref().is_some_and(|failure| failure.kind == OutcomeKind::Violated) {
             return failure;
@@ -98,7 +98,7 @@ impl OpenRun {
     }
 
     /// Says what is chosen or decided at the current step, without names.
-    pub(super) fn decisions_so_far(&self, language: Language) -> Option<Sentence> {
+    pub(crate) fn decisions_so_far(&self, language: Language) -> Option<Sentence> {
         if !self.decides_once() {
             return None;
         }

@@ -1,10 +1,10 @@
 //! Compares the outcome of a change to a run with how the original ends.
 
 use super::analysis::Analysis;
-use super::cursor::Cursor;
 use super::request::Request;
 use super::wording::{Wording, takeover};
 use crate::OpenRun;
+use crate::run::cursor::Cursor;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::ProcessId;

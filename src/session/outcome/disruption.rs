@@ -1,13 +1,13 @@
 //! Finds a process whose timeouts depose leaders, because it is slow or receives nothing.
 
-use super::cursor::{Cursor, Tenure};
+use crate::run::cursor::{Cursor, Tenure};
 use bivalent_engine::check::link_works;
 use bivalent_engine::run::{Epoch, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy)]
-pub(super) struct Disruption {
+pub(crate) struct Disruption {
     pub process: ProcessId,
     /// True if the process can send but not receive. Otherwise it is slow.
     pub is_deaf: bool,

@@ -1,8 +1,8 @@
 //! Finds the step at which an action that came too late matters most.
 
-use super::cursor::Cursor;
 use super::request::{Request, affected};
 use super::trial::{Trial, budget};
+use crate::run::cursor::Cursor;
 use bivalent_engine::sim::Action;
 
 /// The maximum number of steps that are tried. In a longer run they are evenly spaced.

@@ -1,9 +1,9 @@
 //! Tells whether a run is over, and what a new run in its place needs.
 
 use super::analysis::Analysis;
-use super::cursor::Cursor;
 use super::obstacle::connected_groups;
 use crate::OpenRun;
+use crate::run::cursor::Cursor;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};

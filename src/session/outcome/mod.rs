@@ -17,43 +17,37 @@
 //! A run to which nothing was done has a `conclusion` instead. A `story` tells a whole run, which
 //! consists of `moves`.
 
-mod analysis;
+pub(crate) mod analysis;
 mod announcement;
 mod attempt;
 mod conclusion;
-mod cursor;
 mod difference;
-mod disruption;
+pub(crate) mod disruption;
 mod earlier;
 mod ending;
 mod influence;
-mod join;
-mod lookup;
 mod moves;
 mod obstacle;
-mod overwrite;
+pub(crate) mod overwrite;
 mod progress;
-mod recent;
-mod remedy;
-mod repair;
-mod request;
+pub(crate) mod remedy;
+pub(crate) mod request;
 mod restored;
 mod side_effects;
-mod story;
 mod survivor;
 mod totals;
-mod trial;
+pub(crate) mod trial;
 mod variant;
-mod wording;
+pub(crate) mod wording;
 
 pub(crate) use announcement::NewRun;
 pub use difference::RunResult;
 pub use remedy::{network_repairs, process_repairs};
 pub use request::request_targets;
-pub(crate) use story::ChapterCache;
-pub use story::{illustrated_story, story};
 pub(crate) use variant::Variant;
 
+use crate::overlay::repair::Maintenance;
+use crate::run::cursor::Cursor;
 use crate::switch::Replay;
 use crate::{Link, OpenRun, open_at_start};
 use analysis::Analysis;
@@ -61,15 +55,13 @@ use bivalent_engine::run::{Goal, Intervention, ProtocolText, Scenario};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ShownClocks, VerdictStatus};
-use cursor::Cursor;
 use obstacle::Obstacle;
-use repair::Maintenance;
 use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 use wording::Wording;
 
 /// The number of processes up to which a view has an outcome without being asked for one.
-const MAX_EAGER_PROCESSES: u32 = 16;
+pub(crate) const MAX_EAGER_PROCESSES: u32 = 16;
 
 /// The number of steps that a view simulates to reach the last intervention.
 const MAX_EAGER_STEPS: u32 = 1000;
@@ -183,7 +175,7 @@ impl OpenRun {
 
     /// Repeats an analysis with its request after the current step, if the run has passed the step
     /// at which a forecast assumes it.
-    fn postponed_analysis(&self, original: &Analysis) -> Option<Analysis> {
+    pub(crate) fn postponed_analysis(&self, original: &Analysis) -> Option<Analysis> {
         let has_passed = !original.assumed.is_empty() && original.step() < self.current_step();
         let wording = Wording::new(self, original, Language::English);
         if !has_passed || wording.is_fact_at(original.step()) {
@@ -261,7 +253,8 @@ impl OpenRun {
 
     /// True if no running process waits for a decision or an answer at the current step.
     pub fn is_settled(&self) -> bool {
-        let is_looking_up = lookup::Lookup::of_run(self).is_some_and(|lookup| lookup.is_running());
+        let is_looking_up = crate::overlay::lookup_report::Lookup::of_run(self)
+            .is_some_and(|lookup| lookup.is_running());
         !is_looking_up && Cursor::at(self, self.current_step()).waiting().is_empty()
     }
 
@@ -359,7 +352,7 @@ impl OpenRun {
         })
     }
 
-    fn analysis(&self) -> Option<Arc<Analysis>> {
+    pub(crate) fn analysis(&self) -> Option<Arc<Analysis>> {
         if !self.has_cached_outcome() {
             let has_acted = self.has_acted();
             let replay = self.current_replay();
@@ -390,7 +383,7 @@ impl OpenRun {
 
     /// Returns the analysis of the run as it is, even if the outcome assumes further requests. Only
     /// a run that lacks nothing but a survivor's value keeps its forecast.
-    fn analysis_without_requests(&self) -> Option<Arc<Analysis>> {
+    pub(crate) fn analysis_without_requests(&self) -> Option<Arc<Analysis>> {
         let analysis = self.analysis()?;
         if analysis.assumed.is_empty() {
             return Some(analysis);

@@ -3,12 +3,12 @@
 //! A link does not mark added requests, but the trial of their move makes them again.
 
 use super::attempt::Attempt;
-use super::repair::Maintenance;
 use super::trial::MAX_REQUESTS;
 use crate::OpenRun;
-use crate::join::is_repeated_join;
+use crate::overlay::join::is_repeated_join;
+use crate::overlay::repair::Maintenance;
+use crate::overlay::upkeep::asked_to_maintain;
 use crate::perform::is_request;
-use crate::upkeep::asked_to_maintain;
 use crate::view::screen::ActionKinds;
 use bivalent_engine::run::Intervention;
 use bivalent_protocols::shared::screen::OPENING;
@@ -27,7 +27,7 @@ struct Division {
 
 impl OpenRun {
     /// Returns the first step of each move. Adjacent interventions are one move.
-    pub(super) fn moves(&self) -> Vec<u32> {
+    pub(crate) fn moves(&self) -> Vec<u32> {
         let all = &self.scenario().interventions;
         let (kinds, added) = (ActionKinds::of(all), self.added_requests());
         let is_own = |done: &&Intervention| {
@@ -39,7 +39,7 @@ impl OpenRun {
     }
 
     /// Returns the step of the first action that is neither scripted nor a choice of order.
-    pub(super) fn first_own_step(&self) -> Option<u32> {
+    pub(crate) fn first_own_step(&self) -> Option<u32> {
         let (all, scripted) =
             (&self.scenario().interventions, self.script.built_in_interventions());
         let kinds = ActionKinds::of(all);
@@ -48,7 +48,7 @@ impl OpenRun {
     }
 
     /// True for a request for maintenance, in an overlay that repairs itself.
-    pub(super) fn is_wave(&self, done: &Intervention) -> bool {
+    pub(crate) fn is_wave(&self, done: &Intervention) -> bool {
         self.repairs_itself() && asked_to_maintain(&done.action, self.goal()).is_some()
     }
 

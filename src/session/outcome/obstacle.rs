@@ -1,7 +1,7 @@
 //! The structural reasons why waiting processes cannot be served. A slow run has none.
 
-use super::cursor::Cursor;
 use super::request::request_targets;
+use crate::run::cursor::Cursor;
 use bivalent_engine::check::{VerdictClaim, VerdictStatus, can_hear_from, link_works};
 use bivalent_engine::run::{ProtocolText, Purpose, Quorum};
 use bivalent_engine::sim::{
@@ -13,7 +13,7 @@ use bivalent_wire::words::Language;
 const SILENT_BEHAVIOUR: &str = "silent";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Obstacle {
+pub(crate) enum Obstacle {
     /// No correct process is up.
     NoProcess,
     /// No process can make a request.

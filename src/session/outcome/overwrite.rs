@@ -1,7 +1,7 @@
 //! Finds a command that another entry replaces in a replicated log, and whether it was committed.
 
-use super::cursor::Cursor;
 use crate::OpenRun;
+use crate::run::cursor::Cursor;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Epoch, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessId;
@@ -9,10 +9,10 @@ use bivalent_wire::words::{Clause, Language, verbatim};
 use bivalent_wire::{LogEntryView, LogRowView, OverwrittenEntry, ReplicatedLogView, say};
 
 /// The number of steps that are followed, times the number of processes.
-pub(super) const MAX_PROCESS_STEPS: u32 = 10_000;
+pub(crate) const MAX_PROCESS_STEPS: u32 = 10_000;
 
 #[derive(Clone)]
-pub(super) struct Overwrite {
+pub(crate) struct Overwrite {
     pub step: u32,
     pub process: ProcessId,
     pub index: u32,
@@ -229,6 +229,6 @@ fn keeps_terms(now: &Cursor) -> bool {
     matches!(now.standing(ProcessId(0)).epoch, Some(Epoch::Term(_)))
 }
 
-pub(super) fn logs(now: &Cursor, language: Language) -> Option<ReplicatedLogView> {
+pub(crate) fn logs(now: &Cursor, language: Language) -> Option<ReplicatedLogView> {
     now.protocol().replicated_log(now.engine(), language)
 }

@@ -1,9 +1,9 @@
 //! The words beside a property's name: `3 of 5 decided`, `waits for p3` or `stuck`. Also decides
 //! whether a goal that waits only for crashed processes gets a tick.
 
-use super::cursor::is_goal;
 use super::obstacle::Obstacle;
 use crate::OpenRun;
+use crate::run::cursor::is_goal;
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet};

@@ -1,8 +1,8 @@
 //! Repairs of standing faults, and the search for those that let a stuck run go on.
 
-use super::cursor::Cursor;
 use super::request::Request;
 use super::trial::{Trial, budget};
+use crate::run::cursor::Cursor;
 use bivalent_engine::run::Purpose;
 use bivalent_engine::sim::{
     Action, Engine, HONEST_BEHAVIOUR, LinkQuality, ProcessSet, ProcessStatus, RecoveredState,

@@ -1,11 +1,11 @@
 //! The request that tests a service after an action.
 
-use super::cursor::{Cursor, Tenure};
-use super::lookup::{Lookup, id_space};
 use super::obstacle::connected_groups;
 use super::remedy::network_repairs;
 use crate::command_number::{submitted_command, unused_command};
-use crate::join::asked_to_join;
+use crate::overlay::join::asked_to_join;
+use crate::overlay::lookup_report::{Lookup, id_space};
+use crate::run::cursor::{Cursor, Tenure};
 use bivalent_engine::run::{Goal, IdSpace, InputSpec, Protocol, Purpose, RunState};
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
@@ -34,7 +34,7 @@ pub fn request_targets(state: &RunState<AnyProtocol>) -> ProcessSet {
 }
 
 /// Returns the processes at which an action is aimed.
-pub(super) fn affected(action: &Action) -> ProcessSet {
+pub(crate) fn affected(action: &Action) -> ProcessSet {
     match action {
         Action::Crash(p)
         | Action::CrashDuring(p, _)
@@ -56,7 +56,7 @@ pub(super) fn affected(action: &Action) -> ProcessSet {
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum RequestStatus {
+pub(crate) enum RequestStatus {
     /// Only those who wait already have to be served.
     #[default]
     Needless,
@@ -68,7 +68,7 @@ pub(super) enum RequestStatus {
 
 /// The request that a trial makes or follows.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Request {
+pub(crate) struct Request {
     pub status: RequestStatus,
     /// True if the run must not change. A log then only has to commit what its leader has.
     pub is_passive: bool,
@@ -354,7 +354,7 @@ fn false_suspicions(mut now: Cursor) -> BTreeSet<(ProcessId, ProcessId)> {
 }
 
 /// True if the action is the kind of request that tests this service.
-pub(super) fn is_usual(action: &Action, goal: Goal) -> bool {
+pub(crate) fn is_usual(action: &Action, goal: Goal) -> bool {
     goal.purpose.is_service()
         && matches!(action, Action::Input(_, text) if [goal.request, goal.read].contains(&text.split('.').next()))
 }

@@ -1,8 +1,8 @@
 //! The outcome of a prepared run whose rule has been restored.
 
 use super::analysis::Analysis;
-use super::cursor::Cursor;
 use crate::OpenRun;
+use crate::run::cursor::Cursor;
 use crate::switch::Replay;
 use bivalent_engine::run::Purpose;
 use bivalent_wire::property::as_noun;

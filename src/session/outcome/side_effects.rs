@@ -1,9 +1,9 @@
 //! Finds what an action changes in a run that serves every process, besides the result.
 
-use super::cursor::Cursor;
-use super::lookup::id_space;
 use super::trial::Trial;
-use crate::failure::Failure;
+use crate::overlay::lookup_report::id_space;
+use crate::run::cursor::Cursor;
+use crate::run::failure::Failure;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Goal, ProtocolText, Purpose};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Time};
@@ -17,7 +17,7 @@ pub(super) const TOLERANCE: Time = Time::millis(1);
 
 /// The differences between a run and the same run without its last action.
 #[derive(Clone, Default)]
-pub(super) struct SideEffects {
+pub(crate) struct SideEffects {
     /// The first false suspicion that the other run lacks.
     pub suspicion: Option<Suspicion>,
     /// A property or an assumption that ends worse. It is not set beside a suspicion, which says more.
@@ -36,7 +36,7 @@ pub(super) struct SideEffects {
 
 /// The timeout of a request to a node that is running.
 #[derive(Clone, Copy)]
-pub(super) struct Suspicion {
+pub(crate) struct Suspicion {
     pub node: ProcessId,
     pub suspect: ProcessId,
     pub step: u32,

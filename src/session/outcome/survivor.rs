@@ -4,9 +4,9 @@
 //! that the first run is simple, and its crash would otherwise stop a majority that could go on.
 //! The others therefore get theirs when they need it, by a request that a link records.
 
-use super::cursor::Cursor;
 use super::trial::{MAX_REQUESTS, budget};
 use crate::OpenRun;
+use crate::run::cursor::Cursor;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Intervention, ProtocolText, Scenario};
 use bivalent_engine::sim::{Action, ProcessId};
@@ -16,7 +16,7 @@ use bivalent_wire::words::VALUE_LETTERS;
 
 /// A value that a process is asked to propose, in the step after its timeout.
 #[derive(Clone, Copy)]
-pub(super) struct OwnValue {
+pub(crate) struct OwnValue {
     pub process: ProcessId,
     pub value: Value,
     pub step: u32,

@@ -1,8 +1,8 @@
 //! Counts that depend on every step of a run so far.
 
-use super::cursor::Cursor;
 use super::overwrite::{logs, replaced_entries};
 use crate::OpenRun;
+use crate::run::cursor::Cursor;
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::RoleKind;

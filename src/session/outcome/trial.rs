@@ -1,9 +1,9 @@
 //! Plays a copy of a run on until every running process is served, a property fails, or the budget ends.
 
-use super::cursor::{Cursor, Tenure};
-use super::lookup::{Lookup, id_space};
 use super::request::{Request, RequestStatus};
 use super::survivor::{self, OwnValue};
+use crate::overlay::lookup_report::{Lookup, id_space};
+use crate::run::cursor::{Cursor, Tenure};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{IdSpace, ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
@@ -27,7 +27,7 @@ pub(super) fn budget(n: u32) -> u32 {
 
 /// The first decision of a run, or the answer to the request.
 #[derive(Clone, Copy)]
-pub(super) struct Answer {
+pub(crate) struct Answer {
     pub at: Tenure,
     pub time: Time,
     /// The value that was decided or read.
@@ -36,7 +36,7 @@ pub(super) struct Answer {
 }
 
 #[derive(Clone)]
-pub(super) struct Trial {
+pub(crate) struct Trial {
     pub cursor: Cursor,
     pub request: Request,
     pub answer: Option<Answer>,

@@ -1,10 +1,10 @@
 //! Finds the moment or the lie with which an action exposes a rule that is switched off.
 
-use super::cursor::Cursor;
 use super::earlier;
 use super::request::Request;
 use super::trial::{Trial, budget};
 use crate::OpenRun;
+use crate::run::cursor::Cursor;
 use bivalent_engine::sim::{Action, Process};
 
 /// The actions that take the place of a run's last ones.

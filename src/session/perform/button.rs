@@ -3,7 +3,7 @@
 use super::draft::Draft;
 use super::new_run::{Faults, is_lasting_fault};
 use super::{PerformError, Timing, is_request, unlisted};
-use crate::timely::TIMELY;
+use crate::run::timely::TIMELY;
 use crate::{OpenRun, process_summaries};
 use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, ScenarioError};
 use bivalent_engine::sim::Action;

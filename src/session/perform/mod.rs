@@ -22,7 +22,6 @@
 
 mod button;
 mod draft;
-mod drawing;
 mod new_run;
 mod targets;
 mod unlisted;
@@ -30,7 +29,7 @@ mod unlisted;
 use crate::OpenRun;
 use crate::outcome::NewRun;
 use crate::run::parse_actions;
-use crate::timely::TIMELY;
+use crate::run::timely::TIMELY;
 use bivalent_engine::run::{BranchCause, Intervention, RunError};
 use bivalent_engine::sim::{Action, MessageId, Schedule};
 use bivalent_protocols::shared::screen::OPENING;
@@ -90,9 +89,9 @@ pub(crate) struct Performed {
     /// The step at which a button was pressed in free play, if it has stayed in the same run.
     pub(crate) pressed_at: Option<u32>,
     /// The number of runs that new ones have replaced so far.
-    earlier_runs: u32,
+    pub(crate) earlier_runs: u32,
     /// The run that the action has started, if any.
-    new_run: Option<NewRun>,
+    pub(crate) new_run: Option<NewRun>,
     /// True if the later interventions of the user's own run were kept.
     pub(crate) keeps_script: bool,
     /// True if the action was made outside free play, where an overlay gets no maintenance.
@@ -100,11 +99,11 @@ pub(crate) struct Performed {
     /// True if the action's timing leaves all proposals to the user.
     pub(crate) withholds_values: bool,
     /// True for a new run with another number of processes.
-    is_clean_run: bool,
+    pub(crate) is_clean_run: bool,
     /// The message that the action has drawn, moved or dropped in a drawing.
-    edited_message: Option<MessageId>,
+    pub(crate) edited_message: Option<MessageId>,
     /// True if the action has taken the place of later moves of the user.
-    removes_moves: bool,
+    pub(crate) removes_moves: bool,
 }
 
 impl OpenRun {

@@ -8,8 +8,8 @@
 use super::Timing;
 use super::draft::Draft;
 use crate::OpenRun;
-use crate::join::asked_to_join;
-use crate::script::is_refused;
+use crate::overlay::join::asked_to_join;
+use crate::script_view::is_refused;
 use bivalent_engine::run::{IdSpace, Intervention, Purpose, RunError, Scenario};
 use bivalent_engine::sim::{Action, GlobalState, Schedule, Time};
 use bivalent_wire::{ActionKind, ProcessStatus, has_graph};

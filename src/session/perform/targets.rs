@@ -3,7 +3,7 @@
 use super::{PerformError, is_request};
 use crate::OpenRun;
 use crate::command_number::unused_command;
-use crate::view::roles::role;
+use crate::describe::roles::role;
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, GlobalState, LocalState, MessageId, ProcessId, Time};
 use bivalent_protocols::AnyProcess;

@@ -1,6 +1,6 @@
 //! Collects the protocol's labels and cells, and labels the faults, which are alike in all protocols.
 
-use super::roles;
+use crate::describe::roles;
 use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Action, Event, ProcessId, RecoveredState};
 use bivalent_protocols::{AnyProtocol, AnyReason, python};
@@ -14,7 +14,7 @@ const GRID_STEPS: u32 = 2000;
 const GRID_CELLS: usize = 400;
 
 /// Returns the labels of an event whose other fields are complete.
-pub(super) fn labels(
+pub(crate) fn labels(
     log: LogReader<'_, AnyProtocol>,
     event: &EventView,
     language: Language,

@@ -1,8 +1,8 @@
 //! Lists the branches of an open run.
 
-use super::describe;
 use super::parameters::{describe_setting, parameter_views};
 use crate::OpenRun;
+use crate::describe;
 use bivalent_engine::run::{Branch, BranchCause, describe_action};
 use bivalent_protocols::python;
 use bivalent_wire::BranchView;

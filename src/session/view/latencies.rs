@@ -1,8 +1,8 @@
 //! The latencies that result from moving a process or delaying a message.
 
-use super::describe::sent_message_text;
 use crate::OpenRun;
-use crate::timely::TIMELY;
+use crate::describe::sent_message_text;
+use crate::run::timely::TIMELY;
 use bivalent_engine::run::{LogReader, Protocol};
 use bivalent_engine::sim::{Action, Event, MessageId, ProcessId};
 use bivalent_protocols::{AnyProtocol, python};
@@ -72,7 +72,7 @@ impl OpenRun {
 
 /// Describes a step that delays a message of a program, with the duration that its arrow shows. Returns
 /// `None` if the step does something else, or if the arrow shows none.
-pub(super) fn describe_delay(
+pub(crate) fn describe_delay(
     log: LogReader<'_, AnyProtocol>,
     id: MessageId,
     step: u32,
@@ -95,7 +95,7 @@ pub(super) fn describe_delay(
 }
 
 /// Describes a step in which `p` was moved. Returns `None` if there is no other process.
-pub(super) fn describe_move(
+pub(crate) fn describe_move(
     log: LogReader<'_, AnyProtocol>,
     p: ProcessId,
     step: u32,

@@ -1,28 +1,24 @@
 //! Builds the view of an open run at its current step.
 
 mod actions;
-mod annotations;
+pub(crate) mod annotations;
 mod branches;
 mod byzantine;
-pub mod describe;
+pub(crate) mod ends;
 mod inputs;
-mod latencies;
+pub(crate) mod latencies;
 pub(crate) mod matrix;
-mod names;
 mod parameters;
 pub(crate) mod phases;
-pub(crate) mod requests;
-pub(crate) mod roles;
 pub(crate) mod rules;
 pub(crate) mod screen;
-mod sentence;
 mod side_by_side;
 mod sketch;
-mod texts;
 mod traffic;
 pub(crate) mod value_bands;
 
 use super::run::{OpenRun, PreviousState};
+use crate::describe::{self, roles};
 use crate::{LinkError, LoadError};
 use bivalent_engine::run::{
     self, BranchCause, DigestMismatch, LoggedEffect, ProcessSummary, Protocol, ProtocolInfo,

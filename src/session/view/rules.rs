@@ -1,7 +1,7 @@
 //! Finds the rules of the algorithm that a run's current step uses, and the one that is off.
 
-use super::describe;
 use crate::OpenRun;
+use crate::describe;
 use bivalent_engine::run::{ProtocolText, TimeMachine, Trigger};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::navigation::rules::RulePart;

@@ -1,7 +1,7 @@
 //! Builds the view of an algorithm's first screen.
 
-use super::describe;
-use crate::script::is_refused;
+use crate::describe;
+use crate::script_view::is_refused;
 use crate::{OpenRun, built_in_link_at};
 use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, Scenario, describe_action};
 use bivalent_engine::sim::{Action, LossReason, ProcessId};

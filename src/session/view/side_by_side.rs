@@ -51,7 +51,7 @@ fn scenes_of(
         Some(SceneView {
             about: about.say(language).to_owned(),
             link: built_in_link_at(run, *step),
-            log: super::roles::replicated_log(&protocol, machine.engine(), language)?,
+            log: crate::describe::roles::replicated_log(&protocol, machine.engine(), language)?,
         })
     };
     let end = [(run.scenario.at, run.about)];

@@ -7,7 +7,7 @@
 //! field     = key "=" value
 //! ```
 //!
-//! The fields are interpreted by the code that opens a run (`session/link.rs`) or an overlay
+//! The fields are interpreted by the code that opens a run (`session/link/`) or an overlay
 //! network (`overlay/open/link.rs`). Only the page reads the question (`question/`). A link is
 //! untrusted input: its size is limited, it is never evaluated, and parsing never panics.
 

@@ -274,7 +274,7 @@ pub enum Command {
 #[serde(rename_all = "camelCase")]
 pub enum ExportFormat {
     /// The complete run, which can be imported again. The format is defined in
-    /// `src/session/file.rs`.
+    /// `src/session/link/file.rs`.
     Json,
     /// Plain text, one line per event.
     Text,

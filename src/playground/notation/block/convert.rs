@@ -4,7 +4,7 @@ use super::imported::ImportedBlock;
 use crate::Document;
 use crate::notation::{fences, markdown};
 use bivalent_protocols::python;
-use bivalent_session::outcome::story;
+use bivalent_session::story;
 use bivalent_wire::EditorLink;
 use bivalent_wire::link::block::{Block, Subject, link_in, starts_function, starts_with_settings};
 use bivalent_wire::link::figure::MAX_TITLE_CHARS;

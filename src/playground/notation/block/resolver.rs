@@ -12,7 +12,7 @@ use bivalent_engine::run::{ScenarioError, SettingError};
 use bivalent_history::lab;
 use bivalent_protocols::python;
 use bivalent_session::LoadError;
-use bivalent_session::outcome::story;
+use bivalent_session::story;
 use bivalent_wire::link::block::{
     Block, BlockError, BlockLines, FieldLine, Pending, unknown_setting,
 };

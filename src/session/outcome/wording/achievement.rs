@@ -2,8 +2,8 @@
 
 use super::{Scope, Sentence, Wording};
 use crate::command_number::submitted_command;
-use crate::outcome::lookup::Lookup;
 use crate::outcome::overwrite::logs;
+use crate::overlay::lookup_report::Lookup;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Answer, Decision, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;

@@ -1,7 +1,7 @@
 //! The sentences about what an action does to logical clocks.
 
 use super::Wording;
-use crate::outcome::cursor::Cursor;
+use crate::run::cursor::Cursor;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, MessageId, ProcessId};

@@ -3,8 +3,8 @@
 use super::summary::takeover;
 use super::{Scope, Sentence, Wording};
 use crate::outcome::analysis::Analysis;
-use crate::outcome::cursor::Cursor;
 use crate::outcome::obstacle::Obstacle;
+use crate::run::cursor::Cursor;
 use bivalent_engine::run::Purpose;
 use bivalent_wire::words::{Clause, join_chinese};
 use bivalent_wire::{OutcomeKind, RepairResult, say};

@@ -2,9 +2,9 @@
 
 use super::{Scope, Sentence, Wording};
 use crate::command_number::submitted_command;
-use crate::outcome::cursor::Cursor;
 use crate::outcome::overwrite::logs;
 use crate::outcome::request::affected;
+use crate::run::cursor::Cursor;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::Purpose;
 use bivalent_engine::sim::Action;

@@ -1,11 +1,11 @@
 //! The sentences about a lookup in an overlay.
 
 use super::{Scope, Sentence, Wording};
-use crate::lookup::RequestKind;
-use crate::outcome::lookup::{DeadEnd, Lookup, id_space};
 use crate::outcome::obstacle::connected_groups;
 use crate::outcome::trial::Trial;
-use crate::upkeep::some_nodes;
+use crate::overlay::lookup::RequestKind;
+use crate::overlay::lookup_report::{DeadEnd, Lookup, id_space};
+use crate::overlay::upkeep::some_nodes;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::overlays::routing::JoinView;

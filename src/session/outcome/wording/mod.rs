@@ -21,14 +21,14 @@ mod slowness;
 mod summary;
 mod waiting;
 
-pub(super) use lookup::{copied_tables, lookup_result};
-pub(super) use summary::takeover;
+pub(crate) use lookup::{copied_tables, lookup_result};
+pub(crate) use summary::takeover;
 
 use super::analysis::Analysis;
 use super::announcement::NewRun;
-use super::cursor::Cursor;
 use super::overwrite::Overwrite;
 use crate::command_number::submitted_command;
+use crate::run::cursor::Cursor;
 use crate::{OpenRun, link_of};
 use bivalent_engine::run::{GoalText, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;
@@ -40,7 +40,7 @@ use std::cell::OnceCell;
 /// The lengths of a look-ahead that are given as times: from a millisecond to ten minutes.
 const READABLE_MICROSECONDS: std::ops::Range<u64> = 1000..600_000_000;
 
-pub(super) struct Sentence {
+pub(crate) struct Sentence {
     pub headline: Clause,
     /// Any number of whole sentences.
     pub reason: String,
@@ -48,7 +48,7 @@ pub(super) struct Sentence {
 
 /// What a sentence is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Scope {
+pub(crate) enum Scope {
     /// The last action, compared with the same run without it.
     LastAction,
     /// Several actions. "Anyway" or "too late" would seem to judge them all, and so are not said.
@@ -57,7 +57,7 @@ pub(super) enum Scope {
     Forecast,
 }
 
-pub(super) struct Wording<'a> {
+pub(crate) struct Wording<'a> {
     run: &'a OpenRun,
     analysis: &'a Analysis,
     /// The run at the step that is described.

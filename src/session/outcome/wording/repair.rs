@@ -1,10 +1,10 @@
 //! The sentences about an overlay's maintenance in free play.
 
 use super::{Sentence, Wording};
-use crate::outcome::repair::{Repair, convergence};
 use crate::outcome::request::affected;
 use crate::outcome::side_effects::nodes;
-use crate::upkeep::{MAX_NAMED, some_nodes};
+use crate::overlay::repair::{Repair, convergence};
+use crate::overlay::upkeep::{MAX_NAMED, some_nodes};
 use bivalent_engine::run::Upkeep;
 use bivalent_engine::sim::{Action, ProcessSet};
 use bivalent_wire::overlays::identifiers::PeerView;
