@@ -425,6 +425,11 @@ impl<P: Protocol> TimeMachine<P> {
         Ok(())
     }
 
+    /// Returns the steps of the planned user actions, in order.
+    pub(super) fn planned_steps(&self) -> impl Iterator<Item = u32> {
+        self.plan.interventions.keys().copied()
+    }
+
     /// Replays a step that is already logged. Only the monitors observe it.
     fn replay_step(&mut self) -> bool {
         let step = self.step();

@@ -128,6 +128,7 @@ impl<P: Protocol> RunTree<P> {
             checks,
         );
         self.machine = machine;
+        self.check_invariants();
         Ok(())
     }
 

@@ -3,6 +3,7 @@
 mod branch;
 mod drawing;
 mod error;
+mod invariants;
 mod parameters;
 mod undo;
 
@@ -97,7 +98,9 @@ impl<P: Protocol> RunTree<P> {
         let next_id = branches.iter().map(|branch| branch.id + 1).max().unwrap_or_default();
         let undo = undo_history(&branches, current);
         let redo = Vec::new();
-        Ok(Self { branches, current, next_id, machine, undo, redo, is_authoring: false })
+        let tree = Self { branches, current, next_id, machine, undo, redo, is_authoring: false };
+        tree.check_invariants();
+        Ok(tree)
     }
 
     pub fn protocol(&self) -> &P {
@@ -280,6 +283,7 @@ impl<P: Protocol> RunTree<P> {
         self.save_known_steps();
         self.branch_off(shared, cause, scenario, checks);
         self.machine = machine;
+        self.check_invariants();
         Ok(())
     }
 
@@ -382,6 +386,7 @@ impl<P: Protocol> RunTree<P> {
         self.save_known_steps();
         self.add_child(0, BranchCause::None, scenario, Vec::new());
         self.machine = machine;
+        self.check_invariants();
         Ok(())
     }
 

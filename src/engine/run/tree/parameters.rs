@@ -72,6 +72,7 @@ impl<P: Protocol> RunTree<P> {
             BranchCause::Set { parameter: parameter.to_owned(), value: value.to_owned() };
         self.branch_off(0, departure, scenario, Vec::new());
         self.machine = machine;
+        self.check_invariants();
         Ok(())
     }
 }

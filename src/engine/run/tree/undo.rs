@@ -33,6 +33,7 @@ impl<P: Protocol> RunTree<P> {
                 self.branches.retain(|branch| branch.id < next_id);
             }
         }
+        self.check_invariants();
         done
     }
 
@@ -109,6 +110,7 @@ impl<P: Protocol> RunTree<P> {
             self.machine = machine;
         }
         self.machine.seek(step);
+        self.check_invariants();
     }
 
     /// Sets the note at the current step. An empty text removes it.

@@ -2,6 +2,7 @@
 
 mod action;
 mod execute;
+mod invariants;
 mod queue;
 
 use crate::sim::footprint::MemoryFootprint;
@@ -337,6 +338,7 @@ impl<P: Process> Engine<P> {
             }
             None => return false,
         }
+        self.check_invariants_periodically();
         true
     }
 
@@ -390,7 +392,9 @@ impl<P: Process> Engine<P> {
                 self.begin_step(&Event::Intervention(Box::new(action.clone())), observer);
                 action.hash(&mut self.env.digest);
                 self.apply_action(action, observer);
+                return self.check_invariants();
             }
         }
+        self.check_invariants_periodically();
     }
 }

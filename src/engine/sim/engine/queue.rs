@@ -100,7 +100,7 @@ impl<P: Process> Engine<P> {
     }
 
     /// The process of a queue entry; `None` if the entry is stale.
-    fn process_of(&self, pending: PendingEvent, ticket: u64) -> Option<ProcessId> {
+    pub(super) fn process_of(&self, pending: PendingEvent, ticket: u64) -> Option<ProcessId> {
         let (process, is_valid) = match pending {
             PendingEvent::Message(key) => {
                 let envelope = self.configuration.buffer.get(key)?;
