@@ -35,10 +35,9 @@ impl ManualPage {
             Command::Open { .. } | Command::OpenLeniently { .. } | Command::WhatIf(_) => {
                 Self::Links
             }
-            Command::Act { .. }
-            | Command::Intervene { .. }
-            | Command::Perform { .. }
-            | Command::Edit { .. } => Self::Interventions,
+            Command::Act { .. } | Command::Intervene { .. } | Command::Perform { .. } => {
+                Self::Interventions
+            }
             Command::Set { .. } => Self::Parameters,
             Command::Overlay(_) => Self::Overlays,
             Command::Search { .. } => Self::Search,

@@ -9,12 +9,12 @@ use bivalent_engine::run::{ProtocolText, RunError, Scenario, TimeMachine};
 use bivalent_engine::sim::ProcessId;
 use bivalent_modelcheck::{Driver, PausedProof, explore::Limits, flp};
 use bivalent_protocols::AnyProtocol;
-use bivalent_session::{Link, LoadError, OpenRun, PerformError, Timing};
+use bivalent_session::{Link, LoadError, OpenRun, PerformError};
 use bivalent_wire::ShownClocks;
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
-    DiagnosticView, EventView, GraphView, Move, RoundResult, RunView, RunWarning,
+    DiagnosticView, EventView, GraphView, Move, MoveRules, RoundResult, RunView, RunWarning,
     SearchAssumptions, SearchRound, SearchTarget,
 };
 use std::ops::{Deref, DerefMut};
@@ -187,32 +187,14 @@ impl Session {
     pub fn perform(
         &mut self,
         action: &Move,
-        is_free_play: bool,
-        language: Language,
-    ) -> Result<(), String> {
-        let timing = if is_free_play { Timing::FreePlay } else { Timing::Insert };
-        self.perform_with(action, timing, language)
-    }
-
-    /// Acts as a paused workbench does. See [`bivalent_wire::Command::Edit`].
-    ///
-    /// # Errors
-    /// If the action is not possible, with the reason in `language`. The run is then unchanged.
-    pub fn edit(&mut self, action: &Move, language: Language) -> Result<(), String> {
-        self.perform_with(action, Timing::Exact, language)
-    }
-
-    fn perform_with(
-        &mut self,
-        action: &Move,
-        timing: Timing,
+        rules: MoveRules,
         language: Language,
     ) -> Result<(), String> {
         let done = match &self.challenge {
-            Some(challenge) if timing == Timing::FreePlay && self.is_attempt() => {
+            Some(challenge) if rules == MoveRules::FreePlay && self.is_attempt() => {
                 challenge.make(&mut self.run, action)
             }
-            _ => self.run.perform(action, timing),
+            _ => self.run.perform(action, rules),
         };
         done.map_err(|error| match error {
             PerformError::Run(error) => self.explain(&error, language),

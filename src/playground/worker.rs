@@ -23,7 +23,7 @@ use bivalent_wire::say;
 use bivalent_wire::view::trace::TEXT_FIELD;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{
-    Answer, Command, ExportFormat, FigureOptions, LogUpdate, Move, Request, Response,
+    Answer, Command, ExportFormat, FigureOptions, LogUpdate, Move, MoveRules, Request, Response,
 };
 use std::rc::Rc;
 
@@ -94,7 +94,7 @@ impl Worker {
     /// and a lesson would have nothing left to show.
     fn breaks_challenge(&mut self, command: &Command) -> bool {
         // The challenge judges its own moves, and gives a more exact reason.
-        let is_move = matches!(command, Command::Perform { rewinds: true, .. });
+        let is_move = matches!(command, Command::Perform { rules: MoveRules::FreePlay, .. });
         if is_move || !command.edits() || !self.is_attempt() {
             return false;
         }
@@ -290,11 +290,7 @@ impl Worker {
                 self.view()
             }
             Command::Intervene { act } => self.try_update(|run| run.intervene(&act)),
-            Command::Perform { action, rewinds } => self.perform(&action, rewinds),
-            Command::Edit { action } => {
-                self.run()?.edit(&action, language)?;
-                self.view()
-            }
+            Command::Perform { action, rules } => self.perform(&action, rules),
             Command::Set { parameter, value } => {
                 self.opened()?.set(&parameter, &value, language)?;
                 self.view()
@@ -424,14 +420,14 @@ impl Worker {
         self.replace_opened(RUNS.require(challenge).open(link).map(Document::Run))
     }
 
-    fn perform(&mut self, action: &Move, is_free_play: bool) -> Result<Answer, String> {
+    fn perform(&mut self, action: &Move, rules: MoveRules) -> Result<Answer, String> {
         let language = self.language;
         if let Some(challenge) = &self.history_challenge
             && let Some(Document::History(editor)) = &mut self.opened
         {
             HISTORIES.require(challenge).make(editor, action, language)?;
         } else {
-            self.run()?.perform(action, is_free_play, language)?;
+            self.run()?.perform(action, rules, language)?;
         }
         self.view()
     }

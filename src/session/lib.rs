@@ -26,7 +26,7 @@ pub use link::file::{RunFileError, export_run_json, import_run, recent_events};
 pub use link::saved::SavedTreeError;
 pub use link::{Link, LinkError, built_in_link, built_in_link_at};
 pub use outcome::blocked_reason;
-pub use perform::{PerformError, Timing, timed_gesture};
+pub use perform::{PerformError, timed_gesture};
 pub use rounds::fair_rounds;
 pub use run::OpenRun;
 pub use run::chosen::chosen_steps;

@@ -99,9 +99,7 @@ pub use view::run::{
     InjectedBug, LinkQualityView, NetworkLinkView, NextStep, OffRule, RunDifference, RunView,
     title_with_bugs,
 };
-pub use view::screen::{
-    ActionButton, ActionKind, Announcement, Move, ScreenView, UserAction, run_label,
-};
+pub use view::screen::{ActionButton, ActionKind, Announcement, ScreenView, UserAction, run_label};
 pub use view::script::{
     Chapter, DataFlow, EventNote, FaultKind, KeyLine, ReadVariable, ScriptView, ScriptedFault,
     Stop, StopKind, ViolationView,
@@ -122,4 +120,5 @@ pub use worker::command::{
     ColourTheme, Command, DiagramAxis, ExportFormat, FigureOptions, Request, ShownClocks,
     StopCondition,
 };
+pub use worker::moves::{Move, MoveRules};
 pub use worker::packet::{pack, unpack};

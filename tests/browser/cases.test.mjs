@@ -56,7 +56,7 @@ test("a reader takes over the run of a fix, and returns to the fixes", async (t)
   await engine.getByText("crash a process or drop a message").waitFor();
   await page.locator("bivalent-run").first().evaluate(async (figure) => {
     await figure.seek(6);
-    await figure.command({ perform: { action: { gesture: "drop.3-2" }, rewinds: false } });
+    await figure.command({ perform: { action: { gesture: "drop.3-2" }, rules: "workbench" } });
     await figure.step(10);
   });
   await engine.locator(".sentence.is-broken", { hasText: "The proof assumed that" }).waitFor();

@@ -1,6 +1,7 @@
 //! Tests every challenge of the first screens through the worker, as the page plays it.
 
 use bivalent::session::{Condition, Link, gallery};
+use bivalent::wire::MoveRules::{FreePlay, Paused, Workbench};
 use bivalent::wire::presentation::ViewKind;
 use bivalent::wire::{
     Answer, ChallengeVerdict, ChallengeView, Command, Gesture, Move, Request, RunView,
@@ -88,7 +89,7 @@ impl Player {
 
     /// Makes a move, and goes on to the verdict unless time still stands still.
     fn make(&mut self, next: Move) {
-        self.send(Command::Perform { action: next, rewinds: true });
+        self.send(Command::Perform { action: next, rules: FreePlay });
         if let Some(step) = self.verdict().map(|verdict| verdict.step) {
             self.send(Command::Seek { step });
         }
@@ -403,7 +404,7 @@ fn a_send_is_judged_on_the_side_of_the_receive_where_it_was_drawn() {
     let mut player = Player::at_start(named("lamport-chain"));
     for refused in ["1:ask.1.send.2", "9:ask.1.send.2", "2:crash.1", "2:ask.9.send.2"] {
         let action = Move::Gesture(refused.to_owned());
-        let answer = player.ask(Command::Perform { action, rewinds: true });
+        let answer = player.ask(Command::Perform { action, rules: FreePlay });
         assert!(matches!(answer, Answer::Error { .. }), "{refused}");
     }
 }
@@ -418,7 +419,7 @@ fn every_send_in_a_challenge_of_the_clocks_is_judged_or_refused() {
         for (from, to) in links.filter(|(from, to)| from != to) {
             let mut player = Player::at_start(entry);
             let action = Move::Gesture(format!("ask.{from}.send.{to}"));
-            if let Answer::View(view) = player.ask(Command::Perform { action, rewinds: true }) {
+            if let Answer::View(view) = player.ask(Command::Perform { action, rules: FreePlay }) {
                 player.view = *view;
                 assert_eq!(player.challenge().spent, 1, "{}", player.view.link);
                 assert!(!player.finish().headline.is_empty(), "{}", player.view.link);
@@ -518,7 +519,7 @@ fn only_a_win_keeps_its_challenge_with_other_rules() {
     for next in ["crash.0", "recover.0"] {
         player.gesture(next);
         assert_eq!(player.challenge().repair, None);
-        let early = player.ask(Command::Perform { action: Move::Setting, rewinds: true });
+        let early = player.ask(Command::Perform { action: Move::Setting, rules: FreePlay });
         assert!(matches!(early, Answer::Error { .. }));
 
         let settings = vec![("bug".into(), "none".into())];
@@ -635,7 +636,7 @@ fn a_guided_challenge_has_only_the_timers_of_its_solution() {
     let mut player = Player::at_start(entry);
     assert_eq!(player.possible_moves(), ["fire.0-1"]);
 
-    let other = Command::Perform { action: Move::Gesture("fire.1-1".into()), rewinds: true };
+    let other = Command::Perform { action: Move::Gesture("fire.1-1".into()), rules: FreePlay };
     assert!(matches!(player.ask(other), Answer::Error { .. }));
 }
 
@@ -697,7 +698,8 @@ fn no_move_takes_a_challenge_back_in_time() {
             let solution = entry.spec.moves.first().map(|it| (*it).to_owned());
             for next in sample(player.possible_moves()).chain(solution) {
                 let action = Move::Gesture(next.clone());
-                if let Answer::View(view) = player.ask(Command::Perform { action, rewinds: true }) {
+                if let Answer::View(view) = player.ask(Command::Perform { action, rules: FreePlay })
+                {
                     assert!(view.step > before, "{next} at step {before} of {}", entry.spec.name);
                     player.send(Command::Undo);
                     accepted += 1;
@@ -731,7 +733,7 @@ fn exactly_the_third_crash_stops_paxos_and_a_late_one_is_refused() {
 
     player.send(Command::Seek { step: miss.step });
     let action = Move::Gesture("crash.3".into());
-    assert!(player.refuses(Command::Perform { action, rewinds: true }));
+    assert!(player.refuses(Command::Perform { action, rules: FreePlay }));
 }
 
 #[test]
@@ -825,7 +827,7 @@ fn a_move_is_refused_if_it_is_no_gesture_of_the_challenge_or_comes_late() {
     let mut player = Player::at_start(named("paxos-adopt"));
     let mut refuses = |next: Move, steps| {
         player.send(Command::Step { steps });
-        let answer = player.ask(Command::Perform { action: next, rewinds: true });
+        let answer = player.ask(Command::Perform { action: next, rules: FreePlay });
         matches!(answer, Answer::Error { .. })
     };
 
@@ -860,8 +862,8 @@ fn a_challenge_refuses_every_edit_that_it_does_not_offer() {
             Command::Send { from: 0, to: 1, sent: 1, arrival: 2 },
             Command::Act { act: pause() },
             Command::Intervene { act: pause() },
-            Command::Edit { action: Move::Gesture(pause()) },
-            Command::Perform { action: Move::Gesture(pause()), rewinds: false },
+            Command::Perform { action: Move::Gesture(pause()), rules: Paused },
+            Command::Perform { action: Move::Gesture(pause()), rules: Workbench },
             Command::Set { parameter: "seed".into(), value: "99".into() },
             Command::Switch { settings: vec![("seed".into(), "99".into())], is_on: false },
             Command::Branch { branch: 0 },

@@ -1,5 +1,6 @@
 //! Tests the challenges about histories through the worker, as the page plays them.
 
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::{
     Answer, ChallengeVerdict, ChallengeView, Command, Gesture, HistoryView, Move, Request,
     VerdictStatus,
@@ -37,7 +38,7 @@ impl Player {
     }
 
     fn make(&mut self, edit: &str) -> bool {
-        self.send(Command::Perform { action: Move::Gesture(edit.to_owned()), rewinds: false })
+        self.send(Command::Perform { action: Move::Gesture(edit.to_owned()), rules: FreePlay })
     }
 
     #[track_caller]

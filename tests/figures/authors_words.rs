@@ -1,6 +1,7 @@
 //! Tests that an author's title and captions stay with the run that they describe.
 
 use super::fields::{ask, open, run};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::link::figure::Figure;
 use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{Command, Move};
@@ -38,7 +39,8 @@ fn original() -> Figure {
 #[test]
 fn action_removes_the_title_and_undo_restores_it() {
     let restart = Command::Act { act: "recover.0".to_owned() };
-    let gesture = Command::Perform { action: Move::Gesture("recover.0".to_owned()), rewinds: true };
+    let gesture =
+        Command::Perform { action: Move::Gesture("recover.0".to_owned()), rules: FreePlay };
     for action in [restart, gesture] {
         let (mut worker, _) = open(&format!("#v1/commit?n=3&do=3:crash.0&at=11&{WORDS}"));
         let expected = Figure { title: None, about: None, ..original() };
@@ -66,6 +68,6 @@ fn edit_removes_the_words_only_from_the_step_that_it_changes() {
 fn author_keeps_the_title_while_changing_the_run() {
     let (mut worker, _) = open("#v1/commit?n=3&at=3");
     ask(&mut worker, set(Figure::PARAMETER, WORDS));
-    let crash = Command::Perform { action: Move::Gesture("crash.0".to_owned()), rewinds: true };
+    let crash = Command::Perform { action: Move::Gesture("crash.0".to_owned()), rules: FreePlay };
     assert_eq!(figure_after(&mut worker, crash), original());
 }

@@ -5,6 +5,7 @@ use crate::simulator::actions::{button, opening, play};
 use bivalent::export::Film;
 use bivalent::protocols::AnyProtocol;
 use bivalent::session::gallery;
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::presentation::ViewKind;
 use bivalent::wire::{Answer, ColourTheme, Command, Move, Story};
 use bivalent::words::Language::{self, Chinese, English};
@@ -486,7 +487,7 @@ fn every_button_of_a_first_screen_gives_a_story_with_its_outcome() {
         for button in run(open(&plain.screen.opening).1).screen.buttons {
             let (mut worker, _) = open(&plain.screen.opening);
             let action = Move::Button(button.name);
-            let view = run(ask(&mut worker, Command::Perform { action, rewinds: true }));
+            let view = run(ask(&mut worker, Command::Perform { action, rules: FreePlay }));
             for language in [English, Chinese] {
                 let story = story_in(language, &view.link, None);
                 assert!(story.stops.is_sorted_by(|one, next| one.step < next.step), "{story:?}");
@@ -531,7 +532,7 @@ fn a_join_in_ones_own_network_adds_no_lookup_and_shows_the_new_nodes_table() {
     let (mut worker, _) = open("#v1/chord?n=9&bits=5&ids=1,4,9,11,14,18,20,21,28");
     let mut perform = |gesture: &str| {
         let action = Move::Gesture(gesture.to_owned());
-        let end = run(ask(&mut worker, Command::Perform { action, rewinds: true })).outcome;
+        let end = run(ask(&mut worker, Command::Perform { action, rules: FreePlay })).outcome;
         run(ask(&mut worker, Command::Seek { step: end.expect("an outcome").step }))
     };
     perform("add-node=7");

@@ -2,6 +2,7 @@
 
 use crate::simulator::actions::{button, gesture, interventions, opening, play};
 use bivalent::session::{Session, open};
+use bivalent::wire::MoveRules::{FreePlay, Workbench};
 use bivalent::words::Language::{Chinese, English};
 use bivalent_testing::sample_size;
 use bivalent_wire::{ActionKind, Move, Outcome, OutcomeKind, RepairResult, RunView, VerdictStatus};
@@ -104,7 +105,7 @@ fn press_every_button(session: &mut Session) {
     for offered in &view.screen.buttons {
         let is_lookup = offered.kind == ActionKind::Lookup;
         // A lookup of one hop has no node on its route.
-        if session.perform(&button(&offered.name), true, English).is_err() {
+        if session.perform(&button(&offered.name), FreePlay, English).is_err() {
             assert_eq!(offered.name, "crash-hop", "{}", view.link);
             continue;
         }
@@ -463,11 +464,11 @@ fn one_undo_removes_the_gesture_and_its_repair() {
 #[test]
 fn workbench_and_other_runs_get_no_maintenance() {
     let mut workbench = at_rest("chord");
-    workbench.perform(&gesture("crash.6"), false, English).expect("it is possible");
+    workbench.perform(&gesture("crash.6"), Workbench, English).expect("it is possible");
 
     // Lessons and challenges have such runs.
     let mut other = open("#v1/chord?ids=1,8,14,21,32,38,42,48,51,56").expect("it opens");
-    other.perform(&gesture("crash.6"), true, English).expect("it is possible");
+    other.perform(&gesture("crash.6"), FreePlay, English).expect("it is possible");
 
     for session in [workbench, other] {
         assert!(waves(&session, 0).is_empty());

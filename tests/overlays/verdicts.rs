@@ -2,6 +2,7 @@
 
 use bivalent::overlay::open::OverlaySession;
 use bivalent::session::{self, Link, Session, open_at_link_step};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent::wire::overlays::identifiers::{IDENTIFIERS, LookupStatus};
 use bivalent::wire::{Move, OutcomeKind};
@@ -348,7 +349,7 @@ fn lost_value_decides_only_the_outcome_of_its_own_action() {
     for (action, kind) in
         [("crash.1", OutcomeKind::Violated), ("ask.0.lookup.50", OutcomeKind::Survived)]
     {
-        run.perform(&Move::Gesture(action.to_owned()), true, English).expect(action);
+        run.perform(&Move::Gesture(action.to_owned()), FreePlay, English).expect(action);
         run.step(100);
         assert_eq!(run.view(English).outcome.map(|outcome| outcome.kind), Some(kind));
     }
@@ -372,7 +373,8 @@ fn one_hops_crash_button_waits_for_the_join() {
         let mut run = open(&format!(
             "one-hop?ids=1,6,11,17,22,27,33,38,43,49,54&joins=59&name=opening&do=ask.11.join&at={step}"
         ));
-        run.perform(&Move::Button("crash".to_owned()), true, English).expect("the button applies");
+        run.perform(&Move::Button("crash".to_owned()), FreePlay, English)
+            .expect("the button applies");
         run.step(500);
         let properties = run.view(English).properties;
         assert!(
@@ -386,7 +388,7 @@ fn one_hops_crash_button_waits_for_the_join() {
 fn joining_and_stabilizing_chord_makes_no_lookup_that_must_fail() {
     let mut run = open("chord?ids=0,1,3&bits=3");
     for action in ["add-node=7&1", "ask.0.upkeep;ask.1.upkeep;ask.2.upkeep;ask.3.upkeep"] {
-        run.perform(&Move::Gesture(action.to_owned()), true, English).expect(action);
+        run.perform(&Move::Gesture(action.to_owned()), FreePlay, English).expect(action);
         run.step(500);
         let view = run.view(English);
         assert_eq!(view.outcome.expect(action).kind, OutcomeKind::Survived);

@@ -6,6 +6,7 @@ use bivalent::draw::{
     LayoutCache, MovableDelivery, PlanOptions, Point, RunExtent, Size, Timestamps,
 };
 use bivalent::session::{Session, open};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::{DiagramAxis, Move, OutcomeKind, RunView};
 use bivalent::words::Language::English;
 use bivalent_wire::Outcome;
@@ -110,7 +111,7 @@ fn finished(link: &str) -> Box<Session> {
 }
 
 fn perform(run: &mut Session, action: Move) -> Outcome {
-    run.perform(&action, true, English).expect("the move is possible");
+    run.perform(&action, FreePlay, English).expect("the move is possible");
     let outcome = run.outcome(English).expect("a move has an outcome");
     run.seek(outcome.step);
     outcome
@@ -248,7 +249,7 @@ fn undo_returns_to_the_step_at_which_an_edit_was_made() {
     let edits: [fn(&mut Session) -> bool; 3] = [
         |run| run.send_message((1, 2), 1, 2).is_ok(),
         |run| run.reschedule_delivery("0-1", 9).is_ok(),
-        |run| run.perform(&Move::Gesture("drop.0-1".to_owned()), true, English).is_ok(),
+        |run| run.perform(&Move::Gesture("drop.0-1".to_owned()), FreePlay, English).is_ok(),
     ];
 
     for (index, edit) in edits.iter().enumerate() {

@@ -7,6 +7,7 @@ use bivalent::draw::{
     draw_message, draw_process, draw_route,
 };
 use bivalent::session::{Session, gallery, open};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::{Emphasis, IdentityRc, MessageView, Move, RunView};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent_playground::catalog;
@@ -228,7 +229,7 @@ fn at_rest(algorithm: &str) -> Box<Session> {
 fn after(algorithm: &str, moves: &[Move]) -> Option<Box<Session>> {
     let mut session = at_rest(algorithm);
     for action in moves {
-        session.perform(action, true, English).ok()?;
+        session.perform(action, FreePlay, English).ok()?;
         let result =
             session.view(English).outcome.map_or(session.current_step(), |outcome| outcome.step);
         session.seek(result);

@@ -2,6 +2,7 @@
 
 use crate::simulator::actions::opening;
 use bivalent::session::{Session, open};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::{Move, OutcomeKind};
 use bivalent::words::Language::English;
 use bivalent_wire::Outcome;
@@ -28,7 +29,7 @@ fn constant_delay_stalls_a_run_only_without_backoff() {
         assert!(stalled.reason.contains("never grows"), "{link}: {}", stalled.reason);
         assert_eq!(stalled.setting.expect(link).parameter, "backoff");
 
-        run.perform(&Move::Setting, true, English).expect(link);
+        run.perform(&Move::Setting, FreePlay, English).expect(link);
         assert!(run.link().text().contains("backoff=on"), "{link}");
         assert_eq!(outcome(&mut run).kind, OutcomeKind::Survived, "{link}");
     }

@@ -4,6 +4,7 @@ use crate::simulator::actions::{button, gesture, opening, play};
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Session, open};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::{
     Move, Outcome, OutcomeKind, PropertyStatus, RepairResult, RunView, VerdictStatus,
 };
@@ -42,7 +43,7 @@ fn mentions(outcome: &Outcome, property: &PropertyStatus) -> bool {
 /// Makes a move and plays to its outcome. Returns the ways in which the card then misleads.
 fn faults_of(run: &mut Session, action: &Move) -> Vec<String> {
     let earlier = red_badges(&run.view_without_outcome(English));
-    if run.perform(action, true, English).is_err() {
+    if run.perform(action, FreePlay, English).is_err() {
         return Vec::new();
     }
     let outcome = run.outcome(English).expect("a move has an outcome");

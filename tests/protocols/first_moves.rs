@@ -7,6 +7,7 @@ use bivalent::protocols::AnyProtocol;
 use bivalent::refute::{CheckResult, check_verdicts};
 use bivalent::run::Protocol;
 use bivalent::session::{Link, Session};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::{Move, OutcomeKind};
 use bivalent::words::Language::English;
 use bivalent_testing::sample_size;
@@ -114,7 +115,7 @@ fn all_attempts() -> Vec<(&'static str, Attempt)> {
 /// Returns the run at the outcome of the attempt, unless the screen refuses one of its moves.
 fn play(protocol: &str, attempt: &Attempt) -> Option<Box<Session>> {
     let perform = |session: &mut Session, action: Move| {
-        session.perform(&action, true, English).ok()?;
+        session.perform(&action, FreePlay, English).ok()?;
         session.seek(session.outcome(English).expect("a move has an outcome").step);
         Some(())
     };
@@ -139,7 +140,7 @@ fn play(protocol: &str, attempt: &Attempt) -> Option<Box<Session>> {
             session.seek(length(protocol));
             let gesture = Move::Gesture(gesture.clone());
             if *is_at_once {
-                session.perform(&gesture, true, English).ok()?;
+                session.perform(&gesture, FreePlay, English).ok()?;
                 // No visitor is faster than the test request that may follow the gesture.
                 session.seek(session.current_step() + 1);
             } else {

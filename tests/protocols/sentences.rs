@@ -10,6 +10,7 @@ use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Session, gallery};
 use bivalent::sim::{KeyedRng, RngStream};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::{Answer, Command, Move, RunView, Story};
 use bivalent::words::Language::{self, Chinese, English};
 use bivalent::worker::Worker;
@@ -69,7 +70,7 @@ fn random_run(seed: u64) -> Box<Session> {
     let mut actions_left = 1 + rng.below(MAX_ACTIONS);
     while actions_left > 0 {
         let Some(action) = random_move(&run.view(English), &mut rng) else { continue };
-        if run.perform(&action, true, English).is_ok() {
+        if run.perform(&action, FreePlay, English).is_ok() {
             run.seek(run.outcome(English).map_or(run.current_step(), |outcome| outcome.step));
             actions_left -= 1;
         }

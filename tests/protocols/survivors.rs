@@ -5,6 +5,7 @@ use bivalent::export::Film;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Session, open};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::VerdictStatus::{Holds, Pending};
 use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{FileContent, Move, OutcomeKind, PropertyStatus};
@@ -30,7 +31,7 @@ fn liveness_of(link: &str) -> PropertyStatus {
 fn check_crash(protocol: &str, p: usize) -> bool {
     let mut session = opening(protocol);
     session.seek(1);
-    session.perform(&gesture(&format!("crash.{p}")), true, English).expect(protocol);
+    session.perform(&gesture(&format!("crash.{p}")), FreePlay, English).expect(protocol);
     let outcome = session.outcome(English).expect("a move has an outcome");
     session.seek(outcome.step);
 
@@ -93,7 +94,9 @@ fn tick_says_that_it_is_for_the_running_processes() {
 fn log_has_no_tick_while_it_has_no_leader() {
     for protocol in ["raft", "multi-paxos"] {
         let mut session = opening(protocol);
-        session.perform(&Move::Button("crash-leader".to_owned()), true, English).expect(protocol);
+        session
+            .perform(&Move::Button("crash-leader".to_owned()), FreePlay, English)
+            .expect(protocol);
         let (crash, end) = (session.current_step(), session.outcome(English).expect(protocol).step);
 
         for step in crash..=end {

@@ -4,6 +4,7 @@ use crate::figures::story::built_in;
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
 use bivalent::session::{Session, gallery, open, plain_link};
+use bivalent::wire::MoveRules::{FreePlay, Paused, Workbench};
 use bivalent::wire::{CLEAN_RUN, Move, OutcomeKind, ProcessStatus, RunView, VerdictStatus};
 use bivalent::words::Language::English;
 use bivalent_playground::catalog;
@@ -27,7 +28,7 @@ pub fn button(name: &str) -> Move {
 /// Acts as the simple screen does, and plays on to the outcome.
 pub fn play(session: &mut Session, action: &Move) -> Outcome {
     let place = format!("{action:?} in {}", session.link().write());
-    session.perform(action, true, English).expect(&place);
+    session.perform(action, FreePlay, English).expect(&place);
     let outcome = session.view(English).outcome.expect(&place);
     assert!(outcome.step >= session.current_step(), "{place}");
     session.seek(outcome.step);
@@ -205,7 +206,7 @@ fn exposing_buttons(
 ) -> Option<String> {
     let is_violated = |it: &Outcome| it.kind == OutcomeKind::Violated;
     for offered in session.view(English).screen.buttons {
-        if session.perform(&button(&offered.name), true, English).is_err() {
+        if session.perform(&button(&offered.name), FreePlay, English).is_err() {
             continue;
         }
 
@@ -272,7 +273,7 @@ fn no_result_denies_an_earlier_violation() {
             let view = session.view(English);
             let buttons = view.screen.buttons.iter().map(|it| button(&it.name));
             for action in buttons.chain(sample(gestures(&view, 0))) {
-                if session.perform(&action, true, English).is_err() {
+                if session.perform(&action, FreePlay, English).is_err() {
                     continue;
                 }
 
@@ -336,7 +337,7 @@ fn coordinator_crashes_after_the_votes_whenever_the_button_is_pressed() {
         assert_eq!(play(&mut session, &button("crash-coordinator")).kind, OutcomeKind::Blocked);
         assert_eq!(interventions(&session), ["3:crash.0"]);
         let before = session.link();
-        let error = session.perform(&button("crash-coordinator"), true, English).unwrap_err();
+        let error = session.perform(&button("crash-coordinator"), FreePlay, English).unwrap_err();
         assert!(error.contains("undo"), "{error}");
         assert_eq!(session.link(), before);
     }
@@ -355,7 +356,7 @@ fn pbft_survives_one_liar_but_not_two() {
 fn workbench_offers_the_earlier_step_instead_of_a_new_run() {
     let mut session = opening("commit");
     session.seek(6);
-    session.perform(&gesture("crash.0"), false, English).expect("it is possible");
+    session.perform(&gesture("crash.0"), Workbench, English).expect("it is possible");
     assert_eq!(interventions(&session), ["7:crash.0"]);
     assert_eq!(play(&mut session, &Move::Earlier).kind, OutcomeKind::Blocked);
     assert_eq!(interventions(&session).len(), 1);
@@ -365,7 +366,7 @@ fn workbench_offers_the_earlier_step_instead_of_a_new_run() {
 fn first_action_discards_the_future_of_a_built_in_scenario() {
     let mut session = built_in("paxos/three-ballots");
     session.seek(15);
-    session.perform(&gesture("move.2.500.500"), false, English).expect("it is possible");
+    session.perform(&gesture("move.2.500.500"), Workbench, English).expect("it is possible");
     assert_eq!(interventions(&session).last().expect("the move"), "16:move.2.500.500");
     let script = session.view(English).script;
     assert_eq!((script.length, script.next_pause(15)), (0, None));
@@ -384,9 +385,11 @@ fn action_that_repeats_the_script_has_an_outcome() {
 
 #[test]
 fn only_the_workbench_keeps_later_interventions_of_an_own_run() {
-    for (rewinds, expected) in [(false, &["1:crash.4", "6:crash.3"][..]), (true, &["1:crash.4"])] {
+    for (rules, expected) in
+        [(Workbench, &["1:crash.4", "6:crash.3"][..]), (FreePlay, &["1:crash.4"])]
+    {
         let mut session = open("#v1/paxos?do=6:crash.3").expect("it opens");
-        session.perform(&gesture("crash.4"), rewinds, English).expect("it is possible");
+        session.perform(&gesture("crash.4"), rules, English).expect("it is possible");
         assert_eq!(interventions(&session), expected);
     }
 }
@@ -396,7 +399,7 @@ fn added_request_is_replaced_by_the_next_action_and_is_not_the_users() {
     let mut session = opening("register");
     session.seek(9);
     for crash in ["crash.2", "crash.1"] {
-        session.perform(&gesture(crash), false, English).expect("it is possible");
+        session.perform(&gesture(crash), Workbench, English).expect("it is possible");
     }
     assert_eq!(interventions(&session)[1..], ["10:crash.2", "11:crash.1", "12:ask.0.write"]);
     let acted = session.view(English).screen.acted;
@@ -433,7 +436,7 @@ fn edit_adds_only_its_own_interventions_as_one_undo_entry() {
         session.seek(step);
         let (step, before) = (session.current_step(), interventions(&session));
 
-        session.edit(&gesture("crash.1;recover.1"), English).expect(protocol);
+        session.perform(&gesture("crash.1;recover.1"), Paused, English).expect(protocol);
         assert_eq!(session.current_step(), step + 2, "{protocol}");
         let after = interventions(&session);
         let own = [format!("{}:crash.1", step + 1), format!("{}:recover.1", step + 2)];
@@ -453,7 +456,7 @@ fn form_proposes_the_next_value_by_its_name() {
         let mut session = open(link).expect(link);
         assert_eq!(last_choice(&mut session), Some((2, "Y".to_owned())), "{link}");
 
-        session.edit(&gesture("ask.1.propose.2"), English).expect(link);
+        session.perform(&gesture("ask.1.propose.2"), Paused, English).expect(link);
         assert_eq!(session.value_names(English)[2], "Y", "{link}");
         assert_eq!(last_choice(&mut session), Some((3, "Z".to_owned())), "{link}");
     }
@@ -472,7 +475,8 @@ fn forgery_of_a_request_is_proposed_or_refused_for_its_real_cause() {
         (8, "already has the only request of p8"),
         (3, "p3 is not a client"),
     ] {
-        let refusal = session.edit(&gesture(&format!("forge.0-1.request.{client}")), English);
+        let refusal =
+            session.perform(&gesture(&format!("forge.0-1.request.{client}")), Paused, English);
         assert!(refusal.as_ref().is_err_and(|it| it.contains(cause)), "{refusal:?}");
     }
 

@@ -4,6 +4,7 @@
 use super::actions::{button, gesture, interventions, opening, opening_with, play};
 use bivalent::protocols::AnyProtocol;
 use bivalent::session::{Session, gallery, open};
+use bivalent::wire::MoveRules::FreePlay;
 use bivalent::wire::property::{CORRECT_DELIVERY, NO_FAULT, is_assumption};
 use bivalent::wire::{
     ActionKind, CLEAN_RUN, Move, OutcomeKind, ProcessStatus, ProcessView, RunView,
@@ -295,7 +296,7 @@ impl Findings {
         attempt: &Attempt,
         then: impl FnOnce(&mut Self, &mut Session),
     ) {
-        if session.perform(&attempt.to_move(), true, English).is_err() {
+        if session.perform(&attempt.to_move(), FreePlay, English).is_err() {
             return;
         }
         let (step, link) = (session.current_step(), session.link().write());
@@ -571,7 +572,7 @@ fn restart_restores_a_quorum_only_if_the_answering_replicas_lacked_one() {
 fn second_run_of_paxos(action: &Move) -> Box<Session> {
     let mut session = opening("paxos");
     session.seek(24);
-    session.perform(action, true, English).expect("it is possible");
+    session.perform(action, FreePlay, English).expect("it is possible");
     session
 }
 
@@ -605,7 +606,7 @@ fn drop_of_a_delivered_message_announces_a_new_run_and_is_undone_to_the_same_ste
         let remote = arrivals.filter(|(_, message)| message.from != message.to);
         for (step, message) in remote.step_by(sample_size(SECOND_STRIDE, 1)) {
             let drop = format!("{step}:drop.{}", message.id);
-            session.perform(&gesture(&drop), true, English).expect(&drop);
+            session.perform(&gesture(&drop), FreePlay, English).expect(&drop);
 
             let view = session.view_without_outcome(English);
             let announcement = view.screen.announcement.expect(&drop);

@@ -2,6 +2,7 @@
 
 use super::actions::{button, gesture, interventions, opening, play};
 use bivalent::session::{Session, open};
+use bivalent::wire::MoveRules::{FreePlay, Paused};
 use bivalent::wire::OutcomeKind::{Blocked, Partial, Survived};
 use bivalent::words::Language::English;
 use bivalent_playground::course::challenge::Challenge;
@@ -81,7 +82,7 @@ fn next_survivor_gets_a_value_if_the_first_crashes_or_is_cut_off() {
 #[test]
 fn button_waits_until_the_value_of_a_survivor_is_chosen() {
     let mut session = paxos_at(2);
-    session.perform(&gesture("crash.0"), true, English).expect("it is possible");
+    session.perform(&gesture("crash.0"), FreePlay, English).expect("it is possible");
 
     let text = play(&mut session, &button("propose")).text(English);
     assert!(text.starts_with("Y is chosen. p4 wanted Z, but a majority"), "{text}");
@@ -111,14 +112,14 @@ fn old_link_that_chooses_without_the_request_has_its_own_result() {
 fn challenge_and_paused_workbench_get_no_request() {
     let mut challenge =
         Challenge::find("paxos", 0).expect("it exists").open(None).expect("it opens");
-    challenge.perform(&gesture("crash.0"), true, English).expect("it is possible");
+    challenge.perform(&gesture("crash.0"), FreePlay, English).expect("it is possible");
     challenge.step(1);
     let view = challenge.view(English);
     let verdict = view.challenge.and_then(|it| it.verdict).expect("a verdict");
     assert!(verdict.text.starts_with("No process has a value"), "{verdict:?}");
 
     let mut workbench = paxos_at(2);
-    workbench.edit(&gesture("crash.0"), English).expect("it is possible");
+    workbench.perform(&gesture("crash.0"), Paused, English).expect("it is possible");
 
     for session in [challenge, workbench] {
         assert!(!has_proposal(&session));

@@ -2,7 +2,8 @@
 
 use bivalent::session::gallery;
 use bivalent::wire::{
-    Answer, Command, ExportFormat, FigureOptions, FileContent, Request, RunView, StopCondition,
+    Answer, Command, ExportFormat, FigureOptions, FileContent, Move, MoveRules, Request, RunView,
+    StopCondition, pack, unpack,
 };
 use bivalent::words::Language;
 use bivalent::worker::Worker;
@@ -34,6 +35,25 @@ fn error(worker: &mut Worker, command: Command) -> String {
 
 fn act(text: &str) -> Command {
     Command::Act { act: text.to_owned() }
+}
+
+#[test]
+fn script_may_give_the_rules_of_a_move_as_rewinds() {
+    let cases = [
+        (r#""rules": "freePlay""#, Some(MoveRules::FreePlay)),
+        (r#""rules": "paused""#, Some(MoveRules::Paused)),
+        (r#""rewinds": true"#, Some(MoveRules::FreePlay)),
+        (r#""rewinds": false"#, Some(MoveRules::Workbench)),
+        (r#""rules": "free""#, None),
+        (r#""rules": "paused", "rewinds": true"#, None),
+    ];
+    for (fields, rules) in cases {
+        let json = format!(r#"{{ "perform": {{ "action": "remedy", {fields} }} }}"#);
+        let command: Option<Command> = serde_json::from_str(&json).ok();
+        let received = command.map(|command| unpack(&pack(&command)).expect("a valid packet"));
+        let expected = rules.map(|rules| Command::Perform { action: Move::Remedy, rules });
+        assert_eq!(received, expected, "{json}");
+    }
 }
 
 #[test]

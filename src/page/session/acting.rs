@@ -2,24 +2,11 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::playback::{AfterAnswer, Destination, Mode};
-use crate::state::{LayoutAction, PageAction, SelectionAction, direct_action};
+use crate::state::playback::{AfterAnswer, Destination};
+use crate::state::{LayoutAction, PageAction, SelectionAction, direct_action, is_single_step};
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
 use bivalent_wire::link::fragment::LinkFragment;
-use bivalent_wire::{Answer, Command, Move};
-
-/// The Byzantine behaviour in which the user forges each message.
-const FORGED_BY_HAND: &str = "hand";
-
-/// True if an action schedules one event or prepares another action, so that the run must wait.
-fn is_single_step(text: &str) -> bool {
-    text.parse::<Action>().is_ok_and(|action| match action {
-        Action::Deliver(_) | Action::Fire(_) | Action::Choose(..) | Action::Forge(..) => true,
-        Action::SetFailures(..) | Action::SetCrashSemantics(_) => true,
-        Action::SetBehaviour(_, behaviour) => behaviour == FORGED_BY_HAND,
-        _ => false,
-    })
-}
+use bivalent_wire::{Answer, Command, Move, MoveRules};
 
 /// Counts the interventions of a link.
 fn count_actions(link: &str) -> usize {
@@ -28,12 +15,10 @@ fn count_actions(link: &str) -> usize {
 }
 
 impl SessionHandle {
-    /// True in a workbench that the user has paused, where an action adds only its own interventions.
-    fn is_paused_workbench(&self) -> bool {
+    /// Returns the rules for a move that the user makes now.
+    fn move_rules(&self) -> MoveRules {
         self.notice_closed_menu();
-        let state = self.state();
-        let is_choosing = matches!(state.playback.mode(), Mode::Choosing(_));
-        !state.is_simple() && state.playback.is_paused() && !is_choosing
+        self.state().move_rules()
     }
 
     /// True if an action repeats a crash or a drop that the view does not show yet.
@@ -47,24 +32,22 @@ impl SessionHandle {
 
     /// Applies a gesture or a button, and plays on to its outcome unless the workbench is paused.
     pub fn perform(&self, action: Move) {
-        self.perform_move(action, self.is_paused_workbench());
+        self.perform_move(action, self.move_rules());
     }
 
-    fn perform_move(&self, action: Move, stays_paused: bool) {
+    fn perform_move(&self, action: Move, rules: MoveRules) {
         self.leave_story();
         // On a phone, the rules would cover the consequences.
         if self.state().layout.rules.is_tab_open && browser::is_narrow_layout() {
             self.dispatch(LayoutAction::RulesTab(false));
         }
-        let (command, then) = if stays_paused {
-            (Command::Edit { action }, AfterAnswer::Resume)
-        } else {
-            let rewinds = self.state().uses_free_play_rules();
-            (Command::Perform { action, rewinds }, AfterAnswer::PlayToOutcome)
+        let then = match rules {
+            MoveRules::FreePlay | MoveRules::Workbench => AfterAnswer::PlayToOutcome,
+            MoveRules::Paused => AfterAnswer::Resume,
         };
 
         let session = self.clone();
-        let request = self.send_and_wait(command, then, move |answer| {
+        let request = self.send_and_wait(Command::Perform { action, rules }, then, move |answer| {
             if let Answer::Error { message } = answer {
                 return session.dispatch(PageAction::ShowToast(message.clone()));
             }
@@ -82,20 +65,20 @@ impl SessionHandle {
 
     /// Applies user actions, given in text form, at the current step.
     pub fn apply_action_text(&self, act: impl Into<String>) {
-        self.apply_text(act.into(), self.is_paused_workbench());
+        self.apply_text(act.into(), self.move_rules());
     }
 
     /// Goes to a step, and applies a user action there.
     pub fn apply_at_step(&self, step: u32, action: Action) {
         // The seek pauses playback, so only the state before it shows what the user wants.
-        let stays_paused = self.is_paused_workbench();
+        let rules = self.move_rules();
         let session = self.clone();
         self.send_request_then(Command::Seek { step }, move |_| {
-            session.apply_text(action.to_string(), stays_paused);
+            session.apply_text(action.to_string(), rules);
         });
     }
 
-    fn apply_text(&self, act: String, stays_paused: bool) {
+    fn apply_text(&self, act: String, rules: MoveRules) {
         if self.repeats_strike(&act) {
             return;
         }
@@ -103,7 +86,7 @@ impl SessionHandle {
         let state = self.state();
         let is_overlay = state.run_view().is_some_and(|view| view.overlay.is_some());
         let resumes = state.course.open_lesson.is_some() || (is_overlay && act.starts_with("ask."));
-        self.perform_or_edit(act, resumes, stays_paused);
+        self.send_actions(&act, rules, resumes);
     }
 
     /// Applies user actions, such as injected faults, at the current step, as one undo entry.
@@ -114,7 +97,7 @@ impl SessionHandle {
     /// Makes one process send a message to another, after a drag between them.
     pub fn send_message(&self, from: u32, to: u32) {
         let request = Action::Input(ProcessId(from), format!("send.{to}"));
-        self.perform_or_edit(request.to_string(), true, self.is_paused_workbench());
+        self.send_actions(&request.to_string(), self.move_rules(), true);
     }
 
     /// Sends the message of a challenge just before the receive at `step`, where the user drew it.
@@ -124,32 +107,26 @@ impl SessionHandle {
 
     /// Applies user actions at the current step, and stays there.
     pub fn edit_run(&self, act: String) {
-        self.send_request(self.edit_command(act));
+        self.send_request(self.state().edit_command(act));
     }
 
-    fn edit_command(&self, act: String) -> Command {
-        match self.state().script() {
-            Some(_) => Command::Intervene { act },
-            None => Command::Act { act },
-        }
-    }
-
-    /// Performs actions in free play, and otherwise only applies them. With `resumes`, a run that
-    /// had finished then plays again.
-    fn perform_or_edit(&self, act: String, resumes: bool, stays_paused: bool) {
+    /// Sends the command for actions. If they are no move and `resumes` is true, a run that had
+    /// finished then plays again.
+    fn send_actions(&self, act: &str, rules: MoveRules, resumes: bool) {
         let state = self.state();
-        let plays_on = state.plays_to_outcome() && (state.is_simple() || !is_single_step(&act));
-        if plays_on || state.open_challenge().is_some() {
-            return self.perform_move(Move::Gesture(act), stays_paused);
-        }
+        let command = match state.action_command(act.to_owned(), rules) {
+            Command::Perform { action, rules } => return self.perform_move(action, rules),
+            command => command,
+        };
+
         // A round of maintenance plays like a lookup, even if the run was paused.
         let is_upkeep = act.ends_with(".upkeep");
         let resumes = resumes && state.run_view().is_some_and(|view| view.quiescent || is_upkeep);
         let task = state.course.open_lesson.as_ref().and_then(|it| it.section()?.task.as_ref());
-        let solution = task.filter(|_| !is_single_step(&act)).map(|task| task.solution.clone());
+        let solution = task.filter(|_| !is_single_step(act)).map(|task| task.solution.clone());
 
         let session = self.clone();
-        self.send_request_then(self.edit_command(act), move |answer| {
+        self.send_request_then(command, move |answer| {
             let Answer::View(view) = answer else { return };
             // A lesson's section ends at the same step, whatever the reader does on the way.
             let state = session.state();

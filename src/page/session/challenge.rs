@@ -7,7 +7,7 @@ use crate::state::outcome::{challenge_in, verdict};
 use crate::state::playback::AfterAnswer;
 use crate::state::{ChallengeAction, ChallengeStage, CourseAction, Screen};
 use bivalent_wire::{
-    Answer, ChallengeView, Command, HOME_LADDER, Ladder, Move, RunView, has_graph,
+    Answer, ChallengeView, Command, HOME_LADDER, Ladder, Move, MoveRules, RunView, has_graph,
 };
 
 /// The key in session storage of the position of the home page's open challenge.
@@ -146,7 +146,7 @@ impl SessionHandle {
     /// Makes a move in the open challenge about a history, given as an edit.
     pub fn make_history_move(&self, edit: String) {
         let session = self.clone();
-        let command = Command::Perform { action: Move::Gesture(edit), rewinds: false };
+        let command = Command::Perform { action: Move::Gesture(edit), rules: MoveRules::FreePlay };
         self.send_request_then(command, move |answer| session.count_move(answer));
     }
 

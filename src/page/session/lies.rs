@@ -3,7 +3,7 @@
 use super::SessionHandle;
 use crate::state::{PageAction, SelectionAction};
 use bivalent_draw::LieChoice;
-use bivalent_wire::{Answer, Command, Move};
+use bivalent_wire::{Answer, Command, Move, MoveRules};
 
 impl SessionHandle {
     /// Chooses a version of a message. The run waits until it is sent.
@@ -27,7 +27,8 @@ impl SessionHandle {
         }
 
         let session = self.clone();
-        self.send_request_then(Command::Perform { action, rewinds: true }, move |answer| {
+        let command = Command::Perform { action, rules: MoveRules::FreePlay };
+        self.send_request_then(command, move |answer| {
             session.dispatch(SelectionAction::ForgetLies);
             if matches!(answer, Answer::View(_)) {
                 session.let_time_pass();

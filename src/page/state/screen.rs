@@ -68,13 +68,6 @@ impl PageState {
         self.layout.is_presenting() || self.is_simple_at_desk()
     }
 
-    /// True if an action follows the rules of free play, or those of the run's challenge. The engine
-    /// applies the latter whenever there is a challenge, so this is false while that is hidden.
-    pub fn uses_free_play_rules(&self) -> bool {
-        let has_challenge = self.run_view().is_some_and(|view| view.challenge.is_some());
-        if has_challenge { self.open_challenge().is_some() } else { self.is_simple() }
-    }
-
     /// True if the page shows the simple screen when it is not presenting.
     pub fn is_simple_at_desk(&self) -> bool {
         match self.screen {

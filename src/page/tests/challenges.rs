@@ -3,6 +3,7 @@
 use super::visit::Visit;
 use crate::run::legend::{advice, instructions};
 use crate::state::{ChallengeStage, Screen};
+use bivalent_wire::MoveRules::FreePlay;
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{ChallengeView, Command, Move};
 
@@ -22,7 +23,7 @@ fn challenge(visit: &Visit) -> ChallengeView {
 fn crash(visit: &mut Visit, process: u32) {
     visit.send(Command::Perform {
         action: Move::Gesture(format!("crash.{process}")),
-        rewinds: true,
+        rules: FreePlay,
     });
 }
 

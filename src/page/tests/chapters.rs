@@ -8,6 +8,7 @@ use crate::state::narrator::Narrator;
 use crate::state::remark::{marks, stop_captions};
 use bivalent_playground::plain_link;
 use bivalent_testing::sample_size;
+use bivalent_wire::MoveRules::FreePlay;
 use bivalent_wire::words::Language::{Chinese, English};
 use bivalent_wire::{Answer, Command, EventLabel, Move, RepairResult, RunView, Stop};
 
@@ -27,7 +28,7 @@ const STRIDE: usize = 19;
 const SECOND_STRIDES: (usize, usize) = (211, 101);
 
 fn perform(visit: &mut Visit, act: &str) {
-    visit.send(Command::Perform { action: Move::Gesture(act.to_owned()), rewinds: true });
+    visit.send(Command::Perform { action: Move::Gesture(act.to_owned()), rules: FreePlay });
 }
 
 fn visit_at(algorithm: &str, step: u32) -> Visit {
@@ -272,7 +273,8 @@ fn try_second_gestures(visit: &mut Visit, steps: &[u32], first: &str, count: &mu
             *count += 1;
             let is_sampled = count.is_multiple_of(sample_size(SECOND_STRIDES.0, SECOND_STRIDES.1));
             let action = Move::Gesture(act.clone());
-            if !is_sampled || visit.try_send(Command::Perform { action, rewinds: true }).is_err() {
+            if !is_sampled || visit.try_send(Command::Perform { action, rules: FreePlay }).is_err()
+            {
                 continue;
             }
 
@@ -462,7 +464,7 @@ fn a_move_is_acknowledged_before_the_chapter_at_its_step() {
 #[test]
 fn a_button_that_skips_a_recovery_says_what_happened_meanwhile() {
     let press = |visit: &mut Visit, name: &str| {
-        visit.send(Command::Perform { action: Move::Button(name.to_owned()), rewinds: true });
+        visit.send(Command::Perform { action: Move::Button(name.to_owned()), rules: FreePlay });
     };
     for (algorithm, fault, request, meanwhile) in [
         ("raft", "cut-off-leader", "command", "Meanwhile, p0 wins term 2. p0 "),

@@ -5,6 +5,7 @@
 use super::visit::{Said, Visit};
 use crate::state::narration::{Button, Line};
 use crate::state::remark::stop_captions;
+use bivalent_wire::MoveRules::FreePlay;
 use bivalent_wire::link::figure::CaptionPause;
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{CLEAN_RUN, Command, Move, OutcomeKind};
@@ -43,11 +44,11 @@ fn watch(visit: &mut Visit) -> Vec<Said> {
 }
 
 fn press(name: &str) -> Command {
-    Command::Perform { action: Move::Button(name.to_owned()), rewinds: true }
+    Command::Perform { action: Move::Button(name.to_owned()), rules: FreePlay }
 }
 
 fn gesture(act: &str) -> Command {
-    Command::Perform { action: Move::Gesture(act.to_owned()), rewinds: true }
+    Command::Perform { action: Move::Gesture(act.to_owned()), rules: FreePlay }
 }
 
 /// Drags a running process to the edge, and takes that back.

@@ -8,6 +8,7 @@ use crate::state::{PlaybackAction, Screen};
 use bivalent_playground::export::Film;
 use bivalent_playground::{Link, plain_link};
 use bivalent_testing::sample;
+use bivalent_wire::MoveRules::{FreePlay, Paused};
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{
@@ -54,14 +55,11 @@ fn press(visit: &mut Visit, (algorithm, buttons): &Presses, screen: Screen) {
     visit.open_opening(algorithm);
     visit.send(Command::Seek { step: visit.view().ends.timeline });
 
+    let rules = if screen == Screen::Workbench { Paused } else { FreePlay };
     for button in buttons {
         let action = Move::Button(button.clone());
-        let command = match screen {
-            Screen::Workbench => Command::Edit { action },
-            _ => Command::Perform { action, rewinds: true },
-        };
         // A refused move leaves a run that can be shared too.
-        if visit.try_send(command).is_err() {
+        if visit.try_send(Command::Perform { action, rules }).is_err() {
             continue;
         }
 
@@ -246,7 +244,7 @@ fn the_editor_takes_a_link_to_its_step_and_the_users_own_move_to_its_outcome() {
     let mut visit = reader(Screen::Workbench, "#v1/commit?n=3&do=5:drop.0-3;crash.0&at=8");
     assert_eq!((visit.state.edited_step(), visit.view().ends.timeline), (8, 13));
 
-    visit.send(Command::Edit { action: Move::Gesture("recover.0".to_owned()) });
+    visit.send(Command::Perform { action: Move::Gesture("recover.0".to_owned()), rules: Paused });
     let outcome = visit.view().outcome.clone().expect("a move has an outcome");
     assert!(outcome.step > visit.view().step && outcome.step == visit.state.edited_step());
 }

@@ -3,10 +3,11 @@
 use super::visit::Visit;
 use crate::state::narration::{Button, Line};
 use crate::state::outcome::keeps_running;
+use bivalent_wire::MoveRules::FreePlay;
 use bivalent_wire::{Command, Move};
 
 fn perform(visit: &mut Visit, act: &str) {
-    visit.send(Command::Perform { action: Move::Gesture(act.to_owned()), rewinds: true });
+    visit.send(Command::Perform { action: Move::Gesture(act.to_owned()), rules: FreePlay });
 }
 
 fn visit_at(algorithm: &str, step: u32) -> Visit {
@@ -35,7 +36,7 @@ fn a_lookup_in_a_healed_overlay_plays_to_its_own_result() {
         visit.watch();
     }
 
-    visit.send(Command::Perform { action: Move::Button("lookup".to_owned()), rewinds: true });
+    visit.send(Command::Perform { action: Move::Button("lookup".to_owned()), rules: FreePlay });
     assert!(!visit.watch().is_empty());
     visit.read(|_, text, _| assert!(text.starts_with("The lookup finds"), "{text}"));
 }

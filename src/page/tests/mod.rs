@@ -9,6 +9,7 @@ mod free_play;
 mod homework;
 mod layers;
 mod modes;
+mod moves;
 mod narration;
 mod outcomes;
 mod playback;

@@ -11,6 +11,7 @@ use crate::state::{
 };
 use bivalent_playground::worker::Worker;
 use bivalent_playground::{catalog, gallery};
+use bivalent_wire::MoveRules::Workbench;
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{Answer, Command, Counterexample, Emphasis, Move, RunView, phrase};
 use std::fmt::Debug;
@@ -85,7 +86,7 @@ impl Card {
             At(step) => self.send(Command::Seek { step }),
             BeforeViolation(steps) => self.apply(At(violation() - steps)),
             Gesture(act) => self
-                .send(Command::Perform { action: Move::Gesture(act.to_owned()), rewinds: false }),
+                .send(Command::Perform { action: Move::Gesture(act.to_owned()), rules: Workbench }),
             AtOutcome => self.apply(At(view.outcome.as_ref().unwrap().step)),
             Playing => playback.apply(PlaybackAction::Play, 0),
             AwaitingAction => playback

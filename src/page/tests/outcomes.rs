@@ -4,6 +4,7 @@ use super::playback::{FRAME_MS, ask, open};
 use crate::state::pacing::{Deadline, NORMAL_SPEED_INDEX, OUTCOME_MS, Pacer, PacingDecision};
 use crate::state::remark::{latest_remark, stop_captions};
 use bivalent_playground::worker::Worker;
+use bivalent_wire::MoveRules::FreePlay;
 use bivalent_wire::{Answer, Command, Move, OutcomeKind, RunView};
 use std::collections::BTreeMap;
 
@@ -41,7 +42,7 @@ fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequen
     let worker = &mut Worker::default();
     open(worker, link);
     let action = Move::Gesture(act.to_owned());
-    let mut view = view_after(worker, Command::Perform { action, rewinds: true });
+    let mut view = view_after(worker, Command::Perform { action, rules: FreePlay });
     let outcome = view.outcome.clone().expect("every action has an outcome");
     let step = outcome.step;
 

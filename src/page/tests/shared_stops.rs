@@ -4,6 +4,7 @@ use super::chapters::{gestures, latest_chapters};
 use super::visit::Visit;
 use bivalent_playground::{Link, open_at_link_step, plain_link};
 use bivalent_testing::sample_size;
+use bivalent_wire::MoveRules::FreePlay;
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{Answer, Command, Move, OutcomeKind, RunView, StopKind, Story};
 use std::collections::BTreeSet;
@@ -60,7 +61,7 @@ impl Chain<'_> {
     fn make_move(&mut self) -> bool {
         let before = self.visit.view();
         let action = self.choose_move(&before);
-        if self.visit.try_send(Command::Perform { action, rewinds: true }).is_err() {
+        if self.visit.try_send(Command::Perform { action, rules: FreePlay }).is_err() {
             return false;
         }
         let view = self.visit.view();

@@ -50,7 +50,7 @@ impl Page {
 
     fn crash(mut self, process: u32) -> Self {
         let action = Move::Gesture(format!("crash.{process}"));
-        self.send(Command::Perform { action, rewinds: self.state.uses_free_play_rules() });
+        self.send(Command::Perform { action, rules: self.state.move_rules() });
         self
     }
 

@@ -2,7 +2,7 @@
 
 use super::draft::Draft;
 use super::new_run::{Faults, is_lasting_fault};
-use super::{PerformError, Timing, is_request, unlisted};
+use super::{PerformError, is_request, unlisted};
 use crate::run::timely::TIMELY;
 use crate::{OpenRun, process_summaries};
 use bivalent_engine::run::{BranchCause, IdSpace, Protocol, RunError, Scenario, ScenarioError};
@@ -11,7 +11,7 @@ use bivalent_protocols::shared::screen::{ButtonSpec, Moment};
 use bivalent_wire::overlays::identifiers::ADD_NODE;
 use bivalent_wire::property::ONE_CHOSEN;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ActionKind, CLIENTS, OutcomeKind, VerdictStatus};
+use bivalent_wire::{ActionKind, CLIENTS, MoveRules, OutcomeKind, VerdictStatus};
 
 /// The number of steps for which a button waits for its moment, per process.
 const WAITING_STEPS: u32 = 200;
@@ -28,52 +28,52 @@ impl OpenRun {
     pub(super) fn draft_button(
         &self,
         button: &ButtonSpec,
-        timing: Timing,
+        rules: MoveRules,
     ) -> Result<Draft, PerformError> {
         let mut step = self.after_scripted_requests();
-        if timing == Timing::FreePlay && self.keeps_drawing() && self.has_own_action() {
+        if rules == MoveRules::FreePlay && self.keeps_drawing() && self.has_own_action() {
             step = step.max(self.last_intervention_step());
         }
 
         let mut draft = Draft::at(self, step)?;
-        if timing == Timing::FreePlay && self.is_asynchronous_for_script() {
+        if rules == MoveRules::FreePlay && self.is_asynchronous_for_script() {
             draft.try_request(TIMELY);
         }
         if let ([(ADD_NODE, id)], Some(space)) = (button.settings, self.id_space()) {
             draft.add_node(button, &space, id)?;
             return Ok(draft);
         }
-        if self.needs_new_run(button, timing) {
-            return self.button_in_new_run(button, timing);
+        if self.needs_new_run(button, rules) {
+            return self.button_in_new_run(button, rules);
         }
 
         // A run that will choose nothing keeps its course, since a new proposal may revive it.
-        let is_reached = draft.go_to_moment(button, timing);
+        let is_reached = draft.go_to_moment(button, rules);
         if !is_reached && self.can_miss(button) && button.moment != Moment::Chosen {
-            return self.button_in_new_run(button, timing);
+            return self.button_in_new_run(button, rules);
         }
         draft.press(button)?;
 
         let variant =
-            (timing == Timing::FreePlay).then(|| draft.run.violating_variant(&draft.applied));
+            (rules == MoveRules::FreePlay).then(|| draft.run.violating_variant(&draft.applied));
         let Some(variant) = variant.flatten() else { return Ok(draft) };
         if variant.after >= self.current_step() {
             return Ok(draft.with_variant(&variant)?);
         }
 
         // The step that exposes the missing rule has passed, and a new run may not have it either.
-        let again = self.button_in_new_run(button, timing)?;
+        let again = self.button_in_new_run(button, rules)?;
         let outcome = again.run.outcome(Language::English);
         let is_violated = outcome.is_some_and(|outcome| outcome.kind == OutcomeKind::Violated);
         Ok(if is_violated { again } else { draft })
     }
 
     /// True if it is clear without looking ahead that the run has no room for the button.
-    fn needs_new_run(&self, button: &ButtonSpec, timing: Timing) -> bool {
+    fn needs_new_run(&self, button: &ButtonSpec, rules: MoveRules) -> bool {
         if !button.settings.is_empty() {
             return true;
         }
-        if timing == Timing::FreePlay && self.has_violation() && self.ends_violated_run(button) {
+        if rules == MoveRules::FreePlay && self.has_violation() && self.ends_violated_run(button) {
             return true;
         }
 
@@ -103,14 +103,14 @@ impl OpenRun {
     fn button_in_new_run(
         &self,
         button: &ButtonSpec,
-        timing: Timing,
+        rules: MoveRules,
     ) -> Result<Draft, PerformError> {
         // The point of another setting is to try the same faults against it.
-        let is_free_play = timing == Timing::FreePlay;
+        let is_free_play = rules == MoveRules::FreePlay;
         let forgets = is_free_play && button.settings.is_empty() && self.has_violation();
         let faults = if forgets { Faults::Forgotten } else { Faults::Kept };
 
-        let mut draft = self.new_run(self.with_settings_of(button)?, faults, &[], timing)?;
+        let mut draft = self.new_run(self.with_settings_of(button)?, faults, &[], rules)?;
         draft.has_new_setting = button.kind == ActionKind::Setting && !button.settings.is_empty();
         if let Some((parameter, value)) = button.settings.first() {
             let (parameter, value) = ((*parameter).to_owned(), self.fill(value)?);
@@ -121,7 +121,7 @@ impl OpenRun {
             return Ok(draft);
         }
 
-        draft.go_to_moment(button, timing);
+        draft.go_to_moment(button, rules);
         draft.press(button)?;
         match is_free_play.then(|| draft.run.violating_variant(&draft.applied)).flatten() {
             Some(variant) => Ok(draft.with_variant(&variant)?),
@@ -268,8 +268,8 @@ impl Draft {
     }
 
     /// Plays on to the button's moment. If that never comes, stays at this step and returns false.
-    fn go_to_moment(&mut self, button: &ButtonSpec, timing: Timing) -> bool {
-        if button.moment == Moment::Chosen && !timing.withholds_values() {
+    fn go_to_moment(&mut self, button: &ButtonSpec, rules: MoveRules) -> bool {
+        if button.moment == Moment::Chosen && rules != MoveRules::Paused {
             for request in self.run.missing_values() {
                 self.run.seek(request.step - 1);
                 self.try_request(request.action);

@@ -35,7 +35,7 @@ use bivalent_engine::sim::{Action, MessageId, Schedule};
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::overlays::identifiers::ADD_NODE;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Move, has_graph, phrase};
+use bivalent_wire::{Move, MoveRules, has_graph, phrase};
 use draft::Draft;
 
 const NO_BUTTON: Phrase = phrase!(
@@ -61,24 +61,6 @@ pub enum PerformError {
     Unavailable(Phrase),
 }
 
-/// The rule by which an action finds its step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timing {
-    /// A gesture applies at the current step, or starts a new run if this one is over.
-    FreePlay,
-    /// A gesture applies at the current step, and the user's own run keeps its later interventions.
-    Insert,
-    /// Like `Insert`, but the run takes no step before the gesture, and gets no request after it.
-    Exact,
-}
-
-impl Timing {
-    /// True if a process that has nothing to propose gets no value.
-    fn withholds_values(self) -> bool {
-        self == Self::Exact
-    }
-}
-
 /// The facts about a performed action that its branch's scenario does not record.
 #[derive(Clone, Default)]
 pub(crate) struct Performed {
@@ -96,7 +78,7 @@ pub(crate) struct Performed {
     pub(crate) keeps_script: bool,
     /// True if the action was made outside free play, where an overlay gets no maintenance.
     pub(crate) is_manual: bool,
-    /// True if the action's timing leaves all proposals to the user.
+    /// True if the action's rules leave all proposals to the user.
     pub(crate) withholds_values: bool,
     /// True for a new run with another number of processes.
     pub(crate) is_clean_run: bool,
@@ -111,7 +93,7 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns the reason if the action is not possible. The run is then unchanged.
-    pub fn perform(&mut self, action: &Move, timing: Timing) -> Result<(), PerformError> {
+    pub fn perform(&mut self, action: &Move, rules: MoveRules) -> Result<(), PerformError> {
         let mut draft = match action {
             Move::Gesture(text)
                 if let (Some((ADD_NODE, node)), Some(space)) =
@@ -123,28 +105,28 @@ impl OpenRun {
             }
             Move::Gesture(text)
                 if let Ok(Action::Drop(id)) = text.parse::<Action>()
-                    && timing == Timing::FreePlay
+                    && rules == MoveRules::FreePlay
                     && self.keeps_drawing() =>
             {
                 return Ok(self.edit_drawing(|tree| tree.drop_message(id).map(|()| Some(id)))?);
             }
             Move::Gesture(_)
                 if let Some(gesture) = timed_gesture(action)
-                    && timing == Timing::FreePlay
+                    && rules == MoveRules::FreePlay
                     && gesture.step <= self.current_step() =>
             {
                 self.draft_past_gesture(gesture)?
             }
             Move::Gesture(text) => {
-                let mut draft = self.draft_gesture(&parse_actions(text)?, timing)?;
+                let mut draft = self.draft_gesture(&parse_actions(text)?, rules)?;
                 draft.performed.removes_moves =
-                    timing == Timing::FreePlay && !draft.is_replayed && self.has_later_moves();
+                    rules == MoveRules::FreePlay && !draft.is_replayed && self.has_later_moves();
                 draft
             }
             Move::Button(name) => {
                 let button = self.button(name).ok_or(PerformError::Unavailable(NO_BUTTON))?;
-                let mut draft = self.draft_button(&button, timing)?;
-                if timing == Timing::FreePlay && draft.began_at.is_none() {
+                let mut draft = self.draft_button(&button, rules)?;
+                if rules == MoveRules::FreePlay && draft.began_at.is_none() {
                     draft.performed.pressed_at = Some(self.current_step());
                 }
                 draft
@@ -160,10 +142,9 @@ impl OpenRun {
             }
         };
 
-        let inserts = matches!(timing, Timing::Insert | Timing::Exact);
-        if inserts && !draft.is_replayed && !self.tree.is_manual() {
+        if rules != MoveRules::FreePlay && !draft.is_replayed && !self.tree.is_manual() {
             // The scenario's requests that are due now follow a gesture that has not waited for them.
-            let due = if timing == Timing::Exact { self.after_scripted_requests() } else { 0 };
+            let due = if rules == MoveRules::Paused { self.after_scripted_requests() } else { 0 };
             let mut later = self.later_script(&draft.applied);
             later
                 .retain(|planned| planned.step <= due || !self.script.is_built_in(&planned.action));
@@ -172,28 +153,28 @@ impl OpenRun {
             draft.keep(later)?;
         }
 
-        Ok(self.adopt(draft, timing)?)
+        Ok(self.adopt(draft, rules)?)
     }
 
-    fn draft_gesture(&self, actions: &[Action], timing: Timing) -> Result<Draft, RunError> {
-        if timing == Timing::FreePlay
+    fn draft_gesture(&self, actions: &[Action], rules: MoveRules) -> Result<Draft, RunError> {
+        if rules == MoveRules::FreePlay
             && let Some(faults) = self.new_run_for(actions)
         {
             return self.gesture_in_new_run(actions, faults);
         }
 
-        let is_immediate = timing == Timing::Exact || actions.iter().any(is_request);
+        let is_immediate = rules == MoveRules::Paused || actions.iter().any(is_request);
         let step = if is_immediate { self.current_step() } else { self.after_scripted_requests() };
         let mut draft = Draft::at(self, step)?;
 
-        if timing == Timing::FreePlay {
+        if rules == MoveRules::FreePlay {
             draft.finish_opening_join(actions);
         }
 
         // A lag has no effect on an asynchronous network, so it ends the script on any screen.
         let slows = actions.iter().any(|action| matches!(action, Action::Lag(..)));
         let sets_schedule = actions.iter().any(|action| matches!(action, Action::SetSchedule(_)));
-        let ends_script = (timing == Timing::FreePlay || slows) && !sets_schedule;
+        let ends_script = (rules == MoveRules::FreePlay || slows) && !sets_schedule;
         if ends_script && self.is_asynchronous_for_script() {
             draft.try_request(TIMELY);
         }
@@ -206,7 +187,7 @@ impl OpenRun {
     fn draft_past_gesture(&mut self, gesture: Intervention) -> Result<Draft, RunError> {
         let now = self.current_step();
         self.seek(gesture.step.saturating_sub(1));
-        let draft = self.draft_gesture(&[gesture.action], Timing::FreePlay);
+        let draft = self.draft_gesture(&[gesture.action], MoveRules::FreePlay);
         // *Undo* returns to the step that was on the screen.
         self.seek(now);
 
@@ -267,26 +248,26 @@ impl OpenRun {
         performed.is_some_and(|performed| performed.removes_moves)
     }
 
-    /// Makes a draft the current branch, with the requests that its outcome needs and `timing` allows.
-    fn adopt(&mut self, draft: Draft, timing: Timing) -> Result<(), RunError> {
+    /// Makes a draft the current branch, with the requests that its outcome needs and `rules` allow.
+    fn adopt(&mut self, draft: Draft, rules: MoveRules) -> Result<(), RunError> {
         let new_run = draft.new_run_after(self);
         let Draft { mut run, mut performed, cause, is_replayed, applied, .. } = draft;
         let mut scenario = run.scenario().clone();
         // Whoever builds a network of their own wants to see its tables, and no lookup that tests them.
         let builds_network = run.is_own_network() && applied.iter().all(is_request);
-        performed.is_manual = timing != Timing::FreePlay && !performed.is_clean_run;
-        performed.withholds_values = timing.withholds_values() && !performed.is_clean_run;
+        performed.is_manual = rules != MoveRules::FreePlay && !performed.is_clean_run;
+        performed.withholds_values = rules == MoveRules::Paused && !performed.is_clean_run;
         if performed.withholds_values {
             run.withhold_values();
         }
-        if !applied.is_empty() && timing != Timing::Exact && !builds_network {
-            let requests = run.outcome_requests(timing == Timing::FreePlay);
+        if !applied.is_empty() && rules != MoveRules::Paused && !builds_network {
+            let requests = run.outcome_requests(rules == MoveRules::FreePlay);
             scenario.interventions.extend(requests.iter().cloned());
             performed.added_requests.extend(requests);
         }
 
         // The workbench shows the action at once. Free play shows the new run on its way there.
-        let opening = new_run.as_ref().filter(|_| timing == Timing::FreePlay);
+        let opening = new_run.as_ref().filter(|_| rules == MoveRules::FreePlay);
         let step = opening.map_or(run.current_step(), |new_run| new_run.step);
         if !performed.is_clean_run {
             performed.earlier_runs = self.run_number() - 1 + u32::from(new_run.is_some());
@@ -328,7 +309,7 @@ impl OpenRun {
             draft.run.seek(0);
         }
         draft.performed.is_clean_run = true;
-        self.adopt(draft, Timing::Exact)
+        self.adopt(draft, MoveRules::Paused)
     }
 
     /// Returns the settings with which the clauses that are switched off stay off among `n` processes.

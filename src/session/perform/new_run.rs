@@ -5,14 +5,13 @@
 //! script's order of events. After a violation it also forgets the faults, or the same violation
 //! would return. The nodes that the visitor has added to an overlay become initial members.
 
-use super::Timing;
 use super::draft::Draft;
 use crate::OpenRun;
 use crate::overlay::join::asked_to_join;
 use crate::script_view::is_refused;
 use bivalent_engine::run::{IdSpace, Intervention, Purpose, RunError, Scenario};
 use bivalent_engine::sim::{Action, GlobalState, Schedule, Time};
-use bivalent_wire::{ActionKind, ProcessStatus, has_graph};
+use bivalent_wire::{ActionKind, MoveRules, ProcessStatus, has_graph};
 
 /// The maximum number of messages that a process sends to itself before the first messages leave.
 const MAX_LOCAL_MESSAGES: u32 = 4;
@@ -165,10 +164,11 @@ impl OpenRun {
 
         // Without the earlier faults, there is nothing to repair.
         if actions.iter().any(Action::is_repair) {
-            return self.new_run(self.scenario().clone(), faults, &[], Timing::FreePlay);
+            return self.new_run(self.scenario().clone(), faults, &[], MoveRules::FreePlay);
         }
 
-        let mut draft = self.new_run(self.scenario().clone(), faults, actions, Timing::FreePlay)?;
+        let mut draft =
+            self.new_run(self.scenario().clone(), faults, actions, MoveRules::FreePlay)?;
         draft.apply(actions)?;
 
         // In a service, the only other variant would be a lie that the visitor has not chosen.
@@ -185,7 +185,7 @@ impl OpenRun {
         mut scenario: Scenario,
         faults: Faults,
         coming: &[Action],
-        timing: Timing,
+        rules: MoveRules,
     ) -> Result<Draft, RunError> {
         let mut standing = self.standing_actions();
         standing.retain(|action| faults == Faults::Kept || changes_model(action));
@@ -199,7 +199,7 @@ impl OpenRun {
 
         let with_all = [&standing, coming].concat();
         let mut probe = Draft::restarted(self, scenario.clone(), None, &with_all)?;
-        if timing.withholds_values() {
+        if rules == MoveRules::Paused {
             probe.run.withhold_values();
         }
         let mut draft = Draft::restarted(self, scenario, probe.run.missing_proposal(), &standing)?;

@@ -1,7 +1,7 @@
 //! The challenge that a run is judged by, and the ladder that it belongs to.
 
 use super::history::HistoryView;
-use super::screen::Move;
+use crate::Move;
 use crate::phrase;
 use crate::words::Phrase;
 use serde::{Deserialize, Serialize};

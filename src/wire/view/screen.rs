@@ -105,21 +105,3 @@ pub enum ActionKind {
     Lookup,
     Setting,
 }
-
-/// The argument of the `perform` command.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
-pub enum Move {
-    /// Actions at the current step, in the syntax of `act`, or `add-node=ID` in a small overlay.
-    /// In free play, `STEP:ACTION` starts a new run that has the action at an earlier step.
-    Gesture(String),
-    /// The named action with this name.
-    Button(String),
-    /// The remedy of the current outcome.
-    Remedy,
-    /// The last action again, at the earlier step that the current outcome offers.
-    Earlier,
-    /// The same run again, with the setting that the current outcome offers, or a challenge's repair.
-    Setting,
-}

@@ -1,9 +1,9 @@
 //! Commands that the page sends to the engine.
 
+use super::moves::{Move, MoveRules};
 use crate::link::what_if::WhatIfCommand;
 use crate::overlays::overlay::OverlayCommand;
 use crate::search::explore::{Counterexample, SearchAssumptions, SearchRound, SearchTarget};
-use crate::view::screen::Move;
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -222,16 +222,13 @@ pub enum Command {
     /// A command about alternatives to the open run or history.
     WhatIf(WhatIfCommand),
     /// Acts as the page's gestures and buttons do: discards the future of a built-in scenario, and
-    /// gives a service another request. The run stays at the action, and one `undo` reverts it all.
+    /// may give a service another request. The run stays at the action, and one `undo` reverts it all.
     Perform {
         action: Move,
-        /// True to act as free play does, where a fault starts a new run if this one has finished
-        /// or has violated a property.
-        rewinds: bool,
+        /// JSON may have `rewinds` instead: true for free play, and false for the workbench.
+        #[serde(alias = "rewinds", deserialize_with = "MoveRules::deserialize_or_flag")]
+        rules: MoveRules,
     },
-    /// Acts as a paused workbench does: like `perform`, but a gesture applies at the current step,
-    /// and no request is added.
-    Edit { action: Move },
     /// Returns the title, captions, view and poster of the run at `link`. The open run is unchanged.
     Story {
         link: String,
@@ -384,7 +381,6 @@ impl Command {
             Self::Act { .. }
                 | Self::Intervene { .. }
                 | Self::Perform { .. }
-                | Self::Edit { .. }
                 | Self::Redeliver { .. }
                 | Self::Send { .. }
                 | Self::Set { .. }

@@ -3,4 +3,5 @@
 pub(crate) mod answer;
 pub mod check;
 pub(crate) mod command;
+pub(crate) mod moves;
 pub(crate) mod packet;

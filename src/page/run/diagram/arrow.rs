@@ -14,7 +14,7 @@ use bivalent_wire::intervention::{Action, MessageId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Gesture, Move, RunView};
+use bivalent_wire::{Gesture, Move, MoveRules, RunView};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -51,7 +51,7 @@ pub fn act_in_flight(
     // The engine finds the step of a drop in a drawing, and a refusal must not rewind a challenge.
     let needs_no_step = match state.open_challenge() {
         Some(challenge) => !challenge.accepts(Gesture::Drop),
-        None => state.uses_free_play_rules() && view.screen.keeps_drawing,
+        None => state.move_rules() == MoveRules::FreePlay && view.screen.keeps_drawing,
     };
     if needs_no_step {
         return session.perform(Move::Gesture(action.to_string()));

@@ -7,7 +7,7 @@ use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, MessageId};
 use bivalent_session::{OpenRun, PerformError, open_at_link_step, timed_gesture};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ChallengeView, Gesture, Move, phrase};
+use bivalent_wire::{ChallengeView, Gesture, Move, MoveRules, phrase};
 use std::cmp::Ordering;
 
 /// The most messages that a process sends to itself because of one move.
@@ -96,7 +96,7 @@ impl Challenge {
         let mut session = self.open(None).map_err(|error| error.to_string())?;
 
         for next in spec.moves {
-            session.perform(&Move::Gesture((*next).to_owned()), true, language)?;
+            session.perform(&Move::Gesture((*next).to_owned()), MoveRules::FreePlay, language)?;
             if spec.budget.is_none() {
                 session.seek_verdict(language);
             }
