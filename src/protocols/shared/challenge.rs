@@ -167,7 +167,6 @@ impl ChallengeSpec {
             lead: say(self.lead),
             hint: say(self.hint),
             is_guided: self.guided,
-            waits: true,
             gestures: self.gestures.to_vec(),
             click,
             budget: self.budget,

@@ -106,8 +106,6 @@ pub struct ChallengeView {
     /// True if the user runs the algorithm by hand, and every click gets its reason.
     #[serde(default)]
     pub is_guided: bool,
-    /// Always true: every challenge stands still until the user acts.
-    pub waits: bool,
     /// The step at which the challenge begins.
     pub start: u32,
     /// The kinds of move that the picture accepts.
