@@ -116,9 +116,8 @@ pub use view::value_bands::{
     ValueBands,
 };
 pub use worker::answer::{Answer, ConditionResult, ExportedFile, FileContent, LogUpdate, Response};
-pub use worker::command::{
-    ColourTheme, Command, DiagramAxis, ExportFormat, FigureOptions, Request, ShownClocks,
-    StopCondition,
-};
+pub use worker::command::{Command, Request, StopCondition};
+pub use worker::export_format::ExportFormat;
+pub use worker::figure_options::{ColourTheme, DiagramAxis, FigureOptions, ShownClocks};
 pub use worker::moves::{Move, MoveRules};
 pub use worker::packet::{pack, unpack};

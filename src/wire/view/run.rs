@@ -20,7 +20,7 @@ use crate::overlays::identifiers::IdSpaceView;
 use crate::presentation::{ActionHints, ViewKind};
 use crate::say;
 use crate::words::Language;
-use crate::worker::command::ShownClocks;
+use crate::worker::figure_options::ShownClocks;
 use serde::{Deserialize, Serialize};
 
 /// The state of a run at one step, as the page displays it.

@@ -1,12 +1,13 @@
 //! Commands that the page sends to the engine.
 
+use super::export_format::ExportFormat;
+use super::figure_options::{ColourTheme, FigureOptions};
 use super::moves::{Move, MoveRules};
 use crate::link::what_if::WhatIfCommand;
 use crate::overlays::overlay::OverlayCommand;
 use crate::search::explore::{Counterexample, SearchAssumptions, SearchRound, SearchTarget};
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
-use std::fmt;
 
 /// A command for the open session: a protocol run, an overlay network or a history of operations.
 /// It is sent by the page, a script of an embedding page or a test. Every action of the user
@@ -265,101 +266,6 @@ pub enum Command {
     },
 }
 
-/// The format of an exported file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
-pub enum ExportFormat {
-    /// The complete run, which can be imported again. The format is defined in
-    /// `src/session/link/file.rs`.
-    Json,
-    /// Plain text, one line per event.
-    Text,
-    /// A [Mermaid](https://mermaid.js.org/syntax/sequenceDiagram.html) sequence diagram.
-    Mermaid,
-    /// A [PlantUML](https://plantuml.com/sequence-diagram) sequence diagram.
-    Plantuml,
-    Svg,
-    /// The space-time diagram as a bitmap.
-    Png,
-    /// A self-contained web page that plays the run without a server.
-    Html,
-    /// The clients' operations as a Jepsen history.
-    Edn,
-    /// The figure that the link describes, as an SVG that plays without scripts.
-    AnimatedSvg,
-    /// The figure's captioned steps as an SVG with the panels (a), (b), (c).
-    Panels,
-}
-
-impl ExportFormat {
-    pub const ALL: [Self; 10] = [
-        Self::Html,
-        Self::Svg,
-        Self::Png,
-        Self::Text,
-        Self::Mermaid,
-        Self::Plantuml,
-        Self::Json,
-        Self::Edn,
-        Self::AnimatedSvg,
-        Self::Panels,
-    ];
-
-    /// True for the image formats, SVG and PNG. Overlay networks can be exported in these too.
-    pub fn is_picture(self) -> bool {
-        matches!(self, Self::Svg | Self::Png)
-    }
-
-    /// True for the formats that show the figure which the link describes.
-    pub fn is_figure(self) -> bool {
-        matches!(self, Self::AnimatedSvg | Self::Panels)
-    }
-
-    /// Returns the format's identifier, such as `svg`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Json => "json",
-            Self::Text => "text",
-            Self::Mermaid => "mermaid",
-            Self::Plantuml => "plantuml",
-            Self::Svg => "svg",
-            Self::Png => "png",
-            Self::Html => "html",
-            Self::Edn => "edn",
-            Self::AnimatedSvg => "animated-svg",
-            Self::Panels => "panels",
-        }
-    }
-
-    /// Returns the file name extension.
-    pub fn extension(self) -> &'static str {
-        match self {
-            Self::Json => "bivalent.json",
-            Self::Text => "txt",
-            Self::Mermaid => "mmd",
-            Self::Plantuml => "puml",
-            Self::Svg => "svg",
-            Self::Png => "png",
-            Self::Html => "html",
-            Self::Edn => "edn",
-            Self::AnimatedSvg => "animated.svg",
-            Self::Panels => "panels.svg",
-        }
-    }
-
-    /// Returns the media (MIME) type.
-    pub fn media(self) -> &'static str {
-        match self {
-            Self::Json => "application/json",
-            Self::Text | Self::Mermaid | Self::Plantuml | Self::Edn => "text/plain;charset=utf-8",
-            Self::Svg | Self::AnimatedSvg | Self::Panels => "image/svg+xml",
-            Self::Png => "image/png",
-            Self::Html => "text/html;charset=utf-8",
-        }
-    }
-}
-
 impl Command {
     /// True if the command replaces the open session.
     pub fn opens(&self) -> bool {
@@ -429,112 +335,6 @@ impl Command {
                 | Self::View
         )
     }
-}
-
-/// Options for drawing a space-time diagram.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(default)]
-pub struct FigureOptions {
-    /// The horizontal axis.
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub axis: DiagramAxis,
-    /// Light or dark colours.
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub shade: ColourTheme,
-    /// True for a thumbnail, or for an animation in the layout for phones.
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub small: bool,
-    /// The clocks whose timestamps are shown at events.
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub clocks: ShownClocks,
-}
-
-/// The logical clocks whose timestamps are shown at the events of a run. Written in a scenario URL
-/// as `lamport.vector.hidden`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(default)]
-pub struct ShownClocks {
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub lamport: bool,
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub vector: bool,
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub hybrid: bool,
-    /// True if the timestamps are hidden, so that the reader can work them out first.
-    #[cfg_attr(test, ts(optional, as = "Option<_>"))]
-    pub hidden: bool,
-}
-
-impl ShownClocks {
-    /// The key of the scenario URL field that selects the shown clocks. User-written programs
-    /// cannot have a setting of this name.
-    pub const FIELD: &'static str = "event-clocks";
-
-    /// Returns each flag with its name in scenario URLs.
-    fn flags(&mut self) -> [(&'static str, &mut bool); 4] {
-        [
-            ("lamport", &mut self.lamport),
-            ("vector", &mut self.vector),
-            ("hybrid", &mut self.hybrid),
-            ("hidden", &mut self.hidden),
-        ]
-    }
-
-    /// True if any clock is shown.
-    pub fn any(self) -> bool {
-        self.lamport || self.vector || self.hybrid
-    }
-
-    /// Parses dot-separated flag names. Returns `None` if a name is unknown.
-    pub fn read(text: &str) -> Option<Self> {
-        let mut clocks = Self::default();
-        for name in text.split('.').filter(|name| !name.is_empty()) {
-            let part = clocks.flags().into_iter().find(|(known, _)| *known == name);
-            *part?.1 = true;
-        }
-        Some(clocks)
-    }
-}
-
-impl fmt::Display for ShownClocks {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut clocks = *self;
-        let names = clocks.flags().into_iter().filter_map(|(name, is_on)| is_on.then_some(name));
-        f.write_str(&names.collect::<Vec<_>>().join("."))
-    }
-}
-
-/// The horizontal axis of a space-time diagram.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
-pub enum DiagramAxis {
-    /// Every step in order, in which every cause precedes its effect.
-    Order,
-    Lamport,
-    Time,
-    /// Only the events that matter, spaced by causality.
-    #[default]
-    Causal,
-}
-
-impl DiagramAxis {
-    /// True if the axis has a place for every step.
-    pub fn shows_all(self) -> bool {
-        self != Self::Causal
-    }
-}
-
-/// The colour theme of a drawing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
-pub enum ColourTheme {
-    #[default]
-    Light,
-    Dark,
 }
 
 /// The condition at which stepping stops.

@@ -3,5 +3,7 @@
 pub(crate) mod answer;
 pub mod check;
 pub(crate) mod command;
+pub(crate) mod export_format;
+pub(crate) mod figure_options;
 pub(crate) mod moves;
 pub(crate) mod packet;
