@@ -26,7 +26,7 @@ pub enum DeadEnd {
 /// The operations that took effect, as bits; each object's state; and what the probe observed.
 type State = (u128, Vec<Content>, Option<Content>);
 
-struct Replay<'a> {
+struct DeadEndSearch<'a> {
     problem: &'a Problem<'a>,
     operations: Vec<usize>,
     objects: Vec<u32>,
@@ -45,7 +45,7 @@ pub fn find_dead_end(problem: &Problem, conflict: &[usize]) -> Option<DeadEnd> {
     results.retain(|it| problem.has_returned(*it));
     results.sort_by_key(|it| all[*it].end);
     let horizon = if problem.is_real_time() { all[*results.last()?].end? } else { u64::MAX };
-    let mut replay = Replay::new(problem, conflict, horizon)?;
+    let mut replay = DeadEndSearch::new(problem, conflict, horizon)?;
     if matches!(all[*conflict.first()?].action, Action::Lock(_)) {
         return replay.find_blocked(conflict);
     }
@@ -61,7 +61,7 @@ pub fn find_dead_end(problem: &Problem, conflict: &[usize]) -> Option<DeadEnd> {
     None
 }
 
-impl<'a> Replay<'a> {
+impl<'a> DeadEndSearch<'a> {
     fn new(problem: &'a Problem<'a>, conflict: &[usize], horizon: u64) -> Option<Self> {
         let all = &problem.operations;
         let objects =

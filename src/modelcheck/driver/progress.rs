@@ -7,7 +7,7 @@ use super::properties::FAIR;
 use super::query::Query;
 use crate::explore::{
     Check, CounterexampleKind, CounterexampleTrace, Deadlock, FaultCounts, Limits, ModelChecker,
-    Obstacle, Replay, Waits, checks_liveness,
+    Obstacle, TracedRun, Waits, checks_liveness,
 };
 use bivalent_engine::sim::Action;
 use bivalent_protocols::python::{self, Wait};
@@ -145,7 +145,7 @@ impl Driver<'_> {
 
     /// True if a goal still cannot be evaluated when a run has ended.
     fn ends_in_goal_error(&self, run: &CounterexampleTrace) -> bool {
-        let mut replay = Replay::new(self.start());
+        let mut replay = TracedRun::new(self.start());
         let is_replayed = run.trace.iter().all(|it| replay.apply(it.action.clone()).is_some());
         let has_error =
             replay.run.monitors().iter().any(|it| it.goal_error(Language::English).is_some());

@@ -5,7 +5,7 @@
 //! applies, but proves nothing, and a failure counts only if the clock has no part in it.
 
 use super::Driver;
-use crate::explore::Replay;
+use crate::explore::TracedRun;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::sim::{Action, MessageId, TimerId, Timing};
 use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
@@ -95,7 +95,7 @@ impl Driver<'_> {
         property: Option<&str>,
         timers: Timers,
     ) -> Option<Vec<Outline>> {
-        let mut replay = Replay::new(self.start());
+        let mut replay = TracedRun::new(self.start());
         let mut outlines = vec![Outline::of(&replay, property)];
         for action in actions {
             if let (Action::Fire(timer), Timers::AtDeadline) = (action, timers) {
@@ -139,7 +139,7 @@ struct Outline {
 }
 
 impl Outline {
-    fn of(replay: &Replay<AnyProtocol>, property: Option<&str>) -> Self {
+    fn of(replay: &TracedRun<AnyProtocol>, property: Option<&str>) -> Self {
         let engine = replay.run.engine();
         let all = engine.configuration();
         let timers = all.process_ids().flat_map(|process| {

@@ -16,7 +16,7 @@ type MoveOf<P> = Move<<P as Protocol>::Process>;
 type Message<P> = <<P as Protocol>::Process as Process>::Message;
 
 /// A run together with the actions applied to it so far.
-pub(crate) struct Replay<P: Protocol> {
+pub(crate) struct TracedRun<P: Protocol> {
     pub run: RunState<P>,
     pub trace: Vec<Intervention>,
 }
@@ -46,12 +46,12 @@ pub(super) fn run_after<P: Protocol>(
     replays(start, steps).next().map(|replay| replay.run)
 }
 
-/// Returns the runs after these moves, for each of the [`Replay::attempts`] that allows them.
+/// Returns the runs after these moves, for each of the [`TracedRun::attempts`] that allows them.
 fn replays<P: Protocol>(
     start: &RunState<P>,
     steps: &[MoveOf<P>],
-) -> impl Iterator<Item = Replay<P>> {
-    Replay::attempts(start).filter_map(|mut replay| {
+) -> impl Iterator<Item = TracedRun<P>> {
+    TracedRun::attempts(start).filter_map(|mut replay| {
         steps.iter().try_for_each(|step| replay.apply_move(step))?;
         Some(replay)
     })
@@ -65,7 +65,7 @@ fn replay_without<P: Protocol>(
     found: &CounterexampleTrace,
     index: usize,
 ) -> Option<CounterexampleTrace> {
-    let mut shorter = Replay::new(start);
+    let mut shorter = TracedRun::new(start);
     let mut rest = found.trace.iter().enumerate().filter(|(nth, _)| *nth != index);
     rest.try_for_each(|(_, one)| shorter.apply(one.action.clone()))?;
     to_counterexample(start, target, &shorter)
@@ -75,7 +75,7 @@ fn replay_without<P: Protocol>(
 fn reached_property<P: Protocol>(
     start: &RunState<P>,
     target: TargetKind,
-    replay: &Replay<P>,
+    replay: &TracedRun<P>,
 ) -> Option<(&'static str, Phrase)> {
     let mut all = start.monitors().iter().zip(replay.run.monitors());
     let (_, monitor) = all.find(|(before, after)| {
@@ -88,7 +88,7 @@ fn reached_property<P: Protocol>(
 pub(super) fn to_counterexample<P: Protocol>(
     start: &RunState<P>,
     target: TargetKind,
-    replay: &Replay<P>,
+    replay: &TracedRun<P>,
 ) -> Option<CounterexampleTrace> {
     let property = reached_property(start, target, replay)?;
     let is_untimely =
@@ -116,7 +116,7 @@ fn needs_still_clocks<P: Protocol>(
     if !system_model(start).reads_clocks {
         return false;
     }
-    let mut replay = Replay::new(start);
+    let mut replay = TracedRun::new(start);
     for Intervention { action, .. } in trace {
         if let Action::Fire(timer) = action {
             replay.run.advance_to_deadline(*timer);
@@ -128,7 +128,7 @@ fn needs_still_clocks<P: Protocol>(
     reached_property(start, target, &replay).is_none()
 }
 
-impl<P: Protocol> Replay<P> {
+impl<P: Protocol> TracedRun<P> {
     pub fn new(start: &RunState<P>) -> Self {
         Self { run: start.clone(), trace: Vec::new() }
     }

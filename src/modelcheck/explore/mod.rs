@@ -30,7 +30,7 @@ mod shrinking;
 
 pub use bivalent_statespace::{FaultCounts, SearchStatus, TraceStep};
 pub use check::{Check, Limits, Obstacle};
-pub(crate) use counterexample::Replay;
+pub(crate) use counterexample::TracedRun;
 pub use episodes::{EpisodeConfig, Guidance};
 pub use models::global_moves::Deadlock;
 pub(crate) use models::global_moves::Waits;

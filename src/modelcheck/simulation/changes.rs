@@ -1,6 +1,6 @@
 //! The differences between a simulated run of a program and its ordinary run.
 
-use crate::explore::{Replay, max_faults, system_model};
+use crate::explore::{TracedRun, max_faults, system_model};
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{
     Action, DeliveryState, KeyedRng, MessageId, Process, ProcessId, ProcessSet, ProcessStatus, Time,
@@ -251,7 +251,7 @@ impl Plan {
 /// Gives each message that is not `seen` yet its fault and its latency in `plan`. Returns the last
 /// arrival among those whose latency it has changed.
 pub fn disturb_messages(
-    run: &mut Replay<AnyProtocol>,
+    run: &mut TracedRun<AnyProtocol>,
     plan: &mut Plan,
     seen: &mut BTreeSet<MessageId>,
 ) -> Option<Time> {

@@ -7,7 +7,7 @@
 
 pub(crate) use super::changes::DeclaredFaults;
 use super::changes::{Change, FAST_MS, Generator, Plan, disturb_messages};
-use crate::explore::{CounterexampleKind, CounterexampleTrace, Replay, system_model};
+use crate::explore::{CounterexampleKind, CounterexampleTrace, TracedRun, system_model};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{
@@ -80,7 +80,7 @@ enum Failure {
 
 /// A run that fails.
 struct Found {
-    run: Replay<AnyProtocol>,
+    run: TracedRun<AnyProtocol>,
     failure: Failure,
 }
 
@@ -275,7 +275,7 @@ impl<'a> DelaySearch<'a> {
 
     /// Simulates up to `steps` steps with the changes of `plan`. Returns the run if it fails.
     fn simulate(&mut self, plan: &mut Plan, steps: u32) -> Option<Found> {
-        let mut run = Replay::new(self.start);
+        let mut run = TracedRun::new(self.start);
         run.make_links_reliable()?;
         let is_ordinary = plan.changes.is_empty() && plan.generator.is_none();
         if !is_ordinary && !run.run.engine().is_timed() {

@@ -12,7 +12,7 @@ use bivalent_wire::{
 };
 
 /// The correct balances and one process's memory, reconstructed from the outputs of a run.
-struct Replay {
+struct ReconstructedMemory {
     protection: Protection,
     /// The correct balance by the number of deposits.
     correct: Vec<u8>,
@@ -21,7 +21,7 @@ struct Replay {
     disk: StoredBalance,
 }
 
-impl Replay {
+impl ReconstructedMemory {
     fn new(protection: Protection) -> Self {
         let memory = StoredBalance { deposits: 0, word: protection.encode(INITIAL_BALANCE) };
         Self { protection, correct: vec![INITIAL_BALANCE], memory, disk: memory }
@@ -76,7 +76,7 @@ pub fn labels<'a>(
         let Trigger::Message(_, message) = step.trigger else { return Vec::new() };
         return vec![EventLabel::new(message.balance.to_string()).repeating()];
     };
-    let mut replay = Replay::new(all.state_of(p).process.protection);
+    let mut replay = ReconstructedMemory::new(all.state_of(p).process.protection);
     let matters = |it: &Step<'_, BalanceReplica>| {
         !it.outputs.is_empty() || matches!(it.trigger, Trigger::Restart)
     };

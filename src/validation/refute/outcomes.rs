@@ -34,7 +34,7 @@ const MAX_MEAN_WORK: usize = 200;
 const OUTCOME_STEPS: u32 = 5000;
 
 /// An outcome, with a fresh replay up to the step that shows it.
-struct Replay {
+struct ReplayedOutcome {
     outcome: Outcome,
     claims: OutcomeClaims,
     action_step: u32,
@@ -53,7 +53,7 @@ pub fn check_outcome(
     budget: &Budget<'_>,
 ) -> Result<BTreeSet<Pattern>, CheckAborted> {
     budget.spend(OUTCOME_STEPS)?;
-    let Some(mut replay) = open(scenario.clone()).and_then(|run| Replay::of(&run)) else {
+    let Some(mut replay) = open(scenario.clone()).and_then(|run| ReplayedOutcome::of(&run)) else {
         return Ok(BTreeSet::new());
     };
     replay.check_link()?;
@@ -157,7 +157,7 @@ fn extend_log(run: &mut OpenRun, end: u32) {
     run.seek(step);
 }
 
-impl Replay {
+impl ReplayedOutcome {
     fn of(original: &OpenRun) -> Option<Self> {
         let (outcome, claims) = (original.outcome(English)?, original.outcome_claims()?);
         let mut run = open(Link::read(&outcome.link).ok()?.scenario)?;

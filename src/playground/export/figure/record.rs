@@ -124,7 +124,8 @@ pub fn record_stage(
     let canvas = Canvas::new((350 + 22 * processes, 380 + 16 * processes), language);
     let figure =
         Figure { poster: Some(first), captions: Figure::captions_of(&whole), ..Figure::default() };
-    let replay = Replay { figure: &figure, views: ViewKind::Network.into(), first, language };
+    let replay =
+        RecordingPlan { figure: &figure, views: ViewKind::Network.into(), first, language };
     let picture = Picture {
         view: ViewKind::Network,
         look: Look::new(Surface::Workbench, &[ViewKind::Network]),
@@ -267,7 +268,7 @@ fn record_run(
     let pictures = views.iter().map(picture).collect();
 
     let has_stretches = Story::has_stretches(&whole);
-    let replay = Replay { figure, views, first, language };
+    let replay = RecordingPlan { figure, views, first, language };
     let mut recording = replay.record(session, whole, pictures, &mut |_| {});
     if has_stretches {
         hurry_between_stops(&mut recording.moments, first, figure);
@@ -327,14 +328,14 @@ fn fit_stretch(moments: &mut [Moment]) {
 }
 
 /// The steps of a run to record, and how to show them.
-struct Replay<'a> {
+struct RecordingPlan<'a> {
     figure: &'a Figure,
     views: FigureViews,
     first: u32,
     language: Language,
 }
 
-impl Replay<'_> {
+impl RecordingPlan<'_> {
     /// Records every step up to that of `whole`.
     fn record(
         self,

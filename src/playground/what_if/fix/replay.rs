@@ -80,7 +80,7 @@ enum OrderedStep {
 pub fn follow(original: &mut Session, run: &mut Session) {
     let (order, sent) = order_of(original);
     let waiting = sent.keys.into_values().collect();
-    let mut replay = Replay { run, sent: SentMessages::default(), waiting };
+    let mut replay = OrderFollower { run, sent: SentMessages::default(), waiting };
     replay.sent.add_step(replay.run);
     replay.deliver_added();
     for step in order {
@@ -209,14 +209,14 @@ pub fn stops_clocks(run: &Session, action: &Action) -> bool {
     matches!(action, Action::Fire(_)) && system_model(run).reads_clocks
 }
 
-struct Replay<'a> {
+struct OrderFollower<'a> {
     run: &'a mut Session,
     sent: SentMessages,
     /// The original's messages whose turn has not come.
     waiting: BTreeSet<MessageKey>,
 }
 
-impl Replay<'_> {
+impl OrderFollower<'_> {
     fn repeat(&mut self, step: OrderedStep) {
         match step {
             OrderedStep::Deliver(key) => _ = self.waiting.remove(&key),

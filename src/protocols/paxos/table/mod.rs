@@ -27,7 +27,7 @@ use bivalent_wire::link::figure::{MAX_NAME_CHARS, MAX_NAMED_VALUE};
 use bivalent_wire::notation::{self, Row, SyntaxError};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use replay::Replay;
+use replay::TableRun;
 use std::convert::Infallible;
 
 /// The key of the line that injects a bug.
@@ -140,7 +140,7 @@ pub fn read(text: &str) -> Result<Scenario, TableError> {
         let found = format!("{} KiB", text.len().div_ceil(1024));
         return Err(SyntaxError { line: 1, expected: syntax::SIZE, found }.into());
     }
-    let replay = Replay::of(&table, table.bug);
+    let replay = TableRun::of(&table, table.bug);
     if !replay.is_complete() {
         return Err(refusal::explain(&replay));
     }

@@ -1,7 +1,7 @@
 //! Says why a replay cannot perform the rest of its table.
 
 use super::super::bugs::BUGS;
-use super::replay::Replay;
+use super::replay::TableRun;
 use super::{Entry, Event, TableError};
 use bivalent_engine::check::{Ballot, Value};
 use bivalent_engine::sim::ProcessId;
@@ -22,7 +22,7 @@ const MAJORITY_OF_PROMISES: &[&str] = &["stale-replies", "count-twice"];
 const MAJORITY_OF_VOTES: &[&str] = &["count-by-value", "count-twice"];
 
 /// Names the leftmost entry that breaks a rule, as opposed to those that only wait for it.
-pub fn explain(replay: &Replay<'_>) -> TableError {
+pub fn explain(replay: &TableRun<'_>) -> TableError {
     let table = replay.table;
     let next = replay.next_entries();
     let waiting = (0..table.entries.len()).filter(|index| !replay.is_done[*index]);
@@ -35,7 +35,7 @@ pub fn explain(replay: &Replay<'_>) -> TableError {
     let others =
         names.iter().filter_map(|name| BUGS.iter().position(|(_, known, _)| known == name));
     let allowing =
-        others.map(|bug| (bug, Replay::of(table, bug))).filter(|(_, run)| run.is_done[index]);
+        others.map(|bug| (bug, TableRun::of(table, bug))).filter(|(_, run)| run.is_done[index]);
     let bug = allowing.min_by_key(|(_, run)| (run.added_restarts, !run.is_complete()));
     let entry = &table.entries[index];
     TableError::new(entry.line, |language| {
@@ -76,7 +76,7 @@ pub fn explain(replay: &Replay<'_>) -> TableError {
 }
 
 struct Rules<'a> {
-    replay: &'a Replay<'a>,
+    replay: &'a TableRun<'a>,
     language: Language,
 }
 

@@ -3,7 +3,7 @@
 //! A remark such as `(in flight)` may say that its entry has not happened.
 
 use super::super::outlook;
-use super::replay::Replay;
+use super::replay::TableRun;
 use super::{Event, Table, TableError, promises};
 use bivalent_engine::check::Value;
 use bivalent_wire::say;
@@ -51,7 +51,7 @@ fn answer_without(table: &Table, left_out: &[usize]) -> Answer {
         table.entries.remove(*index);
     }
     let Ok(table) = promises::infer(table) else { return Answer::Forbidden };
-    let replay = Replay::of(&table, table.bug);
+    let replay = TableRun::of(&table, table.bug);
     if !replay.is_complete() {
         return Answer::Forbidden;
     }

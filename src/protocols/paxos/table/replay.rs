@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A run that has performed some entries. Its methods return `None` if they are impossible, and may
 /// then have changed it.
 #[derive(Clone)]
-pub struct Replay<'a> {
+pub struct TableRun<'a> {
     pub table: &'a Table,
     bug: BugSelection,
     pub engine: Engine<PaxosProcess>,
@@ -32,7 +32,7 @@ pub struct Replay<'a> {
     pub added_restarts: u32,
 }
 
-impl<'a> Replay<'a> {
+impl<'a> TableRun<'a> {
     /// Performs as many entries as possible, with the bug of this index.
     pub fn of(table: &'a Table, bug: usize) -> Self {
         let scenario = table.settings(bug);

@@ -3,7 +3,7 @@
 use super::fairness::{Ending, Trace};
 use super::state::{Interruption, Move, MoveKind, State};
 use super::system::System;
-use crate::explore::counterexample::{Replay, to_counterexample};
+use crate::explore::counterexample::{TracedRun, to_counterexample};
 use crate::explore::{CounterexampleKind, CounterexampleTrace};
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{Action, MessageId, Process, ProcessId, TimerId, TimerRole};
@@ -19,12 +19,12 @@ pub fn replay<P: Protocol>(
     system: &mut System<P>,
     trace: &Trace,
 ) -> Option<CounterexampleTrace> {
-    Replay::attempts(start).find_map(|replay| follow_trace(start, replay, system, trace))
+    TracedRun::attempts(start).find_map(|replay| follow_trace(start, replay, system, trace))
 }
 
 fn follow_trace<P: Protocol>(
     start: &RunState<P>,
-    mut replay: Replay<P>,
+    mut replay: TracedRun<P>,
     system: &mut System<P>,
     trace: &Trace,
 ) -> Option<CounterexampleTrace> {
@@ -84,7 +84,7 @@ pub fn actions_of<P: Protocol>(
     system: &mut System<P>,
     moves: &[Move],
 ) -> Option<Vec<Action<String>>> {
-    Replay::attempts(start).find_map(|mut replay| {
+    TracedRun::attempts(start).find_map(|mut replay| {
         let first = system.start.clone();
         moves.iter().try_fold(first, |state, one| follow(&mut replay, system, &state, *one))?;
         Some(replay.trace.into_iter().map(|it| it.action).collect())
@@ -98,7 +98,7 @@ pub fn run_after<P: Protocol>(
     system: &mut System<P>,
     moves: &[Move],
 ) -> Option<RunState<P>> {
-    let mut replay = Replay::new(start);
+    let mut replay = TracedRun::new(start);
     let first = system.start.clone();
     moves.iter().try_fold(first, |state, one| follow(&mut replay, system, &state, *one))?;
     Some(replay.run)
@@ -106,7 +106,7 @@ pub fn run_after<P: Protocol>(
 
 /// Applies a move to both the model and the run. Returns the model's next state.
 fn follow<P: Protocol>(
-    replay: &mut Replay<P>,
+    replay: &mut TracedRun<P>,
     system: &mut System<P>,
     state: &State,
     one: Move,
@@ -122,18 +122,18 @@ fn follow<P: Protocol>(
 }
 
 /// Returns the oldest message in transit that equals an interned one.
-fn find<P: Protocol>(replay: &Replay<P>, system: &System<P>, id: Id) -> Option<MessageId> {
+fn find<P: Protocol>(replay: &TracedRun<P>, system: &System<P>, id: Id) -> Option<MessageId> {
     let info = system.cache.message(id);
     replay.in_transit((info.from, info.to), system.cache.content(id)).min()
 }
 
-fn drop_message<P: Protocol>(replay: &mut Replay<P>, system: &System<P>, id: Id) -> Option<()> {
+fn drop_message<P: Protocol>(replay: &mut TracedRun<P>, system: &System<P>, id: Id) -> Option<()> {
     replay.apply(Action::Drop(find(replay, system, id)?))
 }
 
 /// Lets the messages to stopped processes arrive, which the model has discarded.
 fn deliver_to_stopped<P: Protocol>(
-    replay: &mut Replay<P>,
+    replay: &mut TracedRun<P>,
     system: &System<P>,
     state: &State,
 ) -> Option<()> {
@@ -143,7 +143,7 @@ fn deliver_to_stopped<P: Protocol>(
     ids.into_iter().try_for_each(|id| replay.apply(Action::Deliver(id)))
 }
 
-fn apply_move<P: Protocol>(replay: &mut Replay<P>, system: &System<P>, one: Move) -> Option<()> {
+fn apply_move<P: Protocol>(replay: &mut TracedRun<P>, system: &System<P>, one: Move) -> Option<()> {
     let (cache, process) = (&system.cache, one.process);
     match one.kind {
         MoveKind::Deliver { message, forgery, is_duplicate } => {
@@ -182,7 +182,7 @@ fn apply_move<P: Protocol>(replay: &mut Replay<P>, system: &System<P>, one: Move
 }
 
 /// Moves the loss of each message from a crashed process to just after the crash, which explains it.
-fn with_losses_at_crashes<P: Protocol>(start: &RunState<P>, replay: Replay<P>) -> Replay<P> {
+fn with_losses_at_crashes<P: Protocol>(start: &RunState<P>, replay: TracedRun<P>) -> TracedRun<P> {
     let mut actions: Vec<Action<String>> = Vec::new();
     for action in replay.trace.iter().map(|it| it.action.clone()) {
         let crash = match action {
@@ -191,7 +191,7 @@ fn with_losses_at_crashes<P: Protocol>(start: &RunState<P>, replay: Replay<P>) -
         };
         actions.insert(crash.map_or(actions.len(), |index| index + 1), action);
     }
-    let mut reordered = Replay::new(start);
+    let mut reordered = TracedRun::new(start);
     match actions.into_iter().try_for_each(|action| reordered.apply(action)) {
         Some(()) => reordered,
         None => replay,
@@ -200,7 +200,7 @@ fn with_losses_at_crashes<P: Protocol>(start: &RunState<P>, replay: Replay<P>) -
 
 /// Appends the request that shows the effect of a violation, if its monitor names one, and the steps
 /// that this request causes.
-fn demonstrate<P: Protocol>(replay: &mut Replay<P>, property: &str) -> Option<()> {
+fn demonstrate<P: Protocol>(replay: &mut TracedRun<P>, property: &str) -> Option<()> {
     let monitor = replay.run.monitors().iter().find(|it| it.name() == property)?;
     let (process, request) = monitor.demonstration(replay.run.engine())?;
     let earlier = pending_events(&replay.run);
