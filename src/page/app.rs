@@ -106,8 +106,8 @@ pub fn App() -> Html {
     if !state.has_open_document() && state.toast.is_none() && state.failure.is_none() {
         return Html::from_html_unchecked(browser::placeholder_html().trim().to_owned().into());
     }
-    let is_simple = state.is_simple();
-    let content = if is_simple { screen::content(&state) } else { document(&page, &state) };
+    let shows_card = state.shows_card();
+    let content = if shows_card { screen::content(&state) } else { document(&page, &state) };
     let recording = state.figure.recording.as_ref().map(|it| recording_bar(&page, it));
     let light = page.session.on_dispatch(LayoutAction::Blackout(false));
     html! {
@@ -117,7 +117,7 @@ pub fn App() -> Html {
             <UpdateBanner />
             <StorageBanner />
             <TermDefinition />
-            if is_simple {
+            if shows_card {
                 { content }
             } else {
                 <main class="frame">
@@ -126,7 +126,7 @@ pub fn App() -> Html {
                     <>{ content }</>
                 </main>
             }
-            if let Some(view) = state.run_view().filter(|_| !is_simple) {
+            if let Some(view) = state.run_view().filter(|_| !shows_card) {
                 <Narrator view={view.clone()} playing={state.playback.is_playing()} speed={state.playback.speed} />
             }
             if state.layout.dialog.is_none() { { render_error_toast(&state) } }

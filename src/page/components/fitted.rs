@@ -42,13 +42,13 @@ pub fn max_zoom(state: &PageState, room: Size) -> f64 {
 /// True if pictures have their controls and explanations: in the workbench, and in lessons and
 /// exercises, whose tasks need them.
 pub fn shows_details(state: &PageState) -> bool {
-    !state.is_simple() || state.has_lesson_layout()
+    !state.shows_card() || state.has_lesson_layout()
 }
 
 /// Describes the current screen for `draw`. Of its `pictures`, those that are not `shown` have tabs.
 pub fn look(state: &PageState, pictures: &[ViewKind], shown: &[ViewKind]) -> Look {
     let card = if state.has_lesson_layout() { Surface::Lesson } else { Surface::Card };
-    let surface = if state.is_simple() { card } else { Surface::Workbench };
+    let surface = if state.shows_card() { card } else { Surface::Workbench };
     Look { has_second_picture: pictures.len() > 1, ..Look::new(surface, shown) }
 }
 
@@ -74,7 +74,7 @@ pub fn Fitted(props: &FittedProps) -> Html {
             browser::set_style(&content, "--zoom", &format!("{zoom:.3}"));
         }
     });
-    if !state.is_simple() {
+    if !state.shows_card() {
         return props.children.clone();
     }
     html! {

@@ -17,7 +17,7 @@ pub fn TimeSeriesChart(ViewProps { view }: &ViewProps) -> Html {
     let (language, state) = (page.language, page.session.state());
     let room = use_node_ref();
     let shown = use_element_size(&room);
-    let max_zoom = if state.is_simple() { max_zoom(&state, shown) } else { 1.0 };
+    let max_zoom = if state.shows_card() { max_zoom(&state, shown) } else { 1.0 };
     let Size { width, height } =
         shown.scaled_by(1.0 / AMPLE_SIZE.zoom_into(shown).clamp(1.0, max_zoom));
     let size = Size::new(width.max(240.0), height.max(200.0));
@@ -32,13 +32,13 @@ pub fn TimeSeriesChart(ViewProps { view }: &ViewProps) -> Html {
     );
     let label = say!(language, "{title}: {last}", "{title}：{last}");
     html! {
-        <figure class={classes!("curve", state.is_simple().then_some("fitted"))}>
+        <figure class={classes!("curve", state.shows_card().then_some("fitted"))}>
             <div ref={room}>
                 <svg viewBox={format!("0 0 {} {}", size.width as u32, size.height as u32)} role="img" aria-label={label}>
                     { render_svg_element(&draw_skew(curve, &view.processes, view.now, size, language)) }
                 </svg>
             </div>
-            if !state.is_simple() { <figcaption title={promised.clone()}>{ caption }</figcaption> }
+            if !state.shows_card() { <figcaption title={promised.clone()}>{ caption }</figcaption> }
         </figure>
     }
 }

@@ -110,7 +110,7 @@ fn Phases(PhasesProps { view, outlined }: &PhasesProps) -> Html {
     let delivery = chosen.as_ref().and_then(|(id, _)| MovableDelivery::find(view, &state.log, id));
     let hovered = state.selection.hovered_step.and_then(|step| state.log.get(&step));
     html! {
-        <section class={classes!("panel", "diagram", "phases", state.is_simple().then_some("fitted"))} aria-label={title}>
+        <section class={classes!("panel", "diagram", "phases", state.shows_card().then_some("fitted"))} aria-label={title}>
             if shows_details(&state) {
                 <header class="panel-head">
                     <h2>{ title }</h2>
@@ -188,7 +188,7 @@ impl Input {
     /// True if a click on an arrow drops its message, instead of opening its menu.
     fn is_direct(&self) -> bool {
         let state = self.session.state();
-        state.is_simple() && !state.is_exercise()
+        state.shows_card() && !state.is_exercise()
     }
 
     fn click(&self, event: &MouseEvent) {

@@ -33,8 +33,13 @@ pub fn route_panel(
     page: &PageContext,
     is_narrow: bool,
 ) -> Html {
-    let panel =
-        RouteRenderer { view, space, page, is_narrow, is_simple: page.session.state().is_simple() };
+    let panel = RouteRenderer {
+        view,
+        space,
+        page,
+        is_narrow,
+        shows_card: page.session.state().shows_card(),
+    };
     let has_names = space.nodes.iter().any(|node| node.is_named);
     let has_slices = space.hierarchy().is_some();
     let route = match (&space.join, space.shown_lookup()) {
@@ -70,7 +75,7 @@ struct RouteRenderer<'a> {
     space: &'a IdSpaceView,
     page: &'a PageContext,
     is_narrow: bool,
-    is_simple: bool,
+    shows_card: bool,
 }
 
 impl RouteRenderer<'_> {
@@ -98,7 +103,7 @@ impl RouteRenderer<'_> {
         let tables = self.space.nodes.get(p as usize).map_or(&[][..], |node| &node.tables);
         html! {
             <>
-                if !self.is_simple && self.space.lookup.is_none() { <p class="quiet">{ NO_LOOKUP.say(self.page.language) }</p> }
+                if !self.shows_card && self.space.lookup.is_none() { <p class="quiet">{ NO_LOOKUP.say(self.page.language) }</p> }
                 { for tables.iter().map(|table| self.table_of(p, table)) }
             </>
         }
@@ -126,7 +131,7 @@ impl RouteRenderer<'_> {
                     <div class="route-title"><h3>{ &repair.title }</h3></div>
                     <ul class="plain">{ for repair.changes.iter().map(|change| html! { <li>{ &change.text }</li> }) }</ul>
                 </section>
-                if !self.is_simple { { self.node_tables() } }
+                if !self.shows_card { { self.node_tables() } }
             </>
         }
     }
@@ -139,12 +144,12 @@ impl RouteRenderer<'_> {
             destination: space.split(space.nodes[join.node as usize].id, space.matched_digits()),
             answer: html! { <div class="join-tables">{ for join.tables.iter().map(|table| self.table(table)) }</div> },
             hops: join.route.iter().enumerate().map(|(index, hop)| self.hop(index, hop)).collect(),
-            footer: html! { if is_tested && !self.is_simple { { lookup_path(self.view, space, language) } } },
+            footer: html! { if is_tested && !self.shows_card { { lookup_path(self.view, space, language) } } },
         }
     }
 
     fn lookup(&self, lookup: &LookupTrace) -> Route {
-        let Self { view, space, page, is_simple, .. } = *self;
+        let Self { view, space, page, shows_card, .. } = *self;
         let language = page.language;
         let hop =
             |(index, hop)| RouteHop { is_open: self.is_unfolded(index), ..self.hop(index, hop) };
@@ -155,10 +160,10 @@ impl RouteRenderer<'_> {
         Route {
             title: say!(language, "Key", "键"),
             destination: space.split(lookup.key, space.matched_digits()),
-            answer: html! { if !is_simple || space.route.is_empty() { { lookup_path(view, space, language) } } },
+            answer: html! { if !shows_card || space.route.is_empty() { { lookup_path(view, space, language) } } },
             hops: space.route.iter().enumerate().map(hop).collect(),
             footer: html! {
-                if explains_distances && !is_simple {
+                if explains_distances && !shows_card {
                     <p class="quiet">{ LOCATIONS.say(language) }{ " " }{ large_overlay_link(page, &space.large_link) }</p>
                 }
             },
@@ -172,7 +177,7 @@ impl RouteRenderer<'_> {
         if has_list_below || !self.space.cited.is_empty() && !self.space.is_tree {
             return false;
         }
-        if self.is_simple || self.is_narrow {
+        if self.shows_card || self.is_narrow {
             // One hop has room, preferably the one at which the route had to change.
             let failed = route.iter().position(|hop| hop.transit == Transit::Lost);
             return index == failed.unwrap_or(route.len() - 1);

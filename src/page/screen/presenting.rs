@@ -138,7 +138,7 @@ fn document_slide(page: &PageContext, state: &PageState, is_narrow: bool) -> Sli
 
 /// Returns the pictures of the screen from which the presentation was started.
 fn current_pictures(state: &PageState, view: &RunView, is_narrow: bool) -> Vec<ViewKind> {
-    if state.is_simple_at_desk() {
+    if state.shows_card_at_desk() {
         let authors =
             state.open_figure().view.filter(|kind| state.is_story() && kind.has_tab(view));
         return authors.map_or_else(|| view.screen.pictures.clone(), |kind| vec![kind]);

@@ -139,7 +139,7 @@ pub fn other_searches(page: &PageContext, state: &PageState, search: &SearchStat
                 if step > 0 { { from(FROM_START, 0) } }
                 if ![0, step].contains(&here) { { from(FROM_HERE, here) } }
             }
-            if state.is_simple() { { nontermination_button(page, "text-link", search) } }
+            if state.shows_card() { { nontermination_button(page, "text-link", search) } }
             { text_button("text-link", CLOSE.say(page.language), page.session.callback(close)) }
         </>
     }

@@ -21,7 +21,7 @@ fn destination(state: &PageState) -> Option<u32> {
     if state.is_story() {
         state.figure.whole.as_ref().map(|whole| whole.step)
     } else if view.script.is_changed {
-        halting_step(view).filter(|_| state.is_simple())
+        halting_step(view).filter(|_| state.shows_card())
     } else if hides_end {
         None
     } else {
@@ -36,7 +36,7 @@ impl SessionHandle {
     /// That is the step that the user sees, unless the run has a `destination`.
     pub fn open_share_dialog(&self) {
         let state = self.state();
-        let stays = !state.is_simple() && destination(&state).is_none();
+        let stays = !state.shows_card() && destination(&state).is_none();
         if stays || state.run_view().is_none() {
             self.pause();
             return self.dispatch(LayoutAction::OpenShare(None));

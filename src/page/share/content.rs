@@ -64,7 +64,7 @@ impl ShareTarget {
 
 /// Returns the views of the card or of the workbench's panes that a figure can show.
 fn open_views(state: &PageState, run: &RunView) -> Option<OpenViews> {
-    if state.is_simple() {
+    if state.shows_card() {
         return card_views(state, run);
     }
     let panes = match (state.panes(run, browser::is_narrow_layout()), state.layout.maximized) {

@@ -175,7 +175,7 @@ pub fn DocumentShare(
     }
 
     let edit = html! { <>{ EDIT.say(language) }{ icons::step_forward() }</> };
-    let edited = if state.is_simple() { of_figure } else { of_link };
+    let edited = if state.shows_card() { of_figure } else { of_link };
     let failing_link = failing_target.as_ref().map(|target| target.link.clone());
     let open_editor = move |session: &SessionHandle| {
         let (presentation, failing_link) = (edited.clone(), failing_link.clone());
@@ -228,7 +228,7 @@ fn link_presentation(
     }
 
     // Other views than the screen's would open the workbench. With a title, they open on the card.
-    let title = Presentation::title_of(title).filter(|_| state.is_simple());
+    let title = Presentation::title_of(title).filter(|_| state.shows_card());
     Presentation { title, ..of_figure.clone() }
 }
 

@@ -229,7 +229,7 @@ fn open(session: &SessionHandle, dialog: Dialog) -> bool {
 fn show_panel(session: &SessionHandle, panel: ViewKind, focus: &'static str) {
     set_presentation_mode(session, false);
     let state = session.state();
-    if state.is_simple() && !state.has_lesson_layout() {
+    if state.shows_card() && !state.has_lesson_layout() {
         session.move_run_to(Screen::Workbench);
     }
     session.dispatch(LayoutAction::ShowPanel(panel));

@@ -141,7 +141,7 @@ impl PageState {
     /// unless that is of a lesson.
     pub fn open_challenge(&self) -> Option<&ChallengeView> {
         let is_shown = self.screen == Screen::Lesson
-            || self.is_simple_at_desk() && !self.layout.is_presenting();
+            || self.shows_card_at_desk() && !self.layout.is_presenting();
         self.document.as_ref()?.challenge().filter(|_| is_shown)
     }
 

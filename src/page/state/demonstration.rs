@@ -50,7 +50,7 @@ impl PageState {
         use DemonstrationKind::*;
 
         let view = self.run_view()?;
-        if !self.is_simple_at_desk() || !self.plays_to_outcome() || view.challenge.is_some() {
+        if !self.shows_card_at_desk() || !self.plays_to_outcome() || view.challenge.is_some() {
             return None;
         }
 

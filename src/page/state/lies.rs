@@ -15,7 +15,7 @@ impl PageState {
             // A challenge allows one lie per message.
             Some(challenge) => challenge.accepts(Gesture::Lie) && !message.forged,
             // The other screens have no button that sends the lies.
-            None => self.screen == Screen::Play && self.is_simple() && self.plays_to_outcome(),
+            None => self.screen == Screen::Play && self.shows_card() && self.plays_to_outcome(),
         };
 
         let chosen = self.selection.lies.get(&message.id).copied();

@@ -385,7 +385,7 @@ impl Reducible for PageState {
                         | SelectionAction::Inspect(Selection::Process(_))
                 );
                 if selects_node
-                    && !self.is_simple()
+                    && !self.shows_card()
                     && self.run_view().is_some_and(|view| ViewKind::Route.has_tab(view))
                 {
                     state.layout.show_panel(ViewKind::Inspector);

@@ -21,7 +21,7 @@ pub fn is_single_step(text: &str) -> bool {
 impl PageState {
     /// Returns the rules for the user's next move.
     pub fn move_rules(&self) -> MoveRules {
-        if !self.is_simple() {
+        if !self.shows_card() {
             // The pause in which the user chooses the move counts as playback.
             let is_choosing = matches!(self.playback.mode(), Mode::Choosing(_));
             let is_paused = self.playback.is_paused() && !is_choosing;
@@ -39,7 +39,7 @@ impl PageState {
     /// Returns the command for actions in the syntax of links. They are a move by `rules` in a
     /// challenge, and wherever they have an outcome.
     pub fn action_command(&self, act: String, rules: MoveRules) -> Command {
-        let has_outcome = self.plays_to_outcome() && (self.is_simple() || !is_single_step(&act));
+        let has_outcome = self.plays_to_outcome() && (self.shows_card() || !is_single_step(&act));
         if has_outcome || self.open_challenge().is_some() {
             return Command::Perform { action: Move::Gesture(act), rules };
         }

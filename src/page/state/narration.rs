@@ -94,7 +94,7 @@ pub fn narrate<'a>(
 /// Returns the first line that applies.
 fn line<'a>(state: &'a PageState, view: &'a RunView, place: Place<'a>) -> Line<'a> {
     // The workbench has a panel for the search and the what-ifs.
-    let is_card = state.is_simple();
+    let is_card = state.shows_card();
     let has_authors_text = !view.notes.is_empty() || state.is_reading();
 
     if is_card && shows_search(state, view) {
@@ -163,7 +163,7 @@ fn button<'a>(
             Some(Button::FirstChallenge)
         }
         // On a card, time only moves forward.
-        Line::Outcome(outcome) if outcome.earlier.is_some() && state.is_simple() => None,
+        Line::Outcome(outcome) if outcome.earlier.is_some() && state.shows_card() => None,
         Line::Outcome(outcome) if has_button(view, outcome) => Some(Button::Outcome(outcome)),
         _ if may_leave && state.run_to_show().is_some() => Some(Button::ShowMe),
         _ => None,

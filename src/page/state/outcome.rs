@@ -84,7 +84,7 @@ pub fn halting_step(view: &RunView) -> Option<u32> {
 /// visitor can act again on the way.
 pub fn paced_outcome_step(state: &PageState) -> Option<u32> {
     let view = state.run_view()?;
-    let is_free_play = state.is_simple() && state.plays_to_outcome() && view.challenge.is_none();
+    let is_free_play = state.shows_card() && state.plays_to_outcome() && view.challenge.is_none();
     let is_demonstration = state.search.is_some() || state.awaits_difference();
     if !is_free_play || is_demonstration || !view.script.is_changed {
         return None;

@@ -103,7 +103,7 @@ impl PageState {
         let has_challenge = self.open_challenge().is_some();
         let is_presenting = self.layout.is_presenting();
         let has_place = match self.screen {
-            Screen::Play if self.is_reading() || !self.is_simple_at_desk() => false,
+            Screen::Play if self.is_reading() || !self.shows_card_at_desk() => false,
             // A presentation hides the challenge, whose rules must not get switches.
             Screen::Play if is_presenting && self.has_challenge() => false,
             Screen::Play => has_challenge || self.plays_to_outcome(),

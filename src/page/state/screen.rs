@@ -64,12 +64,12 @@ impl PageState {
     }
 
     /// True if the page shows the simple screen or its card instead of the workbench.
-    pub fn is_simple(&self) -> bool {
-        self.layout.is_presenting() || self.is_simple_at_desk()
+    pub fn shows_card(&self) -> bool {
+        self.layout.is_presenting() || self.shows_card_at_desk()
     }
 
     /// True if the page shows the simple screen when it is not presenting.
-    pub fn is_simple_at_desk(&self) -> bool {
+    pub fn shows_card_at_desk(&self) -> bool {
         match self.screen {
             Screen::Home | Screen::Story | Screen::Lesson | Screen::Embed => true,
             Screen::Play => self.fits_simple_screen(),

@@ -75,7 +75,7 @@ fn try_action(visit: &mut Visit, action: Command) {
     let outcome = view.outcome.as_ref().expect(&about);
     let act = view.screen.acted.last().map_or("", |action| action.act.as_str());
     println!("  {act}, steps {} to {}: {}", view.step, outcome.step, outcome.text(English));
-    check!(visit, view.timed && visit.state.is_simple(), "{about}");
+    check!(visit, view.timed && visit.state.shows_card(), "{about}");
     let is_endless = outcome.reason.contains("still waiting after");
     // An action in the middle of a script takes the place of the moves that would heal its links.
     let stays_cut = before.is_at_difference() && !view.cuts.is_empty();

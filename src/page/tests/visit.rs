@@ -183,7 +183,7 @@ impl Visit {
         let mut now = 0;
         loop {
             let view = self.view();
-            assert!(self.state.is_simple(), "{} leaves the card", view.link);
+            assert!(self.state.shows_card(), "{} leaves the card", view.link);
             let cue = self.narrator.cue(&self.state, true, f64::from(now));
             self.apply(PlaybackAction::Remark(cue.remark));
             if self.state.playback.is_paused() {

@@ -58,7 +58,7 @@ pub fn act_in_flight(
     }
 
     let step = view.step.min(delivery.arrival.map_or(u32::MAX, |step| step - 1)).max(delivery.sent);
-    let is_free_play = state.is_simple() && state.plays_to_outcome() && !state.has_challenge();
+    let is_free_play = state.shows_card() && state.plays_to_outcome() && !state.has_challenge();
     if is_free_play && step < view.step {
         // The engine goes back itself, so that it can announce the new run.
         return session.perform(Move::Gesture(format!("{}:{action}", step + 1)));

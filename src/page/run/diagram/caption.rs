@@ -76,7 +76,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
     let Some(cone) = &*props.cone else {
         // A task that is solved by drawing needs the hint.
         let is_drawing_task = state.is_exercise() && state.course.has_task() && props.view.by_hand;
-        if state.is_simple() && !is_drawing_task {
+        if state.shows_card() && !is_drawing_task {
             return html! { <div class="hidden"><p id="diagram-caption" aria-live="polite" /></div> };
         }
         let can_send = props.view.inputs.iter().any(InputView::is_send);

@@ -152,7 +152,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let canvas = use_node_ref();
     let menu = use_node_ref();
     let size = use_element_size(&room);
-    let max_zoom = state.is_simple().then(|| max_zoom(&state, size));
+    let max_zoom = state.shows_card().then(|| max_zoom(&state, size));
     let shade = use_resolved_theme(props.theme);
     let axis = use_state_eq(DiagramAxis::default);
     let cut = use_state_eq(|| None::<Cut>);
@@ -279,8 +279,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         can_bend.then_some((word, onclick))
     };
     // The workbench has a panel that lists the events.
-    let listed = state.is_simple().then(|| event_list(run, shown_axis, props.is_figure, language));
-    let acts_at_once = state.is_simple() && !state.is_exercise();
+    let listed = state.shows_card().then(|| event_list(run, shown_axis, props.is_figure, language));
+    let acts_at_once = state.shows_card() && !state.is_exercise();
     let is_direct = acts_at_once && props.view.trace.is_none() && !props.view.by_hand;
     let can_drop = is_direct && state.open_challenge().is_none_or(|it| it.accepts(Gesture::Drop));
     let failure = props.highlight.as_ref().filter(|lit| lit.is_failure);
@@ -323,9 +323,9 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let mut toggles = Some(clock_toggles(page, &clocks, &cut, behind));
     let mut zooms = Some(zoom_buttons(language, &scene));
     let mut choice = Some(axes(language, &axis, shown_axis));
-    let is_tight = is_narrow || state.is_simple();
+    let is_tight = is_narrow || state.shows_card();
     let in_menu = [
-        choice.take_if(|_| state.is_simple()),
+        choice.take_if(|_| state.shows_card()),
         toggles.take_if(|_| is_tight || !is_about_clocks(&props.view)),
         zooms.take_if(|_| is_tight),
     ];
@@ -333,11 +333,11 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         .iter()
         .any(Option::is_some)
         .then(|| in_menu.into_iter().flatten().collect::<Html>());
-    let can_scroll = !state.is_simple() || !fits || shown_axis.shows_all();
+    let can_scroll = !state.shows_card() || !fits || shown_axis.shows_all();
     let summary = summary(language, &props.view, &events);
     let can_send = props.view.inputs.iter().any(InputView::is_send);
     html! {
-        <section class={classes!("panel", "diagram", state.is_simple().then_some("fitted"), clocks.any().then_some("with-clocks"), is_tall.then_some("is-tall"))} aria-label={texts::DIAGRAM_TITLE.say(language)}>
+        <section class={classes!("panel", "diagram", state.shows_card().then_some("fitted"), clocks.any().then_some("with-clocks"), is_tall.then_some("is-tall"))} aria-label={texts::DIAGRAM_TITLE.say(language)}>
             if shows_details(&state) {
                 <header class="panel-head">
                     <h2>{ texts::DIAGRAM_TITLE.say(language) }</h2>
@@ -367,7 +367,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             </div>
             <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings}
                 cut={told} {bend} carry={scene.on(DiagramCanvas::select_delivery)} />
-            if props.view.trace.is_some() && !props.is_figure && !state.is_simple() {
+            if props.view.trace.is_some() && !props.is_figure && !state.shows_card() {
                 <div class="trace-filters">{ filters(&props.view, &figure, &set_figure, language) }</div>
             }
         </section>

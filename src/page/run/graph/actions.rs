@@ -56,7 +56,7 @@ pub fn game_buttons(page: &PageContext, state: &PageState, bugs: Html) -> Html {
                 { icons::help() }<span>{ say!(language, "Hint", "提示") }</span>
             </button>
             { action_button(icons::theme(), visibility, hide) }
-            if !state.is_simple() {
+            if !state.shows_card() {
                 { action_button(icons::skip_to_start(), texts::START_OVER_LABEL.say(language).to_owned(), restart) }
             }
             { bugs }

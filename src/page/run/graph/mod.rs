@@ -102,7 +102,7 @@ fn Graph(GameProps { view, game }: &GameProps) -> Html {
     let room = use_node_ref();
     let Size { width, height } = use_element_size(&room);
     let fit = (width / SIMPLE_SIZE.width).min(height / SIMPLE_SIZE.height);
-    let scale = if page.session.state().is_simple() { fit.clamp(1.0, MAX_SCALE) } else { 1.0 };
+    let scale = if page.session.state().shows_card() { fit.clamp(1.0, MAX_SCALE) } else { 1.0 };
     let size = Size::new(width / scale, height / scale);
     // A move removes its own button, so the focus passes to the first move of the next graph.
     let passes_focus = use_mut_ref(|| false);

@@ -39,7 +39,7 @@ pub fn click_process(session: &SessionHandle, id: u32, event: &MouseEvent) {
         return;
     }
 
-    let acts_at_once = state.is_simple() && !state.is_exercise();
+    let acts_at_once = state.shows_card() && !state.is_exercise();
     let view = state.run_view().filter(|view| acts_at_once && view.trace.is_none());
     match view.and_then(|view| direct_action(view, &thing)) {
         Some(action) => session.apply_actions(&[action]),

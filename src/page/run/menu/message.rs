@@ -97,7 +97,7 @@ fn drop_other_copies(page: &PageContext, props: &MenuProps, message: &MessageVie
 
     // The view of a crowded network omits messages, which would then still arrive.
     let is_complete = props.view.unlisted() == 0;
-    if drops.is_empty() || !is_complete || page.session.state().is_simple() {
+    if drops.is_empty() || !is_complete || page.session.state().shows_card() {
         return html! { <key="others"></> };
     }
 

@@ -145,7 +145,7 @@ pub fn Grid(props: &GridProps) -> Html {
     let mut scrolls = false;
     let picture = if size.width == 0.0 {
         Html::default()
-    } else if state.is_simple() {
+    } else if state.shows_card() {
         let width = props.content.layout_width(size, &state);
         let GridPicture { element, table_size, .. } = props.content.draw(width, props.look, &page);
         let fitting = table_size.zoom_into(size).min(size.width / width);
@@ -164,7 +164,7 @@ pub fn Grid(props: &GridProps) -> Html {
     };
     let class = classes!(
         "log-grid-room",
-        state.is_simple().then_some("fitted"),
+        state.shows_card().then_some("fitted"),
         scrolls.then_some("scrolls")
     );
     html! { <div {class} ref={room} tabindex={scrolls.then_some("0")}>{ picture }</div> }

@@ -23,7 +23,7 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
     let language = page.language;
     let view = &props.view;
     let Some(log) = &view.log else { return html! {} };
-    let has_details = !page.session.state().is_simple();
+    let has_details = !page.session.state().shows_card();
     html! {
         <section class="panel ledger" tabindex="0" aria-label={log.title.clone()}>
             <Grid content={GridContent::Log(log.clone())} look={props.look} has_menus=true />
@@ -40,7 +40,7 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
 pub fn GridPanel(props: &LogPanelProps) -> Html {
     let page = &use_page_context();
     let Some(grid) = &props.view.grid else { return html! {} };
-    let summary = props.view.summary.as_ref().filter(|_| !page.session.state().is_simple());
+    let summary = props.view.summary.as_ref().filter(|_| !page.session.state().shows_card());
     html! {
         <section class="panel ledger" tabindex="0" aria-label={grid.title.clone()}>
             <Grid content={GridContent::Own(grid.clone(), props.focus.clone())} look={props.look} has_menus=true />

@@ -24,7 +24,7 @@ impl PointerController {
         let key = event.key();
         let has_menus = !self.is_in_challenge();
         let clicks = is_direct_key(&key) || key == "Enter" && !has_menus;
-        if self.is_simple()
+        if self.is_on_card()
             && clicks
             && let Some(click) = self.offer(&thing).click
             && !matches!(click, Click::OpenMenu)
@@ -50,7 +50,7 @@ impl PointerController {
             }
             // The action comes first, since it depends on whether the run was playing.
             self.session.apply_actions(&acts);
-            if !self.is_simple() {
+            if !self.is_on_card() {
                 self.session.pause();
             }
         }
@@ -100,7 +100,7 @@ impl PointerController {
 
     /// Moves a process by one step, avoiding other processes.
     fn nudge(&self, id: u32, (dx, dy): (i32, i32)) {
-        let step = if self.is_simple() { SIMPLE_KEY_STEP } else { KEY_STEP };
+        let step = if self.is_on_card() { SIMPLE_KEY_STEP } else { KEY_STEP };
         if let Some(drag) = self.picture.drag_by(id, CanvasPosition { x: dx * step, y: dy * step })
         {
             self.session.apply_actions(&self.picture.drag_actions(drag));

@@ -69,7 +69,7 @@ const MAX_WORKBENCH_ZOOM: f64 = 3.0;
 
 /// Renders the drawing of the processes and messages in flight.
 pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>, look: Look) -> Html {
-    let is_first_screen = state.is_simple()
+    let is_first_screen = state.shows_card()
         && !state.has_lesson_layout()
         && !state.shows_home()
         && !state.is_story()
@@ -243,7 +243,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
             if !frame.is_simple && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
-                && !state.is_simple() {
+                && !state.shows_card() {
                 { super::gestures::workbench_hints(&props.view, page.language) }
             }
         </section>
@@ -253,7 +253,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
 /// Returns the viewport that shows the network in a panel of this size.
 fn fit_viewport(state: &PageState, panel: Size, props: &NetworkViewProps) -> StageViewport {
     let least = slide_zoom(state, panel);
-    let most = if state.is_simple() { max_zoom(state, panel) } else { MAX_WORKBENCH_ZOOM };
+    let most = if state.shows_card() { max_zoom(state, panel) } else { MAX_WORKBENCH_ZOOM };
 
     let room = panel.scaled_by(1.0 / least);
     let mut viewport = StageViewport::new(room, &props.view.processes, props.look, most / least);

@@ -198,7 +198,7 @@ impl SessionHandle {
     /// Returns the step of the outcome at which playback from `start` should pause.
     fn outcome_ahead(&self, view: &RunView, start: u32) -> Option<u32> {
         let state = self.state();
-        let seeks_outcome = if state.is_simple() {
+        let seeks_outcome = if state.shows_card() {
             // An author's figure has its own end.
             let has_end = self.player.borrow().narrator.last_step().is_some();
             !has_end && (view.script.is_changed || !browser::is_embedded())
@@ -263,7 +263,7 @@ impl SessionHandle {
     pub fn play_restarted_run(&self) {
         let session = self.clone();
         self.send_request_then(Command::View, move |_| {
-            if session.state().is_simple() && !browser::prefers_reduced_motion() {
+            if session.state().shows_card() && !browser::prefers_reduced_motion() {
                 session.play_from(None);
             }
         });
@@ -312,7 +312,7 @@ impl SessionHandle {
     /// and not on the way to a destination.
     fn next_pause(&self) -> Option<u32> {
         let state = self.state();
-        let is_free = !state.is_simple() && !state.playback.has_destination();
+        let is_free = !state.shows_card() && !state.playback.has_destination();
         let script = state.script().filter(|script| is_free && script.length > 0)?;
         script.next_pause(state.run_view()?.step)
     }
@@ -429,7 +429,7 @@ impl SessionHandle {
             step: view.step,
             is_over: view.quiescent,
             has_lookup: has_running_lookup(view),
-            plays_on: state.is_simple() && keeps_running(view) && view.difference.is_none(),
+            plays_on: state.shows_card() && keeps_running(view) && view.difference.is_none(),
         }));
         self.follow_cue(was_playing);
 
@@ -518,7 +518,7 @@ impl SessionHandle {
             self.stop(PlaybackAction::Halt);
         }
         // The sentence of a card, or of an outcome, already gives the reason.
-        let is_expanded = !state.is_simple() && view.outcome.is_none();
+        let is_expanded = !state.shows_card() && view.outcome.is_none();
         let highlight = PropertyHighlight::new(property, is_expanded);
         self.dispatch(SelectionAction::SetHighlight(Some(highlight)));
     }

@@ -141,7 +141,7 @@ fn show_finding(
         true => Command::Act { act: finding.trace.clone() },
         false => Command::Fork { link },
     };
-    let is_played = session.state().is_simple();
+    let is_played = session.state().shows_card();
     let showing = session.clone();
     session.send_request_then(command, move |answer| {
         if showing.state().search.as_ref().is_none_or(|open| open.request != search.request) {

@@ -52,7 +52,7 @@ pub struct HeaderProps {
 impl HeaderProps {
     pub fn of(state: &PageState) -> Self {
         let (place, menu) = (Place::of(state), state.layout.menu());
-        let is_workbench = state.screen != Screen::Editor && !state.is_simple_at_desk();
+        let is_workbench = state.screen != Screen::Editor && !state.shows_card_at_desk();
         let is_won = state.reached_verdict().is_some_and(|verdict| verdict.is_solved);
         let has_parameters =
             matches!(state.document, Some(Document::Run(_) | Document::Overlay(_)));

@@ -318,7 +318,7 @@ impl CanvasState {
         // The workbench's lines can be so close that panning would end on another one. Hand-drawn
         // arrows are often flat, but a flat drag by touch means panning there too.
         let least_slope = match (self.draws_anywhere(), is_touch) {
-            _ if self.session.state().is_simple() => 0.0,
+            _ if self.session.state().shows_card() => 0.0,
             (true, false) => 0.0,
             (true, true) => 0.25,
             (false, _) => 1.0,

@@ -153,7 +153,7 @@ impl PointerController {
         }
 
         let start = self.point_of(event);
-        if self.is_simple() {
+        if self.is_on_card() {
             self.press_simple(event, start);
         } else {
             self.press_in_workbench(event, start);
@@ -245,10 +245,10 @@ impl PointerController {
         // A hand that follows a moving message means to click it, even if it has missed.
         let may_follow = matches!(drag.source, DragSource::Message | DragSource::Background);
         let is_short = distance(drag.start, at) < simple::LINE_THRESHOLD;
-        let is_following = self.is_simple() && may_follow && is_short;
+        let is_following = self.is_on_card() && may_follow && is_short;
         if !drag.is_dragging && press::is_dragged() && !is_following {
             drag.is_dragging = true;
-            if !self.is_simple() {
+            if !self.is_on_card() {
                 self.session.pause_for_gesture();
             }
         }
@@ -278,7 +278,7 @@ impl PointerController {
         press::consume();
         if drag.is_dragging {
             self.finish_drag(&drag, self.point_of(event));
-        } else if self.is_simple() {
+        } else if self.is_on_card() {
             self.release_simple(drag);
         } else {
             self.click(drag.pressed);
@@ -355,7 +355,7 @@ impl PointerController {
         // The press was on one of the picture's buttons.
         if press::is_dragged() && event.detail() > 0 {
             refuse_drag(&self.session);
-        } else if self.is_simple() {
+        } else if self.is_on_card() {
             self.click_simple(self.aimed_item(event, at));
         } else {
             self.click(self.target(event, at));

@@ -28,7 +28,7 @@ const OCCUPIED: &str = "a, button, input, label, select, summary, .menu, .popove
     .explanation, .card-picture, .card-rules, .warning, .card-sentence, .card-chapters, .card-track";
 
 impl PointerController {
-    pub fn is_simple(&self) -> bool {
+    pub fn is_on_card(&self) -> bool {
         self.picture.viewport.is_simple
     }
 
@@ -39,7 +39,7 @@ impl PointerController {
     /// Notes the item to which the pointer has moved, and stops the clock if it is a message. A
     /// resting pointer does not catch the messages that pass it, or the run would seem to hang.
     pub(super) fn aim(&self, event: &PointerEvent, at: Point) {
-        if !self.is_simple() || event.buttons() != 0 {
+        if !self.is_on_card() || event.buttons() != 0 {
             return;
         }
 
