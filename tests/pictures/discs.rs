@@ -80,8 +80,8 @@ fn crashed_process_keeps_its_decision() {
 #[test]
 fn crash_is_drawn_before_the_view_has_it() {
     let picture = &lay_out(&view_at(PAXOS, 3), DESK, None);
-    let struck = vec![Selection::Process(1)];
-    let highlights = &StageHighlights { struck, ..StageHighlights::default() };
+    let pending_effects = vec![Selection::Process(1)];
+    let highlights = &StageHighlights { pending_effects, ..StageHighlights::default() };
     let scene = StageScene { picture, language: English, highlights };
 
     let disc = draw_process(&scene, &picture.view.processes[1], "").expect("p1 exists");

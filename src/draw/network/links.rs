@@ -151,7 +151,7 @@ impl LinkPainter<'_> {
     }
 
     fn is_down(&self, id: u32) -> bool {
-        self.scene.highlights.struck.contains(&Selection::Process(id))
+        self.scene.highlights.pending_effects.contains(&Selection::Process(id))
             || self.view.process(id).is_some_and(|process| process.status.is_down())
     }
 

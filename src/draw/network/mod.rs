@@ -70,7 +70,7 @@ pub struct StageHighlights {
     /// The process on which a pointer is down.
     pub pressed: Option<u32>,
     /// The processes and messages that the user has crashed or dropped, before the view shows it.
-    pub struck: Vec<Selection>,
+    pub pending_effects: Vec<Selection>,
     /// The messages, by ID, whose lie a click chooses.
     pub lies: BTreeMap<String, LieChoice>,
     /// The processes whose steps show why the highlighted property holds or is violated.
@@ -103,7 +103,7 @@ impl StageScene<'_> {
             is_selected: all.selected.as_ref() == Some(&process),
             is_hovered: all.hovered == Some(id),
             is_pressed: all.pressed == Some(id),
-            is_crashing: all.struck.contains(&process),
+            is_crashing: all.pending_effects.contains(&process),
             is_witness: all.witnesses.contains(&id) || self.picture.conflicting().contains(&id),
             is_hinted: all.hinted.as_ref() == Some(&process),
             is_cut_off: all.cut_off.as_ref().map(|off| off.contains(&id)),

@@ -22,11 +22,11 @@ impl SessionHandle {
     }
 
     /// True if an action repeats a crash or a drop that the view does not show yet.
-    fn repeats_strike(&self, act: &str) -> bool {
+    fn repeats_pending_effect(&self, act: &str) -> bool {
         let state = self.state();
         let Some(view) = state.run_view() else { return false };
         let mut pending =
-            state.selection.struck.iter().filter_map(|item| direct_action(view, item));
+            state.selection.pending_effects.iter().filter_map(|item| direct_action(view, item));
         pending.any(|action| action.to_string() == act)
     }
 
@@ -79,7 +79,7 @@ impl SessionHandle {
     }
 
     fn apply_text(&self, act: String, rules: MoveRules) {
-        if self.repeats_strike(&act) {
+        if self.repeats_pending_effect(&act) {
             return;
         }
 

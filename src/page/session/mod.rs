@@ -17,23 +17,23 @@ pub mod lesson;
 mod lies;
 mod opening;
 mod overlay;
+mod pending_effects;
 mod player;
 mod rules;
 mod saved_runs;
 mod screen;
 pub mod search;
 mod sharing;
-mod strikes;
 mod tabs;
 mod typed_program;
 mod what_if;
 
 use self::address::UrlState;
 use self::overlay::OverlayBatchSizer;
+use self::pending_effects::{PendingEffects, effect_of};
 use self::player::Player;
 pub use self::player::PlayheadListener;
 use self::saved_runs::SavedRuns;
-use self::strikes::{Strikes, struck_item};
 use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
@@ -69,7 +69,7 @@ pub struct PageSession {
     /// The number of times the worker was replaced after a failure.
     restarts: Cell<u32>,
     player: RefCell<Player>,
-    strikes: RefCell<Strikes>,
+    pending_effects: RefCell<PendingEffects>,
     fetcher: RefCell<EventFetcher>,
     address: UrlState,
     /// The branch trees of recent runs, saved in the browser, including that of the open run.
@@ -111,7 +111,7 @@ impl SessionHandle {
             is_watchdog_set: Cell::default(),
             restarts: Cell::default(),
             player: RefCell::default(),
-            strikes: RefCell::default(),
+            pending_effects: RefCell::default(),
             fetcher: RefCell::default(),
             address: UrlState::default(),
             saved_runs: RefCell::new(SavedRuns::load()),
@@ -214,10 +214,10 @@ impl SessionHandle {
 
     /// Sends a command of the page itself. A crash or a drop shows at once.
     fn send(&self, command: Command, listener: Option<AnswerCallback>) -> u32 {
-        let struck = struck_item(&command);
+        let effect = effect_of(&command);
         let id = self.submit(command, listener);
-        if let Some(item) = struck {
-            self.strike(item, id);
+        if let Some(effect) = effect {
+            self.show_effect(effect, id);
         }
         id
     }
@@ -272,7 +272,7 @@ impl SessionHandle {
     /// Handles a response. During playback, the response to a step request is deferred to the next
     /// frame, so that the page renders once per frame.
     fn receive(&self, response: Response) {
-        let Some(response) = self.strikes.borrow_mut().hold(response) else { return };
+        let Some(response) = self.pending_effects.borrow_mut().hold(response) else { return };
         let state = self.state();
         if state.failure == Some(EngineFailure::Unresponsive) {
             self.dispatch(PageAction::Recover);
@@ -357,7 +357,7 @@ impl SessionHandle {
             | Answer::Nothing => {}
         }
         self.end_wait(id, is_error);
-        self.settle_strikes(id, has_opened);
+        self.settle_effects(id, has_opened);
         self.continue_seek(id);
         self.fetch();
     }

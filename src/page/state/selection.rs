@@ -43,7 +43,7 @@ pub struct SelectionState {
     /// The property whose supporting events are highlighted.
     pub highlight: Option<PropertyHighlight>,
     /// The processes and messages that the user has crashed or dropped, until the engine answers.
-    pub struck: Vec<Selection>,
+    pub pending_effects: Vec<Selection>,
     /// The messages, by ID, that the user has changed or withheld, but not sent yet.
     pub lies: BTreeMap<String, LieChoice>,
 }
@@ -69,8 +69,8 @@ pub enum SelectionAction {
     /// Sets or clears the highlighted property.
     SetHighlight(Option<PropertyHighlight>),
     /// Shows a process as crashed, or a message as dropped.
-    Strike(Selection),
-    ClearStrikes,
+    ShowEffect(Selection),
+    ClearEffects,
     /// Chooses a version of the message with this ID.
     ChooseLie(String, LieChoice),
     ForgetLies,
@@ -90,8 +90,8 @@ impl SelectionState {
             SelectionAction::HoverStep(step) => self.hovered_step = step,
             SelectionAction::ToggleHighlight(highlight) => self.toggle_highlight(highlight),
             SelectionAction::SetHighlight(highlight) => self.highlight = highlight,
-            SelectionAction::Strike(thing) => self.struck.push(thing),
-            SelectionAction::ClearStrikes => self.struck.clear(),
+            SelectionAction::ShowEffect(thing) => self.pending_effects.push(thing),
+            SelectionAction::ClearEffects => self.pending_effects.clear(),
             SelectionAction::ChooseLie(id, LieChoice::AsSent) => {
                 self.lies.remove(&id);
             }

@@ -86,7 +86,7 @@ impl Button {
         let act = challenge.click_on(process.id).filter(|_| challenge.is_guided)?;
         let batch: Vec<_> = view.messages.iter().filter(|it| it.to == process.id).collect();
         let first = batch.first()?;
-        if state.selection.struck.contains(&Selection::Message(first.id.clone())) {
+        if state.selection.pending_effects.contains(&Selection::Message(first.id.clone())) {
             return None;
         }
 

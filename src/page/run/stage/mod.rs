@@ -84,7 +84,7 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>, look: 
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
-            {look} {invites} hinted={state.hinted_item()} struck={state.selection.struck.clone()} lies={state.lie_choices()}
+            {look} {invites} hinted={state.hinted_item()} pending_effects={state.selection.pending_effects.clone()} lies={state.lie_choices()}
             allows_emphasis={allows_emphasis(state)}
             playing={state.playback.is_playing()} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
@@ -102,7 +102,7 @@ pub struct NetworkViewProps {
     pub hinted: Option<Selection>,
     pub selected: Option<Selection>,
     /// The processes and messages that the user has crashed or dropped, until the engine answers.
-    pub struck: Vec<Selection>,
+    pub pending_effects: Vec<Selection>,
     /// The messages, by ID, whose lie a click chooses.
     pub lies: BTreeMap<String, LieChoice>,
     /// True if the menu of the selected item is open.
@@ -326,7 +326,7 @@ impl StageRenderer<'_> {
             selected: self.props.selected.clone(),
             hovered,
             pressed,
-            struck: self.props.struck.clone(),
+            pending_effects: self.props.pending_effects.clone(),
             lies: self.props.lies.clone(),
             witnesses: self.witness_processes(),
             cut_off: self.sides().map(|(off, _)| off),
@@ -379,7 +379,7 @@ impl StageRenderer<'_> {
             (Some(id), None) => Selection::Message(id.to_owned()),
             _ => return None,
         };
-        if self.props.struck.contains(&item) {
+        if self.props.pending_effects.contains(&item) {
             return None;
         }
 
@@ -413,7 +413,7 @@ impl StageRenderer<'_> {
         let is_engaged = self.attention.is_some()
             || self.aimed.is_some()
             || self.pull != DragPreview::Nothing
-            || !self.props.struck.is_empty();
+            || !self.props.pending_effects.is_empty();
         if !self.props.invites || is_engaged {
             return None;
         }

@@ -87,7 +87,7 @@ impl Offer {
         item: &Selection,
     ) -> Self {
         // A message that is on its way to its receiver cannot be delivered again.
-        if challenge.is_stepped() && state.selection.struck.contains(item) {
+        if challenge.is_stepped() && state.selection.pending_effects.contains(item) {
             return Self { click: None, drag: None };
         }
         if challenge.is_guided {

@@ -85,8 +85,8 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
             has_moves && entry.is_some_and(|entry| entry.message_index == one.message_index);
         let MessageView { id, to, .. } = &messages[one.message_index];
         let item = Selection::Message(id.clone());
-        let is_struck = highlights.struck.contains(&item);
-        let (is_delivered, is_dropped) = (is_struck && delivers, is_struck && !delivers);
+        let is_affected = highlights.pending_effects.contains(&item);
+        let (is_delivered, is_dropped) = (is_affected && delivers, is_affected && !delivers);
         let at = match is_delivered {
             true => picture.position_of_process(*to),
             false => places.get(one.message_index).copied(),
