@@ -28,7 +28,7 @@ impl Handover {
             // The table of engines has the algorithms' names, and the empty one for the home page.
             Command::Challenge { ladder, .. } if ladder == HOME_LADDER => Some(""),
             Command::Challenge { ladder, .. } => Some(ladder),
-            Command::Restore { kept } => kept.split_whitespace().find(|it| it.starts_with("#v1")),
+            Command::Restore { saved } => saved.split_whitespace().find(|it| it.starts_with("#v1")),
             _ => None,
         }
     }
@@ -190,8 +190,8 @@ mod tests {
     #[test]
     fn handover_names_the_link_of_saved_branches() {
         let mut small = after(vec![open("#v1/raft?n=3"), act("crash.1")]);
-        let kept = small.worker.run().expect("a run is open").serialize_branches();
-        let handover = small.hand_over(Command::Restore { kept });
+        let saved = small.worker.run().expect("a run is open").serialize_branches();
+        let handover = small.hand_over(Command::Restore { saved });
         assert!(handover.link().is_some_and(|link| link.starts_with("#v1/raft")));
         assert_eq!(small.hand_over(Command::List).link(), None);
     }

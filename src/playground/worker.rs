@@ -270,7 +270,7 @@ impl Worker {
 
             Command::Open { link } => self.replace_opened(Document::open(&link)),
             Command::OpenLeniently { link } => self.replace_opened(Document::open_leniently(&link)),
-            Command::Restore { kept } => self.replace_opened(Document::restore(&kept)),
+            Command::Restore { saved } => self.replace_opened(Document::restore(&saved)),
             Command::Challenge { ladder, index, link } => {
                 self.open_challenge(&ladder, index, link.as_deref())
             }

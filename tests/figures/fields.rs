@@ -43,8 +43,8 @@ fn figure_keeps_the_digest_and_survives_interventions_and_storage() {
     assert_eq!(run(composed).digest, run(open(RUN).1).digest);
     let changed = run(ask(&mut worker, Command::Act { act: "crash.1".to_owned() }));
     assert_eq!(Figure::of_link(&changed.link), figure);
-    let Answer::Saved(kept) = ask(&mut worker, Command::Save) else { panic!("not saved") };
-    assert_eq!(run(ask(&mut worker, Command::Restore { kept })).link, changed.link);
+    let Answer::Saved(saved) = ask(&mut worker, Command::Save) else { panic!("not saved") };
+    assert_eq!(run(ask(&mut worker, Command::Restore { saved })).link, changed.link);
 
     let mut session = bivalent::session::open(&changed.link).expect("it opens");
     let text = bivalent::session::json(&mut session, Language::English);

@@ -645,7 +645,7 @@ fn worker_switches_between_overlays_and_runs() {
     assert!(packed.starts_with("#v1z/"));
     let mut other = Worker::default();
     ask(&mut other, Command::SetLanguage { language: Language::Chinese });
-    assert_eq!(overlay(ask(&mut other, Command::Restore { kept: saved })), spoken);
+    assert_eq!(overlay(ask(&mut other, Command::Restore { saved })), spoken);
     assert_eq!(overlay(ask(&mut other, Command::Open { link: packed.clone() })), spoken);
     assert_eq!(overlay(ask(&mut other, Command::Import { text: packed })), spoken);
     // A run replaces the overlay, and another overlay replaces the run.

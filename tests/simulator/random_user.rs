@@ -456,7 +456,7 @@ impl RandomUser {
         let figure = FigureOptions::default();
         let command = match self.below(4) {
             0 => match self.ask(Command::Save) {
-                Answer::Saved(kept) => Command::Restore { kept },
+                Answer::Saved(saved) => Command::Restore { saved },
                 other => panic!("{other:?}"),
             },
             1 => match self.ask(Command::Export { format: ExportFormat::Json, figure }) {

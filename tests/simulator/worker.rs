@@ -254,7 +254,7 @@ fn saved_branch_tree_is_restored_unchanged() {
     let Answer::Saved(saved) = ask(&mut worker, Command::Save) else { panic!("expected text") };
 
     let mut other = Worker::default();
-    let after = view(&mut other, Command::Restore { kept: saved.clone() });
+    let after = view(&mut other, Command::Restore { saved: saved.clone() });
     // The target and the shared end are those of the link that was opened.
     let less = |mut view: RunView| {
         view.ends.shared = 0;
@@ -267,7 +267,7 @@ fn saved_branch_tree_is_restored_unchanged() {
     // Saved state is untrusted input, like a link.
     for cut in (0..saved.len()).step_by(7).filter(|cut| saved.is_char_boundary(*cut)) {
         let text = saved[..cut].to_owned();
-        ask(&mut other, Command::Restore { kept: text });
+        ask(&mut other, Command::Restore { saved: text });
     }
     for bad in [
         "",
@@ -276,7 +276,7 @@ fn saved_branch_tree_is_restored_unchanged() {
         "v1\t9\t0\n0\t-\t0\t0\t\t#v1/paxos\n",
         "v1\t0\t0\n0\t0\t0\t0\t\t#v1/paxos\n",
     ] {
-        error(&mut other, Command::Restore { kept: bad.to_owned() });
+        error(&mut other, Command::Restore { saved: bad.to_owned() });
     }
 }
 

@@ -83,13 +83,13 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
         }
         "save" => {
             return session.send_request_quietly(Command::Save, move |answer| match answer {
-                Answer::Saved(kept) => reply.resolve_with(&kept.into()),
+                Answer::Saved(saved) => reply.resolve_with(&saved.into()),
                 _ => reply.reject_with("nothing is open"),
             });
         }
         "restore" => {
-            let kept = js_sys::Array::from(argument).get(0).as_string().unwrap_or_default();
-            let restore = Command::Restore { kept };
+            let saved = js_sys::Array::from(argument).get(0).as_string().unwrap_or_default();
+            let restore = Command::Restore { saved };
             return session.execute_for_script(restore, move |answer| reply.settle(answer));
         }
         "settings" => browser::dispatch_window_event(RELOAD_SETTINGS_EVENT),

@@ -124,7 +124,7 @@ impl SessionHandle {
     fn restore(&self, saved: String, screen: Screen, link: String) {
         self.leave_run();
         let (session, enter) = (self.clone(), self.enter_when_opened(screen));
-        self.send_request_then(Command::Restore { kept: saved }, move |answer| match answer {
+        self.send_request_then(Command::Restore { saved }, move |answer| match answer {
             Answer::Error { .. } => session.open_on(screen, &link, false),
             _ => enter(answer),
         });

@@ -146,7 +146,8 @@ pub enum Command {
     /// Opens a saved tree of branches, replacing the open session.
     Restore {
         /// The serialized tree of branches, as returned by the `keep` command.
-        kept: String,
+        #[serde(rename = "kept")]
+        saved: String,
     },
     /// Switches to another branch of the tree.
     Branch { branch: u32 },
