@@ -4,7 +4,7 @@ use crate::context::PageContext;
 use crate::editor::{EditorScreen, recording_bar};
 use crate::glossary::TermDefinition;
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::platform::{browser, focus, press};
+use crate::platform::{browser, focus, listeners, location, media, press};
 use crate::run::announcer::Narrator;
 use crate::screen;
 use crate::session::search::{SearchOptions, search_with};
@@ -68,7 +68,7 @@ pub fn App() -> Html {
     let has_moved = state.open_challenge().is_some_and(|challenge| challenge.spent > 0);
     use_effect_with(has_left_home || has_moved, |is_used| {
         if *is_used {
-            browser::dispatch_window_event(USED_EVENT);
+            listeners::dispatch_window_event(USED_EVENT);
         }
     });
     let is_narrow = use_is_narrow_layout();
@@ -152,14 +152,14 @@ fn side(state: &PageState) -> Html {
 
 fn link(state: &PageState) -> AttrValue {
     // Until a run is open, the scenario that failed is the one in the URL fragment.
-    state.scenario_url().cloned().unwrap_or_else(browser::url_fragment).into()
+    state.scenario_url().cloned().unwrap_or_else(location::url_fragment).into()
 }
 
 /// Restores the normal layout when the user leaves full screen with the browser's own key.
 fn listen_to_fullscreen(session: &SessionHandle) {
     let session = session.clone();
     let hear = Closure::<dyn Fn()>::new(move || {
-        if !browser::is_fullscreen() {
+        if !media::is_fullscreen() {
             session.dispatch(LayoutAction::Maximize(None));
         }
     });

@@ -59,7 +59,7 @@ mod state;
 mod tests;
 mod texts;
 
-use platform::browser;
+use platform::{boot, browser};
 use std::panic::PanicHookInfo;
 use yew::BaseComponent;
 
@@ -85,5 +85,5 @@ fn mount<C: BaseComponent<Properties = ()>>() {
 /// Logs a panic and shows the failure panel. The page cannot render anything itself afterwards.
 fn report_panic(info: &PanicHookInfo<'_>) {
     console_error_panic_hook::hook(info);
-    browser::call_boot_script("reportPanic", &[info.to_string().into()]);
+    boot::call_boot_script("reportPanic", &[info.to_string().into()]);
 }

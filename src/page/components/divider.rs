@@ -1,6 +1,6 @@
 //! A draggable divider between two panes.
 
-use crate::platform::browser;
+use crate::platform::{browser, storage};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -40,7 +40,7 @@ pub fn Divider(props: &DividerProps) -> Html {
             let at = at.clamp(low, high);
             position.set(at);
             if should_save {
-                browser::save_local(&key(name), &at.to_string());
+                storage::save_local(&key(name), &at.to_string());
             }
         }
     };
@@ -113,7 +113,7 @@ fn key(name: &str) -> String {
 }
 
 fn saved_position(name: &str) -> Option<i32> {
-    browser::load_local(&key(name))?.parse().ok()
+    storage::load_local(&key(name))?.parse().ok()
 }
 
 /// Returns the pointer's position in percent of the container.

@@ -1,8 +1,8 @@
 //! Scales a picture as a whole into its box on the simple screen.
 
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
+use crate::platform::{browser, media};
 use crate::state::PageState;
 use bivalent_draw::{Look, MIN_FONT_SIZE, Size, Surface, SvgElement};
 use bivalent_wire::presentation::ViewKind;
@@ -18,7 +18,7 @@ const SLIDE_BOX: Size = Size::new(384.0, 342.0);
 
 /// Returns the smallest scale of a picture: `usual`, or on a phone one that keeps its labels legible.
 pub fn min_zoom(usual: f64) -> f64 {
-    if browser::is_narrow_layout() { MIN_FONT_SIZE / LABEL_SIZE } else { usual }
+    if media::is_narrow_layout() { MIN_FONT_SIZE / LABEL_SIZE } else { usual }
 }
 
 /// Returns the scale at which the smallest text of a drawing is just legible.

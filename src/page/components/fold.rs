@@ -1,6 +1,6 @@
 //! A collapsible section.
 
-use crate::platform::browser;
+use crate::platform::{scroll, timers};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ pub fn Collapsible(props: &CollapsibleProps) -> Html {
             let fold = event.target_dyn_into::<Element>();
             is_open.set(fold.is_some_and(|fold| fold.has_attribute("open")));
             // The content is rendered by the next frame.
-            browser::next_frame(move |_| browser::scroll_to_opened_section(&event, ".sheet"));
+            timers::next_frame(move |_| scroll::scroll_to_opened_section(&event, ".sheet"));
         })
     };
     html! {

@@ -1,6 +1,6 @@
 //! The link to the start page.
 
-use crate::platform::browser;
+use crate::platform::location;
 use crate::platform::press::intercept_click;
 use crate::session::SessionHandle;
 use yew::prelude::*;
@@ -14,5 +14,5 @@ pub fn home_link(session: &SessionHandle) -> Html {
             session.go_home();
         }
     });
-    html! { <a class="brand" href={browser::page_url()} {onclick}><span>{ "Bivalent" }</span></a> }
+    html! { <a class="brand" href={location::page_url()} {onclick}><span>{ "Bivalent" }</span></a> }
 }

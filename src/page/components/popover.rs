@@ -1,7 +1,7 @@
 //! A button that opens a small form or menu beside it.
 
 use super::on_escape;
-use crate::platform::browser;
+use crate::platform::{focus, media};
 use wasm_bindgen::JsCast;
 use web_sys::Node;
 use yew::prelude::*;
@@ -41,13 +41,12 @@ pub fn Popover(props: &PopoverProps) -> Html {
             let was_open = *is_open;
             if was_open {
                 // On a touch screen, the keyboard would cover the list below a filter.
-                let first = if browser::has_coarse_pointer() { FIRST_BY_TOUCH } else { FIRST };
-                browser::focus(first);
+                let first = if media::has_coarse_pointer() { FIRST_BY_TOUCH } else { FIRST };
+                focus::focus(first);
             }
             move || {
-                if let (true, Some(button)) = (was_open && browser::is_focus_lost(), button.cast())
-                {
-                    browser::focus_on(&button);
+                if let (true, Some(button)) = (was_open && focus::is_focus_lost(), button.cast()) {
+                    focus::focus_on(&button);
                 }
             }
         }

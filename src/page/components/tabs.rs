@@ -1,6 +1,6 @@
 //! A tab bar.
 
-use crate::platform::browser;
+use crate::platform::focus;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -37,7 +37,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
             let row = row.cast::<HtmlElement>();
             let tab = row.and_then(|row| row.children().item(to as u32));
             if let Some(tab) = tab {
-                browser::focus_on(&tab);
+                focus::focus_on(&tab);
             }
         })
     };

@@ -10,7 +10,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::{catalog_notice, use_data};
 use crate::gallery::scenarios::{exercise_button, list_button};
 use crate::gallery::switcher::{ALL_EXERCISES, dialog_link};
-use crate::platform::browser;
+use crate::platform::{location, scroll};
 use crate::session::lesson;
 use crate::share::is_app_local;
 use crate::state::worksheet::WorksheetDraft;
@@ -132,7 +132,7 @@ pub fn ExerciseIndex() -> Html {
 /// A button that scrolls back to the worksheet draft.
 fn scroll_to_draft_button(language: Language, count: usize) -> Html {
     let onclick =
-        Callback::from(|_: MouseEvent| browser::scroll_to_selector(".your-sheet", ".sheet"));
+        Callback::from(|_: MouseEvent| scroll::scroll_to_selector(".your-sheet", ".sheet"));
     let label = say!(language, "Your sheet: {count}", "你的练习卷：{count} 题");
     html! { <p class="to-sheet">{ text_button("button primary", &label, onclick) }</p> }
 }
@@ -198,7 +198,7 @@ fn worksheet_editor(
     };
     let short = short_worksheet_url(all, &composed.tasks, composed.title.trim());
     let address =
-        composed.to_url(title).map(|link| short.unwrap_or_else(|| browser::page_url() + &link));
+        composed.to_url(title).map(|link| short.unwrap_or_else(|| location::page_url() + &link));
     html! {
         <section class="your-sheet">
             <h3>{ YOUR_SHEET.say(language) }{ " " }<span class="quiet">{ count }</span></h3>

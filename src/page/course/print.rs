@@ -2,7 +2,7 @@
 
 use crate::components::{text_button, use_drawing};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::{browser, location};
 use bivalent_wire::link::fragment::seal;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -57,7 +57,7 @@ pub fn PrintableWorksheet(props: &PrintableWorksheetProps) -> Html {
     let task = |task: &String| {
         let Ok(Some(question)) = Question::of_link(task) else { return html! {} };
         let short = short_worksheet_url(all, std::slice::from_ref(task), "");
-        let code = qr_code(&short.clone().unwrap_or_else(|| browser::page_url() + task));
+        let code = qr_code(&short.clone().unwrap_or_else(|| location::page_url() + task));
         html! {
             <li key={task.clone()}>
                 { code.clone() }
@@ -92,7 +92,7 @@ pub fn PrintableWorksheet(props: &PrintableWorksheetProps) -> Html {
 pub fn short_worksheet_url(all: &ExerciseList, tasks: &[String], title: &str) -> Option<String> {
     let name = |task: &String| Some(all.with_link(task)?.name.as_str());
     let names: Vec<&str> = tasks.iter().map(name).collect::<Option<_>>()?;
-    Some(browser::page_url() + &Worksheet::query(&names, title))
+    Some(location::page_url() + &Worksheet::query(&names, title))
 }
 
 /// Returns true if the task starts with a history or a run past step 0, which is worth drawing.

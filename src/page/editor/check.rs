@@ -3,8 +3,8 @@
 //! The worker limits its searches by work, so a slow device gets the same result, only later.
 
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
+use crate::platform::{boot, timers};
 use crate::session::SessionHandle;
 use crate::state::{Edit, EditorState, IdentityRc};
 use bivalent_wire::worker::check::{CheckedFigure, TextCheck};
@@ -160,7 +160,7 @@ impl Checker {
     /// Calls `then` after a delay, unless the check has ended by then.
     fn after(self: &Rc<Self>, delay_ms: i32, then: impl FnOnce(&Rc<Self>) + 'static) {
         let (checker, turn) = (Rc::downgrade(self), self.turn.get());
-        browser::set_timeout(delay_ms, move || {
+        timers::set_timeout(delay_ms, move || {
             if let Some(checker) = checker.upgrade().filter(|it| it.turn.get() == turn) {
                 then(&checker);
             }
@@ -175,7 +175,7 @@ impl Checker {
     async fn start(self: Rc<Self>) {
         if !self.is_engine_loaded.get() {
             let turn = self.turn.get();
-            let is_loaded = browser::load_full_engine().await;
+            let is_loaded = boot::load_full_engine().await;
             self.is_engine_loaded.set(is_loaded || self.is_engine_loaded.get());
             match is_loaded {
                 _ if self.turn.get() != turn => return,

@@ -2,7 +2,7 @@
 
 use super::check::Check;
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::boot;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use crate::session::SessionHandle;
@@ -62,7 +62,7 @@ pub fn FigurePane(FigurePaneProps { check, fix, theme, onmove }: &FigurePaneProp
         let Some(figure) = figure else { return close_player() };
         let track = figure.tracks.iter().position(|track| track.key == fix).unwrap_or(0);
         if let FileContent::Text(page) = &figure.files.player.content {
-            browser::call_boot_script("preview", &["show".into(), page.into(), track.into()]);
+            boot::call_boot_script("preview", &["show".into(), page.into(), track.into()]);
         }
     });
     use_effect_with((), |()| close_player);
@@ -85,7 +85,7 @@ pub fn FigurePane(FigurePaneProps { check, fix, theme, onmove }: &FigurePaneProp
 }
 
 fn close_player() {
-    browser::call_boot_script("preview", &["close".into()]);
+    boot::call_boot_script("preview", &["close".into()]);
 }
 
 /// Reacts to the event that the attributes of the player's `host` describe.

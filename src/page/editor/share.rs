@@ -4,8 +4,8 @@ use super::check::{Check, Phase};
 use super::drafts::{text_file, title};
 use crate::components::Dialog;
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::platform::client::WORKER_NOT_LOADED;
+use crate::platform::location;
 use crate::share::preview::{address_at, find_case_page, use_preview_page};
 use crate::share::{FilePanel, OfferedLink, Recorded, SharePanel, SharedFigure, state_checkbox};
 use crate::state::{EditorState, IdentityRc, LayoutAction};
@@ -59,14 +59,14 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
     let start = check.answer.as_ref().and_then(|answer| answer.start.as_deref());
     // An edited case keeps its title, but its poster would show another program.
     let preview = use_preview_page(start, None, language);
-    let has_case_page = *is_case && !browser::is_single_file();
+    let has_case_page = *is_case && !location::is_single_file();
     let case_page = use_case_page(has_case_page.then(|| editor.text.clone()), language);
-    let app_address = |link: &str| address_at(preview, browser::page_url() + link);
+    let app_address = |link: &str| address_at(preview, location::page_url() + link);
 
     let title_with_fix = title_with_fix(&figure.title, editor, check, language);
     let (title, address, about) = if *is_case {
         let fix = editor.fix.as_ref().map(|fix| format!("#{fix}")).unwrap_or_default();
-        let address = case_page.map(|page| format!("{}{page}{fix}", browser::base_url()));
+        let address = case_page.map(|page| format!("{}{page}{fix}", location::base_url()));
         (
             title_with_fix,
             address.unwrap_or_else(|| app_address(&page.session.editor_link())),
@@ -91,7 +91,7 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
     let onclose = move |()| {
         page.session.dispatch(LayoutAction::Close);
         if is_case {
-            browser::go_back_by(ENTRIES_AFTER_CASE);
+            location::go_back_by(ENTRIES_AFTER_CASE);
         }
     };
     html! {

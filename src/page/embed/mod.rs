@@ -23,7 +23,7 @@ use crate::figure::what_ifs::what_if_buttons;
 use crate::overlay::embedded::{self, EmbeddedRing};
 use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_element_size, use_in_view};
-use crate::platform::{browser, press};
+use crate::platform::{browser, listeners, location, media, press};
 use crate::rules::REPLAY_WITH_RULE;
 use crate::screen::card::{self, Card};
 use crate::session::SessionHandle;
@@ -97,16 +97,16 @@ struct EmbedOptions {
 
 impl EmbedOptions {
     fn from_url() -> Self {
-        let invited = browser::query_parameter("invited");
+        let invited = location::query_parameter("invited");
         Self {
-            controls: EmbedControls::from_name(browser::query_parameter("controls").as_deref()),
-            readonly: browser::query_parameter("readonly").is_some(),
-            autoplay: browser::query_parameter("autoplay").is_some()
-                && !browser::prefers_reduced_motion(),
-            theme: Theme::from_name(&browser::query_parameter("theme").unwrap_or_default()),
+            controls: EmbedControls::from_name(location::query_parameter("controls").as_deref()),
+            readonly: location::query_parameter("readonly").is_some(),
+            autoplay: location::query_parameter("autoplay").is_some()
+                && !media::prefers_reduced_motion(),
+            theme: Theme::from_name(&location::query_parameter("theme").unwrap_or_default()),
             is_plain: browser::has_element(":root.plain-frame"),
             is_invited: invited.is_some(),
-            attacked: browser::query_parameter("attack").and_then(|it| FixCheck::parse(&it)),
+            attacked: location::query_parameter("attack").and_then(|it| FixCheck::parse(&it)),
             played_views: invited.as_deref().and_then(FigureViews::parse),
         }
     }
@@ -124,7 +124,7 @@ pub fn Embed() -> Html {
     use_effect_with((), |()| {
         press::watch();
         // A new `src` of a plain `<iframe>` that differs only in its fragment does not reload it.
-        browser::add_permanent_listener("hashchange", |_: Event| browser::reload());
+        listeners::add_permanent_listener("hashchange", |_: Event| location::reload());
     });
     use_effect_with((state.language, state.theme), |(language, theme)| {
         apply_preferences(*language, *theme)
@@ -133,7 +133,7 @@ pub fn Embed() -> Html {
         let current_options = current_options.setter();
         move |session| {
             let session = session.clone();
-            browser::add_permanent_listener(script::RELOAD_SETTINGS_EVENT, move |_: Event| {
+            listeners::add_permanent_listener(script::RELOAD_SETTINGS_EVENT, move |_: Event| {
                 let options = EmbedOptions::from_url();
                 current_options.set(options);
                 session.dispatch(PageAction::SetTheme(options.theme));
@@ -154,7 +154,7 @@ pub fn Embed() -> Html {
             script::emit_height(*height);
         }
     });
-    let figure = use_memo((), |()| Figure::of_link(&browser::url_fragment()));
+    let figure = use_memo((), |()| Figure::of_link(&location::url_fragment()));
     let first_version = use_mut_ref(|| None);
     let version = state.document.as_ref().map(Version::of);
     if first_version.borrow().is_none() {
@@ -344,7 +344,7 @@ impl EmbedParts {
                     { title(embed) }
                     { to_fixes.or(back) }
                     { head_tabs }
-                    <a class="tool in-full" href={browser::page_url() + query + &seal(document.scenario_url())} target="_blank"
+                    <a class="tool in-full" href={location::page_url() + query + &seal(document.scenario_url())} target="_blank"
                         rel="noopener" title={full} aria-label={full}>{ icons::maximize() }</a>
                 </div>
                 // The injected bugs may give away the answer.

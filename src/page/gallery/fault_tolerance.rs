@@ -6,7 +6,7 @@ use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
-use crate::platform::{browser, files};
+use crate::platform::{files, scroll, timers};
 use crate::state::{Dialog, LayoutAction};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -83,7 +83,7 @@ fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option
         let setter = chosen.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
             setter.set((!is_chosen).then_some(column));
-            browser::next_frame(|_| browser::scroll_to_selector(".side-by-side", ".sheet"));
+            timers::next_frame(|_| scroll::scroll_to_selector(".side-by-side", ".sheet"));
         });
         html! {
             <th scope="col">

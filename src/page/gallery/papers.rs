@@ -3,7 +3,7 @@
 use super::data::catalog_notice;
 use super::scenarios::{list_button, open_scenario};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::session::lesson;
 use crate::state::address::LessonAddress;
 use bivalent_wire::compact::CompactSort;
@@ -33,7 +33,7 @@ fn entry(page: &PageContext, stop: &MilestoneView) -> Html {
     let onclick = page.session.callback(move |session| match &play {
         MilestoneTarget::Lesson(name) => {
             let (id, part) = name.split_once('#').unwrap_or((name, ""));
-            browser::close_open_dialog();
+            focus::close_open_dialog();
             lesson::open_lesson(session, LessonAddress::new(id, part));
         }
         MilestoneTarget::Link(link) => open_scenario(session, link),

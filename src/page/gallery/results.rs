@@ -6,7 +6,7 @@ use super::scenarios::{list_button, open_scenario};
 use super::switcher::open_dialog;
 use crate::components::{on_set, text_button};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::{focus, location};
 use crate::session::lesson;
 use crate::state::Dialog;
 use crate::state::address::LessonAddress;
@@ -37,7 +37,7 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
         (Some(query), Ok(index)) => (query, index),
     };
     let Found { entries: mut found, is_partial } = query.search(&index);
-    if browser::is_single_file() {
+    if location::is_single_file() {
         // A case leads to its page on the site.
         found.retain(|entry| entry.kind != EntryKind::Case);
     }
@@ -118,7 +118,7 @@ fn result(page: &PageContext, entry: &SearchEntry) -> Html {
         EntryKind::Lesson => lesson::resume_lesson(&session, &target, None),
         EntryKind::LessonPart => {
             let (id, section) = target.split_once('/').unwrap_or((&target, ""));
-            browser::close_open_dialog();
+            focus::close_open_dialog();
             lesson::open_lesson(&session, LessonAddress::new(id, section));
         }
         EntryKind::Exercise => lesson::go_to_exercise(&session, &target),

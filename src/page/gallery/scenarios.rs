@@ -7,7 +7,7 @@ use super::filter::Query;
 use super::switcher::search_field;
 use crate::components::{Popover, icons, text_button};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::session::SessionHandle;
 use crate::session::layout::show_menu;
 use crate::state::{Document, LayoutAction, Menu, PageState};
@@ -218,9 +218,9 @@ pub(super) fn on_open_scenario(page: &PageContext, link: &str) -> Callback<Mouse
 
 /// Closes the open dialog and plays a scenario.
 pub fn open_scenario(session: &SessionHandle, link: &str) {
-    browser::close_open_dialog();
+    focus::close_open_dialog();
     // The list that has the focus is about to go.
-    browser::focus("h1");
+    focus::focus("h1");
     session.dispatch(LayoutAction::Close);
     session.navigate_to(link, true);
 }

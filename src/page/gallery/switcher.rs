@@ -8,8 +8,8 @@ use super::stars::{ladder_progress, ladder_stars, total};
 use crate::components::{ProtocolProps, icons, on_text, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::ManualPage;
-use crate::platform::browser;
 use crate::platform::press::intercept_click;
+use crate::platform::{browser, focus, location, media, timers};
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction};
 use crate::texts;
@@ -38,8 +38,8 @@ pub fn Switcher(props: &ProtocolProps) -> Html {
     let query = use_state_eq(String::new);
     // The dialog opens after this effect. On a touch screen, the keyboard would cover the list.
     use_effect_with((), |()| {
-        if !browser::has_coarse_pointer() {
-            browser::focus_when_rendered(".switcher input");
+        if !media::has_coarse_pointer() {
+            focus::focus_when_rendered(".switcher input");
         }
     });
     let algorithms = page.catalog.as_ref().map_or(&[][..], |catalog| &catalog.algorithms);
@@ -53,7 +53,7 @@ pub fn Switcher(props: &ProtocolProps) -> Html {
             </section>
         }
     };
-    let is_site = !browser::is_single_file();
+    let is_site = !location::is_single_file();
     html! {
         <div class="switcher" onkeydown={handle_key}>
             { search_field(PLACEHOLDER.say(language), query.setter()) }
@@ -105,7 +105,7 @@ pub fn dialog_link(page: &PageContext, label: Phrase, dialog: Dialog) -> Html {
 /// Opens a dialog, and moves the focus there, because the clicked button may be in another dialog.
 pub(super) fn open_dialog(session: &SessionHandle, dialog: Dialog) {
     session.dispatch(LayoutAction::OpenDialog(dialog));
-    browser::next_frame(|_| browser::focus("dialog[open] button"));
+    timers::next_frame(|_| focus::focus("dialog[open] button"));
 }
 
 fn algorithm_link(page: &PageContext, algorithm: &Algorithm, current: &str) -> Html {
@@ -138,8 +138,8 @@ fn handle_key(event: KeyboardEvent) {
     let Some(at) = at.filter(|_| !event.is_composing()) else { return };
     let stop = |index| stops.get(index).and_then(|it| it.dyn_into::<HtmlElement>().ok());
     match event.key().as_str() {
-        "ArrowDown" => stop(at + 1).iter().for_each(|next| browser::focus_on(next)),
-        "ArrowUp" => stop(at.saturating_sub(1)).iter().for_each(|next| browser::focus_on(next)),
+        "ArrowDown" => stop(at + 1).iter().for_each(|next| focus::focus_on(next)),
+        "ArrowUp" => stop(at.saturating_sub(1)).iter().for_each(|next| focus::focus_on(next)),
         "Enter" if at == 0 && browser::has_element(".results .scenario") => {
             stop(1).iter().for_each(HtmlElement::click);
         }

@@ -2,7 +2,7 @@
 
 use super::TERM_CLASS;
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::{browser, focus, media};
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -74,7 +74,7 @@ fn next_term(event: &Event, open: Option<&Element>) -> Option<Element> {
         ("Enter" | " ", Some(term)) => Some(term).filter(|term| Some(term) != open),
         ("ArrowLeft" | "ArrowRight", Some(term)) => {
             let next = neighbour(&term, key == "ArrowRight").unwrap_or(term);
-            browser::focus_on(&next);
+            focus::focus_on(&next);
             open.and(Some(next))
         }
         _ => return None,
@@ -94,7 +94,7 @@ fn neighbour(term: &Element, is_forward: bool) -> Option<Element> {
 fn place(popover: &HtmlElement, term: &Element) {
     const GAP: f64 = 6.0;
     let anchor = term.get_bounding_client_rect();
-    let top = match anchor.top() < browser::viewport_height() / 2.0 {
+    let top = match anchor.top() < media::viewport_height() / 2.0 {
         true => anchor.bottom() + GAP,
         false => anchor.top() - GAP - f64::from(popover.offset_height()),
     };

@@ -14,10 +14,10 @@ use self::moves::{Held, MoveBar, Slide, hinted_operation};
 use crate::components::fitted::min_zoom;
 use crate::components::{Drawing, command_button, icons, on_set, state_setter};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
 use crate::platform::press::use_escape;
 use crate::platform::touch::use_second_finger;
 use crate::platform::viewport::use_element_size;
+use crate::platform::{browser, location};
 use crate::state::{IdentityRc, PageState};
 use crate::texts;
 use bivalent_draw::{
@@ -410,7 +410,7 @@ fn verdicts(editor: &Editor, language: Language) -> Html {
     let view = &editor.view;
     let entry = |property: &ConsistencyVerdictView| verdict(editor, property, language);
     // An embed has little room, and its author has chosen the initial values.
-    let has_initial_field = !view.initial_text.is_empty() && !browser::is_embedded();
+    let has_initial_field = !view.initial_text.is_empty() && !location::is_embedded();
     html! {
         <>
             <ul class="plain lab-lanes">{ for view.properties.iter().map(entry) }</ul>

@@ -1,8 +1,8 @@
 //! Draws the shapes of nodes with the canvas 2D API.
 
 use super::bitmap::{PixelBuffer, Rgb};
-use crate::platform::browser;
 use crate::platform::canvas::{add_polygon, prepare_canvas, set_dash};
+use crate::platform::media;
 use bivalent_draw::{PaletteColour, Point, Size};
 use bivalent_wire::ColourTheme;
 use std::f64::consts::TAU;
@@ -23,7 +23,7 @@ impl CanvasPainter {
     /// Clears the canvas and creates a painter for it.
     pub fn new(canvas: &NodeRef, theme: ColourTheme, size: Size) -> Option<Self> {
         let context = prepare_canvas(&canvas.cast::<HtmlCanvasElement>()?, size)?;
-        Some(Self { context, theme, size, pixel_ratio: browser::pixel_ratio() })
+        Some(Self { context, theme, size, pixel_ratio: media::pixel_ratio() })
     }
 
     fn begin_path(&self, ink: PaletteColour, wide: f64) {

@@ -3,7 +3,7 @@
 
 use crate::components::{IconButton, icons, on_text};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::{media, timers};
 use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::overlays::overlay::OverlayView;
@@ -49,10 +49,10 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
         let playing = playing.clone();
         Callback::from(move |()| {
             playing.set(playing.get() + 1);
-            if browser::prefers_reduced_motion() {
+            if media::prefers_reduced_motion() {
                 return onmoment.emit(Some(last));
             }
-            play(onmoment.clone(), playing.clone(), browser::now_ms(), (first, last));
+            play(onmoment.clone(), playing.clone(), timers::now_ms(), (first, last));
         })
     };
     // The slider appears when the event has been simulated, and then plays once.
@@ -83,12 +83,12 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
 /// Animates the time from the event to the last arrival.
 fn play(onmoment: Callback<Option<u64>>, playing: Rc<Cell<u32>>, begun: f64, span: (u64, u64)) {
     let turn = playing.get();
-    browser::next_frame(move |_| {
+    timers::next_frame(move |_| {
         if playing.get() != turn {
             return;
         }
 
-        let part = ((browser::now_ms() - begun) / REPLAY_MS).min(1.0);
+        let part = ((timers::now_ms() - begun) / REPLAY_MS).min(1.0);
         let moment = span.0 + ((span.1 - span.0) as f64 * part) as u64;
         onmoment.emit(Some(moment));
         if part < 1.0 && playing.get() == turn {

@@ -3,7 +3,7 @@
 
 use super::status_bar::describe_live_nodes;
 use super::tabs::{MEASUREMENTS_TAB, NODE_TAB, ROUTE_TAB};
-use crate::platform::browser;
+use crate::platform::{media, timers};
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayState;
@@ -134,7 +134,7 @@ pub fn use_visible_hops(route: Option<&RouteView>, is_by_hand: bool) -> UseState
         move |known| {
             let count = known.as_ref().map_or(0, |(_, _, count, _)| *count);
             *generation.borrow_mut() += 1;
-            if browser::prefers_reduced_motion() || is_by_hand {
+            if media::prefers_reduced_motion() || is_by_hand {
                 hops.set(count);
             } else {
                 hops.set(0);
@@ -156,7 +156,7 @@ fn schedule_next_hop(
     if next > count {
         return;
     }
-    browser::set_timeout(HOP_MS, move || {
+    timers::set_timeout(HOP_MS, move || {
         if *generation.borrow() == now {
             hops.set(next);
             schedule_next_hop(hops, generation, now, (next + 1, count));

@@ -10,10 +10,10 @@ use super::camera::{OverlayCamera, OverlayViewport, angle_in_turns};
 use super::scene::{OverlayScene, PictureKind, sort_by_x};
 use crate::components::{IconButton, icons, render_svg_element};
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::platform::press::{is_dragged, is_repeated, use_escape};
 use crate::platform::touch::distance;
 use crate::platform::viewport::use_element_size;
+use crate::platform::{browser, timers};
 use crate::state::overlay::OverlayState;
 use bivalent_draw::{Point, Size, SvgElement};
 use bivalent_wire::ColourTheme;
@@ -265,7 +265,7 @@ impl PictureController {
             return;
         }
         let controller = self.clone();
-        browser::next_frame(move |_| controller.paint());
+        timers::next_frame(move |_| controller.paint());
     }
 
     fn paint(&self) {

@@ -32,7 +32,7 @@ pub fn paint(
 /// Resizes a canvas to `size` CSS pixels at the screen's resolution, and clears it. Returns a context
 /// that draws in CSS pixels.
 pub fn prepare_canvas(canvas: &HtmlCanvasElement, size: Size) -> Option<CanvasRenderingContext2d> {
-    let density = super::browser::pixel_ratio();
+    let density = super::media::pixel_ratio();
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     resize(canvas, Size::new(size.width * density, size.height * density));
     // A transform of finite numbers cannot fail.

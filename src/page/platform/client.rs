@@ -1,6 +1,6 @@
 //! The connection to the engine's worker, and the pending requests.
 
-use super::browser;
+use super::boot;
 use crate::manual::ManualPage;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, Command, Request, Response, pack, phrase, unpack};
@@ -149,7 +149,7 @@ impl WorkerConnection {
         on_error: impl Fn(String) + Clone + 'static,
     ) -> Option<Self> {
         // A small engine comes in a wrapper that has the same interface; see www/engines.js.
-        let worker: Worker = browser::call_boot_script("engine", &[])?.unchecked_into();
+        let worker: Worker = boot::call_boot_script("engine", &[])?.unchecked_into();
         let refuse = on_error.clone();
         let last_packet = Rc::<RefCell<JsValue>>::default();
         let packet = last_packet.clone();

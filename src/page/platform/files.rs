@@ -1,6 +1,6 @@
 //! Opened files, downloads and data URLs.
 
-use super::browser;
+use super::{browser, timers};
 use base64ct::{Base64, Encoding};
 use bivalent_wire as wire;
 use bivalent_wire::words::Language;
@@ -39,7 +39,7 @@ pub fn download_file(file: &wire::ExportedFile) {
         anchor.set_download(&file.name);
         anchor.click();
     }
-    browser::set_timeout(REVOKE_URL_MS, move || {
+    timers::set_timeout(REVOKE_URL_MS, move || {
         // Revoking a URL that no longer exists is harmless.
         let _ = Url::revoke_object_url(&address);
     });

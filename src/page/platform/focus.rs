@@ -1,10 +1,12 @@
-//! Follows the focus: keeps it nearby when its control is removed or disabled, and knows whether a
+//! Moves the focus, keeps it nearby when its control is removed or disabled, and knows whether a
 //! pointer has put it where it is.
 
-use super::{browser, press};
+use super::{browser, listeners, press, timers};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, KeyboardEvent, MouseEvent};
+use web_sys::{
+    Element, Event, HtmlDialogElement, HtmlElement, KeyboardEvent, MouseEvent, SvgElement,
+};
 
 /// The regions whose controls are watched. Dialogs, menus and drawings move the focus themselves.
 const REGIONS: &str = ".top-tabs, .actions, .side, .status-line, .timeline, .hero-actions, \
@@ -28,26 +30,26 @@ thread_local! {
 /// Starts to tell a pointer's focus from any other. `:focus-visible` cannot, since the first key
 /// turns it on.
 pub fn watch_presses() {
-    browser::add_capturing_listener("mousedown", |event: Event| {
+    listeners::add_capturing_listener("mousedown", |event: Event| {
         let has_lent_focus = is_in_overlay(&event) && PRESSED.with_borrow(Option::is_some);
         if !has_lent_focus {
             PRESSED.set(press::closest(&event, PRESSABLE));
         }
     });
     // A label focuses its control only after the click.
-    browser::add_capturing_listener("click", |event: MouseEvent| {
+    listeners::add_capturing_listener("click", |event: MouseEvent| {
         let is_pressed = event.detail() > 0 && !is_in_overlay(&event);
         if let Some(label) = press::closest(&event, "label").filter(|_| is_pressed) {
             PRESSED.set(label.query_selector(PRESSABLE).ok().flatten());
         }
     });
 
-    browser::add_capturing_listener("focusin", |event: Event| {
+    listeners::add_capturing_listener("focusin", |event: Event| {
         if !is_from_pointer(&event) && !is_in_overlay(&event) {
             PRESSED.set(None);
         }
     });
-    browser::add_capturing_listener("keydown", |event: KeyboardEvent| {
+    listeners::add_capturing_listener("keydown", |event: KeyboardEvent| {
         if event.key() == "Tab" {
             PRESSED.set(None);
         }
@@ -67,15 +69,15 @@ pub fn is_from_pointer(event: &Event) -> bool {
 /// Focuses the successor of an element that goes away. A pointer's focus stays a pointer's.
 pub fn pass_to(selector: &str) {
     let was_pressed = PRESSED.take().is_some();
-    browser::focus(selector);
+    focus(selector);
     if was_pressed {
-        PRESSED.set(browser::focused_element());
+        PRESSED.set(focused_element());
     }
 }
 
 /// Starts to record the controls that the user activates with the keyboard.
 pub fn watch_activations() {
-    browser::add_permanent_listener("keydown", |event: KeyboardEvent| {
+    listeners::add_permanent_listener("keydown", |event: KeyboardEvent| {
         let control = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let is_watched = |control: &Element| {
             matches!(event.key().as_str(), "Enter" | " ")
@@ -84,7 +86,7 @@ pub fn watch_activations() {
         let ancestors = std::iter::successors(control.filter(is_watched), |it| it.parent_element());
         ACTIVATED.set(ancestors.collect());
     });
-    browser::add_permanent_listener("pointerdown", |_: Event| ACTIVATED.set(Vec::new()));
+    listeners::add_permanent_listener("pointerdown", |_: Event| ACTIVATED.set(Vec::new()));
 }
 
 /// Focuses the closest remaining ancestor of the activated control, if the focus was lost with it.
@@ -94,9 +96,9 @@ pub fn recover_after_render() {
         return;
     }
     // Components that choose a better target do so by the next frame.
-    browser::next_frame(|_| {
-        browser::next_frame(|_| {
-            if !browser::is_focus_lost() && !browser::has_element(":disabled:focus") {
+    timers::next_frame(|_| {
+        timers::next_frame(|_| {
+            if !is_focus_lost() && !browser::has_element(":disabled:focus") {
                 return;
             }
             let is_shown = |it: &Element| it.is_connected() && it.client_height() > 0;
@@ -105,7 +107,7 @@ pub fn recover_after_render() {
                     // This fails only for an invalid name.
                     let _ = ancestor.set_attribute("tabindex", "-1");
                 }
-                browser::focus_on(&ancestor);
+                focus_on(&ancestor);
             }
         });
     });
@@ -113,9 +115,68 @@ pub fn recover_after_render() {
 
 /// Focuses the title of the next screen, if the focus has gone with the previous one.
 pub fn continue_at_title() {
-    browser::next_frame(|_| {
-        if browser::is_focus_lost() {
-            browser::focus_when_rendered("main h1");
+    timers::next_frame(|_| {
+        if is_focus_lost() {
+            focus_when_rendered("main h1");
         }
     });
+}
+
+/// Returns the element that has the focus.
+pub fn focused_element() -> Option<Element> {
+    browser::document()?.active_element()
+}
+
+/// Returns true if no element has the focus, as happens when the focused element is removed.
+pub fn is_focus_lost() -> bool {
+    focused_element().is_none_or(|element| element.tag_name().eq_ignore_ascii_case("body"))
+}
+
+/// Focuses the first element that matches `selector`.
+pub fn focus(selector: &str) {
+    if let Some(element) = browser::find(selector) {
+        focus_on(&element);
+    }
+}
+
+/// Focuses an HTML or SVG element.
+pub fn focus_on(element: &Element) {
+    if let Some(element) = element.dyn_ref::<HtmlElement>() {
+        let _ = element.focus();
+    } else if let Some(element) = element.dyn_ref::<SvgElement>() {
+        let _ = element.focus();
+    }
+}
+
+/// Focuses the element that matches `selector` once it is rendered, which can take several frames.
+pub fn focus_when_rendered(selector: &'static str) {
+    const MAX_FRAMES: u32 = 30;
+    fn retry(selector: &'static str, frames: u32) {
+        timers::next_frame(move |_| match browser::has_element(selector) || frames == 0 {
+            true => focus(selector),
+            false => retry(selector, frames - 1),
+        });
+    }
+    retry(selector, MAX_FRAMES);
+}
+
+/// Takes the focus from the element that has it. The Tab key continues from there.
+pub fn blur_focused() {
+    let Some(element) = focused_element() else { return };
+    if let Some(element) = element.dyn_ref::<HtmlElement>() {
+        let _ = element.blur();
+    } else if let Some(element) = element.dyn_ref::<SvgElement>() {
+        let _ = element.blur();
+    }
+}
+
+/// Closes the open dialog, if any, after a run was selected in it. The focus moves to the run's
+/// title instead of the button that opened the dialog, so that the space bar plays the run.
+pub fn close_open_dialog() {
+    if let Some(dialog) =
+        browser::find("dialog[open]").and_then(|it| it.dyn_into::<HtmlDialogElement>().ok())
+    {
+        dialog.close();
+        focus("h1");
+    }
 }

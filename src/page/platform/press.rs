@@ -4,7 +4,7 @@
 //! most one move, so a drag causes no click, and the second click of a double click repeats no fault.
 //! A long press takes effect at its release, because a finger that rests may still begin a drag.
 
-use super::browser;
+use super::listeners;
 use super::touch::is_second_finger;
 use std::cell::RefCell;
 use wasm_bindgen::convert::FromWasmAbi;
@@ -110,11 +110,11 @@ pub fn take_consumed() -> bool {
 
 /// Starts to follow the presses on the whole page.
 pub fn watch() {
-    browser::add_capturing_listener("pointerdown", note_press);
-    browser::add_capturing_listener("mousedown", note_mouse_down);
-    browser::add_capturing_listener("pointermove", note_move);
-    browser::add_capturing_listener("pointerup", note_release);
-    browser::add_capturing_listener("click", filter_click);
+    listeners::add_capturing_listener("pointerdown", note_press);
+    listeners::add_capturing_listener("mousedown", note_mouse_down);
+    listeners::add_capturing_listener("pointermove", note_move);
+    listeners::add_capturing_listener("pointerup", note_release);
+    listeners::add_capturing_listener("click", filter_click);
 }
 
 fn note_press(event: PointerEvent) {
@@ -218,7 +218,7 @@ pub fn use_window_event<E: FromWasmAbi + 'static>(name: &'static str, listener: 
     latest.replace(listener);
 
     use_effect_with((), move |()| {
-        browser::add_removable_capturing_listener(name, move |event: E| {
+        listeners::add_removable_capturing_listener(name, move |event: E| {
             let listener = latest.borrow().clone();
             listener.emit(event);
         })

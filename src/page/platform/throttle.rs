@@ -1,6 +1,6 @@
 //! Throttles text that would change too fast to read during playback.
 
-use super::browser;
+use super::timers;
 use yew::prelude::*;
 
 /// The minimum time between two updates of a region of the page during playback, in milliseconds.
@@ -56,12 +56,12 @@ pub fn use_throttle<T: Clone + PartialEq + 'static, const PARTS: usize>(
     let mut throttle = memory.borrow_mut();
     if !is_throttled {
         *throttle = Throttle { is_timer_set: throttle.is_timer_set, ..Throttle::new(&latest) };
-    } else if let Some(wait) = throttle.update(&latest, browser::now_ms(), interval)
+    } else if let Some(wait) = throttle.update(&latest, timers::now_ms(), interval)
         && !throttle.is_timer_set
     {
         throttle.is_timer_set = true;
         let memory = memory.clone();
-        browser::set_timeout((wait + SLACK_MS).ceil() as i32, move || {
+        timers::set_timeout((wait + SLACK_MS).ceil() as i32, move || {
             memory.borrow_mut().is_timer_set = false;
             wake.force_update();
         });

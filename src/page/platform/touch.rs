@@ -1,6 +1,6 @@
 //! Tells a finger that drags something from one that scrolls or pinches.
 
-use super::browser;
+use super::{browser, listeners, location};
 use bivalent_draw::Point;
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{AddEventListenerOptions, Element};
@@ -18,7 +18,7 @@ pub fn is_second_finger(event: &PointerEvent) -> bool {
 /// True if a vertical swipe on `element` may scroll something. An embed cannot see the article
 /// around it, and a magnified page always has more to show.
 pub fn can_scroll(element: Element) -> bool {
-    browser::is_embedded()
+    location::is_embedded()
         || browser::has_element(".is-magnified")
         || std::iter::successors(Some(element), |it| it.parent_element()).any(|it| scrolls(&it))
 }
@@ -40,7 +40,7 @@ fn scrolls(element: &Element) -> bool {
 #[hook]
 pub fn use_second_finger<F: Fn() + 'static>(cancel_drag: F) {
     use_effect_with((), move |()| {
-        browser::add_removable_listener("pointerdown", move |event| {
+        listeners::add_removable_listener("pointerdown", move |event| {
             if event.dyn_ref().is_some_and(is_second_finger) {
                 cancel_drag();
             }

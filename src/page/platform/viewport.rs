@@ -1,6 +1,6 @@
 //! Hooks that observe element sizes, visibility and media queries.
 
-use super::browser;
+use super::media;
 use super::theme::Theme;
 use bivalent_draw::Size;
 use bivalent_wire::ColourTheme;
@@ -138,7 +138,7 @@ impl Drop for MediaListener {
 }
 
 fn listen(query: &str, notify: impl Fn(bool) + 'static) -> Option<MediaListener> {
-    let list = browser::media_query_list(query)?;
+    let list = media::media_query_list(query)?;
     let heard = list.clone();
     let changed = Closure::<dyn Fn()>::new(move || notify(heard.matches()));
     list.set_onchange(Some(changed.as_ref().unchecked_ref()));
@@ -148,7 +148,7 @@ fn listen(query: &str, notify: impl Fn(bool) + 'static) -> Option<MediaListener>
 /// Returns true while a media query matches.
 #[hook]
 fn use_media(query: &'static str) -> bool {
-    let matches = use_state_eq(|| browser::matches_media(query));
+    let matches = use_state_eq(|| media::matches_media(query));
     let notify = matches.setter();
     use_effect_with(query, move |query| {
         let listening = listen(query, {
@@ -156,7 +156,7 @@ fn use_media(query: &'static str) -> bool {
             move |matches| notify.set(matches)
         });
         // The result may have changed before the listener was added.
-        notify.set(browser::matches_media(query));
+        notify.set(media::matches_media(query));
         move || drop(listening)
     });
     *matches
@@ -165,7 +165,7 @@ fn use_media(query: &'static str) -> bool {
 /// Returns true while the narrow (phone) layout applies.
 #[hook]
 pub fn use_is_narrow_layout() -> bool {
-    use_media(browser::NARROW_LAYOUT_MEDIA_QUERY)
+    use_media(media::NARROW_LAYOUT_MEDIA_QUERY)
 }
 
 /// Returns true while the narrow layout has room for two pictures, one above the other.
@@ -183,7 +183,7 @@ pub fn use_has_room_for_tabs() -> bool {
 /// Resolves a theme to light or dark, following the system setting for `Theme::System`.
 #[hook]
 pub fn use_resolved_theme(theme: Theme) -> ColourTheme {
-    let prefers_dark = use_media(browser::DARK_THEME_MEDIA_QUERY);
+    let prefers_dark = use_media(media::DARK_THEME_MEDIA_QUERY);
     match theme {
         Theme::Dark => ColourTheme::Dark,
         Theme::System if prefers_dark => ColourTheme::Dark,

@@ -6,7 +6,7 @@ use super::sentence::without_it;
 use crate::components::{IconButton, icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::catalog_notice;
-use crate::platform::browser;
+use crate::platform::scroll;
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction, Menu, PageState, Tab};
 use crate::texts;
@@ -39,7 +39,7 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
     let paused_at = state.run_view().filter(|_| state.playback.is_paused()).map(|view| view.step);
     use_effect_with(paused_at, |step| {
         if step.is_some_and(|step| step > 0) {
-            browser::scroll_to_selector(".card .rule[aria-current]", ".rules");
+            scroll::scroll_to_selector(".card .rule[aria-current]", ".rules");
         }
     });
     let Some((rules, view)) = state.rules().zip(state.run_view()) else { return Html::default() };

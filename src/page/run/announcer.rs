@@ -2,7 +2,7 @@
 //! aloud. On the simple screen, the card's sentence is a live region instead.
 
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::timers;
 use crate::state::pacing::shows_individual_events;
 use crate::state::{IdentityRc, current_branch_id};
 use bivalent_wire::say;
@@ -120,8 +120,8 @@ fn schedule_announcement(
     say: impl Fn(String) + 'static,
     milliseconds: f64,
 ) {
-    browser::set_timeout(milliseconds.ceil() as i32, move || {
-        let announcement = announcer.borrow_mut().poll(browser::now_ms());
+    timers::set_timeout(milliseconds.ceil() as i32, move || {
+        let announcement = announcer.borrow_mut().poll(timers::now_ms());
         match announcement {
             Ok(sentence) => {
                 say(sentence);

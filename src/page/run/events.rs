@@ -3,7 +3,7 @@
 use crate::components::{ValueBadge, icons, on_text, select_option};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_after_layout;
-use crate::platform::{browser, press};
+use crate::platform::{browser, media, press};
 use crate::session::SessionHandle;
 use crate::state::event_log::{EventConsumer, MAX_REQUESTED_STEPS, causal_cone};
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
@@ -193,8 +193,8 @@ pub fn EventList(props: &EventListProps) -> Html {
     let rows_node = use_node_ref();
     let filter = use_state_eq(EventFilter::default);
     let height = use_memo((), |()| {
-        let least = if browser::has_coarse_pointer() { TOUCH_ROW_HEIGHT } else { ROW_HEIGHT };
-        least * browser::font_scale().max(1.0)
+        let least = if media::has_coarse_pointer() { TOUCH_ROW_HEIGHT } else { ROW_HEIGHT };
+        least * media::font_scale().max(1.0)
     });
     let height = *height;
     let view = &props.view;

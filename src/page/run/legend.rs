@@ -1,6 +1,6 @@
 //! The words for the gestures that a challenge accepts, and the dots for its moves.
 
-use crate::platform::browser;
+use crate::platform::media;
 use crate::session::SessionHandle;
 use crate::state::{PageAction, PageState};
 use bivalent_wire::intervention::Action;
@@ -122,7 +122,7 @@ pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -
 
 /// Renders the effect of a click, which elsewhere drops a message.
 fn guided_legend(challenge: &ChallengeView, language: Language) -> Html {
-    let is_touch = browser::has_coarse_pointer();
+    let is_touch = media::has_coarse_pointer();
     let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
     let click = click.say(language);
 
@@ -161,7 +161,7 @@ pub fn advice(state: &PageState) -> Option<String> {
     if challenge.accepts_moves && state.only_possible_value().is_none() {
         return match challenge.is_guided {
             true => state.guided_instruction(),
-            false => Some(instructions(challenge, browser::has_coarse_pointer(), language)),
+            false => Some(instructions(challenge, media::has_coarse_pointer(), language)),
         };
     }
 

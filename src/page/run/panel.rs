@@ -17,7 +17,7 @@ use super::route::route_panel;
 use super::stage::render_network_view;
 use crate::components::data_flow::LineNotes;
 use crate::context::PageContext;
-use crate::platform::browser;
+use crate::platform::location;
 use crate::state::{IdentityRc, PageState, Tab};
 use bivalent_draw::{EventCache, Look};
 use bivalent_wire::RunView;
@@ -107,7 +107,7 @@ impl PanelRenderer<'_> {
             .unwrap_or_default();
         let has_lesson = self.state.tab_of_document() == Some(Tab::Lesson);
         // An embed cannot lead to the editor.
-        if task.is_none() && !has_lesson && !browser::is_embedded() {
+        if task.is_none() && !has_lesson && !location::is_embedded() {
             return Some(html! { <ProgramListing {key} {notes} {program} /> });
         }
         Some(html! { <ProgramPanel {key} {notes} {program} {task} {restarts} /> })

@@ -9,7 +9,7 @@ use crate::components::fitted::{max_zoom, min_zoom, shows_details, slide_zoom};
 use crate::components::{format_tenths, icons, render_svg_element, step_tool, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_element_size;
-use crate::platform::{browser, press};
+use crate::platform::{browser, focus, location, press};
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, PageState, Selection, SelectionAction};
 use bivalent_draw::{
@@ -80,7 +80,7 @@ fn Phases(PhasesProps { view, outlined }: &PhasesProps) -> Html {
         USUAL_SIZE.zoom_into(size).max(slide_zoom(&state, size)).min(max_zoom(&state, size));
     let zoom = wanted.min(least.zoom_into(size)).max(min_zoom(MIN_ZOOM));
     // The track of a lesson or a figure has its own letters.
-    let has_letters = state.course.open_lesson.is_none() && !browser::is_embedded();
+    let has_letters = state.course.open_lesson.is_none() && !location::is_embedded();
     let inputs = (view.clone(), outlined.clone(), size, zoom, language, has_letters);
     let drawing = use_memo(inputs, |_| {
         let letter = |step| view.script.letter_at(step).map(|letter| (step, letter));
@@ -231,7 +231,7 @@ impl Input {
     fn close_menu(&self, _: &()) {
         self.choose.set(None);
         if let Some(room) = self.room.cast::<HtmlElement>() {
-            browser::focus_on(&room);
+            focus::focus_on(&room);
         }
     }
 

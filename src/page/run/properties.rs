@@ -4,7 +4,7 @@ use crate::components::{IconButton, icons, on_escape, text_button, verdict_strip
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{BreakingRun, breaking_run_offer};
 use crate::glossary;
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
@@ -72,7 +72,7 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
 }
 
 fn close_explanation(session: &SessionHandle) {
-    browser::focus(".verdict-counts, .card .lit .lane-head");
+    focus::focus(".verdict-counts, .card .lit .lane-head");
     session.dispatch(SelectionAction::SetHighlight(None));
 }
 
@@ -122,7 +122,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
     };
     let covers = *is_open || expanded.is_some();
     let close = set_open.reform(|()| {
-        browser::focus(".verdict-counts");
+        focus::focus(".verdict-counts");
         false
     });
     let onkeydown = on_escape(covers, close);

@@ -2,7 +2,7 @@
 
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::location;
 use crate::platform::viewport::use_element_size;
 use bivalent_draw::{
     QuorumPicture, Size, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
@@ -20,7 +20,7 @@ const RUN: Phrase = phrase!("Run it", "运行");
 pub fn render_quorums(view: &RunView) -> Html {
     let Some(start) = QuorumSystem::of(view) else { return Html::default() };
     // An embed stays with its run.
-    let attack = view.quorum_attack.clone().filter(|_| !browser::is_embedded());
+    let attack = view.quorum_attack.clone().filter(|_| !location::is_embedded());
     html! { <Quorums {start} {attack} /> }
 }
 

@@ -3,7 +3,7 @@
 use super::replicated_log::{Grid, GridContent};
 use crate::components::{Tabs, state_setter, use_answer};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::state::LayoutAction;
 use bivalent_draw::{Look, Surface};
 use bivalent_wire::words::Phrase;
@@ -46,7 +46,7 @@ fn side(page: &PageContext, title: &str, SceneView { about, link, log }: &SceneV
     let link = link.clone();
     let language = page.language;
     let onclick = page.session.callback(move |session| {
-        browser::close_open_dialog();
+        focus::close_open_dialog();
         session.dispatch(LayoutAction::Close);
         session.navigate_to(&link, false);
     });

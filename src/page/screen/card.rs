@@ -5,7 +5,7 @@ use crate::components::Tabs;
 use crate::components::fitted::look;
 use crate::context::use_page_context;
 use crate::figure::shared::ShownPictures;
-use crate::platform::browser;
+use crate::platform::location;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::rules::{Rules, struck_clause};
 use crate::run::gestures::gesture_hints;
@@ -55,7 +55,7 @@ impl Card {
     fn render_beside(self, rules: Option<Html>) -> Html {
         let warning = |warning: &String| html! { <p class="warning">{ warning }</p> };
         // An embed may play in a loop, which would keep interrupting the article around it.
-        let live = (!browser::is_embedded()).then_some("polite");
+        let live = (!location::is_embedded()).then_some("polite");
         // Screen readers may miss the first text of a live region that appears together with it. The
         // region therefore waits, empty, beside a silent sentence.
         let (silent, spoken) =

@@ -7,7 +7,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::course::comparison::LessonComparison;
 use crate::course::lesson::lesson_text;
 use crate::course::question::render_question_panel;
-use crate::platform::browser;
+use crate::platform::media;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::game_buttons;
 use crate::shell::actions::RunActions;
@@ -118,7 +118,7 @@ fn gestures(state: &PageState) -> Html {
 
     let section = state.course.open_lesson.as_ref().and_then(OpenLesson::section);
     let is_in_diagram = section.is_some_and(|it| it.focus.view == Some(ViewKind::Diagram));
-    let text = match (state.is_exercise(), browser::has_coarse_pointer()) {
+    let text = match (state.is_exercise(), media::has_coarse_pointer()) {
         _ if is_in_diagram && view.inputs.iter().any(InputView::is_send) => SEND_GESTURE,
         (false, false) => MOUSE_GESTURES,
         (false, true) => TOUCH_GESTURES,

@@ -14,7 +14,7 @@ use crate::components::{
 use crate::context::{PageContext, use_page_context};
 use crate::figure::playback::use_figure_playback;
 use crate::figure::what_ifs::what_if_buttons;
-use crate::platform::browser;
+use crate::platform::media;
 use crate::platform::viewport::{use_is_narrow_layout, use_is_upright_tablet};
 use crate::run::graph::{GraphSearch, game_actions};
 use crate::run::partition::PartitionButton;
@@ -51,7 +51,7 @@ fn figure_of(state: &PageState) -> Option<Rc<Figure>> {
         return None;
     }
 
-    let looping = view.screen.is_opening && to.is_some() && !browser::prefers_reduced_motion();
+    let looping = view.screen.is_opening && to.is_some() && !media::prefers_reduced_motion();
     Some(Rc::new(Figure { to, looping, ..Figure::default() }))
 }
 

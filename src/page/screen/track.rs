@@ -4,7 +4,7 @@ use super::sentence::SKIP;
 use crate::components::{IconButton, format_tenths, icons, on_number, speed_select};
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
-use crate::platform::{browser, press};
+use crate::platform::{press, timers};
 use crate::session::SessionHandle;
 use crate::state::PageState;
 use crate::state::pacing::speed_symbol;
@@ -163,9 +163,9 @@ fn use_rewinding(step: u32, actions: &[UserAction]) -> bool {
 
     let (step_before, actions_before) = before.replace((step, actions.to_vec()));
     if step < step_before && actions != actions_before {
-        rewound_at.replace(browser::now_ms());
+        rewound_at.replace(timers::now_ms());
     }
-    let elapsed = browser::now_ms() - *rewound_at.borrow();
+    let elapsed = timers::now_ms() - *rewound_at.borrow();
     elapsed < REWIND_MS
 }
 

@@ -5,7 +5,7 @@
 mod news;
 
 use self::news::{ScriptEvent, script_events};
-use crate::platform::browser;
+use crate::platform::boot;
 use bivalent_wire::{IdentityRc, PropertyStatus, RunView, VerdictStatus};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
@@ -68,7 +68,7 @@ pub fn emit_back() {
 }
 
 fn emit_event(event: &str, detail: &impl Serialize) {
-    browser::call_boot_script("tell", &[event.into(), to_js(detail)]);
+    boot::call_boot_script("tell", &[event.into(), to_js(detail)]);
 }
 
 pub fn to_js(value: &impl Serialize) -> JsValue {

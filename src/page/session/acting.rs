@@ -1,7 +1,7 @@
 //! Applies the user's actions, and plays on to their outcome, except in a paused workbench.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::{media, timers};
 use crate::state::playback::{AfterAnswer, Destination};
 use crate::state::{LayoutAction, PageAction, SelectionAction, direct_action, is_single_step};
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
@@ -38,7 +38,7 @@ impl SessionHandle {
     fn perform_move(&self, action: Move, rules: MoveRules) {
         self.leave_story();
         // On a phone, the rules would cover the consequences.
-        if self.state().layout.rules.is_tab_open && browser::is_narrow_layout() {
+        if self.state().layout.rules.is_tab_open && media::is_narrow_layout() {
             self.dispatch(LayoutAction::RulesTab(false));
         }
         let then = match rules {
@@ -138,7 +138,7 @@ impl SessionHandle {
             let is_last_move = view.timed
                 && solution.is_some_and(|it| count_actions(&view.link) >= count_actions(&it));
             if (resumes || is_last_move) && !view.quiescent {
-                browser::next_frame(move |_| session.play_from(None));
+                timers::next_frame(move |_| session.play_from(None));
             }
         });
     }

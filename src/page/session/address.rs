@@ -2,7 +2,8 @@
 //! branches under its scenario URL.
 
 use super::{SessionHandle, layout};
-use crate::platform::browser::{self, HistoryEntry};
+use crate::platform::location::HistoryEntry;
+use crate::platform::{location, timers};
 use crate::state::address::{self, Address, CutLink, EXERCISE, LessonAddress, STORY, TAB};
 use crate::state::{Screen, TabAction};
 use bivalent_wire::link::fragment::{is_cut, seal};
@@ -35,18 +36,18 @@ pub(super) struct UrlState {
 fn url_of(address: &Address) -> String {
     let query = address.query();
     let changes = query.each_ref().map(|(name, value)| (*name, value.as_deref()));
-    browser::url_with_changes(&changes, &seal(&address.link))
+    location::url_with_changes(&changes, &seal(&address.link))
 }
 
 /// Returns the path, query and fragment in the address bar, with some parameters changed.
 fn current_url(changes: &[(&str, Option<&str>)]) -> String {
-    browser::url_with_changes(changes, &browser::literal_url_fragment())
+    location::url_with_changes(changes, &location::literal_url_fragment())
 }
 
 impl SessionHandle {
     /// Reads the address bar.
     pub(super) fn read_address(&self) -> Address {
-        Address::read(&browser::query_parameter, &browser::url_fragment(), self.is_arrival())
+        Address::read(&location::query_parameter, &location::url_fragment(), self.is_arrival())
     }
 
     /// True if the user has followed or entered the current address.
@@ -73,19 +74,19 @@ impl SessionHandle {
 
     pub(super) fn write_editor_address(&self) {
         self.replace_address(&Address::of_link(Screen::Editor, &self.editor_link()));
-        self.state().editor.draft.remember(&browser::url_fragment(), "");
+        self.state().editor.draft.remember(&location::url_fragment(), "");
     }
 
     fn write_later(&self, write: impl FnOnce(&Self) + 'static) {
         let turn = self.next_write();
         // An embed has no visible address bar and no storage.
-        if browser::is_embedded() {
+        if location::is_embedded() {
             return;
         }
         let session = self.clone();
-        browser::set_timeout(URL_DEBOUNCE_MS, move || {
+        timers::set_timeout(URL_DEBOUNCE_MS, move || {
             // The user has just entered another address, which is about to be opened.
-            let is_left = browser::history_entry().is_none();
+            let is_left = location::history_entry().is_none();
             if session.address.writes.get() == turn && !is_left {
                 write(&session);
             }
@@ -156,7 +157,7 @@ impl SessionHandle {
         self.next_write();
         let entry = HistoryEntry { is_arrival: false, ..self.address.entry.get() };
         self.address.entry.set(entry);
-        browser::replace_url(&url_of(address), entry);
+        location::replace_url(&url_of(address), entry);
         self.remember_address();
     }
 
@@ -186,7 +187,7 @@ impl SessionHandle {
         self.next_write();
         let entry = HistoryEntry { number: self.screen_entry() + 2, is_arrival };
         self.address.entry.set(entry);
-        browser::push_url(url, entry);
+        location::push_url(url, entry);
         self.remember_address();
     }
 
@@ -210,7 +211,7 @@ impl SessionHandle {
     /// Saves the run's branch tree under the current URL fragment.
     fn save_branches(&self) {
         // A saved run would reopen without the warning of its truncated link.
-        let link = browser::url_fragment();
+        let link = location::url_fragment();
         if self.state().run_view().is_none() || is_cut(&link) {
             return;
         }
@@ -229,7 +230,7 @@ impl SessionHandle {
         let own = catalog.as_ref().and_then(|catalog| catalog.subject_of(&part.id));
         part.algorithm.take_if(|name| own.is_some_and(|own| own.name == *name));
 
-        let is_open = browser::query_parameter(address::LESSON).as_ref() == Some(&part.id);
+        let is_open = location::query_parameter(address::LESSON).as_ref() == Some(&part.id);
         let address = Address::of_lesson(part);
         if is_open {
             self.replace_address(&address);
@@ -239,46 +240,46 @@ impl SessionHandle {
     }
 
     pub fn address_asks_for_story(&self) -> bool {
-        browser::query_parameter(STORY).is_some()
+        location::query_parameter(STORY).is_some()
     }
 
     /// Returns the address of the open lesson or exercise, without this user's screen and language.
     pub fn own_address() -> String {
         let url = current_url(&[(TAB, None), ("lang", None)]);
         let query_and_fragment = url.find(['?', '#']).map_or("", |start| &url[start..]);
-        browser::page_url() + query_and_fragment
+        location::page_url() + query_and_fragment
     }
 
     /// Returns the address that opens `link` and searches it for a counterexample.
     pub fn search_address(link: &str) -> String {
-        format!("{}?{SEARCH}=1{}", browser::page_url(), seal(link))
+        format!("{}?{SEARCH}=1{}", location::page_url(), seal(link))
     }
 
     /// Returns the address that opens a challenge, with the link of an attempt unless that is empty.
     pub fn challenge_address(name: &str, link: &str) -> String {
-        format!("{}?{EXERCISE}={name}{link}", browser::page_url())
+        format!("{}?{EXERCISE}={name}{link}", location::page_url())
     }
 
     /// True if the address asks for a search. Removes the request, so that reloading starts none.
     pub fn take_search_request(&self) -> bool {
-        let is_requested = browser::query_parameter(SEARCH).is_some();
+        let is_requested = location::query_parameter(SEARCH).is_some();
         if is_requested {
-            browser::replace_url(&current_url(&[(SEARCH, None)]), self.address.entry.get());
+            location::replace_url(&current_url(&[(SEARCH, None)]), self.address.entry.get());
         }
         is_requested
     }
 
     /// Sets a query parameter in the URL.
     pub(super) fn set_query_parameter(&self, name: &str, value: &str) {
-        browser::replace_url(&current_url(&[(name, Some(value))]), self.address.entry.get());
+        location::replace_url(&current_url(&[(name, Some(value))]), self.address.entry.get());
     }
 
     /// Adds the list of lessons to the home page's address, so that it can be shared, or removes it.
     pub fn write_lesson_list_url(&self, is_open: bool) {
-        let is_written = browser::query_parameter(TAB).as_deref() == Some(address::LESSON_LIST);
+        let is_written = location::query_parameter(TAB).as_deref() == Some(address::LESSON_LIST);
         if is_open != is_written {
             let url = current_url(&[(TAB, is_open.then_some(address::LESSON_LIST))]);
-            browser::replace_url(&url, self.address.entry.get());
+            location::replace_url(&url, self.address.entry.get());
         }
     }
 
@@ -290,25 +291,25 @@ impl SessionHandle {
         if is_covered && entry.number.is_multiple_of(2) {
             entry.number += 1;
             self.address.entry.set(entry);
-            browser::push_url(&current_url(&[]), entry);
+            location::push_url(&current_url(&[]), entry);
         }
     }
 
     /// Opens the address with which the page was loaded.
     pub(super) fn begin_history(&self) {
         let arrival = HistoryEntry { number: 0, is_arrival: true };
-        let entry = browser::history_entry().unwrap_or(arrival);
+        let entry = location::history_entry().unwrap_or(arrival);
         self.address.entry.set(entry);
-        browser::replace_url(&current_url(&[]), entry);
+        location::replace_url(&current_url(&[]), entry);
         self.follow_address();
     }
 
     /// Handles history navigation and manual edits of the URL.
     pub fn handle_navigation(&self) {
-        let Some(now) = browser::history_entry() else {
+        let Some(now) = location::history_entry() else {
             let entry = HistoryEntry { number: self.screen_entry() + 2, is_arrival: true };
             self.address.entry.set(entry);
-            browser::replace_url(&current_url(&address::outdated_by_fragment()), entry);
+            location::replace_url(&current_url(&address::outdated_by_fragment()), entry);
             return self.follow_address();
         };
         let before = self.address.entry.replace(now);
@@ -318,7 +319,7 @@ impl SessionHandle {
 
         let is_back = now.number < before.number;
         if is_back && !layout::close_topmost_view(self) {
-            return browser::go_back();
+            return location::go_back();
         }
         // This is the same screen, but the entry's link may be out of date.
         self.remember_address();
@@ -342,6 +343,6 @@ impl SessionHandle {
     /// Returns the scenario URL of whatever is open, or the address bar's fragment if nothing is
     /// open yet.
     pub fn current_scenario_url(&self) -> String {
-        self.state().scenario_url().cloned().unwrap_or_else(browser::url_fragment)
+        self.state().scenario_url().cloned().unwrap_or_else(location::url_fragment)
     }
 }

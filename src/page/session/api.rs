@@ -1,7 +1,7 @@
 //! Answers the calls that scripts make through `www/script.js`.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::{boot, listeners, location};
 use crate::script::{RELOAD_SETTINGS_EVENT, RunPosition, to_js};
 use bivalent_wire::link::fragment::seal;
 use bivalent_wire::{Answer, Command, unpack};
@@ -50,7 +50,7 @@ pub fn register_script_api(session: &SessionHandle) {
             handle_call(&session, &call, &argument, ScriptReply { resolve, reject });
         },
     );
-    browser::call_boot_script("offer", &[ask.as_ref().clone()]);
+    boot::call_boot_script("offer", &[ask.as_ref().clone()]);
     ask.forget();
 }
 
@@ -92,9 +92,9 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
             let restore = Command::Restore { saved };
             return session.execute_for_script(restore, move |answer| reply.settle(answer));
         }
-        "settings" => browser::dispatch_window_event(RELOAD_SETTINGS_EVENT),
+        "settings" => listeners::dispatch_window_event(RELOAD_SETTINGS_EVENT),
         "link" => {
-            let address = browser::page_url() + &seal(&session.current_scenario_url());
+            let address = location::page_url() + &seal(&session.current_scenario_url());
             return reply.resolve_with(&address.into());
         }
         "step" => {

@@ -1,7 +1,7 @@
 //! Loads the catalog and other static data, and opens algorithms and lessons by any of their names.
 
 use super::{SessionHandle, lesson};
-use crate::platform::browser;
+use crate::platform::{boot, focus, location, media, timers};
 use crate::state::address::{Address, LESSON, LessonAddress};
 use crate::state::{IdentityRc, LayoutAction, OpenedText, PageAction, Screen};
 use bivalent_wire::link::fragment::LinkFragment;
@@ -33,10 +33,10 @@ pub fn fetch_data<T: DeserializeOwned>(
     variant: &str,
     then: impl FnOnce(Option<T>) + 'static,
 ) {
-    let version = browser::version();
+    let version = boot::version();
     let then: Box<dyn FnOnce(Option<Vec<u8>>)> =
         Box::new(move |bytes| then(bytes.and_then(|bytes| unpack(&bytes))));
-    browser::fetch(&format!("lessons/{name}.{variant}.bin?{version}"), then);
+    boot::fetch(&format!("lessons/{name}.{variant}.bin?{version}"), then);
 }
 
 /// True for an example program that has a lesson and no challenges. Its page would be source code.
@@ -53,7 +53,7 @@ pub(super) type CatalogCallback = Box<dyn FnOnce(&SessionHandle, Option<&Catalog
 impl SessionHandle {
     /// Loads the catalog into the page's state, unless the page is embedded.
     pub fn load_catalog(&self, language: Language) {
-        if !browser::is_embedded() {
+        if !location::is_embedded() {
             self.fetch_catalog(CATALOG_FILE, language, Box::new(|_, _| {}));
         }
     }
@@ -120,7 +120,7 @@ impl SessionHandle {
                 return session.report_error(CATALOG_UNAVAILABLE.say(language).to_owned());
             };
 
-            browser::close_open_dialog();
+            focus::close_open_dialog();
             session.dispatch(LayoutAction::Close);
             session.start_challenge(ladder, index);
         }));
@@ -128,7 +128,7 @@ impl SessionHandle {
 
     /// Opens the ladder, or else plays the link, in a new history entry.
     pub(super) fn go_to_page(&self, link: &str, ladder: Option<&Ladder>) {
-        browser::close_open_dialog();
+        focus::close_open_dialog();
         self.dispatch(LayoutAction::Close);
         match ladder {
             Some(ladder) => {
@@ -185,8 +185,8 @@ impl SessionHandle {
             let Answer::View(view) = answer else { return };
             let can_play = !view.quiescent && !view.by_hand && !has_graph(view.scenario.as_deref());
             let is_open = player.opened_count() > opened_before;
-            if is_open && can_play && !browser::prefers_reduced_motion() {
-                browser::next_frame(move |_| player.play());
+            if is_open && can_play && !media::prefers_reduced_motion() {
+                timers::next_frame(move |_| player.play());
             }
         });
     }

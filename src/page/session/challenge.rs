@@ -1,7 +1,7 @@
 //! Opens challenges: on the home page, in a lesson, from an algorithm's name and from an address.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::{browser, media, storage};
 use crate::state::address::Address;
 use crate::state::outcome::{challenge_in, verdict};
 use crate::state::playback::AfterAnswer;
@@ -32,9 +32,9 @@ enum Entry {
 impl SessionHandle {
     /// Opens the home page at the challenge that this tab showed last.
     pub(super) fn open_home(&self) {
-        let rung = browser::take_session(RUNG_KEY).and_then(|rung| rung.parse::<usize>().ok());
+        let rung = storage::take_session(RUNG_KEY).and_then(|rung| rung.parse::<usize>().ok());
         let passed = rung.and_then(|rung| rung.min(RUNGS).checked_sub(1));
-        let stored = browser::load_session(HOME_KEY).and_then(|index| index.parse().ok());
+        let stored = storage::load_session(HOME_KEY).and_then(|index| index.parse().ok());
         // The first paint notes a click that came before this program.
         let has_clicked = !self.state().has_open_document() && browser::has_element(".has-clicked");
 
@@ -49,14 +49,14 @@ impl SessionHandle {
 
     fn open_home_challenge(&self, index: usize, entry: Entry) {
         if entry == Entry::Start {
-            browser::save_session(HOME_KEY, &index.to_string());
+            storage::save_session(HOME_KEY, &index.to_string());
         }
         self.open_challenge(HOME_LADDER, index, entry, Screen::Home);
     }
 
     /// Makes the home page begin with its introduction again.
     pub(super) fn forget_home_challenge(&self) {
-        browser::take_session(HOME_KEY);
+        storage::take_session(HOME_KEY);
     }
 
     /// Awards the stars of the first `count` challenges of the ladder that is being opened.
@@ -238,7 +238,7 @@ impl SessionHandle {
             });
         }
 
-        let can_play = !browser::prefers_reduced_motion();
+        let can_play = !media::prefers_reduced_motion();
         let introduces = ladder.name == HOME_LADDER && *entry == Entry::Arrival && can_play;
         open(if introduces { ChallengeStage::Introduction } else { ChallengeStage::Attempt });
         if introduces {
@@ -255,7 +255,7 @@ impl SessionHandle {
     /// Plays a run from its first own action to its verdict.
     fn replay_win(&self, view: &RunView) {
         let Some((challenge, verdict)) = view.challenge.as_ref().zip(verdict(view)) else { return };
-        if browser::prefers_reduced_motion() || has_graph(view.scenario.as_deref()) {
+        if media::prefers_reduced_motion() || has_graph(view.scenario.as_deref()) {
             return self.seek(verdict.step);
         }
         let first = view.screen.acted.iter().find(|action| action.step > challenge.start);

@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use super::lesson::{LessonProgress, resume_lesson};
-use crate::platform::browser;
+use crate::platform::storage;
 use crate::state::{Dialog, LayoutAction};
 use bivalent_wire::navigation::catalog::Catalog;
 use bivalent_wire::words::Language;
@@ -22,7 +22,7 @@ pub fn course_lessons(catalog: &Catalog) -> &[LessonEntry] {
 pub(super) fn remember_lesson(lesson: &Lesson) {
     // The catalog may still be loading, but only the lessons of the course have an opening.
     if lesson.sections.first().is_some_and(|section| section.role.is_some()) {
-        browser::save_local(LAST_LESSON_KEY, &lesson.id);
+        storage::save_local(LAST_LESSON_KEY, &lesson.id);
     }
 }
 
@@ -61,7 +61,7 @@ pub struct Course<'a> {
 impl<'a> Course<'a> {
     pub fn load(catalog: &'a Catalog) -> Self {
         let cores = course_lessons(catalog).iter().map(Core::load).collect();
-        Self { cores, last_lesson: browser::load_local(LAST_LESSON_KEY) }
+        Self { cores, last_lesson: storage::load_local(LAST_LESSON_KEY) }
     }
 
     /// Returns the core of the lesson in which the reader stopped, unless the course is finished.

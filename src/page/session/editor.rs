@@ -1,7 +1,7 @@
 //! Opens texts in the editor, saves them, and leads to the workbench and back.
 
 use super::{SHOWN_EVENT, SessionHandle};
-use crate::platform::browser;
+use crate::platform::{focus, listeners, location, storage};
 use crate::state::address::Address;
 use crate::state::drafts::{self, Draft};
 use crate::state::{
@@ -70,14 +70,14 @@ impl SessionHandle {
 
     /// Shows the editor in the current history entry.
     pub(super) fn show_editor(&self, opened: OpenedText) {
-        browser::close_open_dialog();
+        focus::close_open_dialog();
         self.dispatch(LayoutAction::Uncover);
         self.leave_run();
         self.dispatch(CourseAction::SetWorksheet(None));
         self.dispatch(EditorAction::Open(opened));
         self.enter(Screen::Editor);
         self.write_editor_address();
-        browser::dispatch_window_event(SHOWN_EVENT);
+        listeners::dispatch_window_event(SHOWN_EVENT);
     }
 
     /// Shows the editor if the address asks for it.
@@ -123,7 +123,7 @@ impl SessionHandle {
             Storage::Failed
         };
         if draft != editor.draft {
-            draft.remember(&browser::url_fragment(), "");
+            draft.remember(&location::url_fragment(), "");
         }
         self.dispatch(EditorAction::Edit { text, edit, draft, storage });
         self.schedule_editor_address();
@@ -232,10 +232,10 @@ impl SessionHandle {
 
     /// Adds to the drafts what earlier versions kept in this tab: edits with errors, traces and figures.
     pub(super) fn adopt_earlier_drafts(&self) {
-        if browser::load_session(ADOPTED_KEY).is_some() {
+        if storage::load_session(ADOPTED_KEY).is_some() {
             return;
         }
-        browser::save_session(ADOPTED_KEY, "1");
+        storage::save_session(ADOPTED_KEY, "1");
 
         let saved = self.saved_runs.borrow();
         let is_written = |link: &&str| {

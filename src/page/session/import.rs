@@ -1,9 +1,10 @@
 //! Imports runs, traces and operation histories from a file picker, drag and drop, or the clipboard.
 
 use super::SessionHandle;
-use crate::platform::browser::{self, HistoryEntry};
 use crate::platform::files::read_text;
+use crate::platform::location::HistoryEntry;
 use crate::platform::press;
+use crate::platform::{focus, listeners, location};
 use crate::state::address::{Address, EXERCISE, LESSON, TAB};
 use crate::state::{ImportError, LayoutAction, PageAction, Screen};
 use bivalent_wire as wire;
@@ -70,16 +71,16 @@ fn follow_if_link(session: &SessionHandle, text: &str) -> bool {
     if query.is_none()
         && let Some((_, tab)) = values.iter_mut().find(|(name, _)| *name == TAB)
     {
-        *tab = browser::query_parameter(TAB);
+        *tab = location::query_parameter(TAB);
     }
     let changes = values.each_ref().map(|(name, value)| (*name, value.as_deref()));
 
     session.pause();
     session.save_open_run();
-    browser::close_open_dialog();
+    focus::close_open_dialog();
     session.dispatch(LayoutAction::Close);
     let entry = HistoryEntry { number: session.screen_entry() + 2, is_arrival: true };
-    browser::push_url(&browser::url_with_changes(&changes, fragment), entry);
+    location::push_url(&location::url_with_changes(&changes, fragment), entry);
     session.handle_navigation();
     true
 }
@@ -139,13 +140,13 @@ fn is_table(text: &str) -> bool {
 
 /// Listens for dropped files, and for runs pasted outside of text fields.
 pub fn listen_for_drop_and_paste(session: &SessionHandle) {
-    browser::add_permanent_listener("dragover", |event: DragEvent| {
+    listeners::add_permanent_listener("dragover", |event: DragEvent| {
         if has_files(&event) {
             event.prevent_default();
         }
     });
     let dropping = session.clone();
-    browser::add_permanent_listener("drop", move |event: DragEvent| {
+    listeners::add_permanent_listener("drop", move |event: DragEvent| {
         if !has_files(&event) {
             return;
         }
@@ -153,7 +154,7 @@ pub fn listen_for_drop_and_paste(session: &SessionHandle) {
         import_files(&dropping, event.data_transfer().and_then(|transfer| transfer.files()));
     });
     let pasting = session.clone();
-    browser::add_permanent_listener("paste", move |event: ClipboardEvent| {
+    listeners::add_permanent_listener("paste", move |event: ClipboardEvent| {
         let in_field = press::is_target_within(&event, "input, textarea");
         let text = event.clipboard_data().and_then(|data| data.get_data("text/plain").ok());
         let text = text.filter(|text| !in_field && looks_importable(text));

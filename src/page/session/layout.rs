@@ -1,7 +1,7 @@
 //! Layout changes that keys, buttons and the browser's Back button share.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::{focus, media};
 use crate::state::{Dialog, LayoutAction, Menu, PageState, SelectionAction};
 
 /// Opens or closes a menu.
@@ -36,7 +36,7 @@ pub fn close_topmost_view(session: &SessionHandle) -> bool {
 /// Closes the menu, the bottom sheet, a property's reason or the maximized view, in that order.
 /// Returns false if none is open.
 pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
-    let is_sheet_open = state.layout.is_side_expanded && browser::is_narrow_layout();
+    let is_sheet_open = state.layout.is_side_expanded && media::is_narrow_layout();
     if state.selection.is_menu_open {
         session.dispatch(SelectionAction::CloseMenu);
     } else if state.layout.is_drawing_partition {
@@ -58,9 +58,9 @@ pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
 /// Enters or leaves presentation mode, in which the card fills the screen.
 pub fn set_presentation_mode(session: &SessionHandle, is_on: bool) {
     session.dispatch(if is_on { LayoutAction::Present } else { LayoutAction::Maximize(None) });
-    browser::set_fullscreen(is_on);
+    media::set_fullscreen(is_on);
     if is_on {
         session.pause();
-        browser::focus_when_rendered(".lecture .screen-title");
+        focus::focus_when_rendered(".lecture .screen-title");
     }
 }

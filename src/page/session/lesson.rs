@@ -3,7 +3,7 @@
 use super::SessionHandle;
 use super::catalog::fetch_data;
 use super::course::remember_lesson;
-use crate::platform::browser;
+use crate::platform::{browser, focus, location, storage};
 use crate::state::address::{LessonAddress, TITLE};
 use crate::state::worksheet::import_legacy_progress;
 use crate::state::{
@@ -40,7 +40,7 @@ pub struct LessonProgress {
 impl LessonProgress {
     /// Loads the saved progress of a lesson.
     pub fn load(lesson: &str) -> Self {
-        browser::load_local(&key(lesson)).map_or_else(Self::default, |text| Self::parse(&text))
+        storage::load_local(&key(lesson)).map_or_else(Self::default, |text| Self::parse(&text))
     }
 
     fn parse(text: &str) -> Self {
@@ -64,7 +64,7 @@ impl LessonProgress {
     }
 
     fn save(&self, lesson: &str) {
-        browser::save_local(&key(lesson), &self.encode());
+        storage::save_local(&key(lesson), &self.encode());
     }
 
     /// Returns the section that was open last, as an address names it.
@@ -141,7 +141,7 @@ pub(super) fn start_for(id: &str, subject: Option<&Algorithm>) -> LessonAddress 
 
 /// Opens a lesson at the part that treats `subject`, or else at the one that the user read last.
 pub fn resume_lesson(session: &SessionHandle, id: &str, subject: Option<&Algorithm>) {
-    browser::close_open_dialog();
+    focus::close_open_dialog();
     let mut part = start_for(id, subject);
     if part.section.is_empty() {
         part.section = LessonProgress::load(id).last_beat();
@@ -215,7 +215,7 @@ pub fn gather_progress(tasks: Vec<String>, then: impl FnOnce() + 'static) {
 /// Opens a built-in exercise in a new history entry.
 pub fn open_exercise(session: &SessionHandle, exercise: &ExerciseView) {
     progress::migrate_exercise_progress(exercise);
-    browser::close_open_dialog();
+    focus::close_open_dialog();
     session.dispatch(LayoutAction::Close);
     session.navigate_on(Screen::Play, &exercise.link, false);
 }
@@ -259,14 +259,14 @@ pub fn open_exercises(
             import_legacy_progress(&link, &solved.collect::<Vec<_>>());
         }
         chosen.iter().copied().for_each(progress::migrate_exercise_progress);
-        let link = match (&tasks[..], browser::query_parameter(TITLE)) {
+        let link = match (&tasks[..], location::query_parameter(TITLE)) {
             ([only], None) => Some(only.clone()),
             (_, title) => Worksheet { title: title.unwrap_or(default_title), tasks }.link(),
         };
-        if let Some(link) = link.filter(|_| is_complete || !browser::is_embedded()) {
+        if let Some(link) = link.filter(|_| is_complete || !location::is_embedded()) {
             session.open_on(screen, &link, false);
         } else {
-            let error = if browser::is_embedded() { NO_EMBEDDED_EXERCISE } else { NO_EXERCISE };
+            let error = if location::is_embedded() { NO_EMBEDDED_EXERCISE } else { NO_EXERCISE };
             session.report_error(error.say(language).to_owned());
             session.open_fallback_run();
         }

@@ -34,8 +34,8 @@ use self::pending_effects::{PendingEffects, effect_of};
 use self::player::Player;
 pub use self::player::PlayheadListener;
 use self::saved_runs::SavedRuns;
-use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
+use crate::platform::{boot, listeners, location, storage, timers};
 use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::remark::hide_replaced_chapters;
 use crate::state::{
@@ -122,7 +122,7 @@ impl SessionHandle {
         }));
         session.connect();
         session.send_request(Command::SetLanguage { language });
-        if browser::is_embedded() {
+        if location::is_embedded() {
             session.open_embedded();
         } else {
             api::register_script_api(&session);
@@ -252,8 +252,8 @@ impl SessionHandle {
         let session = self.clone();
         let response_count = self.client.borrow().response_count;
         // On a slow connection, downloading the engine takes longer than any response.
-        let could_answer = browser::is_engine_loaded();
-        browser::set_timeout(UNRESPONSIVE_MS, move || {
+        let could_answer = boot::is_engine_loaded();
+        timers::set_timeout(UNRESPONSIVE_MS, move || {
             session.is_watchdog_set.set(false);
             let (is_waiting, now) = {
                 let client = session.client.borrow();
@@ -261,7 +261,7 @@ impl SessionHandle {
             };
             let has_stopped = matches!(session.state().failure, Some(EngineFailure::Stopped(_)));
             if is_waiting && !has_stopped {
-                if now == response_count && could_answer && browser::is_engine_loaded() {
+                if now == response_count && could_answer && boot::is_engine_loaded() {
                     session.dispatch(PageAction::Fail(EngineFailure::Unresponsive));
                 }
                 session.start_watchdog();
@@ -380,7 +380,7 @@ impl SessionHandle {
         self.schedule_url_update(lab.link.clone());
         self.dispatch(PageAction::History(lab));
         if is_first {
-            browser::dispatch_window_event(SHOWN_EVENT);
+            listeners::dispatch_window_event(SHOWN_EVENT);
         }
     }
 
@@ -408,7 +408,7 @@ impl SessionHandle {
         }
         script::emit_change_events(before.as_deref(), &view);
         if before.is_none() {
-            browser::dispatch_window_event(SHOWN_EVENT);
+            listeners::dispatch_window_event(SHOWN_EVENT);
         }
         self.after_view_shown(&view);
     }
@@ -463,7 +463,7 @@ impl SessionHandle {
         self.prepare(&command);
         let id = self.submit(command, Some(Box::new(then)));
         // Visitors of a host page did not write its scripts, so they are not shown the errors.
-        if browser::is_embedded() {
+        if location::is_embedded() {
             self.client.borrow_mut().mark_from_script(id);
         }
     }
@@ -560,8 +560,8 @@ impl SessionHandle {
 
     /// Switches the language and saves the preference.
     pub fn set_language(&self, language: Language) {
-        browser::save_local("bivalent.language", language.tag());
-        if browser::query_parameter("lang").is_some() {
+        storage::save_local("bivalent.language", language.tag());
+        if location::query_parameter("lang").is_some() {
             self.set_query_parameter("lang", language.tag());
         }
         self.dispatch(PageAction::SetLanguage(language));
@@ -576,7 +576,7 @@ impl SessionHandle {
     /// `failed`, so that the host page shows its fallback image.
     pub fn report_error(&self, message: String) {
         self.pause();
-        match browser::is_embedded() && !self.state().has_open_document() {
+        match location::is_embedded() && !self.state().has_open_document() {
             true => script::emit_load_failure(&message),
             false => script::emit_error(&message),
         }
@@ -586,6 +586,6 @@ impl SessionHandle {
     /// Dismisses the toast with this id after a delay.
     pub fn dismiss_toast_later(&self, number: u32) {
         let session = self.clone();
-        browser::set_timeout(TOAST_MS, move || session.dispatch(PageAction::DismissToast(number)));
+        timers::set_timeout(TOAST_MS, move || session.dispatch(PageAction::DismissToast(number)));
     }
 }

@@ -3,7 +3,7 @@
 
 use super::screen::has_written_story;
 use super::{SessionHandle, api, lesson};
-use crate::platform::browser;
+use crate::platform::{focus, listeners, location, media, timers};
 use crate::state::address::{Address, EXERCISE, LESSON, Subject, bare_name};
 use crate::state::playback::AfterAnswer;
 use crate::state::worksheet::OpenWorksheet;
@@ -27,7 +27,7 @@ impl SessionHandle {
     pub(super) fn open_on_page_load(&self) {
         let session = self.clone();
         // The catalog must not compete with the first run for the connection.
-        browser::add_permanent_listener(super::SHOWN_EVENT, move |_: web_sys::Event| {
+        listeners::add_permanent_listener(super::SHOWN_EVENT, move |_: web_sys::Event| {
             let state = session.state();
             if state.navigation.catalog.is_none() {
                 session.load_catalog(state.language);
@@ -36,7 +36,7 @@ impl SessionHandle {
 
         // Rendering may yield to the browser, so an effect could miss an address that is entered now.
         let session = self.clone();
-        browser::add_permanent_listener("popstate", move |_: web_sys::Event| {
+        listeners::add_permanent_listener("popstate", move |_: web_sys::Event| {
             session.handle_navigation()
         });
         self.begin_history();
@@ -45,15 +45,15 @@ impl SessionHandle {
     /// Opens the scenario in an embedded page's URL or reports an error, then enables the scripting
     /// API.
     pub(super) fn open_embedded(&self) {
-        let link = Some(browser::url_fragment()).filter(|it| it.len() > 1).unwrap_or_default();
+        let link = Some(location::url_fragment()).filter(|it| it.len() > 1).unwrap_or_default();
         if link.is_empty()
-            && let Some(names) = browser::query_parameter(EXERCISE)
+            && let Some(names) = location::query_parameter(EXERCISE)
         {
             return lesson::open_exercises(self, &names, Screen::Embed, api::register_script_api);
         }
 
         api::register_script_api(self);
-        if link.is_empty() && browser::query_parameter(LESSON).is_some() {
+        if link.is_empty() && location::query_parameter(LESSON).is_some() {
             return self.report_error(NO_EMBEDDED_LESSON.say(self.state().language).to_owned());
         }
         match self.read_address().subject {
@@ -172,7 +172,7 @@ impl SessionHandle {
                 _ => return,
             };
             session.leave_run();
-            browser::close_open_dialog();
+            focus::close_open_dialog();
             session.dispatch(LayoutAction::Close);
             let screen = session.state().screen.for_next_run();
             session.push_opened(&Address::of_link(screen, link));
@@ -216,8 +216,8 @@ impl SessionHandle {
                 self.send_request(Command::Seek { step: step.saturating_sub(steps) });
             }
             (_, Some((link, _))) => self.open_scenario_url(&link, false),
-            (_, None) if browser::is_embedded() => {
-                self.open_scenario_url(&browser::url_fragment(), false)
+            (_, None) if location::is_embedded() => {
+                self.open_scenario_url(&location::url_fragment(), false)
             }
             (_, None) => self.open_address(self.read_address()),
         }
@@ -342,7 +342,7 @@ impl SessionHandle {
         } else {
             Command::OpenLeniently { link: link.clone() }
         };
-        let plays = autoplay && !browser::prefers_reduced_motion();
+        let plays = autoplay && !media::prefers_reduced_motion();
         let then = if plays { AfterAnswer::Autoplay } else { AfterAnswer::Resume };
         self.send_and_wait(open, then, move |answer| {
             session.remember_cut(&link, answer);
@@ -359,7 +359,7 @@ impl SessionHandle {
                 // The name may be an alias. Wait for the engine's error, so that it can be replaced.
                 Answer::Error { .. } if let Some(name) = bare_name(&link, "#v1/") => {
                     let name = name.to_owned();
-                    browser::next_frame(move |_| {
+                    timers::next_frame(move |_| {
                         session.open_algorithm(&name, screen.for_next_run())
                     });
                 }
@@ -390,7 +390,7 @@ impl SessionHandle {
     /// Opens the home page if nothing is open because a URL or lesson failed to load. The failed URL
     /// stays in the address bar. Does nothing in an embedded page.
     pub fn open_fallback_run(&self) {
-        if !self.state().has_open_document() && !browser::is_embedded() {
+        if !self.state().has_open_document() && !location::is_embedded() {
             self.open_home();
         }
     }

@@ -4,7 +4,7 @@
 //! the progress and can cancel.
 
 use super::{SHOWN_EVENT, SessionHandle};
-use crate::platform::browser;
+use crate::platform::{listeners, timers};
 use crate::state::PageAction;
 use bivalent_wire::Command;
 use bivalent_wire::overlays::overlay::{OverlayAnswer, OverlayCommand};
@@ -84,15 +84,15 @@ impl SessionHandle {
         if is_first {
             self.pause();
             if !had_run {
-                browser::dispatch_window_event(SHOWN_EVENT);
+                listeners::dispatch_window_event(SHOWN_EVENT);
             }
         }
         if moves {
             if let Some(asked) = self.driver.requested_at.take() {
-                self.driver.adapt_budget(browser::now_ms() - asked);
+                self.driver.adapt_budget(timers::now_ms() - asked);
             }
             if is_under_way {
-                self.driver.requested_at.set(Some(browser::now_ms()));
+                self.driver.requested_at.set(Some(timers::now_ms()));
                 self.send_overlay_command(OverlayCommand::Advance {
                     budget: self.driver.budget.get() as u32,
                 });

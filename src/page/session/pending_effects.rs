@@ -4,7 +4,7 @@
 //! greyed or the message has shrunk or arrived, as if the engine were that slow.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::{browser, media, timers};
 use crate::state::{Selection, SelectionAction};
 use bivalent_wire::intervention::Action;
 use bivalent_wire::{Command, Move, Response};
@@ -79,10 +79,10 @@ impl SessionHandle {
             self.dispatch(SelectionAction::ShowEffect(item));
         }
 
-        if is_drawn && !browser::prefers_reduced_motion() {
+        if is_drawn && !media::prefers_reduced_motion() {
             self.pending_effects.borrow_mut().held.get_or_insert_default();
             let session = self.clone();
-            browser::set_timeout(milliseconds, move || session.release_responses());
+            timers::set_timeout(milliseconds, move || session.release_responses());
         }
     }
 

@@ -1,7 +1,7 @@
 //! Shows the rules, goes to their uses, and switches their clauses off and on.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::{media, timers};
 use crate::state::outcome::verdict;
 use crate::state::{LayoutAction, PageAction, RulesLayout};
 use bivalent_wire::navigation::rules::Switch;
@@ -12,7 +12,7 @@ impl SessionHandle {
     pub fn show_rules(&self, is_open: bool) {
         self.leave_story();
         self.dispatch(LayoutAction::Close);
-        if browser::is_narrow_layout() {
+        if media::is_narrow_layout() {
             return self.dispatch(LayoutAction::RulesTab(is_open));
         }
         RulesLayout::save_column(is_open);
@@ -40,7 +40,7 @@ impl SessionHandle {
                     "这次运行没有用到规则 {number}。"
                 );
                 // A view whose step has changed would dismiss an earlier notice.
-                browser::next_frame(move |_| session.dispatch(PageAction::ShowToast(notice)));
+                timers::next_frame(move |_| session.dispatch(PageAction::ShowToast(notice)));
             } else {
                 session.return_to_picture();
             }
@@ -85,7 +85,7 @@ impl SessionHandle {
             let difference = view.difference.as_ref().and_then(|difference| difference.step);
             let start = view.challenge.as_ref().map_or(0, |challenge| challenge.start);
             match verdict(view).map(|verdict| verdict.step).or(difference) {
-                Some(step) if browser::prefers_reduced_motion() => session.seek(step),
+                Some(step) if media::prefers_reduced_motion() => session.seek(step),
                 // A bug may already have mattered in the steps that set a challenge's scene.
                 Some(step) if step > 0 => session.replay(start.min(step - 1), step),
                 None if view.difference.is_none() => session.play_restarted_run(),

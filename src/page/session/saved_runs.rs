@@ -1,7 +1,7 @@
 //! Saves the branch trees of recently opened runs in `sessionStorage`, so that branches survive a
 //! reload, history navigation and a worker crash.
 
-use crate::platform::browser;
+use crate::platform::storage;
 
 /// The `sessionStorage` key of the saved runs.
 const KEY: &str = "bivalent.kept";
@@ -24,13 +24,13 @@ pub struct SavedRuns {
 impl SavedRuns {
     /// Loads the runs that this tab has saved.
     pub fn load() -> Self {
-        browser::load_session(KEY).map_or_else(Self::default, |text| Self::parse(&text))
+        storage::load_session(KEY).map_or_else(Self::default, |text| Self::parse(&text))
     }
 
     /// Saves the branch tree for the scenario URL `link`, replacing any earlier one.
     pub fn save(&mut self, link: &str, tree: String) {
         self.put(link, tree);
-        browser::save_session(KEY, &self.encode());
+        storage::save_session(KEY, &self.encode());
     }
 
     /// Returns the branch tree saved for the scenario URL `link`.

@@ -1,7 +1,7 @@
 //! Enters screens.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::{location, media};
 use crate::state::address::EXERCISE;
 use crate::state::outcome::{ends_counterexample, opens_as_story};
 use crate::state::{LayoutAction, PageAction, Screen, TabAction};
@@ -21,7 +21,7 @@ fn asks_for_workbench(view: &RunView) -> bool {
 
 /// True if the link in the address bar is a story, whatever its run turns out to be.
 pub(super) fn has_written_story() -> bool {
-    Figure::of_link(&browser::url_fragment()).tells_a_story()
+    Figure::of_link(&location::url_fragment()).tells_a_story()
 }
 
 impl SessionHandle {
@@ -54,7 +54,7 @@ impl SessionHandle {
 
         match requested {
             Screen::Story | Screen::Play if has_question || has_challenge => Screen::Play,
-            Screen::Story if browser::query_parameter(EXERCISE).is_some() => Screen::Story,
+            Screen::Story if location::query_parameter(EXERCISE).is_some() => Screen::Story,
             Screen::Story if has_written_story() || view.is_some_and(is_told) => Screen::Story,
             Screen::Story | Screen::Play if view.is_some_and(asks_for_workbench) => {
                 Screen::Workbench
@@ -85,7 +85,7 @@ impl SessionHandle {
     /// Opens the link of a story's forecast, and plays it from step `start`. Back returns to the story.
     pub fn play_beyond_story(&self, link: &str, start: u32) {
         self.navigate_on(Screen::Play, link, false);
-        if browser::prefers_reduced_motion() {
+        if media::prefers_reduced_motion() {
             return;
         }
 

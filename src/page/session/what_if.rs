@@ -1,7 +1,7 @@
 //! Opens what-ifs, and lets a reader take over a figure.
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::{location, media};
 use crate::state::address::Address;
 use crate::state::playback::AfterAnswer;
 use crate::state::{FigureAction, IdentityRc, LayoutAction, Screen, Selection, direct_action};
@@ -28,7 +28,7 @@ impl SessionHandle {
     fn open_alternative(&self, alternatives: IdentityRc<Alternatives>, index: usize) {
         let Some(alternative) = alternatives.all.get(index).cloned() else { return };
         self.open_in_place(alternative.link, Some((alternatives, index)));
-        if alternative.what_if.fork < alternative.end && !browser::prefers_reduced_motion() {
+        if alternative.what_if.fork < alternative.end && !media::prefers_reduced_motion() {
             self.replay(alternative.what_if.fork, alternative.end);
         }
     }
@@ -36,7 +36,7 @@ impl SessionHandle {
     /// Returns from a what-if to its original.
     pub fn close_what_if(&self) {
         let Some((alternatives, _)) = self.state().figure.what_if.clone() else { return };
-        let embedded = browser::is_embedded().then(browser::url_fragment);
+        let embedded = location::is_embedded().then(location::url_fragment);
         self.open_in_place(embedded.unwrap_or_else(|| alternatives.original.clone()), None);
     }
 

@@ -6,7 +6,7 @@
 use super::archive::zip;
 use super::download::ExportResult;
 use super::still::png_of;
-use crate::platform::browser;
+use crate::platform::boot;
 use crate::platform::client::WorkerConnection;
 use bivalent_wire::link::figure::GifSummary;
 use bivalent_wire::words::{Language, Phrase};
@@ -144,7 +144,7 @@ struct GifWorker {
 
 impl GifWorker {
     fn start(svg: ExportedFile, listener: Listener) -> Option<Self> {
-        let worker: Worker = browser::call_boot_script("gifEncoder", &[])?.dyn_into().ok()?;
+        let worker: Worker = boot::call_boot_script("gifEncoder", &[])?.dyn_into().ok()?;
         let FileContent::Text(text) = &svg.content else { return None };
         worker.post_message(&JsValue::from_str(text)).ok()?;
         let name = svg.name.replace(ExportFormat::AnimatedSvg.extension(), "gif");

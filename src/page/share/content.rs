@@ -1,6 +1,6 @@
 //! The data about the open run, overlay network or history that the share dialog needs.
 
-use crate::platform::browser;
+use crate::platform::media;
 use crate::state::{Document, IdentityRc, PageState, Pane};
 use bivalent_wire::link::figure::{Figure, FigureViews};
 use bivalent_wire::{Counterexample, RunView};
@@ -67,7 +67,7 @@ fn open_views(state: &PageState, run: &RunView) -> Option<OpenViews> {
     if state.shows_card() {
         return card_views(state, run);
     }
-    let panes = match (state.panes(run, browser::is_narrow_layout()), state.layout.maximized) {
+    let panes = match (state.panes(run, media::is_narrow_layout()), state.layout.maximized) {
         ((first, _), Some(Pane::First)) => [first, None],
         ((_, second), Some(Pane::Second)) => [second, None],
         ((first, second), None) => [first, second],

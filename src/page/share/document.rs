@@ -12,7 +12,7 @@ use super::preview::{address_at, preview_page, use_preview_page};
 use crate::components::{icons, session_button};
 use crate::context::use_page_context;
 use crate::figure::shared::{SharedLink, use_shared_link};
-use crate::platform::browser;
+use crate::platform::location;
 use crate::platform::theme::Theme;
 use crate::session::SessionHandle;
 use crate::state::PageState;
@@ -246,11 +246,11 @@ fn run_link(state: &PageState, title: AttrValue, fragment: &str, is_story: bool)
         Some(challenge) if verdict.is_some_and(|verdict| verdict.is_solved) => {
             (SessionHandle::challenge_address(&challenge.name, fragment), ABOUT_WIN)
         }
-        _ if is_story => (browser::page_url() + fragment, ABOUT_STORY),
+        _ if is_story => (location::page_url() + fragment, ABOUT_STORY),
         _ if state.layout.step_before_share.is_some() => {
-            (browser::page_url() + fragment, ABOUT_END)
+            (location::page_url() + fragment, ABOUT_END)
         }
-        _ => (browser::page_url() + fragment, ABOUT_VIEW),
+        _ => (location::page_url() + fragment, ABOUT_VIEW),
     };
     OfferedLink { title, address: address.into(), about }
 }

@@ -10,7 +10,7 @@ use super::standalone::{
 use crate::components::{choice_chip, use_copy_field, with_code};
 use crate::context::use_page_context;
 use crate::manual::ManualPage;
-use crate::platform::browser;
+use crate::platform::location;
 use bivalent_wire::link::block::fenced;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -71,7 +71,7 @@ impl Place {
                 "You host four small files. Breaking it uses this copy of the app.",
                 "只需托管四个小文件；读者动手时才会用到当前这份应用。"
             ),
-            Self::Frame | Self::Markdown if browser::is_single_file() => phrase!(
+            Self::Frame | Self::Markdown if location::is_single_file() => phrase!(
                 "Only this HTML file must be hosted, at this address.",
                 "只需把这个 HTML 文件托管在当前地址。"
             ),
@@ -152,7 +152,7 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
 
     // A block needs the hosted script, and holds only a run.
     let needs_app = matches!(task, Some(Task::Challenge | Task::Lesson));
-    let has_block = !needs_app && !browser::is_single_file();
+    let has_block = !needs_app && !location::is_single_file();
     let is_offered = |place: &Place| has_block || *place != Place::Markdown;
     let set_chosen = chosen.setter();
     use_effect_with(is_offered(&chosen), move |is_offered| {
@@ -167,7 +167,7 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
     let has_frame = figure.files.is_some() && !figure.link.is_empty();
     let code = figure.code(|snippet| match (place, files) {
         (Place::Frame, _) if needs_app => page_iframe(&link.address, &link.title, language),
-        (Place::Frame, _) if has_frame && browser::is_single_file() => {
+        (Place::Frame, _) if has_frame && location::is_single_file() => {
             page_iframe(snippet.link, snippet.title, figure.language())
         }
         (Place::Frame, _) if has_frame => snippet.iframe(),
@@ -203,7 +203,7 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
                 <p class="share-terms"><b>{ ability.say(language) }</b>{ language.gap() }{ with_code(hosting.say(language)) }</p>
                 <p class="share-steps">
                     { with_code(place.instructions().say(language)) }{ language.gap() }
-                    if !browser::is_single_file() {
+                    if !location::is_single_file() {
                         <a href={guide.path(language)} target="_blank">{ guide.title().say(language) }</a>
                     }
                 </p>

@@ -1,8 +1,8 @@
 //! The figure that the tabs *Embed* and *Picture* publish.
 
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
+use crate::platform::location;
 use crate::state::IdentityRc;
 use bivalent_wire::link::block::{Attribute, Block, leading_settings};
 use bivalent_wire::link::figure::{Figure, FigureFiles, may_exceed_figure};
@@ -105,7 +105,7 @@ impl SharedFigure {
     /// Returns the embed code that `write` generates.
     pub(super) fn code(&self, write: impl FnOnce(Snippet<'_>) -> String) -> String {
         write(Snippet {
-            home: &browser::base_url(),
+            home: &location::base_url(),
             link: &self.link,
             title: &self.title,
             attributes: &self.attributes(),

@@ -2,7 +2,7 @@
 
 use crate::components::{on_set, system_share_button, use_copy_field};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::location;
 use crate::texts;
 use bivalent_wire::link::fragment::seal;
 use bivalent_wire::link::snippet::is_local_address;
@@ -36,7 +36,7 @@ pub struct OfferedLink {
 }
 
 pub fn is_app_local() -> bool {
-    is_local_address(&browser::base_url())
+    is_local_address(&location::base_url())
 }
 
 /// Renders the notice that readers cannot reach this copy of the app, if that is so.
@@ -69,7 +69,7 @@ pub fn LinkTab(LinkTabProps { link, choice, more }: &LinkTabProps) -> Html {
     let address = &AttrValue::from(seal(address));
     let label = texts::SCENARIO_URL_LABEL.say(language);
     let copy = use_copy_field(label.into(), address.clone(), texts::COPY_LINK_LABEL, 1);
-    let is_on_disk = browser::is_single_file() && browser::page_url().starts_with("file:");
+    let is_on_disk = location::is_single_file() && location::page_url().starts_with("file:");
     html! {
         <div class="share-panel">
             <p>{ about.say(language) }</p>

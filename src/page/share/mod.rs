@@ -34,7 +34,7 @@ use self::picture::PictureTab;
 use self::poster::poster;
 use crate::components::{Tabs, icons, state_setter, text_button};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::focus;
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -105,7 +105,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
     let set_annotating = is_annotating.setter();
     let switch = Callback::from(move |is_on: bool| {
         set_annotating.set(is_on);
-        browser::focus_when_rendered(if is_on { ".share-back" } else { ".share-annotate" });
+        focus::focus_when_rendered(if is_on { ".share-back" } else { ".share-annotate" });
     });
     if *is_annotating {
         return html! {

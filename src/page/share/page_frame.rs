@@ -1,6 +1,6 @@
 //! An iframe of the app itself, for what `embed.html` and a figure's files cannot show.
 
-use crate::platform::browser;
+use crate::platform::location;
 use bivalent_wire::link::snippet::iframe;
 use bivalent_wire::words::Language;
 
@@ -13,7 +13,7 @@ pub fn page_iframe(address: &str, title: &str, language: Language) -> String {
     let query = before.split_once('?').map_or(String::new(), |(_, query)| format!("{query}&"));
 
     // A shared address may name a preview page, which only redirects to the app.
-    let (page, tag) = (browser::page_url(), language.tag());
+    let (page, tag) = (location::page_url(), language.tag());
     let address = format!("{page}?{query}lang={tag}{fragment}");
     iframe(&address, title, "100%", HEIGHT)
 }

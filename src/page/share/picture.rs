@@ -9,7 +9,7 @@ use super::renderer::renderer_notice;
 use super::still::{Still, use_still};
 use crate::components::{choice_chip, text_button, use_copy_field};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::location;
 use bivalent_wire::link::figure::OfferedComparison;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ExportFormat, phrase};
@@ -107,7 +107,7 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
     let comparisons = figure.recorded().map_or(&[][..], |files| &files.comparisons);
     let is_offered = |(kind, ..): &(Kind, Phrase, Phrase)| match *kind {
         // `bivalent.html` lacks the renderer of GIFs.
-        GIF => !browser::is_single_file(),
+        GIF => !location::is_single_file(),
         Kind::Comparison => !comparisons.is_empty(),
         _ => true,
     };

@@ -1,6 +1,6 @@
 //! The author's changes to a shared figure: its title, views and captions.
 
-use crate::platform::browser;
+use crate::platform::timers;
 use bivalent_wire::StepNote;
 use bivalent_wire::link::block::Block;
 use bivalent_wire::link::figure::{FigureViews, MAX_TITLE_CHARS};
@@ -65,7 +65,7 @@ pub fn use_is_settled(title: Option<String>) -> bool {
     use_effect_with(title, move |title| {
         let title = title.clone();
         let timer =
-            browser::set_cancellable_timeout(TYPING_PAUSE_MS, move || set_settled.set(title));
+            timers::set_cancellable_timeout(TYPING_PAUSE_MS, move || set_settled.set(title));
         move || drop(timer)
     });
     is_settled

@@ -2,7 +2,7 @@
 //! never see the fragment.
 
 use crate::gallery::results::case_address;
-use crate::platform::browser;
+use crate::platform::{browser, location};
 use crate::session::catalog::fetch_data;
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::navigation::catalog::CaseBlock;
@@ -45,9 +45,9 @@ pub fn use_preview_page(
 
 /// Moves an address of the app to `page`, which leads back with the same query and fragment.
 pub fn address_at(page: Option<String>, address: String) -> String {
-    let rest = address.strip_prefix(&browser::page_url());
+    let rest = address.strip_prefix(&location::page_url());
     match page.zip(rest).filter(|_| has_previews()) {
-        Some((page, rest)) => format!("{}{page}{rest}", browser::base_url()),
+        Some((page, rest)) => format!("{}{page}{rest}", location::base_url()),
         None => address,
     }
 }

@@ -1,6 +1,6 @@
 //! The notice for a PNG or GIF that waits for `make play` to build the renderer.
 
-use crate::platform::browser;
+use crate::platform::boot;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
@@ -12,7 +12,7 @@ const BEING_BUILT: Phrase = phrase!(
 
 /// Renders the reason why an unfinished export waits, if the renderer does not exist yet.
 pub fn renderer_notice(language: Language) -> Html {
-    let answer = browser::call_boot_script("isRendererBeingBuilt", &[]);
+    let answer = boot::call_boot_script("isRendererBeingBuilt", &[]);
     let is_being_built = answer.is_some_and(|answer| answer.is_truthy());
     html! {
         if is_being_built {

@@ -4,7 +4,7 @@ use super::archive::zip;
 use super::download::ExportResult;
 use super::link::is_app_local;
 use crate::components::{on_text, with_code};
-use crate::platform::browser;
+use crate::platform::{boot, location, storage};
 use bivalent_wire::link::figure::FigureFiles;
 use bivalent_wire::link::snippet::{FIGURES, Recording, SCRIPT_FILE, Snippet, standalone_script};
 use bivalent_wire::words::{Language, Phrase};
@@ -28,14 +28,14 @@ const FOLDER_STORAGE_KEY: &str = "bivalent.figures";
 
 /// Returns the folder's address as the author last typed it.
 pub fn remembered_folder() -> AttrValue {
-    browser::load_local(FOLDER_STORAGE_KEY).map_or(USUAL_FOLDER.into(), AttrValue::from)
+    storage::load_local(FOLDER_STORAGE_KEY).map_or(USUAL_FOLDER.into(), AttrValue::from)
 }
 
 /// Renders the field for the address of the unpacked folder.
 pub fn folder_field(typed: &UseStateHandle<AttrValue>, language: Language) -> Html {
     let set_typed = typed.setter();
     let oninput = on_text(move |address| {
-        browser::save_local(FOLDER_STORAGE_KEY, &address);
+        storage::save_local(FOLDER_STORAGE_KEY, &address);
         set_typed.set(address.into());
     });
     html! {
@@ -58,7 +58,7 @@ fn folder_address(typed: &str) -> String {
 
 /// True if a figure's readers can reach this copy of the app, and it has an embed.
 pub fn lends_engine() -> bool {
-    !is_app_local() && !browser::is_single_file()
+    !is_app_local() && !location::is_single_file()
 }
 
 /// Returns the lines to paste into a page, for the unpacked archive at the address `folder`.
@@ -89,7 +89,7 @@ pub fn use_standalone_archive(files: Option<&FigureFiles>, language: Language) -
     let set_script = script.setter();
     use_effect_with(files.is_some(), move |is_needed| {
         if *is_needed {
-            browser::fetch(SCRIPT_FILE, move |bytes| set_script.set(Some(bytes)));
+            boot::fetch(SCRIPT_FILE, move |bytes| set_script.set(Some(bytes)));
         }
     });
 

@@ -3,7 +3,7 @@
 
 use crate::components::{LinkField, text_button};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::{focus, location};
 use crate::session::SessionHandle;
 use crate::state::EngineFailure;
 use crate::texts;
@@ -41,10 +41,10 @@ pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
     let first = use_node_ref();
     use_effect_with(first.clone(), |first| {
         if let Some(first) = first.cast::<web_sys::Element>() {
-            browser::focus_on(&first);
+            focus::focus_on(&first);
         }
     });
-    let address = browser::page_url() + &props.link;
+    let address = location::page_url() + &props.link;
     let language = page.language;
     let (title, about, last_message) = match &props.failure {
         EngineFailure::Stopped(words) => (FAILED.say(language), ABOUT, Some(words)),
@@ -59,7 +59,7 @@ pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
                     { RESUME.say(language) }
                 </button>
                 { text_button("button", RESTART.say(language), page.session.callback(SessionHandle::restart_from_beginning)) }
-                { text_button("button", texts::RELOAD_PAGE_LABEL.say(language), Callback::from(|_| browser::reload())) }
+                { text_button("button", texts::RELOAD_PAGE_LABEL.say(language), Callback::from(|_| location::reload())) }
             </p>
             <LinkField {title} {address} />
             if let Some(words) = last_message {

@@ -5,7 +5,7 @@ use crate::components::{Collapsible, ValueBadge, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::fault_tolerance;
 use crate::manual::{ManualPage, manual_links};
-use crate::platform::browser;
+use crate::platform::{boot, location, media, storage};
 use crate::run::shortcuts::NETWORK_VIEW_SHORTCUTS;
 use crate::state::{PageAction, SHORTCUTS_STORAGE_KEY};
 use crate::texts;
@@ -238,7 +238,7 @@ pub fn HelpContent(props: &HelpContentProps) -> Html {
             { manual_links(&[ManualPage::Tutorial, ManualPage::Interventions, ManualPage::Contents], language) }
             { fault_tolerance::open_table_button(page) }
             // Touch devices usually have no keyboard, so the keys come last, collapsed.
-            if browser::has_coarse_pointer() {
+            if media::has_coarse_pointer() {
                 { legend(language) }
                 { gestures }
                 <Collapsible {title}>{ keys }</Collapsible>
@@ -285,9 +285,9 @@ fn legend(language: Language) -> Html {
 fn licenses_link(language: Language) -> Html {
     const FILE: &str = "licenses.txt";
     // The URL of a file inside bivalent.html expires when the user leaves the page.
-    let download = browser::is_single_file().then_some(FILE);
+    let download = location::is_single_file().then_some(FILE);
     html! {
-        if let Some(href) = browser::file_url(FILE) {
+        if let Some(href) = boot::file_url(FILE) {
             <p class="quiet"><a {href} {download}>{ LICENSES.say(language) }</a></p>
         }
     }
@@ -298,7 +298,7 @@ fn shortcuts_checkbox(page: &PageContext, props: &HelpContentProps) -> Html {
     let session = page.session.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            browser::save_local(SHORTCUTS_STORAGE_KEY, if field.checked() { "on" } else { "off" });
+            storage::save_local(SHORTCUTS_STORAGE_KEY, if field.checked() { "on" } else { "off" });
             session.dispatch(PageAction::Shortcuts(field.checked()));
         }
     });

@@ -5,7 +5,7 @@
 
 use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target};
 use crate::platform::press::is_target_within;
-use crate::platform::{browser, focus};
+use crate::platform::{browser, focus, listeners};
 use crate::search::find_counterexample;
 use crate::session::layout::{handle_escape, set_presentation_mode};
 use crate::session::{SessionHandle, clicker};
@@ -64,7 +64,7 @@ pub fn install_shortcuts(session: &SessionHandle) {
     listen_with(session, handle_key);
 
     let session = session.clone();
-    browser::add_capturing_listener("keydown", move |event| handle_undo_redo(&session, &event));
+    listeners::add_capturing_listener("keydown", move |event| handle_undo_redo(&session, &event));
 }
 
 /// Installs only the keyboard shortcuts that play, step and seek.
@@ -80,7 +80,7 @@ pub fn install_playback_shortcuts(session: &SessionHandle) {
 fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent) -> bool) {
     focus::watch_presses();
     let player = session.clone();
-    browser::add_capturing_listener("keydown", move |event: KeyboardEvent| {
+    listeners::add_capturing_listener("keydown", move |event: KeyboardEvent| {
         if !(event.alt_key() || event.ctrl_key() || event.meta_key()) {
             take_playback_key(&player, &event);
         } else if !is_target_within(&event, CODE_EDITOR) {
@@ -89,7 +89,7 @@ fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent
     });
 
     let session = session.clone();
-    browser::add_permanent_listener("keydown", move |event: KeyboardEvent| {
+    listeners::add_permanent_listener("keydown", move |event: KeyboardEvent| {
         if !event.default_prevented() && press(&session, &event) {
             event.prevent_default();
         }
@@ -112,7 +112,7 @@ fn take_playback_key(session: &SessionHandle, event: &KeyboardEvent) {
     }
 
     event.stop_propagation();
-    browser::blur_focused();
+    focus::blur_focused();
     if state.shortcuts {
         run_playback_key(session, &state, event);
     }
@@ -235,9 +235,9 @@ fn show_panel(session: &SessionHandle, panel: ViewKind, focus: &'static str) {
     session.dispatch(LayoutAction::ShowPanel(panel));
     // Focus immediately if the panel is already rendered, so that the next key goes there.
     if browser::has_element(focus) {
-        browser::focus(focus);
+        focus::focus(focus);
     } else {
-        browser::focus_when_rendered(focus);
+        focus::focus_when_rendered(focus);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::components::{error_text, on_form_submit, on_text, set_field_value};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::storage;
 use crate::session::import;
 use crate::state::{IdentityRc, ImportError};
 use bivalent_wire::phrase;
@@ -61,12 +61,12 @@ pub fn OpenFileForm(OpenFileProps { error }: &OpenFileProps) -> Html {
     use_effect_with(error.clone(), move |error| {
         set_opening.set(false);
         let table = error.as_ref().and_then(|error| error.table.clone());
-        table.iter().for_each(|table| browser::save_session(TYPED_KEY, table));
-        if let Some(typed) = table.or_else(|| browser::load_session(TYPED_KEY)) {
+        table.iter().for_each(|table| storage::save_session(TYPED_KEY, table));
+        if let Some(typed) = table.or_else(|| storage::load_session(TYPED_KEY)) {
             set_field_value(&field, &typed);
         }
     });
-    let oninput = on_text(|typed| browser::save_session(TYPED_KEY, &typed));
+    let oninput = on_text(|typed| storage::save_session(TYPED_KEY, &typed));
     let session = page.session.clone();
     let onsubmit = on_form_submit([&text], move |[typed]| import::import_text(&session, typed));
     html! {

@@ -7,7 +7,7 @@ use crate::components::{
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
 use crate::gallery::scenarios;
-use crate::platform::browser;
+use crate::platform::{browser, scroll};
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::link::fragment::{LinkEncoding, write};
@@ -77,7 +77,7 @@ pub fn ScenarioSettingsForm(props: &ScenarioSettingsFormProps) -> Html {
             ParameterGroup::Basics => rows,
             _ => html! {
                 <details class="parameter-group" key={group.title().en}
-                    ontoggle={|event: Event| browser::scroll_to_opened_section(&event, ".sheet")}>
+                    ontoggle={|event: Event| scroll::scroll_to_opened_section(&event, ".sheet")}>
                     <summary>
                         { group.title().say(page.language) }
                         <span class="quiet">{ changed(&all, page.language) }</span>

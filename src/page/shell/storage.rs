@@ -3,7 +3,7 @@
 use super::update::banner;
 use crate::components::on_set;
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::{location, storage};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -19,7 +19,7 @@ const UNSAVED: Phrase = phrase!(
 #[component]
 pub fn StorageBanner() -> Html {
     let language = use_page_context().language;
-    let is_shown = use_state_eq(|| browser::is_single_file() && !browser::can_save_local());
+    let is_shown = use_state_eq(|| location::is_single_file() && !storage::can_save_local());
     let close = on_set(&is_shown, false);
     html! { if *is_shown { { banner(UNSAVED.say(language), texts::CLOSE_LABEL.say(language), close) } } }
 }

@@ -2,7 +2,7 @@
 
 use crate::components::text_button;
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::{boot, listeners};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
@@ -20,13 +20,13 @@ const EVENT: &str = "bivalent-update";
 #[component]
 pub fn UpdateBanner() -> Html {
     let page = &use_page_context();
-    let waits = use_state_eq(browser::is_update_waiting);
+    let waits = use_state_eq(boot::is_update_waiting);
     let set_waiting = waits.setter();
     let waits_now = waits.setter();
     use_effect_with((), move |()| {
-        let remove = browser::add_removable_listener(EVENT, move |_| set_waiting.set(true));
+        let remove = listeners::add_removable_listener(EVENT, move |_| set_waiting.set(true));
         // The event may have fired before the listener was added.
-        waits_now.set(browser::is_update_waiting());
+        waits_now.set(boot::is_update_waiting());
         remove
     });
     if !*waits {
@@ -35,7 +35,7 @@ pub fn UpdateBanner() -> Html {
     banner(
         READY.say(page.language),
         RELOAD.say(page.language),
-        Callback::from(|_| browser::apply_update()),
+        Callback::from(|_| boot::apply_update()),
     )
 }
 

@@ -1,7 +1,7 @@
 //! The visitor's stars, and the help that the open challenge has given so far.
 
 use super::{Document, PageAction, PageState, Screen, Selection, progress};
-use crate::platform::browser;
+use crate::platform::media;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::navigation::catalog::Catalog;
 use bivalent_wire::{
@@ -216,7 +216,7 @@ impl PageState {
     pub fn guided_instruction(&self) -> Option<String> {
         let (challenge, view) = (self.open_challenge()?, self.run_view()?);
         let language = self.language;
-        let is_touch = browser::has_coarse_pointer();
+        let is_touch = media::has_coarse_pointer();
         let click = if is_touch { phrase!("Tap", "轻触") } else { phrase!("Click", "点击") };
         let click = click.say(language);
 

@@ -3,7 +3,7 @@
 //! The first edit of a link or an example starts a new draft, so it never replaces another text.
 
 use super::progress::{self, fnv1a_hex};
-use crate::platform::browser;
+use crate::platform::storage;
 
 /// The key of the list of drafts: one line each, the last edited first. A line starts with the id.
 const INDEX_KEY: &str = "bivalent.programs";
@@ -70,12 +70,12 @@ impl Draft {
 
     /// Records in this tab that `key`, an address or a program, comes from this draft with `text`.
     pub fn remember(&self, key: &str, text: &str) {
-        browser::save_session(&origin_key(key), &format!("{}\t{text}", self.id));
+        storage::save_session(&origin_key(key), &format!("{}\t{text}", self.id));
     }
 
     /// Returns the draft that `key` comes from, with its latest text.
     pub fn recall(key: &str) -> Option<(Self, String)> {
-        let record = browser::load_session(&origin_key(key))?;
+        let record = storage::load_session(&origin_key(key))?;
         let (id, remembered) = record.split_once('\t')?;
         let draft = Self { id: id.to_owned() };
         let text = draft.text().unwrap_or_else(|| remembered.to_owned());
@@ -88,7 +88,7 @@ fn origin_key(key: &str) -> String {
 }
 
 fn load_tab_edit(text: &str) -> Option<String> {
-    browser::load_session(&format!("{TAB_EDIT_PREFIX}{text}")).filter(|edit| !edit.is_empty())
+    storage::load_session(&format!("{TAB_EDIT_PREFIX}{text}")).filter(|edit| !edit.is_empty())
 }
 
 /// Returns the last of the successive edits that an older version of the page has left in this tab.
@@ -98,7 +98,7 @@ pub fn last_tab_edit(source: &str) -> Option<String> {
 
 /// Returns every such last edit, of programs and of traces.
 pub fn last_tab_edits() -> Vec<String> {
-    let keys = browser::session_keys();
+    let keys = storage::session_keys();
     let edited = keys.iter().filter_map(|key| key.strip_prefix(TAB_EDIT_PREFIX));
     edited.filter_map(last_tab_edit).collect()
 }

@@ -1,7 +1,7 @@
 //! The layout: the open dialog or menu, the panes, and presentation mode.
 
 use super::RulesLayout;
-use crate::platform::browser;
+use crate::platform::storage;
 use bivalent_wire::presentation::ViewKind;
 
 /// A modal dialog, or a menu. One is open at a time.
@@ -140,13 +140,13 @@ impl LayoutState {
 
     /// Creates the initial layout, as it was on the last visit.
     pub(super) fn load() -> Self {
-        let views = browser::load_local(PANELS_KEY).unwrap_or_default();
+        let views = storage::load_local(PANELS_KEY).unwrap_or_default();
         Self { rules: RulesLayout::load(), ..Self::with_stored_views(&views) }
     }
 
     /// Saves in `localStorage` whether two pictures are shown side by side.
     pub fn save_side_by_side(is_side_by_side: bool) {
-        browser::save_local(PANELS_KEY, if is_side_by_side { SIDE_BY_SIDE } else { "" });
+        storage::save_local(PANELS_KEY, if is_side_by_side { SIDE_BY_SIDE } else { "" });
     }
 
     /// Returns true in presentation mode, in which the card fills the screen.

@@ -59,8 +59,8 @@ pub use self::search::{SearchGoal, SearchRequest, SearchState, SearchStatus};
 pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState, direct_action};
 pub use self::tabs::{Route, Tab, TabAction, TabState};
 use crate::manual::ManualPage;
-use crate::platform::browser;
 use crate::platform::theme::Theme;
+use crate::platform::{location, storage};
 use bivalent_draw::EventCache;
 use bivalent_wire::navigation::catalog::Catalog;
 use bivalent_wire::overlays::overlay::OverlayAnswer;
@@ -225,10 +225,10 @@ impl PageState {
         Self {
             language,
             theme,
-            screen: if browser::is_embedded() { Screen::Embed } else { Screen::default() },
+            screen: if location::is_embedded() { Screen::Embed } else { Screen::default() },
             layout: LayoutState::load(),
             challenge: ChallengeState::load(),
-            shortcuts: browser::load_local(SHORTCUTS_STORAGE_KEY)
+            shortcuts: storage::load_local(SHORTCUTS_STORAGE_KEY)
                 .is_none_or(|saved| saved != "off"),
             ..Self::default()
         }

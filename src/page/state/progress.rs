@@ -4,7 +4,7 @@
 //! Each task has its own keys, so tabs never overwrite each other's solutions. What cannot be stored is held in
 //! memory until the page is closed.
 
-use crate::platform::browser;
+use crate::platform::storage;
 use bivalent_wire::link::fragment::{LinkFragment, unpack};
 use bivalent_wire::{ExerciseView, Question, without_question};
 use std::cell::RefCell;
@@ -97,7 +97,7 @@ pub fn save_program_draft(task: &str, source: &str) -> bool {
 pub(super) fn remove_program_draft(task: &str) {
     let key = draft_key(task);
     UNSAVED.with_borrow_mut(|unsaved| unsaved.remove(&key));
-    browser::remove_local(&key);
+    storage::remove_local(&key);
 }
 
 fn draft_key(task: &str) -> String {
@@ -115,7 +115,7 @@ pub fn migrate_exercise_progress(exercise: &ExerciseView) {
         for kind in ["solution", "draft", "done"] {
             let [from, to] = [&before, &link].map(|link| format!("bivalent.{kind}.{link}"));
             if load(&to).is_none() && load(&from).is_some_and(|value| save(&to, &value)) {
-                browser::remove_local(&from);
+                storage::remove_local(&from);
             }
         }
     }
@@ -172,17 +172,17 @@ pub(super) fn add_solved_challenge(name: String) -> BTreeSet<String> {
 /// `localStorage` accepts more.
 pub fn is_all_work_saved() -> bool {
     UNSAVED.with_borrow_mut(|unsaved| {
-        unsaved.retain(|key, value| !browser::try_save_local(key, value));
-        unsaved.is_empty() && browser::can_save_local()
+        unsaved.retain(|key, value| !storage::try_save_local(key, value));
+        unsaved.is_empty() && storage::can_save_local()
     })
 }
 
 pub(super) fn load(key: &str) -> Option<String> {
-    UNSAVED.with_borrow(|unsaved| unsaved.get(key).cloned()).or_else(|| browser::load_local(key))
+    UNSAVED.with_borrow(|unsaved| unsaved.get(key).cloned()).or_else(|| storage::load_local(key))
 }
 
 pub(super) fn save(key: &str, value: &str) -> bool {
-    let is_saved = browser::try_save_local(key, value);
+    let is_saved = storage::try_save_local(key, value);
     UNSAVED.with_borrow_mut(|unsaved| match is_saved {
         true => unsaved.remove(key),
         false => unsaved.insert(key.to_owned(), value.to_owned()),

@@ -1,7 +1,7 @@
 //! The rules of the open run's algorithm, and whether the card shows them.
 
 use super::{PageState, Screen};
-use crate::platform::browser;
+use crate::platform::storage;
 use bivalent_wire::navigation::rules::{RuleList, Settings, Switch};
 use bivalent_wire::{ScenarioView, VerdictStatus};
 
@@ -21,12 +21,12 @@ pub struct RulesLayout {
 impl RulesLayout {
     /// Reads the choice of the last visit.
     pub(super) fn load() -> Self {
-        let is_column_open = browser::load_local(STORAGE_KEY).is_some_and(|saved| saved == "open");
+        let is_column_open = storage::load_local(STORAGE_KEY).is_some_and(|saved| saved == "open");
         Self { is_column_open, is_tab_open: false }
     }
 
     pub fn save_column(is_open: bool) {
-        browser::save_local(STORAGE_KEY, if is_open { "open" } else { "closed" });
+        storage::save_local(STORAGE_KEY, if is_open { "open" } else { "closed" });
     }
 }
 

@@ -1,7 +1,7 @@
 //! The open worksheet with its saved progress, and the draft of a worksheet being composed.
 
 use super::progress::{self, TaskSolution, fnv1a_hex};
-use crate::platform::browser;
+use crate::platform::storage;
 use bivalent_wire::{Question, Worksheet};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -38,7 +38,7 @@ impl OpenWorksheet {
         let mut working =
             Self { worksheet: Rc::new(sheet), task_index: 0, solutions, submitted_by, key };
         working.reload_solutions();
-        let last = browser::load_session(&working.key).and_then(|index| index.parse().ok());
+        let last = storage::load_session(&working.key).and_then(|index| index.parse().ok());
         let first = (0..working.worksheet.tasks.len()).find(|index| working.can_open(*index));
         working.task_index = last.filter(|index| working.can_open(*index)).or(first).unwrap_or(0);
         working.task_index = working.next_unsolved_task().unwrap_or(working.task_index);
@@ -67,7 +67,7 @@ impl OpenWorksheet {
     /// Opens the task with this index.
     pub fn go_to_task(&mut self, index: usize) {
         self.task_index = index;
-        browser::save_session(&self.key, &index.to_string());
+        storage::save_session(&self.key, &index.to_string());
         self.reload_solutions();
     }
 
@@ -121,14 +121,14 @@ pub struct WorksheetDraft {
 impl WorksheetDraft {
     /// Loads the saved draft.
     pub fn load() -> Self {
-        let saved = browser::load_local(DRAFT_KEY).unwrap_or_default();
+        let saved = storage::load_local(DRAFT_KEY).unwrap_or_default();
         let mut lines = saved.lines().map(str::to_owned);
         Self { title: lines.next().unwrap_or_default(), tasks: lines.collect() }
     }
 
     pub fn save(&self) {
         let lines = [&self.title].into_iter().chain(&self.tasks).map(String::as_str);
-        browser::save_local(DRAFT_KEY, &lines.collect::<Vec<_>>().join("\n"));
+        storage::save_local(DRAFT_KEY, &lines.collect::<Vec<_>>().join("\n"));
     }
 
     /// Appends a task, or removes it if it is already listed.
@@ -156,7 +156,7 @@ impl WorksheetDraft {
 /// solutions of `tasks`. `link` is the worksheet's URL.
 pub fn import_legacy_progress(link: &str, tasks: &[String]) {
     let entry =
-        browser::load_local(&format!("bivalent.worksheet.{}", fnv1a_hex(link))).unwrap_or_default();
+        storage::load_local(&format!("bivalent.worksheet.{}", fnv1a_hex(link))).unwrap_or_default();
     for (index, done) in parse_sheet_entry(&entry) {
         if let Some(task) = tasks.get(index).filter(|task| progress::load_solution(task).is_none())
         {

@@ -2,7 +2,7 @@
 
 use crate::components::{LinkField, on_text};
 use crate::course::exercises::{AddToWorksheet, LocalAddressNotice};
-use crate::platform::browser;
+use crate::platform::location;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -91,7 +91,7 @@ pub fn render_question_url(
     match question.in_link(start) {
         Some(link) => html! {
             <>
-                <LinkField title={given.title.clone()} address={browser::page_url() + &link} />
+                <LinkField title={given.title.clone()} address={location::page_url() + &link} />
                 <LocalAddressNotice />
                 <AddToWorksheet {link} />
             </>

@@ -2,7 +2,7 @@
 
 use crate::components::StateProps;
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::{browser, focus};
 use crate::rules::{RULES, some_rules};
 use crate::state::{ChallengeStage, CourseAction, OpenLesson};
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub fn ChallengeTask(StateProps { state }: &StateProps) -> Html {
         // Nothing is left to do in the card, and the way on precedes it in the order of the Tab key.
         let is_by_keyboard = !is_shown && browser::has_element(".card-picture :focus-visible");
         if *is_won && (is_guided || is_by_keyboard) {
-            browser::focus(".lesson-next");
+            focus::focus(".lesson-next");
         }
     });
 

@@ -2,7 +2,7 @@
 
 use crate::components::{IconButton, event_value, icons, select_option};
 use crate::context::PageContext;
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::session::SessionHandle;
 use crate::session::course::course_lessons;
 use crate::session::layout::set_presentation_mode;
@@ -48,7 +48,7 @@ pub(super) fn footer(
         let (session, lesson) = (page.session.clone(), lesson.clone());
         Callback::from(move |section: usize| {
             go_to_section(&session, &lesson, section);
-            browser::focus_when_rendered(".lesson-text h1");
+            focus::focus_when_rendered(".lesson-text h1");
         })
     };
     let onchange = turn.reform(move |event: Event| event_value(&event).parse().unwrap_or(section));
@@ -134,7 +134,7 @@ fn after_core(page: &PageContext, lesson: &Lesson) -> Option<WayOn> {
     };
     let open = move |_| {
         open_lesson(&session, LessonAddress::new(&next.id, ""));
-        browser::focus_when_rendered(".lesson-text h1");
+        focus::focus_when_rendered(".lesson-text h1");
     };
     Some((NEXT_LESSON, Callback::from(open)))
 }

@@ -13,8 +13,8 @@ use self::footer::footer;
 use crate::components::{answer_choices, correction, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::switcher::{ALL_LESSONS, dialog_link};
-use crate::platform::browser;
 use crate::platform::press::intercept_click;
+use crate::platform::scroll;
 use crate::session::course::course_lessons;
 use crate::session::lesson::{self, LessonProgress};
 use crate::state::{
@@ -232,7 +232,7 @@ fn use_scroll_to_explanation(length: Option<usize>) -> NodeRef {
             let answer =
                 section.and_then(|section| section.query_selector(CHOSEN_SELECTOR).ok()?);
             let first = answer.as_ref().unwrap_or(&explanation);
-            browser::scroll_into_view(first, &explanation, BEAT_SELECTOR);
+            scroll::scroll_into_view(first, &explanation, BEAT_SELECTOR);
         }
     });
     explanation

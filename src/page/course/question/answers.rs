@@ -3,7 +3,7 @@
 
 use crate::components::{answer_choices, correction, icons, on_form_submit, text_button};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::timers;
 use crate::session::SessionHandle;
 use crate::state::{CourseAction, OpenQuestion};
 use bivalent_wire::phrase;
@@ -76,7 +76,7 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
 fn continue_next_frame(session: &SessionHandle, answers: &AnswerKey) {
     let session = session.clone();
     let answers = answers.clone();
-    browser::next_frame(move |_| continue_after_answer(&session, &answers));
+    timers::next_frame(move |_| continue_after_answer(&session, &answers));
 }
 
 /// Plays the run to the step that shows the answer. For an overlay network or a history, applies

@@ -3,7 +3,7 @@
 
 use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::location;
 use crate::session::lesson::{fetch_exercise_list, open_exercise};
 use crate::state::OpenQuestion;
 use crate::state::progress::{is_exercise_done, load_program_draft, program_in};
@@ -36,7 +36,7 @@ pub fn use_built_in_exercise(link: String) -> UseStateHandle<BuiltInExercise> {
     let found = use_state_eq(BuiltInExercise::default);
     let setter = found.setter();
     use_effect_with((link, language), move |(link, language)| {
-        if !browser::is_embedded() {
+        if !location::is_embedded() {
             look_up(link.clone(), *language, setter);
         }
     });

@@ -3,7 +3,7 @@
 
 use crate::components::{CopyField, on_text};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::location;
 use crate::state::OpenQuestion;
 use crate::state::progress;
 use crate::state::worksheet::OpenWorksheet;
@@ -64,7 +64,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
         html! {
             <p>
                 { text.say(language) }{ language.gap() }
-                <a href={browser::page_url() + &seal(&solution)} target="_blank">{ SHOW_EARLIER.say(language) }</a>
+                <a href={location::page_url() + &seal(&solution)} target="_blank">{ SHOW_EARLIER.say(language) }</a>
             </p>
         }
     });
@@ -76,7 +76,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
                 <input type="text" maxlength="100" value={(*by).clone()} {oninput} />
             </label>
             if !needs_name {
-                <CopyField label={LINK.say(language)} text={browser::page_url() + &seal(&link)} copy={COPY} />
+                <CopyField label={LINK.say(language)} text={location::page_url() + &seal(&link)} copy={COPY} />
             }
             if let Some(note) = note { <p class="quiet">{ note.say(language) }</p> }
         </div>

@@ -2,7 +2,7 @@
 
 use crate::components::text_button;
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::session::SessionHandle;
 use crate::session::lesson::gather_progress;
 use crate::state::{HandedInWork, ReplacedWork};
@@ -45,7 +45,7 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
                     return restore(&session, &work);
                 }
                 replaced.set(at_stake);
-                browser::focus_when_rendered(".keep-work");
+                focus::focus_when_rendered(".keep-work");
             });
         }
     };
@@ -65,7 +65,7 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
     let set_replaced = replaced.setter();
     let oncancel = move |_: MouseEvent| {
         set_replaced.set(Vec::new());
-        browser::focus_when_rendered(".restore-work");
+        focus::focus_when_rendered(".restore-work");
     };
     let item = |part| html! { <li>{ describe(part, work.is_worksheet(), language) }</li> };
     let has_program = replaced.iter().any(|part| matches!(part, ReplacedWork::Program(_)));

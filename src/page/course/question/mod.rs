@@ -16,7 +16,7 @@ use super::worksheet::{render_next_button, worksheet_nav};
 use crate::components::{IconButton, icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
-use crate::platform::browser;
+use crate::platform::{listeners, location, scroll};
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{CourseAction, HandedInWork, OpenQuestion, PageState, progress};
 use crate::texts;
@@ -90,7 +90,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
     };
     let hand_in = match handed_in.clone() {
         // An embed has no storage to restore the work to.
-        Some(work) => html! { if !browser::is_embedded() { <RestoreWork {work} /> } },
+        Some(work) => html! { if !location::is_embedded() { <RestoreWork {work} /> } },
         None => {
             let is_earlier = asked.hands_in_earlier_work(shown);
             html! { <HandIn asked={asked.clone()} worksheet={worksheet.clone()} {is_earlier} /> }
@@ -105,19 +105,19 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
 
     use_effect_with(page.session.clone(), |session| {
         let session = session.clone();
-        browser::add_removable_listener("storage", move |_| {
+        listeners::add_removable_listener("storage", move |_| {
             session.dispatch(CourseAction::ReloadProgress)
         })
     });
     let has_work = is_own && (worksheet.is_some() || asked.submission_url("").is_some());
     let is_unsaved = *use_memo((has_work, asked.saved.clone()), |(has_work, _)| {
-        *has_work && !browser::is_embedded() && !progress::is_all_work_saved()
+        *has_work && !location::is_embedded() && !progress::is_all_work_saved()
     });
 
     // On a phone, the result would appear below the visible part of the text.
     use_effect_with(is_done, |is_done| {
         if *is_done {
-            browser::scroll_to_selector(".question-remark, .question .met", ".exercise-text");
+            scroll::scroll_to_selector(".question-remark, .question .met", ".exercise-text");
         }
     });
 
@@ -133,7 +133,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
             <div class="question-head">
                 <span>{ title.unwrap_or(kind.say(language)) }</span>
                 // An embedded question cannot be opened again.
-                if is_started || !browser::is_embedded() {
+                if is_started || !location::is_embedded() {
                     <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={onclose} />
                 }
             </div>

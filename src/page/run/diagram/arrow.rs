@@ -4,7 +4,7 @@ use crate::components::{
     IconButton, icons, on_form_submit, sheet_head, text_button, use_field_value,
 };
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::run::menu::byzantine::render_forgery_section;
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
@@ -77,7 +77,7 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
     let wanted = use_field_value(now.to_string());
     use_effect_with((props.node.clone(), message.clone()), |(node, _)| {
         if let Some(menu) = node.cast::<HtmlElement>() {
-            browser::focus_on(&menu);
+            focus::focus_on(&menu);
         }
     });
     // An error applies only to the last attempt.

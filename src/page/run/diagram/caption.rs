@@ -3,7 +3,7 @@
 use crate::components::fitted::shows_details;
 use crate::components::text_button;
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::media;
 use crate::state::IdentityRc;
 use bivalent_draw::{CausalCone, CausalCounts, CausalRelation, EventCache, Timestamps};
 use bivalent_wire::phrase;
@@ -82,7 +82,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
         let can_send = props.view.inputs.iter().any(InputView::is_send);
         let hint = match (can_send, props.view.by_hand) {
             _ if props.view.clocks.any() && props.view.clocks.hidden => HIDDEN_HINT,
-            (true, true) if !browser::has_coarse_pointer() => DRAW_HINT,
+            (true, true) if !media::has_coarse_pointer() => DRAW_HINT,
             (true, _) => SEND_HINT,
             (false, _) => HINT,
         };

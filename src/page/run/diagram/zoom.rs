@@ -1,7 +1,7 @@
 //! Chooses the magnification of the diagram on the simple screen.
 
 use crate::components::fitted;
-use crate::platform::browser;
+use crate::platform::{browser, media};
 use bivalent_draw::{LayoutCache, Margins, Size};
 use bivalent_wire::link::figure::TimeDirection;
 use bivalent_wire::{DiagramAxis, RunView};
@@ -43,7 +43,7 @@ pub fn min_zoom(view: &RunView, slide_zoom: f64) -> f64 {
         return slide_zoom;
     }
     // The names and numbers of a sequence diagram can have the smallest font already.
-    if view.trace.is_some() && browser::is_narrow_layout() {
+    if view.trace.is_some() && media::is_narrow_layout() {
         return 1.0;
     }
     fitted::min_zoom(MIN_ZOOM)

@@ -5,7 +5,7 @@ use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::{LinkField, icons};
 use crate::context::use_page_context;
 use crate::glossary;
-use crate::platform::browser;
+use crate::platform::{location, storage};
 use crate::state::GameState;
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
@@ -45,10 +45,10 @@ pub fn GameCommentary(GameProps { view, game }: &GameProps) -> Html {
     let rounds = graph.map_or(0, |graph| graph.rounds);
     // The game is harder with fewer processes, so each count has its own best score.
     let key = format!("{BEST_SCORE_KEY}.{}", view.processes.len());
-    let best = rounds.max(browser::load_local(&key).and_then(|it| it.parse().ok()).unwrap_or(0));
+    let best = rounds.max(storage::load_local(&key).and_then(|it| it.parse().ok()).unwrap_or(0));
     use_effect_with((key, best), |(key, best)| {
         if *best > 0 {
-            browser::save_local(key, &best.to_string());
+            storage::save_local(key, &best.to_string());
         }
     });
     let rule =
@@ -77,7 +77,7 @@ pub fn GameCommentary(GameProps { view, game }: &GameProps) -> Html {
             if let Some(link) = challenge {
                 <details>
                     <summary>{ CHALLENGE.say(language) }</summary>
-                    <LinkField title={view.title.clone()} address={browser::page_url() + &link} />
+                    <LinkField title={view.title.clone()} address={location::page_url() + &link} />
                 </details>
             }
         </section>

@@ -8,8 +8,8 @@ pub use commentary::{GameCommentary, game_sentence, game_status};
 
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::use_page_context;
-use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
+use crate::platform::{browser, focus, timers};
 use crate::session::SessionHandle;
 use crate::state::{GameAction, GameState, IdentityRc, PageState};
 use bivalent_draw::{GraphOptions, Size, draw_graph};
@@ -57,7 +57,7 @@ pub fn GraphSearch(GameProps { view, game }: &GameProps) -> Html {
     let planned = graph.and_then(|graph| graph.moves.iter().find(|it| it.is_planned));
     use_effect_with(planned.map(|it| (view.digest.clone(), it.act.clone())), move |planned| {
         let timer = planned.clone().map(|(_, act)| {
-            browser::set_cancellable_timeout(PROOF_PAUSE_MS, move || make_move(&page.session, act))
+            timers::set_cancellable_timeout(PROOF_PAUSE_MS, move || make_move(&page.session, act))
         });
         move || drop(timer)
     });
@@ -110,9 +110,9 @@ fn Graph(GameProps { view, game }: &GameProps) -> Html {
         let passes_focus = passes_focus.clone();
         move |graph| {
             let is_final = graph.as_ref().is_none_or(|it| !it.is_searching);
-            if *passes_focus.borrow() && browser::is_focus_lost() {
+            if *passes_focus.borrow() && focus::is_focus_lost() {
                 let has_moves = browser::has_element(".graph-move");
-                browser::focus(if has_moves {
+                focus::focus(if has_moves {
                     ".graph-move"
                 } else {
                     ".graph-node:nth-last-child(2)"

@@ -1,7 +1,7 @@
 //! The menu of a process or message outside the network view.
 
 use super::{ContextMenu, close_menu};
-use crate::platform::browser;
+use crate::platform::{browser, location, media};
 use crate::run::legend::refuse_click;
 use crate::session::SessionHandle;
 use crate::state::{PageState, Selection, SelectionAction, direct_action};
@@ -19,7 +19,7 @@ pub fn open_menu_at(session: &SessionHandle, thing: Selection, event: &MouseEven
         (x, y, _) => Point::new(f64::from(x), f64::from(y)),
     };
     session.pause_for_menu();
-    session.dispatch(match browser::is_embedded() {
+    session.dispatch(match location::is_embedded() {
         true => SelectionAction::Select(thing),
         false => SelectionAction::SelectAt(thing, at),
     });
@@ -59,7 +59,7 @@ pub fn floating_menu(session: &SessionHandle, state: &PageState) -> Html {
         return Html::default();
     }
     let width = browser::root_element().map_or(0.0, |root| f64::from(root.client_width()));
-    let room = Size::new(width, browser::viewport_height());
+    let room = Size::new(width, media::viewport_height());
     let (session, closed) = (session.clone(), thing.clone());
     html! {
         <div class="menu-layer">

@@ -3,7 +3,7 @@
 use super::forms::{FormProps, process_choice};
 use crate::components::{field_value, select_option, use_field_value};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
+use crate::platform::timers;
 use crate::state::{IdentityRc, Selection};
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::overlays::identifiers::{ADD_NODE, IdFormat, IdSpaceView, PeerView, StoredKey};
@@ -183,7 +183,7 @@ fn on_join(
         let player = session.clone();
         session.send_request_then(command, move |answer| {
             if matches!(answer, Answer::View(_)) {
-                browser::next_frame(move |_| player.play_from(None));
+                timers::next_frame(move |_| player.play_from(None));
             }
         });
     })

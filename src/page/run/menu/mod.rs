@@ -16,7 +16,7 @@ use self::network::NetworkForm;
 use super::shortcuts::actions_for_shortcut;
 use crate::components::{icons, sheet_head};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::{browser, focus, keys};
+use crate::platform::{browser, focus, keys, media, scroll, timers};
 use crate::session::SessionHandle;
 use crate::state::{ActionRejectionReasons, IdentityRc, Selection, SelectionAction};
 use bivalent_draw::{Point, Size, id_space_of};
@@ -151,13 +151,13 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
     // Expanding a group makes the menu taller.
     let onclick = Callback::from(move |_: MouseEvent| {
         let put = put.clone();
-        browser::next_frame(move |_| put());
+        timers::next_frame(move |_| put());
     });
     use_effect_with((node.clone(), props.thing.clone()), |(node, _)| {
         let menu = node.cast::<HtmlElement>();
         let first = menu.and_then(|menu| menu.query_selector(INITIAL_FOCUS).ok().flatten());
         if let Some(first) = first {
-            browser::focus_on(&first);
+            focus::focus_on(&first);
         }
     });
     use_effect_with((props.view.clone(), props.thing.clone()), {
@@ -296,7 +296,7 @@ fn position_menu(menu: &HtmlElement, at: Point, room: Size, is_tall: bool) {
         (at.x - TARGET_OFFSET - width).max(MARGIN)
     };
     let above = stage.top();
-    let bottom = browser::viewport_height() - above - MARGIN;
+    let bottom = media::viewport_height() - above - MARGIN;
     let top = match at.y + ROW_OFFSET {
         below if is_row && below + height <= room.height => below,
         _ if is_row => at.y - ROW_OFFSET - height,
@@ -344,8 +344,7 @@ fn menu_button(page: &PageContext, props: &MenuProps, item: &MenuItem) -> Html {
 
 /// A collapsible group of menu entries.
 fn group(title: String, content: Html) -> Html {
-    let ontoggle =
-        Callback::from(|event: Event| browser::scroll_to_opened_section(&event, ".menu"));
+    let ontoggle = Callback::from(|event: Event| scroll::scroll_to_opened_section(&event, ".menu"));
     html! {
         <details class="group" key={title.clone()} {ontoggle}>
             <summary>{ title }</summary>

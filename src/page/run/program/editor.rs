@@ -1,6 +1,6 @@
 //! Keeps the text field, the running program and the stored draft in sync.
 
-use crate::platform::browser;
+use crate::platform::timers;
 use crate::session::SessionHandle;
 use crate::state::drafts::Draft;
 use crate::state::{PageAction, drafts, progress};
@@ -147,7 +147,7 @@ impl ProgramEditor {
             edits.count
         };
         let editor = self.clone();
-        browser::set_timeout(delay_ms, move || editor.run(count, is_forced));
+        timers::set_timeout(delay_ms, move || editor.run(count, is_forced));
     }
 
     fn run(self, count: u32, is_forced: bool) {

@@ -13,7 +13,7 @@ use crate::components::data_flow::LineNotes;
 use crate::components::{session_button, text_button, with_code};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::{ManualPage, manual_links};
-use crate::platform::browser;
+use crate::platform::{boot, focus, listeners};
 use crate::state::drafts::Draft;
 use crate::state::{CourseAction, LayoutAction, progress};
 use crate::texts;
@@ -93,7 +93,7 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     });
     use_effect_with((), {
         let editor = editor.clone();
-        move |()| browser::add_removable_listener("storage", move |_| editor.reload_draft())
+        move |()| listeners::add_removable_listener("storage", move |_| editor.reload_draft())
     });
     use_code_editor(&field);
     let errors = diagnostics.as_ref().unwrap_or(&program.diagnostics);
@@ -198,7 +198,7 @@ fn reference_button(page: &PageContext) -> Html {
     session_button(&page.session, "chip", label, |session| {
         session.dispatch(LayoutAction::Maximize(None));
         session.dispatch(LayoutAction::ShowPanel(ViewKind::Reference));
-        browser::focus_when_rendered(".program-reference");
+        focus::focus_when_rendered(".program-reference");
     })
 }
 
@@ -249,7 +249,7 @@ fn warning(DiagnosticView { line, text, .. }: &DiagnosticView, language: Languag
 pub fn use_code_editor(field: &NodeRef) {
     use_effect_with(field.clone(), |field| {
         if let Some(field) = field.get() {
-            browser::call_boot_script("edit", &[field.into()]);
+            boot::call_boot_script("edit", &[field.into()]);
         }
     });
 }

@@ -4,7 +4,7 @@ use crate::components::fitted::{legible_zoom, max_zoom, slide_zoom};
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_element_size;
-use crate::platform::{browser, press};
+use crate::platform::{focus, media, press};
 use crate::run::legend::refuse_drag;
 use crate::run::menu::floating::{click_process, open_menu_at};
 use crate::session::SessionHandle;
@@ -60,7 +60,7 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> Option<()> {
     let cell = event.target_dyn_into::<Element>()?.parent_element()?;
     let focus = |neighbour: Option<Element>| {
         let act = neighbour?.last_element_child()?.get_attribute("data-act")?;
-        browser::focus(&format!("[data-act=\"{act}\"]"));
+        focus::focus(&format!("[data-act=\"{act}\"]"));
         Some(())
     };
 
@@ -105,11 +105,11 @@ impl GridContent {
         }
 
         let wanted = match self {
-            Self::Log(_) if !browser::is_narrow_layout() => unfolded.max(TALL_CELLS_WIDTH),
+            Self::Log(_) if !media::is_narrow_layout() => unfolded.max(TALL_CELLS_WIDTH),
             // With tall cells, a phone would cut off the last rows.
             Self::Log(log) if log.holders.len() > MAX_TALL_ROWS_ON_PHONE => width,
             // One group cannot fold, and a phone would cut off its last columns.
-            Self::Own(grid, _) if grid.groups.len() == 1 && browser::is_narrow_layout() => width,
+            Self::Own(grid, _) if grid.groups.len() == 1 && media::is_narrow_layout() => width,
             _ => unfolded,
         };
         width.max(wanted.min(room.width / MIN_ZOOM))
@@ -149,7 +149,7 @@ pub fn Grid(props: &GridProps) -> Html {
         let width = props.content.layout_width(size, &state);
         let GridPicture { element, table_size, .. } = props.content.draw(width, props.look, &page);
         let fitting = table_size.zoom_into(size).min(size.width / width);
-        let legible = if browser::is_narrow_layout() { legible_zoom(&element) } else { 0.0 };
+        let legible = if media::is_narrow_layout() { legible_zoom(&element) } else { 0.0 };
         scrolls = fitting < legible;
         let shown = table_size.scaled_by(fitting.max(legible));
         let view_box = format!("0 0 {:.1} {:.1}", table_size.width, table_size.height);

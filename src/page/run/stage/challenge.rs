@@ -3,7 +3,7 @@
 
 use crate::components::render_svg_element;
 use crate::context::PageContext;
-use crate::platform::browser;
+use crate::platform::media;
 use crate::state::{PageState, Selection};
 use bivalent_draw::{StageLayout, SvgElement, draw_win};
 use bivalent_wire::intervention::{Action, TimerId};
@@ -99,7 +99,7 @@ impl Button {
 
         // On a phone, several long buttons would cover the labels of the processes.
         let text = match batch.len() {
-            count @ 2.. if browser::is_narrow_layout() => {
+            count @ 2.. if media::is_narrow_layout() => {
                 say!(language, "Deliver {count}", "送达 {count} 条")
             }
             _ => text,

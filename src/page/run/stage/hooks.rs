@@ -3,7 +3,7 @@
 use super::pointer::{self, Attention, DragPreview};
 use super::{NetworkViewProps, motion};
 use crate::context::use_page_context;
-use crate::platform::{browser, focus};
+use crate::platform::focus;
 use crate::state::{IdentityRc, Selection};
 use bivalent_draw::{Point, PreviousFrame, Rect, StageLayout, StageViewport};
 use bivalent_wire::{ChallengeView, RunView};
@@ -127,7 +127,7 @@ pub fn use_focus_retention(
         let takes_focus = takes_focus.clone();
         move |message| {
             if let Some(id) = message.clone().filter(|_| takes_focus.replace(false)) {
-                browser::focus(&Selection::Message(id).focus_selector());
+                focus::focus(&Selection::Message(id).focus_selector());
             }
         }
     });
@@ -148,7 +148,7 @@ pub fn use_focus_retention(
 /// preferred, so that the focus does not jump to the top of the page.
 fn keep_focus(view: &RunView, focused: &RefCell<Option<Selection>>, prefers_message: bool) {
     let Some(Selection::Message(id)) = focused.borrow().clone() else { return };
-    if view.message(&id).is_some() || !browser::is_focus_lost() {
+    if view.message(&id).is_some() || !focus::is_focus_lost() {
         return;
     }
     focused.take();
@@ -156,7 +156,7 @@ fn keep_focus(view: &RunView, focused: &RefCell<Option<Selection>>, prefers_mess
     if prefers_message {
         focus::pass_to(".token [role=button][tabindex=\"0\"]");
     }
-    if browser::is_focus_lost() {
+    if focus::is_focus_lost() {
         focus::pass_to(&Selection::Process(sender).focus_selector());
     }
 }

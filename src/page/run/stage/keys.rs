@@ -2,7 +2,7 @@
 
 use super::offer::Click;
 use super::pointer::{Attention, PointerController, selection_from_event};
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::run::legend::refuse_click;
 use crate::run::shortcuts::{actions_for_shortcut, is_direct_key};
 use crate::state::{Selection, SelectionAction};
@@ -81,13 +81,13 @@ impl PointerController {
                 let Some(next) = adjacent_message(&self.picture, &id, dx + dy) else { return };
                 // On a crowded stage, the message becomes an element only with the next render.
                 self.roving.takes_focus.set(self.picture.is_crowded());
-                browser::focus(&Selection::Message(next.clone()).focus_selector());
+                focus::focus(&Selection::Message(next.clone()).focus_selector());
                 self.roving.message.set(Some(next));
             }
             Selection::Link(a, b) => {
                 let next = self.next_link((a, b), dx + dy);
                 self.roving.link.set(Some(next));
-                browser::focus(&Selection::Link(next.0, next.1).focus_selector());
+                focus::focus(&Selection::Link(next.0, next.1).focus_selector());
             }
             Selection::Key(key) => {
                 let Some(space) = id_space_of(&self.picture.view) else { return };

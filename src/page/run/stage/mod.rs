@@ -29,10 +29,10 @@ use super::menu::network::summarize_network_settings;
 use crate::components::fitted::{max_zoom, slide_zoom};
 use crate::components::{Drawing, icons, render_svg_element};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
 use crate::platform::press::{use_escape, use_window_event};
 use crate::platform::touch::{use_second_finger, use_touch_drag};
 use crate::platform::viewport::use_element_size;
+use crate::platform::{location, media};
 use crate::state::outcome::allows_emphasis;
 use crate::state::{
     ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, PropertyHighlight, Screen,
@@ -73,7 +73,7 @@ pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>, look: 
         && !state.has_lesson_layout()
         && !state.shows_home()
         && !state.is_story()
-        && !browser::is_embedded();
+        && !location::is_embedded();
     let invites = is_first_screen
         && !state.layout.is_presenting()
         && view.screen.is_opening
@@ -419,7 +419,7 @@ impl StageRenderer<'_> {
         }
 
         let id = invited_process(self.picture)?;
-        let text = if browser::has_coarse_pointer() { TAP_TO_CRASH } else { CLICK_TO_CRASH };
+        let text = if media::has_coarse_pointer() { TAP_TO_CRASH } else { CLICK_TO_CRASH };
         let callout = draw_invitation(self.picture, id, text.say(self.page.language))?;
         Some(render_svg_element(&callout.with_attribute("data-invited", id)))
     }

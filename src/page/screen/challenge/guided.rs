@@ -6,7 +6,7 @@ use super::sentence::{WAITING, with_hint, without_star};
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
 use crate::components::{StateProps, session_button};
 use crate::context::use_page_context;
-use crate::platform::browser;
+use crate::platform::focus;
 use crate::run::narration::plain;
 use crate::session::SessionHandle;
 use crate::state::{ChallengeAction, OpenLesson, PageState};
@@ -24,8 +24,8 @@ pub(super) fn GuidedBar(StateProps { state }: &StateProps) -> Html {
     // A button on the picture disappears with its move, and the keyboard would lose its place.
     let awaiting = state.open_challenge().filter(|it| it.accepts_moves).map(|it| it.spent);
     use_effect_with(awaiting, |spent| {
-        if spent.is_some_and(|spent| spent > 0) && browser::is_focus_lost() {
-            browser::focus(MOVES);
+        if spent.is_some_and(|spent| spent > 0) && focus::is_focus_lost() {
+            focus::focus(MOVES);
         }
     });
 

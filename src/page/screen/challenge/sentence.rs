@@ -2,7 +2,7 @@
 
 use crate::components::icons;
 use crate::components::sentence::{SentenceProps, Tone};
-use crate::platform::browser;
+use crate::platform::media;
 use crate::rules::difference_sentence;
 use crate::run::legend::{instruction, instructions};
 use crate::run::narration::{plain, wording};
@@ -86,7 +86,7 @@ pub(super) fn with_hint(
 
 /// Returns the sentence while time stands still. Until the first move, its headline is the lead.
 fn waiting(state: &PageState, view: &RunView, challenge: &ChallengeView) -> SentenceProps {
-    let (language, is_touch) = (state.language, browser::has_coarse_pointer());
+    let (language, is_touch) = (state.language, media::has_coarse_pointer());
     let valency = state.game.current_graph(view).map(|graph| graph.valency());
     let is_bivalent = matches!(valency, Some(Valency::Bivalent));
     let status = if is_bivalent { BIVALENT.say(language) } else { WAITING.say(language) };
@@ -140,7 +140,7 @@ fn new_gesture(state: &PageState, challenge: &ChallengeView, is_touch: bool) -> 
 /// Returns the sentence of a history. It has no time that could stand still.
 fn awaiting_edit(state: &PageState, challenge: &ChallengeView) -> SentenceProps {
     let headline = match challenge.spent {
-        0 => instructions(challenge, browser::has_coarse_pointer(), state.language),
+        0 => instructions(challenge, media::has_coarse_pointer(), state.language),
         _ => NEXT_EDIT.say(state.language).to_owned(),
     };
     SentenceProps { headline: headline.into(), is_stacked: true, ..plain(lead(state, challenge)) }

@@ -2,8 +2,8 @@
 
 use crate::components::session_button;
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
+use crate::platform::location;
 use crate::session::SessionHandle;
 use crate::state::address::EXERCISE;
 use crate::state::outcome::challenge_in;
@@ -24,7 +24,7 @@ pub struct StoryChallenge {
 impl StoryChallenge {
     /// Returns the challenge that the address names.
     pub fn addressed(page: &PageContext) -> Option<Self> {
-        let name = browser::query_parameter(EXERCISE)?;
+        let name = location::query_parameter(EXERCISE)?;
         let (ladder, index) = page.catalog.as_ref()?.challenge(&name)?;
         Some(Self { ladder: ladder.clone(), index })
     }
@@ -85,7 +85,7 @@ pub fn Attribution(challenge: &StoryChallenge) -> Html {
     use_effect_with(
         (challenge.ladder.name.clone(), challenge.index, language),
         move |(ladder, index, _)| {
-            let link = Some(browser::url_fragment());
+            let link = Some(location::url_fragment());
             let judge = Command::Challenge { ladder: ladder.clone(), index: *index as u32, link };
             let engine = WorkerConnection::for_commands(language, vec![judge], move |answer| {
                 if let Ok(answer) = answer {

@@ -1,7 +1,7 @@
 //! Plays a history or a large overlay. They have no steps in the engine, so the story reveals their
 //! finished picture frame by frame, as an exported figure does.
 
-use crate::platform::browser;
+use crate::platform::timers;
 use crate::state::Document;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ pub fn use_frames(link: Option<String>, last: u32) -> UseStateHandle<Frames> {
     use_effect_with(*frames, move |now| {
         let timer = now.current.filter(|_| now.is_playing).map(|frame| {
             let next = Frames::at(frame + 1, last, true);
-            browser::set_cancellable_timeout(FRAME_MS, move || advance.set(next))
+            timers::set_cancellable_timeout(FRAME_MS, move || advance.set(next))
         });
         move || drop(timer)
     });

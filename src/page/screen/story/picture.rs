@@ -2,7 +2,7 @@
 
 use crate::figure::picture::{MIN_WIDTH, render_diagram, render_picture};
 use crate::overlay::embedded::EmbeddedRing;
-use crate::platform::browser;
+use crate::platform::scroll;
 use crate::platform::viewport::use_element_size;
 use crate::run::diagram::DiagramWithoutStops;
 use crate::state::{Document, PageState};
@@ -61,7 +61,7 @@ pub fn StoryPicture(
     // A tall diagram keeps its current step in view. Beside a second picture, that would hide the other.
     use_effect_with((*diagram).as_ref().map(|diagram| (now, diagram.size)), |shown| {
         if shown.is_some() {
-            browser::scroll_to_selector(".card-picture:only-child .current-step", ".story");
+            scroll::scroll_to_selector(".card-picture:only-child .current-step", ".story");
         }
     });
 

@@ -1,7 +1,7 @@
 //! Carries out the cues of the [`Narrator`](crate::state::narrator::Narrator).
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::timers;
 use crate::state::PlaybackAction;
 use crate::state::narrator::Pause;
 use crate::state::playback::Mode;
@@ -16,7 +16,7 @@ impl SessionHandle {
     /// Shows the remark that is due, and pauses for it. Returns the step that playback must not pass.
     pub(super) fn follow_cue(&self, was_playing: bool) -> Option<u32> {
         let state = self.state();
-        let cue = self.player.borrow_mut().narrator.cue(&state, was_playing, browser::now_ms());
+        let cue = self.player.borrow_mut().narrator.cue(&state, was_playing, timers::now_ms());
         if cue.remark != state.playback.remark {
             self.dispatch(PlaybackAction::Remark(cue.remark));
         }
@@ -37,7 +37,7 @@ impl SessionHandle {
         self.stop(PlaybackAction::Hold { timer, repeats });
 
         let session = self.clone();
-        browser::set_timeout(milliseconds as i32, move || {
+        timers::set_timeout(milliseconds as i32, move || {
             let state = session.state();
             if state.playback.mode() != (Mode::Holding { timer, repeats }) {
                 return;

@@ -3,8 +3,8 @@
 mod cues;
 
 use super::SessionHandle;
-use crate::platform::browser;
 use crate::platform::client::PendingRequest;
+use crate::platform::{browser, location, media, timers};
 use crate::state::demonstration::DemonstrationKind;
 use crate::state::narrator::Narrator;
 use crate::state::outcome::{deadline, halting_step, keeps_running, result_step};
@@ -106,7 +106,7 @@ impl SessionHandle {
     pub fn animation_state(&self) -> Option<StageMotion> {
         let playing = self.state().playback.is_playing();
         let motion = || self.player.borrow().pacer.animation_state(playing);
-        (!browser::prefers_reduced_motion()).then(motion)
+        (!media::prefers_reduced_motion()).then(motion)
     }
 
     /// Seeks to a step. While a seek is pending, only the latest requested step is remembered.
@@ -201,7 +201,7 @@ impl SessionHandle {
         let seeks_outcome = if state.shows_card() {
             // An author's figure has its own end.
             let has_end = self.player.borrow().narrator.last_step().is_some();
-            !has_end && (view.script.is_changed || !browser::is_embedded())
+            !has_end && (view.script.is_changed || !location::is_embedded())
         } else {
             // Until then, the workbench pauses at each stop.
             has_passed_actions(view, start)
@@ -263,7 +263,7 @@ impl SessionHandle {
     pub fn play_restarted_run(&self) {
         let session = self.clone();
         self.send_request_then(Command::View, move |_| {
-            if session.state().shows_card() && !browser::prefers_reduced_motion() {
+            if session.state().shows_card() && !media::prefers_reduced_motion() {
                 session.play_from(None);
             }
         });
@@ -275,7 +275,7 @@ impl SessionHandle {
         let state = self.state();
         let Some(view) = state.run_view() else { return self.seek(step) };
         let is_over = view.quiescent || view.step >= step;
-        if is_over || state.is_stepped() || browser::prefers_reduced_motion() {
+        if is_over || state.is_stepped() || media::prefers_reduced_motion() {
             return self.seek(step);
         }
         self.aim(view, Destination::Step(step));
@@ -381,7 +381,7 @@ impl SessionHandle {
             return;
         }
         let session = self.clone();
-        browser::next_frame(move |now| {
+        timers::next_frame(move |now| {
             session.player.borrow_mut().is_ticking = false;
             session.handle_deferred();
             session.tick(now);
@@ -399,7 +399,7 @@ impl SessionHandle {
         }
         let action = {
             let pacer = &mut self.player.borrow_mut().pacer;
-            pacer.tick(now, view, state.playback.speed, browser::prefers_reduced_motion())
+            pacer.tick(now, view, state.playback.speed, media::prefers_reduced_motion())
         };
         match action {
             PacingDecision::Wait => {}
@@ -447,7 +447,7 @@ impl SessionHandle {
             self.play_to(end);
         } else if (view.outcome.is_none() || keeps_running(view))
             && view.challenge.is_none()
-            && !browser::prefers_reduced_motion()
+            && !media::prefers_reduced_motion()
         {
             self.play_from(None);
         }

@@ -5,8 +5,8 @@
 
 use super::pool::{self, TICK_MS};
 use super::show_finding;
-use crate::platform::browser;
 use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
+use crate::platform::timers;
 use crate::session::SessionHandle;
 use crate::state::{
     CourseAction, IdentityRc, PageAction, SearchRequest, SearchState, SearchStatus,
@@ -48,7 +48,7 @@ impl Grading {
     }
 
     fn keep_while_wanted(self, worker: WorkerConnection) {
-        browser::set_timeout(TICK_MS as i32, move || {
+        timers::set_timeout(TICK_MS as i32, move || {
             if self.is_wanted() {
                 self.keep_while_wanted(worker);
             } else {

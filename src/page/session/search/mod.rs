@@ -6,7 +6,7 @@ mod pool;
 pub use grade::NOT_SOLVED;
 
 use super::SessionHandle;
-use crate::platform::browser;
+use crate::platform::media;
 use crate::state::{
     IdentityRc, LayoutAction, OpenQuestion, PageAction, SearchGoal, SearchRequest, SearchState,
     SearchStatus, current_branch_id,
@@ -159,7 +159,7 @@ fn show_finding(
         }
     });
 
-    if is_played && start < end && !browser::prefers_reduced_motion() {
+    if is_played && start < end && !media::prefers_reduced_motion() {
         session.replay(start, end);
     }
 }
@@ -171,7 +171,7 @@ fn show_pictures(session: &SessionHandle, view: &RunView) {
     let picture = if has_own_picture { ViewKind::Network } else { ViewKind::Diagram };
     session.dispatch(LayoutAction::ShowPanel(picture));
     // The key steps refer to the program's lines, so the editor keeps a pane that the two share.
-    if view.program.is_some() && !browser::is_narrow_layout() {
+    if view.program.is_some() && !media::is_narrow_layout() {
         session.dispatch(LayoutAction::ShowPanel(ViewKind::Program));
     }
 }

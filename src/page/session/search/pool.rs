@@ -4,8 +4,8 @@
 //! longer has this search running.
 
 use super::show_finding;
-use crate::platform::browser;
 use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
+use crate::platform::{browser, media, timers};
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, PageAction, SearchGoal, SearchRequest, SearchState, SearchStatus};
 use bivalent_portfolio::series::{Job, SearchSeries};
@@ -102,14 +102,14 @@ pub fn start(session: &SessionHandle, request: SearchRequest, series: Option<Sea
         worker.send(Command::SetLanguage { language });
         Some(worker)
     };
-    let most = if browser::has_coarse_pointer() { MAX_WORKERS_ON_PHONE } else { MAX_WORKERS };
+    let most = if media::has_coarse_pointer() { MAX_WORKERS_ON_PHONE } else { MAX_WORKERS };
     let workers = (0..browser::processor_count().clamp(1, most)).map_while(spawn).collect();
     shared.borrow_mut().begin(workers);
     tick_later(shared);
 }
 
 fn tick_later(pool: Rc<RefCell<Pool>>) {
-    browser::set_timeout(TICK_MS as i32, move || {
+    timers::set_timeout(TICK_MS as i32, move || {
         if pool.borrow().is_wanted() {
             pool.borrow_mut().tick();
             tick_later(pool);

@@ -10,9 +10,9 @@ pub use self::place::{Place, heading};
 use crate::components::{Popover, home_link, icons, labelled, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::stars::ladder_stars;
-use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_has_room_for_tabs, use_is_narrow_layout};
+use crate::platform::{browser, focus};
 use crate::rules::RULES;
 use crate::search::find_counterexample;
 use crate::session::SessionHandle;
@@ -152,7 +152,7 @@ fn more_menu(page: &PageContext, props: &HeaderProps, is_narrow: bool, has_tabs:
     let tab_row = |tab: &Tab| {
         let Some(menu) = list_of(*tab, props) else { return tabs::link(page, props, *tab) };
         let onclick = toggle(page, menu).reform(|_| {
-            browser::focus_when_rendered(".top .tab-list button");
+            focus::focus_when_rendered(".top .tab-list button");
             true
         });
         let current = (props.place.current == Some(*tab)).then_some("page");
@@ -203,7 +203,7 @@ fn skip_button(page: &PageContext, props: &HeaderProps) -> Option<Html> {
     } else {
         return None;
     };
-    let onclick = move |_: MouseEvent| browser::focus(target);
+    let onclick = move |_: MouseEvent| focus::focus(target);
     Some(
         html! { <button type="button" class="button skip" {onclick}>{ label.say(page.language) }</button> },
     )

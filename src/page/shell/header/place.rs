@@ -1,6 +1,6 @@
 //! The user's place: its name, and the tabs that lead on from it.
 
-use crate::platform::browser;
+use crate::platform::location;
 use crate::session::catalog::OWN_PROTOCOL;
 use crate::state::{Document, Menu, PageState, Screen, Tab};
 use crate::texts;
@@ -58,7 +58,7 @@ impl Place {
         let is_outside = matches!(state.screen, Screen::Home | Screen::Editor);
         let Some(document) = state.document.as_ref().filter(|_| !is_outside) else {
             let tabs: &[Tab] =
-                if browser::is_single_file() { &Tab::OF_SINGLE_FILE } else { &Tab::OF_SITE };
+                if location::is_single_file() { &Tab::OF_SINGLE_FILE } else { &Tab::OF_SITE };
             return Self {
                 title: texts::ALGORITHMS_LABEL.say(state.language).to_owned(),
                 algorithm: String::new(),

@@ -3,8 +3,8 @@
 use crate::components::{icons, labelled, session_button, speed_select};
 use crate::context::PageContext;
 use crate::manual::ManualPage;
-use crate::platform::browser;
 use crate::platform::theme::Theme;
+use crate::platform::{boot, focus, location, storage};
 use crate::session::SessionHandle;
 use crate::state::{Dialog, LayoutAction, PageAction};
 use crate::texts;
@@ -33,7 +33,7 @@ pub fn share_button(page: &PageContext) -> Html {
 pub fn dialog_row(page: &PageContext, icon: Html, label: Phrase, dialog: Dialog) -> Html {
     let open = move |session: &SessionHandle| {
         // The dialog returns the focus to where it was, and this row is about to go.
-        browser::focus(".top-more");
+        focus::focus(".top-more");
         session.dispatch(LayoutAction::OpenDialog(dialog));
     };
     session_button(&page.session, "tool", labelled(icon, label.say(page.language)), open)
@@ -68,19 +68,19 @@ pub fn common_rows(page: &PageContext, theme: Theme) -> Html {
         Theme::Dark => texts::DARK_THEME_LABEL,
     };
     let next_theme = move |session: &SessionHandle| {
-        browser::save_local("bivalent.theme", theme.next().name());
+        storage::save_local("bivalent.theme", theme.next().name());
         session.dispatch(PageAction::SetTheme(theme.next()));
     };
     html! {
         <>
             { session_button(&page.session, "tool", labelled(icons::theme(), theme_label.say(language)), next_theme) }
             { dialog_row(page, icons::help(), texts::HELP_LABEL, Dialog::Help) }
-            if !browser::is_single_file() {
+            if !location::is_single_file() {
                 <a class="tool" href={ManualPage::Contents.path(language)}>
                     { labelled(icons::note(), texts::MANUAL_LABEL.say(language)) }
                 </a>
             }
-            if browser::offers_single_file() {
+            if boot::offers_single_file() {
                 <a class="tool" href="bivalent.html" download="bivalent.html">
                     { labelled(icons::download(), DOWNLOAD.say(language)) }
                 </a>

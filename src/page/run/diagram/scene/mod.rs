@@ -10,7 +10,7 @@ mod pointer;
 mod simple;
 
 use self::pointer::PointerMode;
-use crate::platform::{browser, canvas};
+use crate::platform::{browser, canvas, focus, media, timers};
 use crate::session::SessionHandle;
 use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction, current_branch_id};
@@ -153,7 +153,7 @@ impl DiagramCanvas {
             return;
         }
         let scene = self.clone();
-        browser::next_frame(move |now| {
+        timers::next_frame(move |now| {
             let slides = {
                 let mut state = scene.0.borrow_mut();
                 state.is_frame_requested = false;
@@ -210,7 +210,7 @@ impl DiagramCanvas {
         let canvas = self.0.borrow().canvas.cast::<Element>();
         self.choose_message(None);
         if let Some(room) = canvas.and_then(|canvas| canvas.parent_element()) {
-            browser::focus_on(&room);
+            focus::focus_on(&room);
         }
     }
 
@@ -261,7 +261,7 @@ impl CanvasState {
         let before = self.data.as_ref().filter(|before| before.straight.is_some());
         match (before, data.straight.is_some()) {
             (Some(before), true) => data.slide_progress = before.slide_progress,
-            (None, true) if !browser::prefers_reduced_motion() => {
+            (None, true) if !media::prefers_reduced_motion() => {
                 (data.slide_progress, self.slides_since) = (0.0, None);
             }
             _ => data.slide_progress = 1.0,

@@ -7,7 +7,7 @@ pub use target::selection_from_event;
 
 use self::target::StageTarget;
 use crate::platform::touch::{can_scroll, distance, is_second_finger};
-use crate::platform::{browser, press};
+use crate::platform::{location, media, press, timers};
 use crate::run::legend::refuse_drag;
 use crate::run::shortcuts::partition_action;
 use crate::session::SessionHandle;
@@ -214,7 +214,7 @@ impl PointerController {
                 let latest = latest.clone();
                 let pulled = controller.preview.clone();
                 let drag = controller.drag.clone();
-                browser::next_frame(move |_| {
+                timers::next_frame(move |_| {
                     let preview = latest.take().filter(|_| is_dragging(&drag));
                     if let Some(preview) = preview {
                         pulled.set(preview);
@@ -385,8 +385,8 @@ impl PointerController {
         self.picture.id_layout().is_some()
             && matches!(thing, Selection::Process(_))
             && self.session.state().selection.selected.as_ref() != Some(thing)
-            && !browser::is_embedded()
-            && browser::is_narrow_layout()
+            && !location::is_embedded()
+            && media::is_narrow_layout()
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::{Attention, DragSource, DragState, PointerController, StageTarget, is_dragging};
 use crate::platform::touch::is_second_finger;
-use crate::platform::{browser, press};
+use crate::platform::{media, press};
 use crate::run::legend::refuse_click;
 use crate::run::stage::offer::{Click, Offer};
 use crate::state::{Selection, SelectionAction};
@@ -126,7 +126,7 @@ impl PointerController {
             Some(click) => {
                 // The message stays under the mouse, so its callout names the next version.
                 if let Click::Lie { id, .. } = &click
-                    && !browser::has_coarse_pointer()
+                    && !media::has_coarse_pointer()
                 {
                     self.aimed.set(Some(id.clone()));
                 }
