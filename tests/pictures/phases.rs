@@ -335,17 +335,12 @@ fn charts_name_their_causes() {
         ),
         (
             view(CRASH),
-            &[
-                "crashes",
-                "lost",
-                "only 2 votes",
-                "timeout",
-                "remembers X",
-                "p1 keeps X",
-                "executed",
-            ],
+            &["crashes", "lost", "only 2 votes", "timeout", "carries X", "p1 keeps X", "executed"],
         ),
-        (view(ONE_LIAR), &["primary lies", "only 2 votes for Y", "votes for X", "The lie fails"]),
+        (
+            view(ONE_LIAR),
+            &["primary lies", "only 2 votes for Y", "sends Commits for X", "The lie fails"],
+        ),
         (scenario("too-many-traitors"), &["votes for both", "Conflict: p2 executes"]),
         (
             scenario("commit-on-prepared"),

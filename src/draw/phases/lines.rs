@@ -4,13 +4,13 @@
 use super::Painter;
 use super::columns::Span;
 use super::sheet::{Layer, Spot, Tone};
-use super::votes::join;
 use super::words::short_name;
 use crate::scene::element::{group_element, path_element, rect_element, text_element};
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::labels::BYZANTINE_LABEL;
 use crate::scene::target::ClickTarget;
 use crate::scene::text::{MIN_FONT_SIZE, bold_width};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::{ChartPhase, Outage, OutageKind, RunView, say};
 
 /// A bolt of lightning, which cannot be mistaken for the letter of a request.
@@ -33,7 +33,7 @@ pub fn names_width(run: &RunView, rows: &[u32], is_narrow: bool) -> f64 {
 
 impl Painter<'_> {
     pub(super) fn lines(&mut self) {
-        let mut groups = Vec::new();
+        let mut carried = Vec::new();
         for p in self.rows.clone() {
             self.name(p);
 
@@ -49,24 +49,33 @@ impl Painter<'_> {
             self.draw_line(p, self.columns.lines, &gaps, "phases-line");
             for (span, request) in self.carried(p) {
                 self.draw_line(p, span, &gaps, &format!("phases-carried {}", self.colour(request)));
+                carried.push((request, span, self.y(p)));
+            }
+        }
 
-                let name = self.request_name(request.unwrap_or_default());
-                let wordings = vec![
-                    say!(self.language, "remembers {name}", "记住 {name}"),
-                    say!(self.language, "holds {name}", "存 {name}"),
-                ];
-                for part in [0.3, 0.7, 0.5] {
-                    let on_line =
-                        Point::new(span.left + (span.right - span.left) * part, self.y(p));
-                    join(
-                        &mut groups,
-                        (Tone::Plain, wordings.clone()),
-                        Rect::from_centre(on_line, 0.0, 0.0),
-                    );
+        carried.compact_sort_by_key(|(request, ..)| *request);
+        for stretches in carried.chunk_by(|one, other| one.0 == other.0) {
+            self.label_carried(stretches);
+        }
+    }
+
+    /// Labels one of the thick lines of a request. Each has its extent and its y coordinate.
+    fn label_carried(&mut self, stretches: &[(Option<u32>, Span, f64)]) {
+        // The label stands right on a line if it can, and otherwise clears the tallies on it.
+        let mut spots = Vec::new();
+        for half in [0.0, self.tile / 2.0] {
+            for part in [0.6, 0.8, 0.4, 0.2] {
+                for (_, Span { left, right }, y) in stretches {
+                    let area =
+                        Rect::from_centre(Point::new(left + (right - left) * part, *y), 0.0, half);
+                    spots.extend([Spot::above(area)[0], Spot::below(area)[0]]);
                 }
             }
         }
-        self.label_groups(groups);
+
+        let name = self.request_name(stretches[0].0.unwrap_or_default());
+        let wording = say!(self.language, "carries {name}", "携带 {name}");
+        self.sheet.label(Tone::Plain, vec![wording], spots);
     }
 
     fn name(&mut self, p: u32) {

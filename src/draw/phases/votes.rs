@@ -300,12 +300,13 @@ impl<'a> Painter<'a> {
         let request = sent(phase).find_map(|it| it.request);
         if sent(phase).all(|it| it.request == request) {
             let name = self.request_name(request.unwrap_or_default());
+            let sends = match phase {
+                ChartPhase::Prepare => say!(language, "sends Prepares", "发出准备票"),
+                _ => say!(language, "sends Commits", "发出提交票"),
+            };
             return (
                 Tone::Plain,
-                vec![
-                    say!(language, "votes for {name}", "投票给 {name}"),
-                    say!(language, "votes", "投票"),
-                ],
+                vec![say!(language, "{sends} for {name}", "为 {name} {sends}"), sends],
             );
         }
 
