@@ -421,9 +421,14 @@ impl<'a> GridPainter<'a> {
             path_element("", line_path(top, Point::new(top.x, pair[1].min.y + QUORUM_RADIUS)))
         });
 
-        let title = self.grid.quorum_title.as_str();
+        // On one part of a divided outline, the bare title would seem to be about that part.
+        let (name, count, all) = (&self.grid.quorum_title, rows.len(), self.grid.rows.len());
+        let counted =
+            say!(self.options.language, "{name}: {count} of {all}", "{name}：{count}/{all}");
+        let is_counted = runs.len() > 1 && text_width(&counted, MIN_FONT_SIZE) <= placed.across;
+        let title = if is_counted { &counted } else { name };
         let half = text_width(title, MIN_FONT_SIZE) / 2.0 + 2.0;
-        let title = runs.last().filter(|_| !title.is_empty()).map(|run| {
+        let title = runs.last().filter(|_| !name.is_empty()).map(|run| {
             let Point { x, y } = Point::new(run.centre().x, run.max.y);
             let text = text_element("", Point::new(x, y + 3.2), title);
             group_element("outline-title").with_children([
