@@ -28,14 +28,14 @@ pub(crate) struct Comparison {
     /// The settings of the other branch that differ.
     settings: Settings,
     difference: Option<FirstDifference>,
-    replay: Option<Replay>,
+    rule: Option<RestoredRule>,
     /// True if the moves are not the user's.
     is_scripted: bool,
 }
 
-/// The replay of a prepared run or a counterexample, in which the user has only restored a rule.
+/// The effect of a rule on a prepared run or a counterexample, in which the user has only restored it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Replay {
+pub(crate) struct RestoredRule {
     /// The step at which the rule matters.
     pub difference: u32,
     /// The property that was violated without the rule, and the step at which that was shown.
@@ -149,12 +149,12 @@ impl OpenRun {
 
         let changed = before.settings.non_default_values();
         let restored = changed.filter(|(name, _)| settings.iter().any(|(set, _)| set == name));
-        let replay = difference.as_ref().map(|it| Replay { difference: it.step, violation });
+        let rule = difference.as_ref().map(|it| RestoredRule { difference: it.step, violation });
         self.comparison = Some(Comparison {
             branch: self.tree.current_branch().id,
             settings: restored.map(|(name, value)| (name.to_owned(), value)).collect(),
             difference,
-            replay: replay.filter(|_| is_scripted),
+            rule: rule.filter(|_| is_scripted),
             is_scripted,
         });
         Ok(())
@@ -164,8 +164,8 @@ impl OpenRun {
         self.comparison.as_ref().filter(|it| it.branch == self.tree.current_branch().id)
     }
 
-    pub(crate) fn current_replay(&self) -> Option<Replay> {
-        self.current_comparison()?.replay
+    pub(crate) fn restored_rule(&self) -> Option<RestoredRule> {
+        self.current_comparison()?.rule
     }
 
     /// Returns the result of [`Self::switch`], if it has made the current branch.

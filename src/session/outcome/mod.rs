@@ -48,7 +48,7 @@ pub(crate) use variant::Variant;
 
 use crate::overlay::repair::Maintenance;
 use crate::run::cursor::Cursor;
-use crate::switch::Replay;
+use crate::switch::RestoredRule;
 use crate::{Link, OpenRun, open_at_start};
 use analysis::Analysis;
 use bivalent_engine::run::{Goal, Intervention, ProtocolText, Scenario};
@@ -79,7 +79,7 @@ pub(crate) struct OutcomeCache {
 struct CacheEntry {
     scenario: Scenario,
     has_acted: bool,
-    replay: Option<Replay>,
+    rule: Option<RestoredRule>,
     analysis: Option<Arc<Analysis>>,
     /// The outcome, with the language and the branch for which it was worded.
     worded: Option<((Language, u32), Outcome)>,
@@ -127,8 +127,8 @@ impl OpenRun {
         let (_, outcome) = worded.get_or_insert_with(|| {
             let wording = Wording::new(self, &analysis, language);
             let mut outcome = wording.in_new_run(self.new_run_of_branch()).outcome();
-            if let Some(replay) = self.current_replay() {
-                replay.word(&mut outcome, &analysis, language);
+            if let Some(rule) = self.restored_rule() {
+                rule.word(&mut outcome, &analysis, language);
             }
             self.names().apply(&mut outcome);
             (key, outcome)
@@ -341,13 +341,13 @@ impl OpenRun {
 
     fn has_cached_outcome(&self) -> bool {
         self.outcomes.entry.borrow().as_ref().is_some_and(|entry| {
-            let origin = (self.has_acted(), self.current_replay());
+            let origin = (self.has_acted(), self.restored_rule());
             let is_outdated = |it: &Arc<Analysis>| match self.current_step() > it.first_step() {
                 true => it.sequel_step().is_some(),
                 false => it.is_sequel(),
             };
             entry.scenario == *self.scenario()
-                && (entry.has_acted, entry.replay) == origin
+                && (entry.has_acted, entry.rule) == origin
                 && !entry.analysis.as_ref().is_some_and(is_outdated)
         })
     }
@@ -355,9 +355,9 @@ impl OpenRun {
     pub(crate) fn analysis(&self) -> Option<Arc<Analysis>> {
         if !self.has_cached_outcome() {
             let has_acted = self.has_acted();
-            let replay = self.current_replay();
-            let analysis = if let Some(replay) = replay {
-                Some(replay.analyze(self))
+            let rule = self.restored_rule();
+            let analysis = if let Some(rule) = rule {
+                Some(rule.analyze(self))
             } else if self.is_table() {
                 None
             } else if self.has_own_action() {
@@ -369,7 +369,7 @@ impl OpenRun {
             let entry = CacheEntry {
                 scenario,
                 has_acted,
-                replay,
+                rule,
                 analysis: analysis.map(|it| Arc::new(it.seen_from(self.current_step()))),
                 worded: None,
                 so_far: None,

@@ -3,13 +3,13 @@
 use super::analysis::Analysis;
 use crate::OpenRun;
 use crate::run::cursor::Cursor;
-use crate::switch::Replay;
+use crate::switch::RestoredRule;
 use bivalent_engine::run::Purpose;
 use bivalent_wire::property::as_noun;
 use bivalent_wire::words::{Language, join_chinese, join_sentences};
 use bivalent_wire::{Outcome, OutcomeKind, say};
 
-impl Replay {
+impl RestoredRule {
     /// Analyzes how the run goes on once the rule has mattered.
     pub(super) fn analyze(self, run: &OpenRun) -> Analysis {
         let analysis = run.continuation_after(self.difference.max(run.last_intervention_step()));
