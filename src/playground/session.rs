@@ -91,7 +91,7 @@ pub fn open_leniently(text: &str) -> Result<Box<Session>, OpenError> {
     session(bivalent_session::open_leniently(text))
 }
 
-/// Reopens a run, with all its branches, from the text that [`OpenRun::serialize_branches`] returned.
+/// Reopens a run, with all its branches, from the text that [`bivalent_session::Run::serialize_branches`] returned.
 ///
 /// # Errors
 /// If the text is malformed.
@@ -285,10 +285,10 @@ impl Session {
     /// Returns the view with its outcome worded for the current step: as a forecast until it is a
     /// fact. The view's conclusion then says what the run has come to so far.
     pub fn view_so_far(&mut self, language: Language) -> RunView {
-        let outcome = self.run.outcome_so_far(language);
+        let outcome = self.run.outcomes().outcome_so_far(language);
         let mut view = RunView { outcome, ..self.view(language) };
         if let Some(outcome) = &view.outcome {
-            let interim = || self.run.interim_conclusion(&view, language);
+            let interim = || self.run.outcomes().interim_conclusion(&view, language);
             view.conclusion = if outcome.is_forecast { interim() } else { None };
         }
         view.outcome.take_if(|outcome| outcome.is_forecast && self.run.is_within_script());

@@ -15,6 +15,7 @@ use crate::{Condition, Document, Link, OpenError, Session, course::task, gallery
 use bivalent_engine::run::RunError;
 use bivalent_history::lab;
 use bivalent_protocols::python::compile_errors;
+use bivalent_session::{message_matrix, run_side_by_side, seek_rule};
 use bivalent_wire::DiagnosticView;
 use bivalent_wire::link::fragment::LinkEncoding;
 use bivalent_wire::link::what_if::WhatIfCommand;
@@ -325,7 +326,7 @@ impl Worker {
                 Answer::Ran { view: Box::new(run.view(language)), met }
             }),
             Command::SeekRule { key } => self.query(|run| {
-                let met = run.seek_rule(&key);
+                let met = seek_rule(run, &key);
                 Answer::Ran { view: Box::new(run.view(language)), met }
             }),
             Command::Switch { settings, is_on } => {
@@ -340,9 +341,9 @@ impl Worker {
                 self.query(|run| Answer::Events(run.events(from, to, language)))
             }
             Command::Assume { assumed } => self.update(|run| run.assume(assumed)),
-            Command::Matrix => self.query(|run| Answer::Matrix(run.message_matrix(language))),
+            Command::Matrix => self.query(|run| Answer::Matrix(message_matrix(run, language))),
             Command::SideBySide => {
-                self.query(|run| Answer::SideBySide(run.run_side_by_side(language)))
+                self.query(|run| Answer::SideBySide(run_side_by_side(run, language)))
             }
 
             Command::Story { link, end } => {

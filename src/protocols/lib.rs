@@ -36,7 +36,7 @@ pub mod shared;
 pub mod total_order;
 
 use any::{
-    BufferedProcess, Downcast, ErasedMonitor, Inline, PROTOCOL_MISMATCH, TypedState,
+    BufferedProcess, Downcast, ErasedMonitor, ErasedOverlay, Inline, PROTOCOL_MISMATCH, TypedState,
     define_any_process, define_any_protocol, downcast_step, downcast_trace, erased_enum,
 };
 use bivalent_engine::check::{Monitor, Value};
@@ -44,12 +44,11 @@ use bivalent_engine::run::{
     BuiltInScenario, InputError, InputSpec, LazyTrace, MessageComplexity, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
 };
-use bivalent_engine::run::{Cause, IdSpace, KeyRef, Step, Transition};
+use bivalent_engine::run::{Cause, IdSpace, OverlayQueries, Step, Transition};
 use bivalent_engine::sim::{
     Context, Effect, Effects, ForgeError, GlobalState, LocalClock, MessageField, Process,
     ProcessId, ProcessSet,
 };
-use bivalent_wire::overlays::identifiers::IdSpaceView;
 use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{
     ArrowLabel, EventLabel, GridView, ProgramView, ReplicatedLogView, SummaryView,

@@ -1,15 +1,36 @@
 //! An open simulation run of one protocol: its branches, its display data, and the URLs and files
 //! that it is saved as.
 //!
-//! This crate looks protocols up in their registry. It does not depend on the model checker, the
-//! overlay networks or its caller.
+//! A [`Run`] holds the state. Every other job borrows it, together with its own cache, and
+//! [`OpenRun`] owns them all. This crate looks protocols up in their registry. It does not depend on
+//! the model checker, the large overlays or its caller.
+//!
+//! Each module uses only those above it in this table, which `tests/layers.rs` checks.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | `recent` | a small cache for pure functions |
+//! | `rounds` | the count of fair rounds |
+//! | `actions` | the kinds of action, the repairs of faults, and the numbers of commands |
+//! | `link` | the formats of links, run files and saved branches |
+//! | `describe` | the texts of events and processes, read from a log |
+//! | `run` | [`Run`]: branches, script, names, steps and simple edits |
+//! | `switch` | switching a rule off and on, and comparing the two runs |
+//! | `overlay` | the lookups, joins and repairs of small overlays |
+//! | `script_view` | the faults and stops of a script, and the cause of its violation |
+//! | `outcome` | [`Outcomes`]: what comes of the last action, and why |
+//! | `chapters` | the stops between a move and its result |
+//! | `perform` | the page's gestures, buttons and remedies |
+//! | `view` | the data that the page draws |
+//! | `open` | [`OpenRun`], and the functions that open one |
+//! | `story` | the title, captions and picture of a shared run |
 
+mod actions;
 mod chapters;
-mod command_number;
-mod damaged_link;
 mod describe;
 mod link;
-pub mod outcome;
+mod open;
+mod outcome;
 mod overlay;
 mod perform;
 mod recent;
@@ -18,93 +39,27 @@ mod run;
 mod script_view;
 mod story;
 mod switch;
+#[cfg(test)]
+mod tests;
 mod view;
 
-pub use damaged_link::open_leniently;
-pub use describe::{event_view, message_text_from_id};
-pub use link::file::{RunFileError, export_run_json, import_run, recent_events};
-pub use link::saved::SavedTreeError;
-pub use link::{Link, LinkError, built_in_link, built_in_link_at};
-pub use outcome::blocked_reason;
+pub use actions::{network_repairs, process_repairs};
+pub use describe::{event_view, message_text_from_id, process_summaries};
+pub use link::{
+    Link, LinkError, LoadError, RunFileError, SavedTreeError, built_in_link, built_in_link_at,
+    link_of,
+};
+pub use open::{
+    OpenRun, export_run_json, import_run, open_at_link_step, open_at_start, open_leniently,
+    open_url, recent_events, restore_saved_run,
+};
+pub use outcome::{
+    OutcomeClaims, Outcomes, RunResult, blocked_reason, most_leaders, overwritten_entries,
+    request_targets,
+};
 pub use perform::{PerformError, timed_gesture};
 pub use rounds::fair_rounds;
-pub use run::OpenRun;
-pub use run::chosen::chosen_steps;
-pub use run::trace::TracePart;
+pub use run::{Run, TracePart, chosen_steps};
 pub use story::{illustrated_story, story};
-pub use view::process_summaries;
-
-use bivalent_engine::run::{InputError, Scenario};
-use bivalent_protocols::AnyProtocol;
-use link::saved::SavedTree;
-
-/// An error from opening a run.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum LoadError {
-    /// The scenario URL cannot be parsed.
-    #[error(transparent)]
-    Link(#[from] LinkError),
-    /// The scenario URL contains an input that the protocol does not accept.
-    #[error(transparent)]
-    Input(#[from] InputError),
-    /// The saved text of a run and its branches cannot be parsed.
-    #[error(transparent)]
-    Kept(#[from] SavedTreeError),
-    /// A file cannot be imported.
-    #[error(transparent)]
-    File(#[from] RunFileError),
-}
-
-/// Opens the run that a scenario URL, or just its fragment, describes, at the first step.
-///
-/// # Errors
-/// Returns an error that says what is wrong with the URL and what was expected.
-pub fn open_url(text: &str) -> Result<Box<OpenRun>, LoadError> {
-    open_at_start(Link::read(text)?)
-}
-
-/// Returns the shareable URL fragment that encodes a scenario.
-pub fn link_of(scenario: Scenario) -> String {
-    Link { scenario, checks: Vec::new() }.text()
-}
-
-/// Opens the run that a parsed scenario URL describes, at its first step.
-///
-/// # Errors
-/// Returns an error if the scenario contains an input that the protocol does not accept.
-pub fn open_at_start(link: Link) -> Result<Box<OpenRun>, LoadError> {
-    open_link(link, None)
-}
-
-/// Opens the run that a parsed scenario URL describes, at the step given by its `at` field.
-///
-/// # Errors
-/// Returns an error if the scenario contains an input that the protocol does not accept.
-pub fn open_at_link_step(link: Link) -> Result<Box<OpenRun>, LoadError> {
-    let at = link.scenario.at;
-    let mut session = open_at_start(link)?;
-    session.seek(at);
-    Ok(session)
-}
-
-/// Opens the run that a parsed scenario URL describes. If only part of the URL could be parsed,
-/// `damage` is the parse error.
-fn open_link(link: Link, damage: Option<LoadError>) -> Result<Box<OpenRun>, LoadError> {
-    let protocol = find_protocol(link.scenario.protocol)?;
-    Ok(Box::new(OpenRun::new(protocol, link, damage)?))
-}
-
-/// Reopens a run, with all its branches, from the text that it was saved as.
-///
-/// # Errors
-/// Returns an error if the text is malformed or contains an input that the protocol does not
-/// accept.
-pub fn restore_saved_run(text: &str) -> Result<Box<OpenRun>, LoadError> {
-    let saved = SavedTree::parse(text)?;
-    let protocol = find_protocol(saved.protocol())?;
-    Ok(Box::new(OpenRun::restored(protocol, saved)?))
-}
-
-fn find_protocol(name: &str) -> Result<AnyProtocol, LinkError> {
-    AnyProtocol::from_name(name).ok_or_else(|| LinkError::Protocol { name: name.to_owned() })
-}
+pub use switch::seek_rule;
+pub use view::{explain_in, message_matrix, run_side_by_side, sketch};

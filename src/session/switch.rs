@@ -1,16 +1,13 @@
 //! Finds where a rule matters: the steps that use it, the step at which a run without it differs,
 //! and the failures that it prevents.
 
-use crate::describe::event_view;
-use crate::run::OpenRun;
-use crate::run::failure::Failure;
-use crate::run::timely::TIMELY;
-use crate::view::rules::rules_at_current_step;
+use crate::actions::TIMELY;
+use crate::describe::{event_view, rules_at_current_step};
+use crate::run::{Comparison, Failure, FirstDifference, RestoredRule, Run};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, RunError, RunTree, Scenario, TimeMachine};
 use bivalent_engine::sim::{Action, TimerId};
 use bivalent_protocols::AnyProtocol;
-use bivalent_wire::RunDifference;
 use bivalent_wire::navigation::rules::Settings;
 use bivalent_wire::words::Language;
 
@@ -20,34 +17,7 @@ const HORIZON: u32 = 1000;
 /// The number of steps by which a restored rule may postpone a failure that it does not prevent.
 const FAILURE_DELAY: u32 = 200;
 
-type Run = TimeMachine<AnyProtocol>;
-
-/// The comparison of a branch with the one from which it has restored a rule.
-pub(crate) struct Comparison {
-    branch: u32,
-    /// The settings of the other branch that differ.
-    settings: Settings,
-    difference: Option<FirstDifference>,
-    rule: Option<RestoredRule>,
-    /// True if the moves are not the user's.
-    is_scripted: bool,
-}
-
-/// The effect of a rule on a prepared run or a counterexample, in which the user has only restored it.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct RestoredRule {
-    /// The step at which the rule matters.
-    pub difference: u32,
-    /// The property that was violated without the rule, and the step at which that was shown.
-    pub violation: Option<(&'static str, u32)>,
-}
-
-struct FirstDifference {
-    step: u32,
-    /// The event line of the other branch.
-    english: String,
-    chinese: String,
-}
+type Machine = TimeMachine<AnyProtocol>;
 
 /// The result of replaying a branch's failure with the rules restored.
 #[derive(Clone, Copy)]
@@ -57,198 +27,171 @@ pub(crate) struct Blame {
     fails_with_rule: bool,
 }
 
-impl OpenRun {
-    /// Restarts the run in one new branch with other settings. If they restore a rule, its views
-    /// then say where it first differs from the branch without that rule.
-    ///
-    /// # Errors
-    /// Returns an error that names the parameter and its allowed values. The run is then unchanged.
-    pub fn switch(&mut self, settings: &[(String, String)], is_on: bool) -> Result<(), RunError> {
-        if is_on {
-            self.restore(settings, !self.has_own_action(), false)
-        } else {
-            set_all(&mut self.tree, settings)
-        }
+/// Restarts a run in one new branch with other settings, which restore a rule if `is_on`.
+pub(crate) fn switch_rule(
+    run: &mut Run,
+    settings: &[(String, String)],
+    is_on: bool,
+) -> Result<(), RunError> {
+    if is_on {
+        restore(run, settings, !run.has_own_action(), false)
+    } else {
+        set_all(&mut run.tree, settings)
+    }
+}
+
+/// Like [`switch_rule`], but leaves nothing behind that only a bug or a script has needed.
+pub(crate) fn switch_rule_in_free_play(
+    run: &mut Run,
+    settings: &[(String, String)],
+    is_on: bool,
+) -> Result<(), RunError> {
+    let has_moves = run.has_own_action();
+    let violation = run.failure(VerdictStatus::Violated);
+
+    // Moves and a failure can only be replayed with the settings under which they happened.
+    let is_replay = has_moves || (is_on && violation.is_some_and(|it| it.step > 0));
+    let reset = if is_replay { Settings::new() } else { reset_of_implied(run, settings) };
+    if !is_on || !reset.is_empty() {
+        return set_all(&mut run.tree, &[&reset, settings].concat());
     }
 
-    /// Like [`Self::switch`], but leaves nothing behind that only a bug or a script has needed.
-    ///
-    /// # Errors
-    /// The same as for [`Self::switch`].
-    pub fn switch_in_free_play(
-        &mut self,
-        settings: &[(String, String)],
-        is_on: bool,
-    ) -> Result<(), RunError> {
-        let has_moves = self.has_own_action();
-        let violation = self.failure(VerdictStatus::Violated);
+    // A search may have continued the user's moves.
+    let is_found = violation.is_some()
+        && !run.has_acted()
+        && (run.performed().is_none() || run.has_scripted_order());
+    restore(run, settings, !has_moves || is_found, run.has_asynchronous_script())
+}
 
-        // Moves and a failure can only be replayed with the settings under which they happened.
-        let is_replay = has_moves || (is_on && violation.is_some_and(|it| it.step > 0));
-        let reset = if is_replay { Settings::new() } else { self.reset_of_implied(settings) };
-        if !is_on || !reset.is_empty() {
-            return set_all(&mut self.tree, &[&reset, settings].concat());
-        }
+/// Returns the opening's values of the parameters that came with a bug which `settings` replace.
+fn reset_of_implied(run: &Run, settings: &[(String, String)]) -> Settings {
+    let Some(opening) = run.original_opening() else { return Settings::new() };
+    let original = |name: &str| match name {
+        "n" => Some(opening.processes.to_string()),
+        _ => opening.settings.all_values().find(|it| it.0.name == name).map(|it| it.1),
+    };
 
-        // A search may have continued the user's moves.
-        let is_found = violation.is_some()
-            && !self.has_acted()
-            && (self.performed().is_none() || self.has_scripted_order());
-        self.restore(settings, !has_moves || is_found, self.has_asynchronous_script())
+    let mut bugs = run.scenario().settings.bug_settings();
+    bugs.retain(|(parameter, _)| settings.iter().any(|(name, _)| name == parameter));
+    bugs.iter()
+        .flat_map(|(parameter, bug)| run.protocol().implied_settings(parameter, bug))
+        .filter_map(|(name, _)| Some(((*name).to_owned(), original(name)?)))
+        .collect()
+}
+
+/// Restarts the run with a rule restored, and compares the two. With `ends_asynchrony`, messages
+/// become timely once the moves are over and the rule has mattered.
+fn restore(
+    run: &mut Run,
+    settings: &[(String, String)],
+    is_scripted: bool,
+    ends_asynchrony: bool,
+) -> Result<(), RunError> {
+    if settings.is_empty() {
+        return Ok(());
     }
 
-    /// Returns the opening's values of the parameters that came with a bug which `settings` replace.
-    fn reset_of_implied(&self, settings: &[(String, String)]) -> Settings {
-        let Some(opening) = self.original_opening() else { return Settings::new() };
-        let original = |name: &str| match name {
-            "n" => Some(opening.processes.to_string()),
-            _ => opening.settings.all_values().find(|it| it.0.name == name).map(|it| it.1),
-        };
+    let (protocol, before) = (*run.protocol(), Scenario { at: 0, ..run.scenario().clone() });
+    let monitors = run.machine().state().monitors();
+    let violation = run.failure(VerdictStatus::Violated);
+    let violation = violation.map(|it| (monitors[it.property].name(), run.current_step()));
 
-        let mut bugs = self.scenario().settings.bug_settings();
-        bugs.retain(|(parameter, _)| settings.iter().any(|(name, _)| name == parameter));
-        bugs.iter()
-            .flat_map(|(parameter, bug)| self.protocol().implied_settings(parameter, bug))
-            .filter_map(|(name, _)| Some(((*name).to_owned(), original(name)?)))
-            .collect()
+    let mut copy = RunTree::new(protocol, before.clone(), Vec::new())?;
+    set_all(&mut copy, settings)?;
+    let mut scenario = copy.current_branch().scenario.clone();
+
+    let difference = align(protocol, &mut scenario, &before)?;
+
+    if ends_asynchrony && scenario.interventions.iter().all(|it| it.action != TIMELY) {
+        let last_move = scenario.interventions.last().map_or(0, |last| last.step);
+        let end = last_move.max(difference.as_ref().map_or(0, |it| it.step));
+        scenario.intervene(end + 1, TIMELY);
+    }
+    if scenario == copy.current_branch().scenario {
+        set_all(&mut run.tree, settings)?;
+    } else {
+        run.tree.branch_to(scenario, copy.current_branch().cause.clone(), 0)?;
     }
 
-    /// Restarts the run with a rule restored, and compares the two. With `ends_asynchrony`, messages
-    /// become timely once the moves are over and the rule has mattered.
-    fn restore(
-        &mut self,
-        settings: &[(String, String)],
-        is_scripted: bool,
-        ends_asynchrony: bool,
-    ) -> Result<(), RunError> {
-        if settings.is_empty() {
-            return Ok(());
-        }
+    let changed = before.settings.non_default_values();
+    let restored = changed.filter(|(name, _)| settings.iter().any(|(set, _)| set == name));
+    let rule = difference.as_ref().map(|it| RestoredRule { difference: it.step, violation });
+    run.comparison = Some(Comparison {
+        branch: run.branch_id(),
+        settings: restored.map(|(name, value)| (name.to_owned(), value)).collect(),
+        difference,
+        rule: rule.filter(|_| is_scripted),
+        is_scripted,
+    });
+    Ok(())
+}
 
-        let (protocol, before) = (*self.protocol(), Scenario { at: 0, ..self.scenario().clone() });
-        let monitors = self.tree.current_run().state().monitors();
-        let violation = self.failure(VerdictStatus::Violated);
-        let violation = violation.map(|it| (monitors[it.property].name(), self.current_step()));
-
-        let mut copy = RunTree::new(protocol, before.clone(), Vec::new())?;
-        set_all(&mut copy, settings)?;
-        let mut scenario = copy.current_branch().scenario.clone();
-
-        let difference = align(protocol, &mut scenario, &before)?;
-
-        if ends_asynchrony && scenario.interventions.iter().all(|it| it.action != TIMELY) {
-            let last_move = scenario.interventions.last().map_or(0, |last| last.step);
-            let end = last_move.max(difference.as_ref().map_or(0, |it| it.step));
-            scenario.intervene(end + 1, TIMELY);
-        }
-        if scenario == copy.current_branch().scenario {
-            set_all(&mut self.tree, settings)?;
-        } else {
-            self.tree.branch_to(scenario, copy.current_branch().cause.clone(), 0)?;
-        }
-
-        let changed = before.settings.non_default_values();
-        let restored = changed.filter(|(name, _)| settings.iter().any(|(set, _)| set == name));
-        let rule = difference.as_ref().map(|it| RestoredRule { difference: it.step, violation });
-        self.comparison = Some(Comparison {
-            branch: self.tree.current_branch().id,
-            settings: restored.map(|(name, value)| (name.to_owned(), value)).collect(),
-            difference,
-            rule: rule.filter(|_| is_scripted),
-            is_scripted,
-        });
-        Ok(())
+/// Returns whether the reported failure also happens with the rules restored. Returns `None` if
+/// no rule is off, or if nothing has failed within the horizon.
+pub(crate) fn fails_with_rule(run: &Run, blame: &mut Option<Blame>) -> Option<bool> {
+    let violation = run.failure(VerdictStatus::Violated);
+    let failure = violation.or_else(|| run.failure(VerdictStatus::Impossible))?;
+    if failure.step > HORIZON {
+        return None;
     }
 
-    fn current_comparison(&self) -> Option<&Comparison> {
-        self.comparison.as_ref().filter(|it| it.branch == self.tree.current_branch().id)
+    let branch = run.branch_id();
+    if let Some(known) = blame.filter(|it| (it.branch, it.failure) == (branch, failure)) {
+        return Some(known.fails_with_rule);
     }
 
-    pub(crate) fn restored_rule(&self) -> Option<RestoredRule> {
-        self.current_comparison()?.rule
+    let fails_with_rule = recurs_with_rule(run, failure)?;
+    *blame = Some(Blame { branch, failure, fails_with_rule });
+    Some(fails_with_rule)
+}
+
+/// Replays the moves that led to a failure with the rules restored, and returns whether the
+/// same property fails.
+fn recurs_with_rule(run: &Run, failure: Failure) -> Option<bool> {
+    let settings = restoring_settings(run);
+    if settings.is_empty() {
+        return None;
     }
 
-    /// Returns the result of [`Self::switch`], if it has made the current branch.
-    pub fn switch_difference(&self, language: Language) -> Option<RunDifference> {
-        let comparison = self.current_comparison()?;
-        let first = comparison.difference.as_ref();
-        let other = first.map(|first| match language {
-            Language::English => first.english.clone(),
-            Language::Chinese => first.chinese.clone(),
-        });
-        Some(RunDifference {
-            step: first.map(|first| first.step),
-            other: other.unwrap_or_default(),
-            settings: comparison.settings.clone(),
-            is_scripted: comparison.is_scripted,
-        })
+    let mut scenario = Scenario { at: 0, ..run.scenario().clone() };
+    scenario.interventions.retain(|intervention| intervention.step <= failure.step);
+    let mut replay = RunTree::new(*run.protocol(), scenario, Vec::new()).ok()?;
+    set_all(&mut replay, &settings).ok()?;
+    replay.current_run_mut().seek(failure.step + FAILURE_DELAY);
+
+    let property = run.machine().state().monitors()[failure.property].name();
+    let mut timelines = replay.current_run().verdict_timelines();
+    let (_, timeline) = timelines.find(|(name, _)| *name == property)?;
+    let mut verdicts = timeline.iter().map(|(_, verdict)| verdict);
+    Some(verdicts.any(|it| matches!(it, VerdictStatus::Violated | VerdictStatus::Impossible)))
+}
+
+/// Returns the settings that remove the injected bugs, or else switch the clauses on.
+pub(crate) fn restoring_settings(run: &Run) -> Settings {
+    let scenario = run.scenario();
+    let bugs = scenario.settings.injected_bugs(Language::English);
+    // A bug's scenario may also fix the timing, which must stay for the runs to be comparable.
+    if !bugs.is_empty() {
+        return bugs.into_iter().map(|bug| (bug.parameter, bug.restored)).collect();
     }
 
-    /// Returns whether the reported failure also happens with the rules restored. Returns `None` if
-    /// no rule is off, or if nothing has failed within the horizon.
-    pub(crate) fn fails_with_rule(&mut self) -> Option<bool> {
-        let violation = self.failure(VerdictStatus::Violated);
-        let failure = violation.or_else(|| self.failure(VerdictStatus::Impossible))?;
-        if failure.step > HORIZON {
-            return None;
-        }
+    let off = run.protocol().setting_switches().iter().filter(|it| it.is_off(scenario));
+    off.flat_map(|switch| switch.off_settings(scenario.processes))
+        .filter_map(|(name, _)| Some((name.to_owned(), scenario.settings.default_value(name)?)))
+        .collect()
+}
 
-        let branch = self.tree.current_branch().id;
-        if let Some(known) = self.blame.filter(|it| (it.branch, it.failure) == (branch, failure)) {
-            return Some(known.fails_with_rule);
-        }
+/// Goes to the next step that uses a rule, or else to the first. Returns false if there is none.
+pub fn seek_rule(run: &mut Run, key: &str) -> bool {
+    // A copy is searched, so that the steps beyond the use do not become part of the run.
+    let Ok(mut copy) = TimeMachine::new(*run.protocol(), run.scenario()) else {
+        return false;
+    };
+    let now = run.current_step();
 
-        let fails_with_rule = self.recurs_with_rule(failure)?;
-        self.blame = Some(Blame { branch, failure, fails_with_rule });
-        Some(fails_with_rule)
-    }
-
-    /// Replays the moves that led to a failure with the rules restored, and returns whether the
-    /// same property fails.
-    fn recurs_with_rule(&self, failure: Failure) -> Option<bool> {
-        let settings = self.restoring_settings();
-        if settings.is_empty() {
-            return None;
-        }
-
-        let mut scenario = Scenario { at: 0, ..self.scenario().clone() };
-        scenario.interventions.retain(|intervention| intervention.step <= failure.step);
-        let mut replay = RunTree::new(*self.protocol(), scenario, Vec::new()).ok()?;
-        set_all(&mut replay, &settings).ok()?;
-        replay.current_run_mut().seek(failure.step + FAILURE_DELAY);
-
-        let property = self.tree.current_run().state().monitors()[failure.property].name();
-        let mut timelines = replay.current_run().verdict_timelines();
-        let (_, timeline) = timelines.find(|(name, _)| *name == property)?;
-        let mut verdicts = timeline.iter().map(|(_, verdict)| verdict);
-        Some(verdicts.any(|it| matches!(it, VerdictStatus::Violated | VerdictStatus::Impossible)))
-    }
-
-    /// Returns the settings that remove the injected bugs, or else switch the clauses on.
-    pub(crate) fn restoring_settings(&self) -> Settings {
-        let scenario = self.scenario();
-        let bugs = scenario.settings.injected_bugs(Language::English);
-        // A bug's scenario may also fix the timing, which must stay for the runs to be comparable.
-        if !bugs.is_empty() {
-            return bugs.into_iter().map(|bug| (bug.parameter, bug.restored)).collect();
-        }
-
-        let off = self.protocol().setting_switches().iter().filter(|it| it.is_off(scenario));
-        off.flat_map(|switch| switch.off_settings(scenario.processes))
-            .filter_map(|(name, _)| Some((name.to_owned(), scenario.settings.default_value(name)?)))
-            .collect()
-    }
-
-    /// Goes to the next step that uses a rule, or else to the first. Returns false if there is none.
-    pub fn seek_rule(&mut self, key: &str) -> bool {
-        // A copy is searched, so that the steps beyond the use do not become part of the run.
-        let Ok(mut run) = TimeMachine::new(*self.protocol(), self.scenario()) else { return false };
-        let now = self.current_step();
-
-        let next = find_use(&mut run, key, now + 1, now + HORIZON);
-        let found = next.or_else(|| find_use(&mut run, key, 0, now.min(HORIZON)));
-        found.inspect(|step| self.seek(*step)).is_some()
-    }
+    let next = find_use(&mut copy, key, now + 1, now + HORIZON);
+    let found = next.or_else(|| find_use(&mut copy, key, 0, now.min(HORIZON)));
+    found.inspect(|step| run.seek(*step)).is_some()
 }
 
 /// Restarts a run with these settings, in one new branch.
@@ -259,7 +202,7 @@ fn set_all(tree: &mut RunTree<AnyProtocol>, settings: &[(String, String)]) -> Re
 }
 
 /// Returns the first step from `first` to `last` that uses a rule.
-fn find_use(run: &mut Run, key: &str, first: u32, last: u32) -> Option<u32> {
+fn find_use(run: &mut Machine, key: &str, first: u32, last: u32) -> Option<u32> {
     run.seek(first);
     let mut has_step = run.step() == first;
     while has_step && run.step() <= last {
@@ -321,7 +264,7 @@ fn align(
 }
 
 /// Returns the timer of `ours` that corresponds to the one which the script of `theirs` fires at `step`.
-fn same_timer(ours: &Run, theirs: &Run, script: &Scenario, step: u32) -> Option<TimerId> {
+fn same_timer(ours: &Machine, theirs: &Machine, script: &Scenario, step: u32) -> Option<TimerId> {
     let planned = script.interventions.iter().find(|it| it.step == step)?;
     let Action::Fire(TimerId { process, nth }) = planned.action else { return None };
 
@@ -334,7 +277,11 @@ fn same_timer(ours: &Run, theirs: &Run, script: &Scenario, step: u32) -> Option<
 
 /// Returns the first step, from `start` on, at which two runs have different event lines. If `with`
 /// ends earlier than the other, that is its last step.
-fn first_difference(with: &mut Run, without: &mut Run, start: u32) -> Option<FirstDifference> {
+fn first_difference(
+    with: &mut Machine,
+    without: &mut Machine,
+    start: u32,
+) -> Option<FirstDifference> {
     for step in 1..=HORIZON {
         let goes_on = [with.advance(), without.advance()];
         if goes_on == [false, false] {
@@ -345,12 +292,12 @@ fn first_difference(with: &mut Run, without: &mut Run, start: u32) -> Option<Fir
         }
 
         // A message that never reaches a process may differ, but shows nothing of a rule.
-        let has_reaction = |run: &Run| run.log().reactions(step).next().is_some();
+        let has_reaction = |run: &Machine| run.log().reactions(step).next().is_some();
         if !has_reaction(with) && !has_reaction(without) {
             continue;
         }
 
-        let line = |run: &Run, language| {
+        let line = |run: &Machine, language| {
             event_view(run.log(), step, language).map(|event| event.text).unwrap_or_default()
         };
         let english = line(without, Language::English);

@@ -424,7 +424,7 @@ fn message_complexity_formulas_match_the_sent_counts() {
     for n in [4, 7] {
         let mut session = open(&format!("#v1/pbft?n={}", n + 1)).expect("it opens");
         session.seek(1000);
-        let matrix = session.message_matrix(Language::English);
+        let matrix = bivalent_session::message_matrix(&session, Language::English);
         let complexity = matrix.complexity.expect("the paper counts");
         assert_eq!((complexity.requests, complexity.formula.as_str()), (1, "2n² − n + 1"));
         let sent = |kind: u32| -> u32 {

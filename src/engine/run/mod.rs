@@ -21,6 +21,7 @@ mod limit;
 mod log;
 mod manual;
 mod moment;
+mod overlay_queries;
 mod parameter;
 mod presentation;
 mod protocol;
@@ -46,6 +47,7 @@ pub use identifiers::{IdSpace, KeyRef, LookupResult, NODE_COUNTS, OverlayEvent, 
 pub use intervention::{describe_action, describe_crashes, describe_schedule};
 pub use log::{LogReader, LoggedEffect, SentMessage, StepRecord};
 pub use moment::{Moment, MomentKind, MomentText};
+pub use overlay_queries::OverlayQueries;
 pub use parameter::{
     DEFAULT_SEED, EnumOption, FLAG_OPTIONS, Parameter, ParameterKind, ProtocolSettings,
     SettingError, TextError, TextSyntax, localize_options, option_names, seed_parameter_view,

@@ -4,16 +4,14 @@
 use super::cause::{Cause, LazyTrace};
 use super::explanation::{Explanation, Transition};
 use super::goal::Goal;
-use super::identifiers::{IdSpace, KeyRef, OverlayEvent};
 use super::moment::Moment;
+use super::overlay_queries::OverlayQueries;
 use super::parameter::ProtocolSettings;
 use super::protocol::Protocol;
 use super::scenario::Scenario;
 use super::step::Step;
 use crate::check::Value;
 use crate::sim::{GlobalState, Process, ProcessId, ProcessSet};
-use bivalent_wire::overlays::identifiers::IdSpaceView;
-use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, Phrase, or_dash};
 use bivalent_wire::{
@@ -556,96 +554,10 @@ pub trait ProtocolText: Protocol {
         &[]
     }
 
-    // Overlays, which only `OverlayProtocol` implements
+    // Overlays
 
-    /// Describes the nodes of an overlay. `key` is that of the latest lookup. The session fills in
-    /// the format, the shape, the identifiers and the lookup.
-    fn overlay(
-        &self,
-        _: &IdSpace,
-        _: &dyn GlobalState<Self::Process>,
-        _key: Option<u32>,
-        _: Language,
-    ) -> IdSpaceView {
-        IdSpaceView::default()
-    }
-
-    /// Explains a hop of a lookup, given as (from, to), in the state after it was sent.
-    fn explain_hop(
-        &self,
-        _: &dyn GlobalState<Self::Process>,
-        _hop: (ProcessId, ProcessId),
-        _key: u32,
-        _: Language,
-    ) -> Option<RoutingChoice> {
-        None
-    }
-
-    /// Returns the new node if this message is a hop of a join that is routed like a lookup.
-    fn joiner(&self, _message: &MessageOf<Self>) -> Option<ProcessId> {
-        None
-    }
-
-    /// Describes such a join. `steps` collects the new node's steps since its request. The session
-    /// fills in the route.
-    fn routed_join<'a>(
-        &self,
-        _steps: impl FnOnce() -> Vec<Step<'a, Self::Process>>,
-        _: &dyn GlobalState<Self::Process>,
-        _: Language,
-    ) -> Option<JoinView> {
-        None
-    }
-
-    /// Describes the spread of a membership event. `steps` collects the latest steps, oldest first.
-    fn spread<'a>(
-        &self,
-        _steps: impl FnOnce() -> Vec<Step<'a, Self::Process>>,
-        _: &dyn GlobalState<Self::Process>,
-        _: Language,
-    ) -> Option<SpreadView> {
-        None
-    }
-
-    /// Returns the key if this message is a hop of a lookup: a request, and not a reply.
-    fn lookup_key(&self, _message: &MessageOf<Self>) -> Option<KeyRef> {
-        None
-    }
-
-    /// Returns the node that started the lookup of such a hop. `None` stands for the hop's sender.
-    fn lookup_origin(&self, _message: &MessageOf<Self>) -> Option<ProcessId> {
-        None
-    }
-
-    /// Returns what an output means for an overlay's membership or lookups.
-    fn overlay_event(&self, _output: &OutputOf<Self>) -> Option<OverlayEvent> {
-        None
-    }
-
-    /// True if a message or a running node is still working on a lookup of `key`.
-    fn is_lookup_active(&self, _: &IdSpace, _: &dyn GlobalState<Self::Process>, _key: u32) -> bool {
-        false
-    }
-
-    /// Returns the nodes that an overlay's node knows from its leaf set, its successor list and
-    /// predecessor, or its membership table.
-    fn neighbours(&self, _: &Self::Process) -> Vec<ProcessId> {
-        Vec::new()
-    }
-
-    /// Names each entry among the neighbours of `p` that differs between two states, and its new value.
-    fn changed_entries(
-        &self,
-        _p: ProcessId,
-        _before: &dyn GlobalState<Self::Process>,
-        _now: &dyn GlobalState<Self::Process>,
-        _: Language,
-    ) -> Vec<String> {
-        Vec::new()
-    }
-
-    /// Returns the one of an overlay's `members` that should own a key.
-    fn key_owner(&self, _: &IdSpace, _key: u32, _members: ProcessSet) -> Option<ProcessId> {
+    /// Returns the questions that only a small overlay can answer, if the protocol is one.
+    fn overlay(&self) -> Option<&'static dyn OverlayQueries<Self::Process>> {
         None
     }
 }

@@ -6,7 +6,7 @@ use crate::explore::{CounterexampleKind, CounterexampleTrace, ModelChecker};
 use bivalent_engine::check::{GoalKind, VerdictStatus, verdict_with_lost_disks};
 use bivalent_engine::sim::{Action, Event, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_session::{Link, OpenRun, event_view};
+use bivalent_session::{Link, OpenRun, event_view, open_at_start};
 use bivalent_wire::property::{TERMINATION, is_assumption};
 use bivalent_wire::words::{
     Language, first_sentence, join_sentences, property_name, property_names,
@@ -59,7 +59,7 @@ impl Driver<'_> {
         link.scenario.interventions.retain(|one| one.step <= start);
         link.scenario.interventions.extend(counterexample.trace.iter().cloned());
         let replay = |link: Link| {
-            let mut run = OpenRun::new(*self.run.protocol(), link, None).ok()?;
+            let mut run = open_at_start(link).ok()?;
             run.seek(start + steps);
             Some(run)
         };
@@ -105,7 +105,7 @@ impl Driver<'_> {
         let bugs = link.scenario.settings.injected_bugs(language);
         let is_fixed =
             bugs.iter().all(|bug| link.scenario.set(&bug.parameter, &bug.restored).is_ok());
-        let is_safe = |run: OpenRun| {
+        let is_safe = |run: Box<OpenRun>| {
             let state = run.tree().current_run().state();
             let mut checked = state.statuses().filter(|(name, _)| self.start().promises(name));
             checked.all(|(_, status)| status != VerdictStatus::Violated)

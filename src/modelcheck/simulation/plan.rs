@@ -5,7 +5,7 @@ use super::run::Run;
 use crate::explore::{ShrinkableMove, shrink_list, system_model};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Action, KeyedRng, LinkQuality, ProcessId, Recovery, Schedule, Timing};
-use bivalent_session::outcome::request_targets;
+use bivalent_session::request_targets;
 
 /// The maximum number of phases of a plan. Each has one fault.
 const MAX_PHASES: u32 = 6;

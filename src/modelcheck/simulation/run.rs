@@ -7,7 +7,7 @@ use bivalent_engine::sim::{
     RecoveredState, Recovery, Schedule,
 };
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_session::outcome::{network_repairs, process_repairs};
+use bivalent_session::{network_repairs, process_repairs};
 use std::cell::Cell;
 use std::rc::Rc;
 

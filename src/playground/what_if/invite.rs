@@ -53,7 +53,9 @@ pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitat
         }
         offers = with_differences(run, all, step, language);
     }
-    let ends = offers.iter().filter_map(|offer| with_offer(run, offer, |run| run.ending_step()));
+    let ends = offers
+        .iter()
+        .filter_map(|offer| with_offer(run, offer, |run| run.outcomes().ending_step()));
     let until = ends.chain(alternatives.iter().map(|it| it.end)).fold(whole.step, u32::max);
     Ok(Invitation { step, until, offers, original })
 }
@@ -65,7 +67,7 @@ fn with_differences(
     shown: u32,
     language: Language,
 ) -> Vec<Offer> {
-    let original = run.result();
+    let original = run.outcomes().result();
     let mut offers: Vec<Offer> = Vec::new();
     for offer in candidates {
         run.seek(shown);
@@ -74,7 +76,8 @@ fn with_differences(
         if looks_impossible || offers.iter().any(|known| known.label == offer.label) {
             continue;
         }
-        let difference = with_offer(run, &offer, |run| run.difference_from(&original, language));
+        let difference =
+            with_offer(run, &offer, |run| run.outcomes().difference_from(&original, language));
         let difference = difference.flatten();
         let is_new = |text: &String| offers.iter().all(|known| known.difference != *text);
         if let Some(difference) = difference.filter(is_new) {

@@ -67,7 +67,7 @@ fn ending_of_run(run: &mut Session, figure: &Figure, language: Language) -> Endi
     let mut view = RunView { outcome: None, ..run.view(language) };
     failure::mark_missed_goals(run, &mut view, language);
     let ending = Ending::of_run(&view, figure, language);
-    Ending { summary: run.ending(language).or(ending.summary), ..ending }
+    Ending { summary: run.outcomes().ending(language).or(ending.summary), ..ending }
 }
 
 /// Works like [`list_unverified`], but judges the fixes again if another version has judged them.

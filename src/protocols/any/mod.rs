@@ -8,10 +8,12 @@
 //! Tests and benchmarks can use a protocol's concrete type, which is 10 to 20% faster.
 
 mod downcast;
+mod overlay;
 mod process;
 mod protocol;
 
 pub(super) use downcast::{Downcast, ErasedMonitor, TypedState, downcast_step, downcast_trace};
+pub(super) use overlay::ErasedOverlay;
 pub(super) use process::{Inline, PROTOCOL_MISMATCH, define_any_process, erased_enum};
 pub(super) use protocol::define_any_protocol;
 

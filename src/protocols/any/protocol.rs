@@ -321,52 +321,14 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).replicated_log(&TypedState(all), language),)* }
             }
 
-            fn overlay(&self, space: &IdSpace, all: &dyn GlobalState<AnyProcess>, key: Option<u32>, language: Language) -> IdSpaceView {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).overlay(space, &TypedState(all), key, language),)* }
-            }
-
-            fn explain_hop(&self, all: &dyn GlobalState<AnyProcess>, hop: (ProcessId, ProcessId), key: u32, language: Language) -> Option<bivalent_wire::overlays::routing::RoutingChoice> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_hop(&TypedState(all), hop, key, language),)* }
-            }
-
-            fn joiner(&self, message: &AnyMessage) -> Option<ProcessId> {
-                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).joiner(it),)* }
-            }
-
-            fn routed_join<'a>(&self, steps: impl FnOnce() -> Vec<Step<'a, AnyProcess>>, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<bivalent_wire::overlays::routing::JoinView> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).routed_join(|| steps().iter().map(downcast_step).collect(), &TypedState(all), language),)* }
-            }
-
-            fn spread<'a>(&self, steps: impl FnOnce() -> Vec<Step<'a, AnyProcess>>, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<bivalent_wire::overlays::routing::SpreadView> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).spread(|| steps().iter().map(downcast_step).collect(), &TypedState(all), language),)* }
-            }
-
-            fn lookup_key(&self, message: &AnyMessage) -> Option<KeyRef> {
-                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).lookup_key(it),)* }
-            }
-
-            fn lookup_origin(&self, message: &AnyMessage) -> Option<ProcessId> {
-                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).lookup_origin(it),)* }
-            }
-
-            fn overlay_event(&self, output: &AnyOutput) -> Option<bivalent_engine::run::OverlayEvent> {
-                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).overlay_event(it),)* }
-            }
-
-            fn is_lookup_active(&self, space: &IdSpace, all: &dyn GlobalState<AnyProcess>, key: u32) -> bool {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).is_lookup_active(space, &TypedState(all), key),)* }
-            }
-
-            fn neighbours(&self, process: &AnyProcess) -> Vec<ProcessId> {
-                match process { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).neighbours(&it.process),)* }
-            }
-
-            fn changed_entries(&self, p: ProcessId, before: &dyn GlobalState<AnyProcess>, now: &dyn GlobalState<AnyProcess>, language: Language) -> Vec<String> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).changed_entries(p, &TypedState(before), &TypedState(now), language),)* }
-            }
-
-            fn key_owner(&self, space: &IdSpace, key: u32, members: ProcessSet) -> Option<ProcessId> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).key_owner(space, key, members),)* }
+            fn overlay(&self) -> Option<&'static dyn OverlayQueries<AnyProcess>> {
+                match self {
+                    // The constant guard keeps the adapters of the other protocols out of the program.
+                    $(Self::$Protocol if $module::$Protocol.overlay().is_some() => {
+                        Some(linked!($module, &ErasedOverlay($module::$Protocol)))
+                    })*
+                    _ => None,
+                }
             }
 
             fn progress_summary(&self, all: &dyn GlobalState<AnyProcess>, chosen: Option<Value>, language: Language) -> Option<SummaryView> {

@@ -5,7 +5,7 @@ use super::{
     LOOKUP, Output, Overlay, OverlayProtocol, OverlayText, PeerProcess, Setup, World, key_ref, name,
 };
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
-use bivalent_engine::run::{LookupResult, OverlayEvent, ProtocolText};
+use bivalent_engine::run::{LookupResult, OverlayEvent, OverlayQueries};
 use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, SearchRequest, digest_of,
 };
@@ -124,7 +124,7 @@ impl<P: OverlayText> Monitor<PeerProcess<P>> for Delivery<P> {
     }
 
     fn on_output(&mut self, step: u32, node: ProcessId, output: &Output<P::Output>) {
-        match OverlayProtocol::<P>::NEW.overlay_event(output) {
+        match OverlayProtocol::<P>::NEW.event(output) {
             Some(OverlayEvent::Joined) => self.set_member(node, true),
             Some(OverlayEvent::Finished(result)) if self.violation.is_none() => {
                 let origin = result.origin.unwrap_or(node);

@@ -38,6 +38,7 @@ pub mod monitors;
 mod presentation;
 mod process;
 mod protocol;
+mod queries;
 mod settings;
 pub mod steps;
 mod storage;

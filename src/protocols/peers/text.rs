@@ -1,18 +1,15 @@
-//! The texts and views that all small overlays share.
+//! The texts that all small overlays share.
 
 use super::{
     ACK, Argument, Body, GET, Input, Message, Output, Overlay, OverlayProtocol, OverlayText, PUT,
-    PeerProcess, ROUND, Reason, Timer, World, key_list, key_ref, name, steps, storage, to_id,
+    PeerProcess, ROUND, Reason, Timer, World, key_list, key_ref, name, steps,
 };
 use bivalent_engine::run::{
-    Cause, Explanation, Goal, IdSpace, KeyRef, LazyTrace, LookupResult, OverlayEvent,
-    ProcessSummary, ProtocolSettings, ProtocolText, Purpose, Scenario, StateEntry, Step,
-    Transition, Trigger, Voice,
+    Cause, Explanation, Goal, LazyTrace, OverlayQueries, ProcessSummary, ProtocolSettings,
+    ProtocolText, Purpose, Scenario, StateEntry, Step, Transition, Trigger, Voice,
 };
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
+use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_overlay::peer::LookupTrace;
-use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerView};
-use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EventLabel, MessageLabel, RoleKind, phrase, say};
 
@@ -248,148 +245,8 @@ impl<P: OverlayText> ProtocolText for OverlayProtocol<P> {
         })
     }
 
-    fn overlay(
-        &self,
-        space: &IdSpace,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        key: Option<u32>,
-        language: Language,
-    ) -> IdSpaceView {
-        let world = World::new(state);
-        let key = key.map(|number| to_id(space, number));
-        let node = |p: ProcessId| {
-            let process = state.state_of(p).process;
-            let view =
-                process.peer().map(|peer| peer.view(process.context(), &world, key, language));
-            PeerView { is_member: process.is_member(), ..view.unwrap_or_default() }
-        };
-        IdSpaceView {
-            nodes: state.ids().map(node).collect(),
-            keys: world.stored_keys(),
-            regions: P::regions(world.setup, language),
-            maintenance: P::MAINTENANCE_KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
-            digit_bits: P::digit_bits(&world.setup.config),
-            ..IdSpaceView::default()
-        }
-    }
-
-    fn explain_hop(
-        &self,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        (from, to): (ProcessId, ProcessId),
-        key: u32,
-        language: Language,
-    ) -> Option<RoutingChoice> {
-        let process = state.state_of(from).process;
-        let key = to_id(&process.setup.space, key);
-        process.peer()?.explain_hop(process.context(), &World::new(state), key, to.0, language)
-    }
-
-    fn joiner(&self, message: &Message<P::Message>) -> Option<ProcessId> {
-        P::joiner(message.payload()?).map(name)
-    }
-
-    fn routed_join<'a>(
-        &self,
-        steps: impl FnOnce() -> Vec<Step<'a, PeerProcess<P>>>,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        language: Language,
-    ) -> Option<JoinView> {
-        P::routed_join(steps, &World::new(state), language)
-    }
-
-    fn spread<'a>(
-        &self,
-        steps: impl FnOnce() -> Vec<Step<'a, PeerProcess<P>>>,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        language: Language,
-    ) -> Option<SpreadView> {
-        P::spread(steps, &World::new(state), language)
-    }
-
-    fn lookup_key(&self, message: &Message<P::Message>) -> Option<KeyRef> {
-        match message.body()?.storage() {
-            Some(storage::Message::Route(operation)) => Some(key_ref(operation.key)),
-            _ => P::lookup_key(message.payload()?).map(key_ref),
-        }
-    }
-
-    fn lookup_origin(&self, message: &Message<P::Message>) -> Option<ProcessId> {
-        match message.body()?.storage() {
-            Some(storage::Message::Route(operation)) => Some(name(operation.origin)),
-            _ => P::lookup_origin(message.payload()?).map(name),
-        }
-    }
-
-    fn overlay_event(&self, output: &Output<P::Output>) -> Option<OverlayEvent> {
-        Some(match output {
-            Output::Joined => OverlayEvent::Joined,
-            Output::JoinFailed => OverlayEvent::JoinFailed,
-            Output::Left => OverlayEvent::Left,
-            Output::Timeout(suspect) => OverlayEvent::Timeout(ProcessId(*suspect)),
-            Output::Lookup(trace) => OverlayEvent::Finished(LookupResult {
-                key: key_ref(trace.key),
-                origin: trace.path.first().copied().map(name),
-                found: trace.owner.map(name),
-                is_replica: false,
-                is_absent: false,
-                replicas: ProcessSet::default(),
-            }),
-            Output::Peer(output) => OverlayEvent::Finished(P::lookup_result(output)?),
-            Output::Storage(output) => match &**output {
-                storage::Output::Done(outcome) => OverlayEvent::Finished(LookupResult {
-                    key: key_ref(outcome.key),
-                    origin: None,
-                    found: outcome.holder.or(outcome.empty_owner).map(name),
-                    is_replica: !outcome.is_put,
-                    is_absent: outcome.empty_owner.is_some(),
-                    replicas: ProcessSet::default(),
-                }),
-                storage::Output::Stored(keys) => {
-                    let [key] = keys[..] else { return None };
-                    OverlayEvent::Stored(key_ref(key))
-                }
-            },
-            Output::Retry(_) => return None,
-        })
-    }
-
-    fn is_lookup_active(
-        &self,
-        space: &IdSpace,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        key: u32,
-    ) -> bool {
-        let (world, key) = (World::new(state), to_id(space, key));
-        let mut peers = state.ids().filter_map(|p| world.peer(p.0));
-        world.sought_keys().contains(&key) || peers.any(|peer| peer.defers_lookup(key))
-    }
-
-    fn neighbours(&self, process: &PeerProcess<P>) -> Vec<ProcessId> {
-        let member = process.peer().filter(|peer| peer.is_member());
-        member.into_iter().flat_map(|peer| peer.neighbours(process.context())).map(name).collect()
-    }
-
-    fn changed_entries(
-        &self,
-        p: ProcessId,
-        before: &dyn GlobalState<PeerProcess<P>>,
-        now: &dyn GlobalState<PeerProcess<P>>,
-        language: Language,
-    ) -> Vec<String> {
-        let (before, now) = (before.state_of(p), now.state_of(p));
-        let is_member =
-            [&before, &now].iter().all(|it| !it.status.is_down() && it.process.is_member());
-        match (before.process.peer(), now.process.peer()) {
-            (Some(old), Some(new)) if is_member => {
-                new.changed_entries(old, now.process.context(), language)
-            }
-            _ => Vec::new(),
-        }
-    }
-
-    fn key_owner(&self, space: &IdSpace, key: u32, members: ProcessSet) -> Option<ProcessId> {
-        members.iter().min_by_key(|p| P::owner_rank(to_id(space, key), to_id(space, space.id(*p))))
+    fn overlay(&self) -> Option<&'static dyn OverlayQueries<PeerProcess<P>>> {
+        Some(&Self::NEW)
     }
 
     fn behaviour_title(&self, behaviour: &str) -> Option<Phrase> {

@@ -1,12 +1,12 @@
 //! Tells what follows each of a run's latest moves, as free play did when that move was the last.
 
 use super::{MAX_CHAPTERS, Told, choice, milestones, overlay, spotlight};
-use crate::outcome::analysis::Analysis;
-use crate::outcome::request::Request;
-use crate::outcome::trial::Trial;
+use crate::outcome::{
+    Analysis, OutcomeCache, Outcomes, Request, Trial, first_own_step, outcome_requests,
+};
+use crate::overlay::repairs_itself;
 use crate::recent::Recent;
-use crate::run::cursor::Cursor;
-use crate::{Link, OpenRun, open_at_start};
+use crate::run::{Cursor, Run};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{ProtocolText, Purpose, Scenario};
 use bivalent_wire::words::Language;
@@ -45,101 +45,108 @@ pub(crate) struct Aftermath {
     pub(super) skipped: Option<String>,
 }
 
-impl OpenRun {
-    /// Tells the latest moves up to `step`. A run without moves counts from its start.
-    pub(super) fn find_aftermaths(&self, step: u32, language: Language) -> Vec<Aftermath> {
-        let Some(analysis) = self.analysis() else { return Vec::new() };
-        let mut starts = self.moves();
-        starts.retain(|start| *start <= analysis.start.step());
-        if starts.is_empty() {
-            starts.push(0);
+/// Tells the latest moves up to `step`. A run without moves counts from its start.
+pub(super) fn find_aftermaths(
+    outcomes: Outcomes<'_>,
+    step: u32,
+    language: Language,
+) -> Vec<Aftermath> {
+    let Some(analysis) = outcomes.analysis() else { return Vec::new() };
+    let mut starts = outcomes.moves();
+    starts.retain(|start| *start <= analysis.start.step());
+    if starts.is_empty() {
+        starts.push(0);
+    }
+
+    let tell = |index: usize| match (starts[index], starts.get(index + 1)) {
+        (start, Some(&next)) => earlier_aftermath(outcomes.run, start..next, language),
+        (start, None) => {
+            last_aftermath(outcomes, start..analysis.step(), Some(&analysis), language)
         }
+    };
+    let count = starts.partition_point(|start| *start <= step);
+    (count.saturating_sub(MAX_MOVES)..count).filter_map(tell).collect()
+}
 
-        let tell = |index: usize| match (starts[index], starts.get(index + 1)) {
-            (start, Some(&next)) => self.earlier_aftermath(start..next, language),
-            (start, None) => self.last_aftermath(start..analysis.step(), Some(&analysis), language),
-        };
-        let count = starts.partition_point(|start| *start <= step);
-        (count.saturating_sub(MAX_MOVES)..count).filter_map(tell).collect()
+/// Tells a run without interventions, up to the step by which it has served every process.
+pub(super) fn untouched_aftermath(outcomes: Outcomes<'_>, language: Language) -> Option<Aftermath> {
+    let run = outcomes.run;
+    if matches!(run.goal().purpose, Purpose::Properties | Purpose::Lookup) {
+        return None;
     }
 
-    /// Tells a run without interventions, up to the step by which it has served every process.
-    pub(super) fn untouched_aftermath(&self, language: Language) -> Option<Aftermath> {
-        if matches!(self.goal().purpose, Purpose::Properties | Purpose::Lookup) {
-            return None;
-        }
+    let start = Cursor::at(run, 0);
+    let trial = Trial::run(&start, Request::passive(&start), MAX_STEPS);
+    last_aftermath(outcomes, 0..trial.served_at.unwrap_or(trial.cursor.step()), None, language)
+}
 
-        let start = Cursor::at(self, 0);
-        let trial = Trial::run(&start, Request::passive(&start), MAX_STEPS);
-        self.last_aftermath(0..trial.served_at.unwrap_or(trial.cursor.step()), None, language)
+fn last_aftermath(
+    outcomes: Outcomes<'_>,
+    steps: Range<u32>,
+    analysis: Option<&Analysis>,
+    language: Language,
+) -> Option<Aftermath> {
+    let mut replay = Run::at_start(outcomes.run.scenario().clone())?;
+    let aftermath = tell(&mut replay, &OutcomeCache::default(), steps, analysis, language)?;
+    let skipped = skipped_chapter(outcomes, &replay, language);
+    Some(Aftermath { skipped, ..aftermath })
+}
+
+/// Tells the move at the start of `steps`, at whose end the next one comes.
+fn earlier_aftermath(run: &Run, steps: Range<u32>, language: Language) -> Option<Aftermath> {
+    let mut scenario = Scenario { at: 0, ..run.scenario().clone() };
+    scenario.interventions.retain(|done| done.step < steps.end);
+    TOLD.with(|told| told.get_or((scenario, steps, language), tell_cut))
+}
+
+/// Returns the last chapter between the press of a button and its move. It may come after the
+/// result of the move before.
+fn skipped_chapter(outcomes: Outcomes<'_>, replay: &Run, language: Language) -> Option<String> {
+    let pressed_at = outcomes.run.performed()?.pressed_at?;
+    let start = *outcomes.moves().last()?;
+
+    // The opening's own course is no news.
+    if !(first_own_step(outcomes.run)?..start).contains(&pressed_at) {
+        return None;
     }
 
-    fn last_aftermath(
-        &self,
-        steps: Range<u32>,
-        analysis: Option<&Analysis>,
-        language: Language,
-    ) -> Option<Aftermath> {
-        let mut replay = open(self.scenario().clone())?;
-        let aftermath = tell(&mut replay, steps, analysis, language)?;
-        let skipped = self.skipped_chapter(&replay, language);
-        Some(Aftermath { skipped, ..aftermath })
-    }
-
-    /// Tells the move at the start of `steps`, at whose end the next one comes.
-    fn earlier_aftermath(&self, steps: Range<u32>, language: Language) -> Option<Aftermath> {
-        let mut scenario = Scenario { at: 0, ..self.scenario().clone() };
-        scenario.interventions.retain(|done| done.step < steps.end);
-        TOLD.with(|told| told.get_or((scenario, steps, language), tell_cut))
-    }
-
-    /// Returns the last chapter between the press of a button and its move. It may come after the
-    /// result of the move before.
-    fn skipped_chapter(&self, replay: &OpenRun, language: Language) -> Option<String> {
-        let pressed_at = self.performed()?.pressed_at?;
-        let start = *self.moves().last()?;
-
-        // The opening's own course is no news.
-        if !(self.first_own_step()?..start).contains(&pressed_at) {
-            return None;
-        }
-
-        let last = chapters(replay, pressed_at + 1..start, language).pop()?;
-        Some(replay.with_names(last.clause))
-    }
+    let last = chapters(replay, pressed_at + 1..start, language).pop()?;
+    Some(replay.with_names(last.clause))
 }
 
 /// Tells the last move of a scenario that is cut, and keeps what precedes the next move.
 fn tell_cut((scenario, steps, language): &Cut) -> Option<Aftermath> {
-    let mut run = open(scenario.clone()).filter(|run| run.first_own_step().is_some())?;
+    let mut run = Run::at_start(scenario.clone()).filter(|run| first_own_step(run).is_some())?;
     run.seek(run.last_intervention_step().min(MAX_REPLAYED_STEPS));
 
     // The next move may have come before requests that free play had planned by then.
-    let missing = run.outcome_requests(true);
+    let missing = outcome_requests(&run, true);
     let is_tested = missing.first().is_none_or(|request| request.step >= steps.end);
     if is_tested && !missing.is_empty() {
         let interventions = [&scenario.interventions[..], &missing].concat();
-        run = open(Scenario { interventions, ..scenario.clone() })?;
+        run = Run::at_start(Scenario { interventions, ..scenario.clone() })?;
     }
 
     // A run that went on without its test, as in a link that was written by hand, has no result.
-    let analysis = if is_tested { run.analysis() } else { None };
+    let cache = OutcomeCache::default();
+    let analysis = if is_tested { Outcomes::new(&run, &cache).analysis() } else { None };
     let end = analysis.as_ref().map_or(steps.end, |analysis| analysis.step());
-    let mut aftermath = tell(&mut run, steps.start..end, analysis.as_deref(), *language)?;
+    let mut aftermath = tell(&mut run, &cache, steps.start..end, analysis.as_deref(), *language)?;
 
     aftermath.chapters.retain(|told| told.stop.step < steps.end);
     for told in &mut aftermath.chapters {
         told.stop.chapter.get_or_insert_default().is_latest = false;
     }
     if analysis.is_some_and(|it| it.assumed.is_empty()) && end < steps.end {
-        aftermath.result = run.outcome(*language);
+        aftermath.result = Outcomes::new(&run, &cache).outcome(*language);
     }
     Some(aftermath)
 }
 
 /// Plays a run to the end of `steps`, and tells the move at their start.
 fn tell(
-    replay: &mut OpenRun,
+    replay: &mut Run,
+    cache: &OutcomeCache,
     steps: Range<u32>,
     analysis: Option<&Analysis>,
     language: Language,
@@ -152,7 +159,9 @@ fn tell(
 
     // Stops at the causes explain a violation better than a recovery that has failed.
     let is_violated = analysis.is_some_and(|it| it.kind == OutcomeKind::Violated);
-    let script = if is_violated { replay.planned_script(language) } else { ScriptView::default() };
+    let outcomes = Outcomes::new(replay, cache);
+    let script =
+        if is_violated { outcomes.planned_script(language) } else { ScriptView::default() };
     let mut chapters = match script.violation.filter(|it| it.step >= steps.start) {
         None => chapters(replay, target, language),
         // Without a recognized cause, the titles are whole lines of the event log.
@@ -177,15 +186,11 @@ fn tell(
     Some(Aftermath { steps, chapters, result: None, awaited, skipped: None })
 }
 
-fn chapters(replay: &OpenRun, steps: Range<u32>, language: Language) -> Vec<Told> {
+fn chapters(replay: &Run, steps: Range<u32>, language: Language) -> Vec<Told> {
     if replay.protocol().has_moments() {
         return choice::chapters(replay, steps, language);
     }
 
-    let major = replay.repairs_itself().then(|| overlay::chapters(replay, &steps, language));
+    let major = repairs_itself(replay).then(|| overlay::chapters(replay, &steps, language));
     milestones::chapters(replay, steps, major.unwrap_or_default(), language)
-}
-
-fn open(scenario: Scenario) -> Option<Box<OpenRun>> {
-    open_at_start(Link { scenario, checks: Vec::new() }).ok()
 }

@@ -1,7 +1,7 @@
 //! Chooses the chapters of a move among the moments that follow it.
 
 use super::{MAX_CHAPTERS, Told};
-use crate::OpenRun;
+use crate::run::Run;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Moment, MomentText, Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, RecoveredState, Recovery};
@@ -45,7 +45,7 @@ impl Found {
 }
 
 /// Returns the chapters of the move whose aftermath is `steps`.
-pub(super) fn chapters(replay: &OpenRun, steps: Range<u32>, language: Language) -> Vec<Told> {
+pub(super) fn chapters(replay: &Run, steps: Range<u32>, language: Language) -> Vec<Told> {
     let earlier = moments(replay, steps.start.saturating_sub(EARLIER_STEPS)..steps.start, language);
     let news = news(&earlier, moments(replay, steps.clone(), language));
 
@@ -73,8 +73,8 @@ pub(super) fn chapters(replay: &OpenRun, steps: Range<u32>, language: Language) 
     at_one_step.iter().enumerate().map(tell).collect()
 }
 
-fn moments(replay: &OpenRun, steps: Range<u32>, language: Language) -> Vec<Found> {
-    let log = replay.tree.current_run().log();
+fn moments(replay: &Run, steps: Range<u32>, language: Language) -> Vec<Found> {
+    let log = replay.log();
     let mut found = Vec::new();
     for step in steps {
         let Some(process) = log.step_record(step).and_then(|it| it.event.process()) else {
@@ -152,7 +152,7 @@ fn joined_by_others(first: &Found, news: &[Found], end: u32, language: Language)
 }
 
 /// Words the moments of one step as a chapter.
-fn chapter(replay: &OpenRun, moments: &[&Found], has_reasons: bool, language: Language) -> Told {
+fn chapter(replay: &Run, moments: &[&Found], has_reasons: bool, language: Language) -> Told {
     let first = moments[0];
     let texts = || moments.iter().map(|found| &found.moment.text);
 
@@ -193,7 +193,7 @@ fn chapter(replay: &OpenRun, moments: &[&Found], has_reasons: bool, language: La
 }
 
 /// True if the run keeps the rules and the assumptions on which the reasons rest.
-fn are_reasons_true(replay: &OpenRun) -> bool {
+fn are_reasons_true(replay: &Run) -> bool {
     let (protocol, scenario) = (replay.protocol(), replay.scenario());
     let has_all_rules = !scenario.settings.has_bug()
         && protocol.setting_switches().iter().all(|switch| !switch.is_off(scenario));
@@ -208,7 +208,7 @@ fn are_reasons_true(replay: &OpenRun) -> bool {
             )
         });
 
-    let state = replay.tree.current_run().state();
+    let state = replay.machine().state();
     let engine = state.engine();
     let keeps_assumptions = match protocol.tolerated_faults(engine) {
         // Crashes beyond the limit stop such a protocol, but make no reason false.

@@ -1,7 +1,7 @@
 //! Chooses the chapters of a protocol that names no moments, from the milestones of its labels.
 
 use super::{MAX_CHAPTERS, Told};
-use crate::OpenRun;
+use crate::run::Run;
 use bivalent_engine::run::{ProtocolText, Standing};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
@@ -11,14 +11,14 @@ use std::ops::Range;
 /// Returns the chapters of the move whose aftermath is `steps`: the first distinct milestones,
 /// unless a new leader or the chapters that are `major` need the place.
 pub(super) fn chapters(
-    replay: &OpenRun,
+    replay: &Run,
     steps: Range<u32>,
     mut major: Vec<Told>,
     language: Language,
 ) -> Vec<Told> {
     let mut minor = Vec::new();
 
-    let log = replay.tree.current_run().log();
+    let log = replay.log();
     for reaction in steps.flat_map(|step| log.reactions(step)).filter(|it| it.number > 0) {
         let takes_office = reaction.change.is_some_and(|it| !leads(it.before) && leads(it.after));
         let earlier = (0..reaction.number).rev().flat_map(|number| log.reactions(number));

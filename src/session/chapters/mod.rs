@@ -14,14 +14,16 @@ mod spotlight;
 
 pub(crate) use aftermath::{Aftermath, MAX_MOVES};
 
-use crate::OpenRun;
-use crate::outcome::MAX_EAGER_PROCESSES;
-use crate::view::ends::is_scheduled;
+use crate::actions::is_scheduled;
+use crate::outcome::{MAX_EAGER_PROCESSES, Outcomes};
+use crate::run::Run;
+use aftermath::{find_aftermaths, untouched_aftermath};
 use bivalent_engine::run::{MomentKind, Scenario};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, capitalize, join_chinese, join_sentences};
 use bivalent_wire::{Chapter, OverwrittenEntry, RunView, Stop, StopKind, say};
+use spotlight::add_spotlight;
 
 /// The number of chapters that a move can have.
 const MAX_CHAPTERS: usize = 3;
@@ -95,20 +97,20 @@ pub(crate) struct ChapterCache(Option<(CacheKey, Vec<Aftermath>)>);
 /// The scenario, the step of its outcome, the step at which a button was pressed, and the language.
 type CacheKey = (Scenario, Option<u32>, Option<u32>, Language);
 
-impl OpenRun {
+impl ChapterCache {
     /// Adds the chapters to a view that has its outcome and its names.
-    pub(crate) fn add_chapters(&mut self, view: &mut RunView, language: Language) {
-        if !self.has_chapters(view) {
+    pub fn add_to(&mut self, outcomes: Outcomes<'_>, view: &mut RunView, language: Language) {
+        if !has_chapters(outcomes.run, view) {
             return;
         }
 
-        let result = view.outcome.as_ref().and_then(|_| Some(self.analysis()?.step()));
-        let pressed_at = self.performed().and_then(|performed| performed.pressed_at);
-        let key = (self.scenario().clone(), result, pressed_at, language);
-        let aftermaths = match self.chapters.0.take_if(|(known, _)| *known == key) {
+        let result = view.outcome.as_ref().and_then(|_| Some(outcomes.analysis()?.step()));
+        let pressed_at = outcomes.run.performed().and_then(|performed| performed.pressed_at);
+        let key = (outcomes.run.scenario().clone(), result, pressed_at, language);
+        let aftermaths = match self.0.take_if(|(known, _)| *known == key) {
             Some((_, aftermaths)) => aftermaths,
-            None if result.is_none() => Vec::from_iter(self.untouched_aftermath(language)),
-            None => self.find_aftermaths(u32::MAX, language),
+            None if result.is_none() => Vec::from_iter(untouched_aftermath(outcomes, language)),
+            None => find_aftermaths(outcomes, u32::MAX, language),
         };
 
         // A built-in scenario's captions tell its own part of the run.
@@ -134,38 +136,43 @@ impl OpenRun {
 
         if let Some(result) = result {
             let awaited = last.and_then(|last| last.awaited);
-            self.add_spotlight(view, &shown, (result, awaited), language);
+            add_spotlight(outcomes.run, view, &shown, (result, awaited), language);
         }
-        self.chapters.0 = Some((key, aftermaths));
+        self.0 = Some((key, aftermaths));
     }
 
     /// Returns the aftermaths of the latest moves up to the step of `view`, which is this run's.
-    pub(crate) fn aftermaths(&self, view: &RunView, language: Language) -> Vec<Aftermath> {
-        let is_told = view.outcome.is_some() && self.has_chapters(view);
-        match self.chapters.0.as_ref().filter(|_| is_told) {
+    pub fn aftermaths(
+        &self,
+        outcomes: Outcomes<'_>,
+        view: &RunView,
+        language: Language,
+    ) -> Vec<Aftermath> {
+        let is_told = view.outcome.is_some() && has_chapters(outcomes.run, view);
+        match self.0.as_ref().filter(|_| is_told) {
             Some((_, all)) if all.iter().all(|it| it.steps.start <= view.step) => all.clone(),
-            Some(_) => self.find_aftermaths(view.step, language),
+            Some(_) => find_aftermaths(outcomes, view.step, language),
             None => Vec::new(),
         }
     }
+}
 
-    /// True unless something else tells the run: the key steps of a counterexample, or the
-    /// comparison with a run without some rule.
-    fn has_chapters(&self, view: &RunView) -> bool {
-        let script = &view.script;
-        let is_algorithm =
-            view.program.is_none() && view.trace.is_none() && view.opens.0 != ViewKind::Game;
-        let has_key_steps = script.is_counterexample && is_scheduled(self.scenario());
-        if !is_algorithm || has_key_steps || view.difference.is_some() {
-            return false;
-        }
-
-        let is_untouched = script.length == 0
-            && script.stops.is_empty()
-            && script.faults.is_empty()
-            && script.failure().is_none()
-            && view.screen.acted.is_empty();
-        let is_small = view.processes.len() as u32 <= MAX_EAGER_PROCESSES;
-        view.outcome.is_some() || is_untouched && is_small && view.timed
+/// True unless something else tells the run: the key steps of a counterexample, or the
+/// comparison with a run without some rule.
+fn has_chapters(run: &Run, view: &RunView) -> bool {
+    let script = &view.script;
+    let is_algorithm =
+        view.program.is_none() && view.trace.is_none() && view.opens.0 != ViewKind::Game;
+    let has_key_steps = script.is_counterexample && is_scheduled(run.scenario());
+    if !is_algorithm || has_key_steps || view.difference.is_some() {
+        return false;
     }
+
+    let is_untouched = script.length == 0
+        && script.stops.is_empty()
+        && script.faults.is_empty()
+        && script.failure().is_none()
+        && view.screen.acted.is_empty();
+    let is_small = view.processes.len() as u32 <= MAX_EAGER_PROCESSES;
+    view.outcome.is_some() || is_untouched && is_small && view.timed
 }

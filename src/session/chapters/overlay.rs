@@ -1,23 +1,21 @@
 //! The chapters of an overlay in free play: the result of its lookup, and its repair.
 
 use super::Told;
-use crate::OpenRun;
-use crate::outcome::wording::lookup_result;
-use crate::overlay::lookup_report::Lookup;
-use crate::overlay::repair::is_repaired;
-use crate::run::cursor::Cursor;
+use crate::outcome::lookup_result;
+use crate::overlay::{Lookup, is_repaired, repairs};
+use crate::run::{Cursor, Run};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::ops::Range;
 
 /// Returns the chapters of the move whose aftermath is `steps`. The lookup's result is one of them
 /// only if the tables had to be repaired, since the move ends with it otherwise.
-pub(super) fn chapters(replay: &OpenRun, steps: &Range<u32>, language: Language) -> Vec<Told> {
+pub(super) fn chapters(replay: &Run, steps: &Range<u32>, language: Language) -> Vec<Told> {
     let Some(upkeep) = replay.goal().upkeep else { return Vec::new() };
     let last = Cursor::at(replay, steps.end.saturating_sub(1));
     let mut chapters = Vec::new();
 
-    let repairs = replay.repairs(language).into_iter().filter(|(step, _)| steps.contains(step));
+    let repairs = repairs(replay, language).into_iter().filter(|(step, _)| steps.contains(step));
     chapters.extend(repairs.map(|(step, title)| Told::new(step, None, &title, language)));
     let first_wave = chapters.first().map(|told| told.stop.step);
 

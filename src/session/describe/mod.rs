@@ -1,16 +1,26 @@
 //! Describes the events of a run in text, for the event log.
 
-pub(crate) mod roles;
+mod labels;
+mod latencies;
+mod roles;
+mod rules;
 mod sentence;
+mod trace;
 
-use bivalent_engine::run::{LogReader, LoggedEffect, Protocol, ProtocolText, describe_action};
-use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId};
+pub(crate) use roles::{replicated_log, role};
+pub(crate) use rules::rules_at_current_step;
+pub(crate) use trace::{describe_trace_event, message_of};
+
+use bivalent_engine::run::{
+    LogReader, LoggedEffect, ProcessSummary, Protocol, ProtocolText, describe_action,
+};
+use bivalent_engine::sim::{
+    Action, Configuration, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId,
+};
 use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol, python};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::phrase;
-use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, VALUE_MARK, VERBATIM_MARK, capitalize};
-use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange};
+use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange, phrase, say};
 
 /// True if the choice of `p` at `step` only stands for its start. See [`python::LATE_START`].
 fn is_late_start(log: LogReader<'_, AnyProtocol>, step: u32, p: ProcessId) -> bool {
@@ -126,7 +136,7 @@ pub fn event_view(
     view.kind = kind;
     let explanation = log.explain(step, language);
     view.text = sentence::event_line(log, &what, &explanation, &mut view, language);
-    view.labels = crate::view::annotations::labels(log, &view, language);
+    view.labels = labels::labels(log, &view, language);
     // Losses come last, because the reasons refer to the process as "it".
     let losses = sentence::losses(log, &view, language);
     let remarks = view.labels.iter_mut().filter_map(|label| label.sentence.take());
@@ -145,7 +155,7 @@ pub(crate) fn decision(
 ) -> Option<String> {
     let mut view = event_view(log, step, language)?;
     let explanation = log.explain(step, language);
-    let labels = crate::view::annotations::labels(log, &view, language);
+    let labels = labels::labels(log, &view, language);
     let Some(line) = sentence::decision_line(log, &explanation, &mut view, language) else {
         return Some(view.text);
     };
@@ -274,8 +284,7 @@ fn describe_trigger(
                 view.turned = group.iter().map(|p| p.0).collect();
             }
             if let Action::Move(p, _) = **intervention
-                && let Some(text) =
-                    crate::view::latencies::describe_move(log, p, view.step, language)
+                && let Some(text) = latencies::describe_move(log, p, view.step, language)
             {
                 return (EventKind::Act, text);
             }
@@ -305,7 +314,7 @@ pub fn describe_intervention(
     language: Language,
 ) -> String {
     if let Action::Delay(id, _) = *intervention
-        && let Some(text) = crate::view::latencies::describe_delay(log, id, step, language)
+        && let Some(text) = latencies::describe_delay(log, id, step, language)
     {
         return text;
     }
@@ -370,4 +379,18 @@ fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<
         })
     };
     log.effects(step).iter().filter_map(sent_message).collect()
+}
+
+/// Summarizes the state of each process.
+pub fn process_summaries(
+    protocol: &AnyProtocol,
+    configuration: &Configuration<AnyProcess>,
+    language: Language,
+) -> Vec<ProcessSummary> {
+    let n = configuration.process_count();
+    let summary = |p| {
+        let slot = configuration.state_of(p);
+        protocol.process_summary(&slot.process, &slot.stable, n, language)
+    };
+    configuration.process_ids().map(summary).collect()
 }

@@ -1,11 +1,28 @@
-//! The Chinese error messages for scenario URLs, files and saved sessions.
+//! The error from opening a run, and the Chinese messages for links, files and saved runs.
 
 use super::file::RunFileError;
 use super::saved::SavedTreeError;
 use super::{LinkError, known_names};
-use crate::LoadError;
+use bivalent_engine::run::InputError;
 use bivalent_history::lab;
 use bivalent_wire::words::LocalizedError;
+
+/// An error from opening a run.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum LoadError {
+    /// The scenario URL cannot be parsed.
+    #[error(transparent)]
+    Link(#[from] LinkError),
+    /// The scenario URL contains an input that the protocol does not accept.
+    #[error(transparent)]
+    Input(#[from] InputError),
+    /// The saved text of a run and its branches cannot be parsed.
+    #[error(transparent)]
+    Kept(#[from] SavedTreeError),
+    /// A file cannot be imported.
+    #[error(transparent)]
+    File(#[from] RunFileError),
+}
 
 impl LocalizedError for LinkError {
     fn chinese(&self) -> String {

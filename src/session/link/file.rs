@@ -1,4 +1,4 @@
-//! Exports a run as a JSON file, which scripts can read and which can be imported again.
+//! The JSON file of a run, which scripts can read and which can be imported again.
 //!
 //! # Format, version 1
 //!
@@ -33,8 +33,8 @@
 //! Files are untrusted input: their size is bounded, they are never evaluated, and they cannot
 //! cause a panic.
 
-use crate::link::{Link, LinkError};
-use crate::{LoadError, OpenRun, open_at_link_step};
+use super::error::LoadError;
+use super::{Link, LinkError};
 use bivalent_history::FileKind;
 use bivalent_protocols::python;
 use bivalent_wire::compact::CompactSort;
@@ -51,11 +51,6 @@ const FORMAT: &str = "bivalent-run";
 const VERSION: u64 = 1;
 /// The maximum file size, in bytes.
 const MAX_FILE_BYTES: usize = 32 * 1024 * 1024;
-/// The maximum number of events in a file. The latest ones are kept.
-const MAX_EVENTS: u32 = 10_000;
-/// The maximum number of events requested from the session at once.
-const EVENTS_PER_BATCH: u32 = 4000;
-
 /// The reason why a file cannot be imported as a run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RunFileError {
@@ -128,18 +123,18 @@ struct EventJson<'a> {
     vector: Option<Vec<u32>>,
 }
 
-/// Returns the open run up to its current step as JSON, one event per line. `vector` gives the
-/// events' vector timestamps.
-pub fn export_run_json(
-    session: &mut OpenRun,
+/// Returns the file of a run that has this view, this link and these events, one event per line.
+/// `vector` gives the events' vector timestamps.
+pub(crate) fn write_run_file(
+    view: &RunView,
+    parsed_link: &Link,
+    events: &[EventView],
     vector: &dyn Fn(&EventView) -> Option<Vec<u32>>,
     language: Language,
 ) -> String {
-    let view = session.view(language);
-    let events = recent_events(session, MAX_EVENTS, language);
-    let RunView { title, about, broken_rules, link, step, now, digest, properties, .. } = &view;
-    let title = session.scenario().figure.title.as_ref().unwrap_or(title);
-    let stored = to_scenario_json(&session.link());
+    let RunView { title, about, broken_rules, link, step, now, digest, properties, .. } = view;
+    let title = parsed_link.scenario.figure.title.as_ref().unwrap_or(title);
+    let stored = to_scenario_json(parsed_link);
     let events = events.iter().map(|event| to_json(&EventJson { event, vector: vector(event) }));
     let line = |name: &str, value: String| format!("  \"{name}\": {value}");
     let fields = [
@@ -161,21 +156,8 @@ pub fn export_run_json(
     format!("{{\n{}\n}}\n", fields.join(",\n"))
 }
 
-/// Returns the last `max_events` events up to the current step.
-pub fn recent_events(session: &OpenRun, max_events: u32, language: Language) -> Vec<EventView> {
-    let end = session.current_step() + 1;
-    let first = end.saturating_sub(max_events);
-    let batches = (first..end).step_by(EVENTS_PER_BATCH as usize);
-    batches
-        .flat_map(|from| session.events(from, (from + EVENTS_PER_BATCH).min(end), language).events)
-        .collect()
-}
-
-/// Opens a file written by [`export_run_json`], or a scenario URL, at the step that it specifies.
-///
-/// # Errors
-/// Returns an error that says what is wrong and what was expected.
-pub fn import_run(text: &str) -> Result<Box<OpenRun>, LoadError> {
+/// Returns the link of a file that [`write_run_file`] has written, or of a text that is a link.
+pub(crate) fn read_run_file(text: &str) -> Result<Link, LoadError> {
     let text = text.trim_start_matches('\u{feff}').trim();
     if text.is_empty() {
         return Err(RunFileError::Empty.into());
@@ -197,9 +179,7 @@ pub fn import_run(text: &str) -> Result<Box<OpenRun>, LoadError> {
     };
     let is_link = !is_json && !text.contains('\n') && text.contains("#v1");
     let other_kind = || FileKind::of(text).filter(|kind| *kind != FileKind::Run && !is_link);
-    open_at_link_step(
-        link.map_err(|error| other_kind().map_or(error, |it| RunFileError::OtherKind(it).into()))?,
-    )
+    link.map_err(|error| other_kind().map_or(error, |it| RunFileError::OtherKind(it).into()))
 }
 
 /// Extracts an exported run or a scenario URL from a Markdown code fence, and an exported run from

@@ -21,11 +21,17 @@
 //! The `k`-th of `m` check digests is the digest of step `at * k / m`, truncated to 16 bits.
 //! Another version of the program uses them to find where its replay diverges, and warns about it.
 //!
-//! [`Fragment`] parses the text around the fields.
+//! [`LinkFragment`] parses the text around the fields.
 
 mod error;
-pub(crate) mod file;
-pub(crate) mod saved;
+mod file;
+mod saved;
+
+pub use error::LoadError;
+pub use file::RunFileError;
+pub(crate) use file::{read_run_file, write_run_file};
+pub(crate) use saved::SavedTree;
+pub use saved::SavedTreeError;
 
 use bivalent_engine::run::{
     BuiltInScenario, Intervention, InterventionError, MAX_INTERVENTIONS, MAX_STEPS, Protocol,
@@ -388,4 +394,13 @@ pub fn built_in_link_at(built_in: &BuiltInScenario, at: u32) -> String {
     let name = Some(built_in.name.to_owned());
     let scenario = Scenario { name, at, ..built_in.scenario.clone() };
     Link { scenario, checks: Vec::new() }.write()
+}
+
+/// Returns the shareable URL fragment that encodes a scenario.
+pub fn link_of(scenario: Scenario) -> String {
+    Link { scenario, checks: Vec::new() }.text()
+}
+
+pub(crate) fn find_protocol(name: &str) -> Result<AnyProtocol, LinkError> {
+    AnyProtocol::from_name(name).ok_or_else(|| LinkError::Protocol { name: name.to_owned() })
 }

@@ -10,7 +10,7 @@
 //! Branches are listed in order of creation, parents first. The text is validated like a link,
 //! since it may have been modified in storage.
 
-use crate::link::{Link, LinkError};
+use super::{Link, LinkError};
 use bivalent_engine::run::{Branch, BranchCause, MAX_STEPS, Protocol, RunTree};
 
 /// The maximum length of a serialized tree of branches, in bytes.

@@ -10,17 +10,17 @@
 
 use super::attempt::Attempt;
 use super::disruption::Disruption;
+use super::moves::try_last_move;
 use super::obstacle::{Obstacle, awaits_old_message};
 use super::request::{Request, RequestStatus, affected};
 use super::side_effects::{SideEffects, TOLERANCE};
 use super::trial::{Trial, budget};
 use super::{earlier, remedy};
-use crate::overlay::failed_joins::FailedJoins;
-use crate::overlay::lookup_report::Lookup;
-use crate::overlay::repair::{Maintenance, Repair, reconnects, resumption};
-use crate::run::cursor::{Cursor, Tenure};
-use crate::run::failure::Failure;
-use crate::{Link, OpenRun, open_at_start};
+use crate::actions::network_repairs;
+use crate::overlay::{
+    FailedJoins, Lookup, Maintenance, Repair, reconnects, repairs_itself, resumption,
+};
+use crate::run::{Cursor, Failure, Run, Tenure};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Intervention, Parameter, Protocol, Purpose};
 use bivalent_engine::sim::{Action, MessageId, ProcessId, ProcessSet, Time};
@@ -86,12 +86,12 @@ pub(crate) struct Analysis {
 
 impl Analysis {
     /// Analyzes the last action of a run.
-    pub fn of_last_action(run: &OpenRun) -> Option<Self> {
-        Some(Self::of_attempt(run, run.try_last_move(Maintenance::of(run))?))
+    pub fn of_last_action(run: &Run) -> Option<Self> {
+        Some(Self::of_attempt(run, try_last_move(run, Maintenance::of(run))?))
     }
 
     /// Analyzes the last action with its request after `step`. `None` if none can be made by then.
-    pub fn with_request_after(run: &OpenRun, step: u32) -> Option<Self> {
+    pub fn with_request_after(run: &Run, step: u32) -> Option<Self> {
         let attempt = Attempt::new(run, &run.scenario().interventions, Maintenance::Manual, step)?;
         // A run that has done without a survivor's value has a result too.
         let Trial { test, is_violated, request, .. } = &attempt.trial;
@@ -99,7 +99,7 @@ impl Analysis {
         has_result.then(|| Self::of_attempt(run, attempt))
     }
 
-    fn of_attempt(run: &OpenRun, attempt: Attempt) -> Self {
+    fn of_attempt(run: &Run, attempt: Attempt) -> Self {
         let Attempt { actions, before, after, interrupted_end, request, trial } = attempt;
         let assumed = added_requests(run, &trial);
         let unjudged = Self::unjudged(actions, &before, after, trial.watched());
@@ -129,7 +129,7 @@ impl Analysis {
             analysis.compare(&before, request);
         }
         analysis.show_disruption();
-        if run.repairs_itself() && analysis.assumed.is_empty() {
+        if repairs_itself(run) && analysis.assumed.is_empty() {
             analysis.show_repair();
         }
         if matches!(
@@ -146,8 +146,8 @@ impl Analysis {
     }
 
     /// Returns the requests that the analysis of the last action would assume.
-    pub fn missing_requests(run: &OpenRun, maintenance: Maintenance) -> Vec<Intervention> {
-        let attempt = run.try_last_move(maintenance);
+    pub fn missing_requests(run: &Run, maintenance: Maintenance) -> Vec<Intervention> {
+        let attempt = try_last_move(run, maintenance);
         attempt.map(|attempt| added_requests(run, &attempt.trial)).unwrap_or_default()
     }
 
@@ -271,7 +271,7 @@ impl Analysis {
             interrupted: before.waiting().intersection(down),
             had_network_fault: !network.cuts.is_empty()
                 || !before.engine().is_timed()
-                || !remedy::network_repairs(before.engine()).is_empty(),
+                || !network_repairs(before.engine()).is_empty(),
             shown: start.following(&trial.cursor),
             start,
             trial,
@@ -622,7 +622,7 @@ impl Analysis {
             return None;
         }
         scenario.set(flag.name, "on").ok()?;
-        let run = open_at_start(Link { scenario, checks: Vec::new() }).ok()?;
+        let run = Run::at_start(scenario)?;
 
         let attempt = Attempt::new(&run, &run.scenario().interventions, Maintenance::Manual, 0)?;
         let trial = attempt.trial.watched();
@@ -663,7 +663,7 @@ fn origin_of_interrupted_lookup(before: &Cursor, after: &Cursor) -> Option<Proce
     (trial.lookup_status() == Some(LookupStatus::Failed)).then_some(origin)
 }
 
-fn added_requests(run: &OpenRun, trial: &Trial) -> Vec<Intervention> {
+fn added_requests(run: &Run, trial: &Trial) -> Vec<Intervention> {
     let all = trial.cursor.scenario.interventions.iter();
     all.skip(run.scenario().interventions.len()).cloned().collect()
 }

@@ -1,105 +1,87 @@
 //! Announces a new run: "Run 2, with p2 down."
 
 use super::obstacle::groups_among;
-use crate::OpenRun;
 use crate::describe::message_text_from_id;
-use crate::run::cursor::Cursor;
-use bivalent_engine::check::Value;
+use crate::run::{Cursor, NewRun, Run};
 use bivalent_engine::run::{Protocol, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, agreeing, join_chinese, list};
 use bivalent_wire::{phrase, run_label, say};
 
-/// The beginning of a run that an action has started in place of the one on the screen.
-#[derive(Clone)]
-pub(crate) struct NewRun {
-    /// The step at which the run opens, after the faults that apply from its first messages on.
-    pub step: u32,
-    /// The last intervention of the action that has started the run.
-    pub action: Option<Action>,
-    /// True if that action waits for a later step.
-    pub is_action_ahead: bool,
-    pub has_new_setting: bool,
-    /// The decision of the previous run.
-    pub previous_value: Option<Value>,
+/// Returns the announcement of the current branch, and its step, if it begins a new run.
+pub(crate) fn announcement(run: &Run, language: Language) -> Option<(u32, String)> {
+    let new_run = run.new_run_of_branch()?;
+    let start = Cursor::at(run, new_run.step);
+    let label = run_label(run.run_number(), language);
+
+    // "Down" would contradict a picture in which the process's messages still arrive.
+    let down = start.processes(|state| state.status.is_down());
+    let in_flight = start.engine().configuration().buffer.iter();
+    let senders: ProcessSet = in_flight.map(|(_, envelope)| envelope.id.from).collect();
+    let crashing = down.intersection(senders);
+
+    let mut conditions = conditions(&start, down.without(crashing), new_run, language);
+    let mut events = Vec::new();
+    if !crashing.is_empty() {
+        // After the colon, a crash from the previous run would read as the effect of the move.
+        let is_condition = !conditions.is_empty();
+        let clauses = if is_condition { &mut conditions } else { &mut events };
+        clauses.push(late_crashes(crashing, is_condition, language));
+    }
+    events.extend(describe_start(run, new_run, language));
+
+    let has_both = (!conditions.is_empty(), !events.is_empty());
+    let conditions = match language {
+        Language::English => list(language, &conditions),
+        Language::Chinese => conditions.join("，"),
+    };
+    let events = events.join(&say!(language, ", and ", "；"));
+    let text = match has_both {
+        (false, false) => say!(language, "{label}, without faults.", "{label}：没有故障。"),
+        (true, false) => {
+            say!(language, "{label}, with {conditions}.", "{label}：{conditions}。")
+        }
+        (false, true) => say!(language, "{label}: {events}.", "{label}：{events}。"),
+        (true, true) => say!(
+            language,
+            "{label}, with {conditions}: {events}.",
+            "{label}：{conditions}；{events}。"
+        ),
+    };
+    Some((new_run.step, join_chinese(&text)))
 }
 
-impl OpenRun {
-    /// Returns the announcement of the current branch, and its step, if it begins a new run.
-    pub(crate) fn announcement(&self, language: Language) -> Option<(u32, String)> {
-        let new_run = self.new_run_of_branch()?;
-        let start = Cursor::at(self, new_run.step);
-        let label = run_label(self.run_number(), language);
-
-        // "Down" would contradict a picture in which the process's messages still arrive.
-        let down = start.processes(|state| state.status.is_down());
-        let in_flight = start.engine().configuration().buffer.iter();
-        let senders: ProcessSet = in_flight.map(|(_, envelope)| envelope.id.from).collect();
-        let crashing = down.intersection(senders);
-
-        let mut conditions = conditions(&start, down.without(crashing), new_run, language);
-        let mut events = Vec::new();
-        if !crashing.is_empty() {
-            // After the colon, a crash from the previous run would read as the effect of the move.
-            let is_condition = !conditions.is_empty();
-            let clauses = if is_condition { &mut conditions } else { &mut events };
-            clauses.push(late_crashes(crashing, is_condition, language));
-        }
-        events.extend(self.event(new_run, language));
-
-        let has_both = (!conditions.is_empty(), !events.is_empty());
-        let conditions = match language {
-            Language::English => list(language, &conditions),
-            Language::Chinese => conditions.join("，"),
-        };
-        let events = events.join(&say!(language, ", and ", "；"));
-        let text = match has_both {
-            (false, false) => say!(language, "{label}, without faults.", "{label}：没有故障。"),
-            (true, false) => {
-                say!(language, "{label}, with {conditions}.", "{label}：{conditions}。")
-            }
-            (false, true) => say!(language, "{label}: {events}.", "{label}：{events}。"),
-            (true, true) => say!(
-                language,
-                "{label}, with {conditions}: {events}.",
-                "{label}：{conditions}；{events}。"
-            ),
-        };
-        Some((new_run.step, join_chinese(&text)))
+/// Describes the action that has started the run, unless it is among the run's conditions.
+fn describe_start(run: &Run, new_run: &NewRun, language: Language) -> Option<String> {
+    let action = new_run.action.as_ref()?;
+    let is_condition = matches!(
+        action,
+        Action::Crash(_)
+            | Action::Pause(_)
+            | Action::Lag(..)
+            | Action::Partition(_)
+            | Action::SetBehaviour(..)
+            | Action::Slow(None, _)
+    );
+    if is_condition && !new_run.is_action_ahead {
+        return None;
     }
 
-    /// Describes the action that has started the run, unless it is among the run's conditions.
-    fn event(&self, new_run: &NewRun, language: Language) -> Option<String> {
-        let action = new_run.action.as_ref()?;
-        let is_condition = matches!(
-            action,
-            Action::Crash(_)
-                | Action::Pause(_)
-                | Action::Lag(..)
-                | Action::Partition(_)
-                | Action::SetBehaviour(..)
-                | Action::Slow(None, _)
-        );
-        if is_condition && !new_run.is_action_ahead {
-            return None;
+    let event = match action {
+        Action::Drop(_) => say!(language, "a message is lost", "一条消息丢失"),
+        Action::Lag(p, _) => say!(language, "{p} becomes slow", "{p} 变慢"),
+        Action::Slow(..) => say!(language, "messages become late", "消息开始迟到"),
+        _ => {
+            let protocol = run.protocol();
+            let typed = action.clone().try_map_input(|it| protocol.parse_input(&it)).ok()?;
+            let named = |id| message_text_from_id(id, language);
+            describe_action(protocol, &typed, &named, language)
         }
-
-        let event = match action {
-            Action::Drop(_) => say!(language, "a message is lost", "一条消息丢失"),
-            Action::Lag(p, _) => say!(language, "{p} becomes slow", "{p} 变慢"),
-            Action::Slow(..) => say!(language, "messages become late", "消息开始迟到"),
-            _ => {
-                let protocol = self.protocol();
-                let typed = action.clone().try_map_input(|it| protocol.parse_input(&it)).ok()?;
-                let named = |id| message_text_from_id(id, language);
-                describe_action(protocol, &typed, &named, language)
-            }
-        };
-        Some(match new_run.is_action_ahead {
-            true => say!(language, "{event} midway", "运行到中途时，{event}"),
-            false => event,
-        })
-    }
+    };
+    Some(match new_run.is_action_ahead {
+        true => say!(language, "{event} midway", "运行到中途时，{event}"),
+        false => event,
+    })
 }
 
 /// Lists the faults with which a run begins: `p2 down`, `p1 slow`.

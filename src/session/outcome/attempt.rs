@@ -1,14 +1,11 @@
 //! Tries a gesture with the requests that it needs.
 
 use super::request::{Request, RequestStatus, is_usual};
+use super::survivor::gives_values;
 use super::trial::{Trial, budget};
-use crate::OpenRun;
-use crate::overlay::failed_joins::FailedJoins;
-use crate::overlay::join::asked_to_join;
-use crate::overlay::lookup::RequestKind;
-use crate::overlay::repair::{Maintenance, at_rest, reconnects};
-use crate::run::cursor::Cursor;
-use crate::view::screen::is_one_drag;
+use crate::actions::is_one_drag;
+use crate::overlay::{FailedJoins, Maintenance, RequestKind, asked_to_join, at_rest, reconnects};
+use crate::run::{Cursor, Run};
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::{Action, ProcessSet};
 use bivalent_wire::overlays::identifiers::LookupStatus;
@@ -28,7 +25,7 @@ impl Attempt {
     /// Tries the last gesture among these interventions of a run. It adds no request until the run
     /// has reached the step `postponed_to`.
     pub fn new(
-        run: &OpenRun,
+        run: &Run,
         interventions: &[Intervention],
         maintenance: Maintenance,
         mut postponed_to: u32,
@@ -79,7 +76,7 @@ impl Attempt {
         }
 
         let next = recorded.get(interventions.len()).map(|next| &next.action);
-        let gives_values = !request.is_passive && run.gives_values();
+        let gives_values = !request.is_passive && gives_values(run);
         let request = request.numbered_like(next, &after).giving_values(gives_values);
         let steps = budget(after.scenario.processes);
         let mut trial = Trial::run(&after, request.postponed(postponed_to), steps);

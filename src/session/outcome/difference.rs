@@ -1,10 +1,10 @@
 //! Compares the outcome of a change to a run with how the original ends.
 
+use super::Outcomes;
 use super::analysis::Analysis;
 use super::request::Request;
 use super::wording::{Wording, takeover};
-use crate::OpenRun;
-use crate::run::cursor::Cursor;
+use crate::run::{Cursor, Run};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::ProcessId;
@@ -45,16 +45,16 @@ impl RunResult {
     }
 }
 
-impl OpenRun {
+impl Outcomes<'_> {
     /// Returns the result that the run reaches without further requests.
-    pub fn result(&self) -> RunResult {
-        RunResult::of(&self.continuation())
+    pub fn result(self) -> RunResult {
+        RunResult::of(&continuation(self.run))
     }
 
     /// Says how the outcome that the run's reader is told differs from `original`, if it does.
-    pub fn difference_from(&self, original: &RunResult, language: Language) -> Option<String> {
+    pub fn difference_from(self, original: &RunResult, language: Language) -> Option<String> {
         // The outcome may assume a request, which alone must not make the difference.
-        let continuation = self.continuation();
+        let continuation = continuation(self.run);
         if RunResult::of(&continuation) == *original {
             return None;
         }
@@ -65,12 +65,12 @@ impl OpenRun {
         let old_leader = analysis.old_leader.map(|leader| leader.process);
         let is_fine = |result: &RunResult| !result.is_violated && !result.is_waiting;
         let are_both_fine = is_fine(original) && is_fine(&result);
-        let replaced = original.decided.filter(|_| self.protocol().goal_text().names_value());
+        let replaced = original.decided.filter(|_| self.run.protocol().goal_text().names_value());
         let summary = || wording.clause();
         let clause = match result.leader {
             _ if result == *original => return None,
             _ if !wording.is_fact_at(analysis.step()) => {
-                wording.forecast(&Cursor::at(self, analysis.step())).headline
+                wording.forecast(&Cursor::at(self.run, analysis.step())).headline
             }
             _ if original.is_violated && is_fine(&result) => {
                 Clause::new(say!(language, "the violation does not occur", "不再违反性质"))
@@ -84,7 +84,7 @@ impl OpenRun {
             }
             None if result.decided.is_none() => return None,
             None if let Some(old) = replaced => {
-                let old = verbatim(self.value_name(old.0, language));
+                let old = verbatim(self.run.value_name(old.0, language));
                 // The outcome's own headline may already compare two values. A protocol that decides
                 // once gets no request, so its continuation is the same run.
                 let decision = Wording::new(self, &continuation, language).clause()?;
@@ -92,18 +92,18 @@ impl OpenRun {
             }
             None => summary()?,
         };
-        Some(self.with_names(join_chinese(&clause.title())))
+        Some(self.run.with_names(join_chinese(&clause.title())))
     }
+}
 
-    /// Analyzes how the run goes on after its last intervention.
-    pub(super) fn continuation(&self) -> Analysis {
-        self.continuation_after(self.last_intervention_step())
-    }
+/// Analyzes how the run goes on after its last intervention.
+pub(super) fn continuation(run: &Run) -> Analysis {
+    continuation_after(run, run.last_intervention_step())
+}
 
-    /// Analyzes how the run goes on after a step that no intervention follows.
-    pub(super) fn continuation_after(&self, step: u32) -> Analysis {
-        let (before, after) = (Cursor::at(self, step.saturating_sub(1)), Cursor::at(self, step));
-        let request = Request::passive_after(&before, &after);
-        Analysis::of_continuation(after, request)
-    }
+/// Analyzes how the run goes on after a step that no intervention follows.
+pub(super) fn continuation_after(run: &Run, step: u32) -> Analysis {
+    let (before, after) = (Cursor::at(run, step.saturating_sub(1)), Cursor::at(run, step));
+    let request = Request::passive_after(&before, &after);
+    Analysis::of_continuation(after, request)
 }

@@ -1,6 +1,6 @@
 //! Finds a process whose timeouts depose leaders, because it is slow or receives nothing.
 
-use crate::run::cursor::{Cursor, Tenure};
+use crate::run::{Cursor, Tenure};
 use bivalent_engine::check::link_works;
 use bivalent_engine::run::{Epoch, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet};

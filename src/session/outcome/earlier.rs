@@ -2,7 +2,7 @@
 
 use super::request::{Request, affected};
 use super::trial::{Trial, budget};
-use crate::run::cursor::Cursor;
+use crate::run::Cursor;
 use bivalent_engine::sim::Action;
 
 /// The maximum number of steps that are tried. In a longer run they are evenly spaced.

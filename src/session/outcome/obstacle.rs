@@ -1,7 +1,7 @@
 //! The structural reasons why waiting processes cannot be served. A slow run has none.
 
 use super::request::request_targets;
-use crate::run::cursor::Cursor;
+use crate::run::Cursor;
 use bivalent_engine::check::{VerdictClaim, VerdictStatus, can_hear_from, link_works};
 use bivalent_engine::run::{ProtocolText, Purpose, Quorum};
 use bivalent_engine::sim::{

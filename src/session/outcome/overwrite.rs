@@ -1,7 +1,6 @@
 //! Finds a command that another entry replaces in a replicated log, and whether it was committed.
 
-use crate::OpenRun;
-use crate::run::cursor::Cursor;
+use crate::run::{Cursor, Run};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Epoch, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessId;
@@ -31,7 +30,7 @@ impl Overwrite {
     /// Follows `now` up to step `end`. Returns the command `preferred` if a replica loses it, or
     /// else the first that the leader at the start loses, or else that any replica does.
     pub fn find(
-        run: &OpenRun,
+        run: &Run,
         mut now: Cursor,
         end: u32,
         preferred: Option<u32>,

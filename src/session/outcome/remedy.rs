@@ -1,47 +1,15 @@
-//! Repairs of standing faults, and the search for those that let a stuck run go on.
+//! Searches for the repairs of standing faults that let a stuck run go on.
 
 use super::request::Request;
 use super::trial::{Trial, budget};
-use crate::run::cursor::Cursor;
+use crate::actions::{network_repairs, process_repairs};
+use crate::run::Cursor;
 use bivalent_engine::run::Purpose;
-use bivalent_engine::sim::{
-    Action, Engine, HONEST_BEHAVIOUR, LinkQuality, ProcessSet, ProcessStatus, RecoveredState,
-    Schedule, Time,
-};
-use bivalent_protocols::AnyProcess;
+use bivalent_engine::sim::{Action, HONEST_BEHAVIOUR, ProcessSet, Schedule};
 use bivalent_wire::compact::CompactSort;
 
 /// The maximum number of parts of a remedy. Each costs a trial.
 const MAX_PARTS: usize = 16;
-
-/// Returns the actions that make all links reliable and fast, and release all messages.
-pub fn network_repairs(engine: &Engine<AnyProcess>) -> Vec<Action> {
-    let (network, reliable) = (engine.network(), LinkQuality::default());
-    let qualities = network.links.iter().map(|(link, quality)| (Some(*link), *quality));
-    let lossy =
-        qualities.chain([(None, network.quality)]).filter(|(_, quality)| *quality != reliable);
-    let delays = network.link_extra_latency.iter().map(|(link, delay)| (Some(*link), *delay));
-    let slow = delays.chain([(None, network.extra_latency)]).filter(|(_, delay)| delay.0 > 0);
-    let held =
-        engine.configuration().buffer.iter().filter(|(key, _)| engine.delivery_state(*key).held);
-    (lossy.map(|(link, _)| Action::SetLink(link, reliable)))
-        .chain(slow.map(|(link, _)| Action::Slow(link, Time(0))))
-        .chain(network.lags.keys().map(|p| Action::Lag(*p, Time(0))))
-        .chain(held.map(|(_, envelope)| Action::Release(envelope.id)))
-        .collect()
-}
-
-/// Returns the actions that end partitions and pauses, and restart processes with `disk`.
-pub fn process_repairs(engine: &Engine<AnyProcess>, disk: Option<RecoveredState>) -> Vec<Action> {
-    let all = engine.configuration();
-    let heal = (!engine.network().cuts.is_empty()).then_some(Action::HealAll);
-    let revive = all.process_ids().filter_map(|p| match all.state_of(p).status {
-        ProcessStatus::Paused => Some(Action::Resume(p)),
-        ProcessStatus::Crashed => Some(Action::Recover(p, disk)),
-        _ => None,
-    });
-    heal.into_iter().chain(revive).collect()
-}
 
 /// Returns actions that serve all who wait in `stuck` if applied `now`, and of which none is needless.
 pub(super) fn find(now: &Cursor, stuck: &Trial) -> Option<Vec<Action>> {

@@ -1,11 +1,9 @@
 //! The request that tests a service after an action.
 
 use super::obstacle::connected_groups;
-use super::remedy::network_repairs;
-use crate::command_number::{submitted_command, unused_command};
-use crate::overlay::join::asked_to_join;
-use crate::overlay::lookup_report::{Lookup, id_space};
-use crate::run::cursor::{Cursor, Tenure};
+use crate::actions::{network_repairs, submitted_command, unused_command};
+use crate::overlay::{Lookup, asked_to_join};
+use crate::run::{Cursor, Tenure};
 use bivalent_engine::run::{Goal, IdSpace, InputSpec, Protocol, Purpose, RunState};
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
@@ -132,7 +130,7 @@ impl Request {
 
     fn to_service(action: &Action, before: &Cursor, after: &Cursor) -> Self {
         let purpose = after.goal.purpose;
-        if let Some(space) = id_space(after) {
+        if let Some(space) = after.id_space() {
             return Self::lookup(action, before, after, &space);
         }
         let buffer = &before.engine().configuration().buffer;
@@ -317,7 +315,7 @@ impl Request {
         let verb = self.reader.and(now.goal.read).or(now.goal.request)?;
         let inputs = now.protocol().inputs(&now.scenario.settings);
         let numbered = inputs.iter().find(|spec| spec.name == verb && spec.number.is_some());
-        let text = match (id_space(now), numbered) {
+        let text = match (now.id_space(), numbered) {
             (Some(space), _) => format!("{verb}.{}", space.format.write(self.key)),
             (None, Some(_)) if now.goal.purpose == Purpose::Log && !self.has_old_numbers => {
                 format!("{verb}.{}", unused_command(&now.scenario, &now.state))

@@ -1,15 +1,13 @@
 //! Finds what an action changes in a run that serves every process, besides the result.
 
 use super::trial::Trial;
-use crate::overlay::lookup_report::id_space;
-use crate::run::cursor::Cursor;
-use crate::run::failure::Failure;
+use crate::overlay::nodes;
+use crate::run::{Cursor, Failure};
 use bivalent_engine::check::{Value, VerdictStatus};
-use bivalent_engine::run::{Goal, ProtocolText, Purpose};
+use bivalent_engine::run::{Goal, Purpose};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Time};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerView};
-use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
 /// The difference of times that counts as none.
@@ -262,12 +260,6 @@ fn failing_step(start: &Cursor, end: &Cursor, property: usize) -> u32 {
     let mut now = start.following(end);
     while status(&now, property) != verdict && now.step() < end.step() && now.advance() {}
     now.step()
-}
-
-/// Returns the nodes of an overlay, by process number.
-pub(super) fn nodes(now: &Cursor) -> Vec<PeerView> {
-    let Some(space) = id_space(now) else { return Vec::new() };
-    now.protocol().overlay(&space, now.engine(), None, Language::English).nodes
 }
 
 fn cells(node: &PeerView) -> impl Iterator<Item = &PeerCell> {

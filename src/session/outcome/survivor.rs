@@ -4,9 +4,9 @@
 //! that the first run is simple, and its crash would otherwise stop a majority that could go on.
 //! The others therefore get theirs when they need it, by a request that a link records.
 
+use super::ending::proposals_up_to;
 use super::trial::{MAX_REQUESTS, budget};
-use crate::OpenRun;
-use crate::run::cursor::Cursor;
+use crate::run::{Cursor, Run};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Intervention, ProtocolText, Scenario};
 use bivalent_engine::sim::{Action, ProcessId};
@@ -22,55 +22,44 @@ pub(crate) struct OwnValue {
     pub step: u32,
 }
 
-impl OpenRun {
-    /// Leaves all proposals to the user, as a challenge or a task must. This holds until an action
-    /// is performed, whose timing then decides.
-    pub fn withhold_values(&mut self) {
-        self.outcomes.entry.take();
-        self.outcomes.added_requests.take();
-        self.outcomes.withholds_values = true;
+/// True if a process that has nothing to propose gets a value.
+pub(super) fn gives_values(run: &Run) -> bool {
+    if !run.goal().request.is_some_and(|request| request.starts_with(PROPOSE)) {
+        return false;
+    }
+    let is_withheld = run.performed().map_or(run.withholds_values, |it| it.withholds_values);
+
+    // Whoever chooses the order of events, or starts ballots by hand, wants exactly that run.
+    let scenario = run.scenario();
+    let starts_ballot =
+        |action: &Action| matches!(action, Action::Input(..)) && !is_proposal(action);
+    let is_scripted = run.has_scripted_order()
+        || scenario.interventions.iter().any(|done| starts_ballot(&done.action));
+
+    // The author of a scenario, or of a run with rival proposers, has chosen who has a value.
+    let is_like_opening = match scenario.name.as_deref() {
+        Some(name) => name == OPENING,
+        None => proposals_up_to(run, 0).len() == 1,
+    };
+    is_like_opening && !is_scripted && !is_withheld
+}
+
+/// Returns the requests that give values to processes if the run goes on from the current step.
+pub(crate) fn missing_values(run: &Run) -> Vec<Intervention> {
+    if !gives_values(run) {
+        return Vec::new();
     }
 
-    /// True if a process that has nothing to propose gets a value.
-    pub(super) fn gives_values(&self) -> bool {
-        if !self.goal().request.is_some_and(|request| request.starts_with(PROPOSE)) {
-            return false;
-        }
-        let is_withheld =
-            self.performed().map_or(self.outcomes.withholds_values, |it| it.withholds_values);
+    let now = Cursor::here(run);
+    let (planned, _) = plan(&now, 0);
+    planned.scenario.interventions[now.scenario.interventions.len()..].to_vec()
+}
 
-        // Whoever chooses the order of events, or starts ballots by hand, wants exactly that run.
-        let scenario = self.scenario();
-        let starts_ballot =
-            |action: &Action| matches!(action, Action::Input(..)) && !is_proposal(action);
-        let is_scripted = self.has_scripted_order()
-            || scenario.interventions.iter().any(|done| starts_ballot(&done.action));
-
-        // The author of a scenario, or of a run with rival proposers, has chosen who has a value.
-        let is_like_opening = match scenario.name.as_deref() {
-            Some(name) => name == OPENING,
-            None => self.proposals_up_to(0).len() == 1,
-        };
-        is_like_opening && !is_scripted && !is_withheld
-    }
-
-    /// Returns the requests that give values to processes if the run goes on from the current step.
-    pub(crate) fn missing_values(&self) -> Vec<Intervention> {
-        if !self.gives_values() {
-            return Vec::new();
-        }
-
-        let now = Cursor::at(self, self.current_step());
-        let (planned, _) = plan(&now, 0);
-        planned.scenario.interventions[now.scenario.interventions.len()..].to_vec()
-    }
-
-    /// Returns the request with which a new run begins by giving the first value to a second process.
-    pub(super) fn repeated_proposal(&self) -> Option<Intervention> {
-        let is_repeated = self.gives_values()
-            && matches!(self.proposals_up_to(1)[..], [(_, first), (_, second)] if first == second);
-        self.scenario().interventions.first().filter(|_| is_repeated).cloned()
-    }
+/// Returns the request with which a new run begins by giving the first value to a second process.
+pub(super) fn repeated_proposal(run: &Run) -> Option<Intervention> {
+    let is_repeated = gives_values(run)
+        && matches!(proposals_up_to(run, 1)[..], [(_, first), (_, second)] if first == second);
+    run.scenario().interventions.first().filter(|_| is_repeated).cloned()
 }
 
 /// True if the action asks a process to propose a value.

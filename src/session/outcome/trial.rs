@@ -1,11 +1,12 @@
 //! Plays a copy of a run on until every running process is served, a property fails, or the budget ends.
 
 use super::request::{Request, RequestStatus};
-use super::survivor::{self, OwnValue};
-use crate::overlay::lookup_report::{Lookup, id_space};
-use crate::run::cursor::{Cursor, Tenure};
+use super::survivor;
+use super::survivor::OwnValue;
+use crate::overlay::Lookup;
+use crate::run::{Cursor, Tenure};
 use bivalent_engine::check::Value;
-use bivalent_engine::run::{IdSpace, ProtocolText, Purpose};
+use bivalent_engine::run::{IdSpace, OverlayQueries, ProtocolText, Purpose};
 use bivalent_engine::sim::{ProcessId, ProcessSet, Time};
 use bivalent_wire::overlays::identifiers::LookupStatus;
 
@@ -82,7 +83,7 @@ impl Trial {
             unserved: ProcessSet::default(),
             requests_left: MAX_REQUESTS,
             is_undecided: false,
-            space: id_space(start),
+            space: start.id_space(),
         }
     }
 
@@ -233,9 +234,11 @@ impl Trial {
     /// Records the lookup if it has ended. Returns true if it has found the right node.
     fn follow_lookup(&mut self) -> bool {
         let (Some(space), now) = (&self.space, &self.cursor) else { return false };
+        let is_active =
+            |it: &dyn OverlayQueries<_>| it.is_lookup_active(space, now.engine(), self.request.key);
         if !now.effects.ends_lookup
             && now.step() > self.last_progress
-            && now.protocol().is_lookup_active(space, now.engine(), self.request.key)
+            && now.protocol().overlay().is_some_and(is_active)
         {
             return false;
         }

@@ -3,8 +3,7 @@
 use super::earlier;
 use super::request::Request;
 use super::trial::{Trial, budget};
-use crate::OpenRun;
-use crate::run::cursor::Cursor;
+use crate::run::{Cursor, Run};
 use bivalent_engine::sim::{Action, Process};
 
 /// The actions that take the place of a run's last ones.
@@ -14,45 +13,43 @@ pub(crate) struct Variant {
     pub actions: Vec<Action>,
 }
 
-impl OpenRun {
-    /// Returns a replacement for `actions`, the run's last, that violates a property. `None` if the
-    /// algorithm has all its rules, or if the actions do so as they are.
-    pub(crate) fn violating_variant(&self, actions: &[Action]) -> Option<Variant> {
-        let all = &self.scenario().interventions;
-        let (others, own) = all.split_at(all.len().checked_sub(actions.len())?);
-        let (first, last) = (own.first()?, actions.last()?);
-        let is_one_gesture = own.iter().map(|done| &done.action).eq(actions)
-            && own.iter().zip(first.step..).all(|(done, step)| done.step == step);
-        let has_variants = self.decides_once() || matches!(last, Action::SetBehaviour(..));
-        if !has_variants || !self.lacks_rule() || !is_one_gesture || last.is_repair() {
-            return None;
-        }
-
-        let before = Cursor::at(self, first.step - 1);
-        if violates(&before, actions) {
-            return None;
-        }
-
-        if let Action::SetBehaviour(group, _) = last {
-            let liar = &before.engine().configuration().state_of(*group.first()?).process;
-            let lie = |name: &&str| vec![Action::SetBehaviour(group.clone(), (*name).to_owned())];
-            let actions = liar.behaviours().iter().map(lie).find(|lie| violates(&before, lie))?;
-            return Some(Variant { after: before.step(), actions });
-        }
-
-        let mut now = Cursor::at(self, others.last().map_or(0, |previous| previous.step));
-        let after = earlier::find(now.clone(), actions)?;
-        now.seek(after);
-        violates(&now, actions).then(|| Variant { after, actions: actions.to_vec() })
+/// Returns a replacement for `actions`, the run's last, that violates a property. `None` if the
+/// algorithm has all its rules, or if the actions do so as they are.
+pub(crate) fn violating_variant(run: &Run, actions: &[Action]) -> Option<Variant> {
+    let all = &run.scenario().interventions;
+    let (others, own) = all.split_at(all.len().checked_sub(actions.len())?);
+    let (first, last) = (own.first()?, actions.last()?);
+    let is_one_gesture = own.iter().map(|done| &done.action).eq(actions)
+        && own.iter().zip(first.step..).all(|(done, step)| done.step == step);
+    let has_variants = run.decides_once() || matches!(last, Action::SetBehaviour(..));
+    if !has_variants || !lacks_rule(run) || !is_one_gesture || last.is_repair() {
+        return None;
     }
 
-    /// True if the algorithm is wrong as it is, has an injected bug, or has quorums that need not
-    /// overlap.
-    fn lacks_rule(&self) -> bool {
-        let goal = self.goal();
-        let has_small_quorums = goal.quorum.is_some_and(|it| 2 * it.size <= it.servers.len());
-        goal.is_naive || has_small_quorums || self.scenario().settings.has_bug()
+    let before = Cursor::at(run, first.step - 1);
+    if violates(&before, actions) {
+        return None;
     }
+
+    if let Action::SetBehaviour(group, _) = last {
+        let liar = &before.engine().configuration().state_of(*group.first()?).process;
+        let lie = |name: &&str| vec![Action::SetBehaviour(group.clone(), (*name).to_owned())];
+        let actions = liar.behaviours().iter().map(lie).find(|lie| violates(&before, lie))?;
+        return Some(Variant { after: before.step(), actions });
+    }
+
+    let mut now = Cursor::at(run, others.last().map_or(0, |previous| previous.step));
+    let after = earlier::find(now.clone(), actions)?;
+    now.seek(after);
+    violates(&now, actions).then(|| Variant { after, actions: actions.to_vec() })
+}
+
+/// True if the algorithm is wrong as it is, has an injected bug, or has quorums that need not
+/// overlap.
+fn lacks_rule(run: &Run) -> bool {
+    let goal = run.goal();
+    let has_small_quorums = goal.quorum.is_some_and(|it| 2 * it.size <= it.servers.len());
+    goal.is_naive || has_small_quorums || run.scenario().settings.has_bug()
 }
 
 fn violates(before: &Cursor, actions: &[Action]) -> bool {

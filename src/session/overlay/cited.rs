@@ -1,7 +1,6 @@
 //! Finds the nodes and the bucket that the picture of an overlay's counterexample emphasizes.
 
-use crate::OpenRun;
-use bivalent_engine::run::{IdSpace, ProtocolText};
+use super::SmallOverlay;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::VerdictStatus;
 use bivalent_wire::link::figure::replace_numbered;
@@ -22,14 +21,15 @@ struct Replacement {
     new: PeerPointer,
 }
 
-impl OpenRun {
+impl SmallOverlay<'_> {
     /// Returns the properties that were violated recently, each with its step. Any later
     /// intervention ends the emphasis, except a lookup, which may show the harm.
-    fn recent_violations(&self, space: &IdSpace) -> Vec<(&'static str, u32)> {
-        let run = self.tree.current_run();
+    fn recent_violations(&self) -> Vec<(&'static str, u32)> {
+        let run = self.run.machine();
         let now = run.step();
-        let intervention = self.scenario().interventions.iter().rfind(|intervention| {
-            intervention.step <= now && self.requested_key(space, &intervention.action).is_none()
+        let intervention = self.run.scenario().interventions.iter().rfind(|intervention| {
+            intervention.step <= now
+                && self.run.requested_key(&self.space, &intervention.action).is_none()
         });
         let first = intervention.map_or(0, |intervention| intervention.step);
         let recent = first.max(now.saturating_sub(EMPHASIZED_STEPS))..=now;
@@ -45,18 +45,18 @@ impl OpenRun {
     }
 
     /// Returns the nodes that the verdicts of recent violations refer to.
-    pub(crate) fn cited_nodes(&self, space: &IdSpace) -> Vec<u32> {
-        let violations = self.recent_violations(space);
+    pub(super) fn cited_nodes(&self) -> Vec<u32> {
+        let violations = self.recent_violations();
         if violations.is_empty() {
             return Vec::new();
         }
         let cited = RefCell::new(Vec::new());
-        for mut property in self.tree.current_run().properties(Language::English) {
+        for mut property in self.run.machine().properties(Language::English) {
             if violations.iter().any(|(name, _)| *name == property.name) {
                 // Until names are applied, a verdict refers to each node by a placeholder.
                 replace_numbered("p", &mut property.verdict.why, &|process| {
                     let mut cited = cited.borrow_mut();
-                    if process < space.ids.len() && !cited.contains(&(process as u32)) {
+                    if process < self.space.ids.len() && !cited.contains(&(process as u32)) {
                         cited.push(process as u32);
                     }
                     None
@@ -68,27 +68,21 @@ impl OpenRun {
 
     /// True if a lookup from step `start` to `end` has no part in the recent violations: it began
     /// before them, has done no harm, and caused none by ending.
-    pub(crate) fn is_aside(
-        &self,
-        space: &IdSpace,
-        lookup: &LookupTrace,
-        start: u32,
-        end: Option<u32>,
-    ) -> bool {
+    pub(super) fn is_aside(&self, lookup: &LookupTrace, start: u32, end: Option<u32>) -> bool {
         let is_harmless = matches!(lookup.status, LookupStatus::Running | LookupStatus::Correct)
             && !lookup.is_absent;
-        let mut violations = self.recent_violations(space).into_iter();
+        let mut violations = self.recent_violations().into_iter();
         is_harmless && violations.all(|(_, step)| start < step && end != Some(step))
     }
 
     /// Marks the contact that a node replaced in the step of a recent violation, if there is one.
-    pub(crate) fn mark_eviction(&self, space: &IdSpace, view: &mut IdSpaceView) {
+    pub(super) fn mark_eviction(&self, view: &mut IdSpaceView) {
         // Only a tree has buckets, and comparing them takes a replay.
-        if !space.is_tree {
+        if !self.space.is_tree {
             return;
         }
-        let mut violations = self.recent_violations(space).into_iter();
-        let replacement = violations.find_map(|(_, step)| self.replacement(space, step));
+        let mut violations = self.recent_violations().into_iter();
+        let replacement = violations.find_map(|(_, step)| self.replacement(step));
         let Some(Replacement { node, old, new }) = replacement else { return };
 
         let peer = &mut view.nodes[node.0 as usize];
@@ -103,12 +97,11 @@ impl OpenRun {
     }
 
     /// Returns the change of a bucket in which one contact took the place of another in a step.
-    fn replacement(&self, space: &IdSpace, step: u32) -> Option<Replacement> {
-        let run = self.tree.current_run();
+    fn replacement(&self, step: u32) -> Option<Replacement> {
+        let run = self.run.machine();
         let node = run.log().step_record(step)?.event.process()?;
         let contacts = |step| {
-            let state = run.engine_at(step);
-            let mut view = self.protocol().overlay(space, &state, None, Language::English);
+            let mut view = self.bare_view(&run.engine_at(step));
             view.nodes.swap_remove(node.0 as usize).pointers
         };
         let (before, after) = (contacts(step.checked_sub(1)?), contacts(step));

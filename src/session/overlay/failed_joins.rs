@@ -1,11 +1,10 @@
 //! The joins of an overlay that have failed.
 
-use super::lookup_report::id_space;
+use super::nodes;
 use super::repair::at_rest;
-use crate::run::cursor::Cursor;
+use crate::run::Cursor;
 use bivalent_engine::run::{OverlayEvent, ProtocolText};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
 /// The running nodes that stay outside the overlay, each with the step in which its join fails.
@@ -21,15 +20,14 @@ impl FailedJoins {
 
     fn find(now: &Cursor) -> Option<Self> {
         // The replay is costly, and needless where every node is a member.
-        let space = id_space(now)?;
-        let nodes = now.protocol().overlay(&space, now.engine(), None, Language::English).nodes;
+        now.id_space()?;
+        let nodes = nodes(now);
         now.running().iter().find(|p| !nodes[p.0 as usize].is_member)?;
         let end = at_rest(now.clone())?;
         let replay = end.replay()?;
 
-        let (protocol, log) = (end.protocol(), replay.tree.current_run().log());
-        let is_failure =
-            |output: &_| protocol.overlay_event(output) == Some(OverlayEvent::JoinFailed);
+        let (queries, log) = (end.protocol().overlay()?, replay.log());
+        let is_failure = |output: &_| queries.event(output) == Some(OverlayEvent::JoinFailed);
         let mut failures = BTreeMap::new();
         for step in (0..=end.step()).flat_map(|number| log.reactions(number)) {
             if step.outputs.iter().any(|output| is_failure(output)) {

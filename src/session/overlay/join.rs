@@ -1,8 +1,9 @@
 //! Follows the latest join of a small overlay through the log.
 
+use super::SmallOverlay;
 use super::lookup::{KeyRequest, MAX_LOOKUP_STEPS};
-use crate::OpenRun;
-use bivalent_engine::run::{IdSpace, Intervention, LoggedEffect, OverlayEvent, ProtocolText, Step};
+use super::route::ChoiceCache;
+use bivalent_engine::run::{Intervention, LoggedEffect, OverlayEvent, Step};
 use bivalent_engine::sim::{Action, GlobalState, ProcessId};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::overlays::routing::{JoinView, RoutedHop, RoutingChoice, Transit};
@@ -10,35 +11,36 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::ops::RangeInclusive;
 
-impl OpenRun {
+impl SmallOverlay<'_> {
     /// Returns the recent steps in which a join takes the place of the latest lookup: those after it,
     /// and that of a join which the lookup only tests, by asking for the new node's identifier.
-    fn join_steps(&self, space: &IdSpace, lookup: Option<KeyRequest>) -> RangeInclusive<u32> {
-        let now = self.current_step();
+    fn join_steps(&self, lookup: Option<KeyRequest>) -> RangeInclusive<u32> {
+        let now = self.run.current_step();
         let oldest = now.saturating_sub(MAX_LOOKUP_STEPS);
         let Some(lookup) = lookup else { return oldest..=now };
 
         // Others may find the new node only after some maintenance, as in Chord.
-        let earlier = self.scenario().interventions.iter().take_while(|it| it.step < lookup.step);
-        let previous = earlier.filter(|it| !self.is_maintenance(space, &it.action)).last();
+        let earlier =
+            self.run.scenario().interventions.iter().take_while(|it| it.step < lookup.step);
+        let previous = earlier.filter(|it| !self.is_maintenance(&it.action)).last();
         let tested = previous.filter(|previous| {
             self.is_accepted(previous.step)
-                && asked_to_join(&previous.action).is_some_and(|p| space.id(p) == lookup.key)
+                && asked_to_join(&previous.action).is_some_and(|p| self.space.id(p) == lookup.key)
         });
         tested.map_or(lookup.step + 1, |join| join.step.max(oldest))..=now
     }
 
     /// True if an action is a request that neither names a key nor changes the membership.
-    pub(crate) fn is_maintenance(&self, space: &IdSpace, action: &Action) -> bool {
+    pub(super) fn is_maintenance(&self, action: &Action) -> bool {
         let Action::Input(_, request) = action else { return false };
         let changes_membership = request == "leave" || asked_to_join(action).is_some();
-        !changes_membership && self.requested_key(space, action).is_none()
+        !changes_membership && self.run.requested_key(&self.space, action).is_none()
     }
 
     /// Returns the node that was asked to join last, unless a lookup has taken its place.
-    pub(crate) fn newcomer(&self, space: &IdSpace, lookup: Option<KeyRequest>) -> Option<u32> {
-        let recent = self.join_steps(space, lookup);
-        self.scenario().interventions.iter().rev().find_map(|intervention| {
+    pub(super) fn newcomer(&self, lookup: Option<KeyRequest>) -> Option<u32> {
+        let recent = self.join_steps(lookup);
+        self.run.scenario().interventions.iter().rev().find_map(|intervention| {
             let p = asked_to_join(&intervention.action)?;
             (recent.contains(&intervention.step) && self.is_accepted(intervention.step))
                 .then_some(p.0)
@@ -47,38 +49,37 @@ impl OpenRun {
 
     /// Returns a contact across the ring from a new identifier, if joins are routed. The nearest
     /// node would be a neighbour on the ring, and leave no route to see.
-    pub(crate) fn distant_contact(&self, space: &IdSpace, id: u32) -> Option<ProcessId> {
-        let engine = self.tree.current_run().engine();
-        let view = self.protocol().overlay(space, engine, None, Language::English);
+    pub fn distant_contact(&self, id: u32) -> Option<ProcessId> {
+        let engine = self.run.engine();
+        let view = self.bare_view(engine);
         view.digit_bits?;
-        let far_side = space.format.after(id, space.format.last() / 3);
+        let far_side = self.space.format.after(id, self.space.format.last() / 3);
         let members = (0..engine.processes()).map(ProcessId).filter(|p| {
             view.nodes[p.0 as usize].is_member && !engine.state_of(*p).status.is_down()
         });
-        members.min_by_key(|p| space.format.distance(far_side, space.id(*p)))
+        members.min_by_key(|p| self.space.format.distance(far_side, self.space.id(*p)))
     }
 
     /// Describes the latest attempt of a routed join, unless a lookup has taken its place.
-    pub(crate) fn latest_join(
+    pub(super) fn latest_join(
         &self,
-        space: &IdSpace,
         lookup: Option<KeyRequest>,
+        choices: &ChoiceCache,
         language: Language,
     ) -> Option<JoinView> {
-        let (protocol, run) = (self.protocol(), self.tree.current_run());
-        let (start, joiner) = self.join_steps(space, lookup).rev().find_map(|step| {
+        let run = self.run.machine();
+        let (start, joiner) = self.join_steps(lookup).rev().find_map(|step| {
             run.log().effects(step).iter().find_map(|effect| match effect {
                 LoggedEffect::Sent { id, message, .. }
                 | LoggedEffect::Lost { id, message, origin: None, .. } => {
-                    (protocol.joiner(message) == Some(id.from)).then_some((step, id.from))
+                    (self.queries.joiner(message) == Some(id.from)).then_some((step, id.from))
                 }
                 _ => None,
             })
         })?;
         let mut steps = Vec::new();
         for step in (start..=run.step()).flat_map(|number| run.log().reactions(number)) {
-            let mut events =
-                step.outputs.iter().filter_map(|output| protocol.overlay_event(output));
+            let mut events = step.outputs.iter().filter_map(|output| self.queries.event(output));
             let is_last =
                 step.process == joiner && events.any(|event| matches!(event, OverlayEvent::Joined));
             steps.push(step);
@@ -86,20 +87,20 @@ impl OpenRun {
                 break;
             }
         }
-        let route = self.join_route(space, joiner, &steps, language);
+        let route = self.join_route(joiner, &steps, choices, language);
         steps.retain(|step| step.process == joiner);
-        Some(JoinView { route, ..protocol.routed_join(|| steps, run.engine(), language)? })
+        Some(JoinView { route, ..self.queries.routed_join(steps, run.engine(), language)? })
     }
 
     /// Returns the requests of a join in `steps`, without repetitions.
     fn join_route(
         &self,
-        space: &IdSpace,
         joiner: ProcessId,
         steps: &[Step<'_, AnyProcess>],
+        choices: &ChoiceCache,
         language: Language,
     ) -> Vec<RoutedHop> {
-        let is_request = |message| self.protocol().joiner(message) == Some(joiner);
+        let is_request = |message| self.queries.joiner(message) == Some(joiner);
         let mut route: Vec<RoutedHop> = Vec::new();
         for step in steps {
             let from = step.process;
@@ -117,13 +118,14 @@ impl OpenRun {
                     route.push(self.explain_hop(
                         step.number,
                         (from, to),
-                        space.id(joiner),
+                        self.space.id(joiner),
+                        choices,
                         language,
                     ));
                 }
             }
         }
-        let state: &dyn GlobalState<_> = self.tree.current_run().engine();
+        let state: &dyn GlobalState<_> = self.run.engine();
         for (_, envelope) in state.messages() {
             if is_request(envelope.message)
                 && let Some(hop) = hop_between(&mut route, envelope.id.from, envelope.to)

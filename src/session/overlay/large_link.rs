@@ -1,6 +1,6 @@
 //! The link from a small overlay to a large one that answers the same question.
 
-use crate::OpenRun;
+use super::SmallOverlay;
 use bivalent_engine::run::{IdSpace, Intervention};
 use bivalent_engine::sim::{Action, KeyedRng, ProcessId, RngStream};
 use bivalent_wire::link::fragment::{self, LinkEncoding};
@@ -39,11 +39,11 @@ fn membership_event(Intervention { step, action }: &Intervention) -> Option<Memb
     Some(MembershipEvent { step: *step, node, is_join })
 }
 
-impl OpenRun {
+impl SmallOverlay<'_> {
     /// Returns the link to 100,000 nodes. It repeats the latest join or crash and the latest lookup,
     /// or else the next ones.
-    pub(crate) fn large_link(&self, space: &IdSpace, view: &IdSpaceView) -> String {
-        let scenario = self.scenario();
+    pub(super) fn large_link(&self, view: &IdSpaceView) -> String {
+        let scenario = self.run.scenario();
         let mut fields = vec!["nodes=100000".to_owned(), format!("seed={}", scenario.seed)];
         for (parameter, value) in scenario.settings.all_values() {
             let name = parameter.name;
@@ -52,16 +52,17 @@ impl OpenRun {
             }
         }
         let all = &scenario.interventions;
-        let (past, future) = all.split_at(all.partition_point(|it| it.step <= self.current_step()));
+        let (past, future) =
+            all.split_at(all.partition_point(|it| it.step <= self.run.current_step()));
         let nearest_first = || past.iter().rev().chain(future);
-        let id = |node: ProcessId| space.ids.get(node.0 as usize).copied();
-        let hexadecimal = |id: u32| format!("{:08x}", padded(space, id, scenario.seed));
+        let id = |node: ProcessId| self.space.ids.get(node.0 as usize).copied();
+        let hexadecimal = |id: u32| format!("{:08x}", padded(&self.space, id, scenario.seed));
 
         let event = nearest_first().find_map(membership_event);
         let join_step = event.filter(|event| event.is_join).map_or(0, |join| join.step);
         let lookup =
             nearest_first().filter(|request| request.step > join_step).find_map(|request| {
-                let (origin, key) = self.requested_key(space, &request.action)?;
+                let (origin, key) = self.run.requested_key(&self.space, &request.action)?;
                 Some((id(origin)?, key))
             });
         if let Some(MembershipEvent { node, is_join, .. }) = event {
@@ -73,7 +74,11 @@ impl OpenRun {
         }
         if let Some((origin, key)) = lookup {
             // The lookup starts at the next node, which padding could move beyond the prefix.
-            fields.push(format!("lookup={:08x}.{}", space.key_ref(origin).0, hexadecimal(key)));
+            fields.push(format!(
+                "lookup={:08x}.{}",
+                self.space.key_ref(origin).0,
+                hexadecimal(key)
+            ));
         }
         fragment::write(LinkEncoding::Readable, scenario.protocol, &fields)
     }

@@ -1,9 +1,7 @@
 //! Follows the latest lookup of a small overlay through the log, and judges its result.
 
-use crate::OpenRun;
-use bivalent_engine::run::{
-    IdSpace, InputSpec, LoggedEffect, LookupResult, OverlayEvent, Protocol, ProtocolText,
-};
+use super::SmallOverlay;
+use bivalent_engine::run::{LoggedEffect, LookupResult, OverlayEvent};
 use bivalent_engine::sim::{Action, Event, GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus, LookupTrace, PeerView};
@@ -46,31 +44,20 @@ enum Change {
     Crash,
 }
 
-impl OpenRun {
-    /// Returns the node and the key, if the action is a request with a valid key.
-    pub(crate) fn requested_key(
-        &self,
-        space: &IdSpace,
-        action: &Action,
-    ) -> Option<(ProcessId, u32)> {
-        let Action::Input(p, text) = action else { return None };
-        let inputs = self.protocol().inputs(&self.scenario().settings);
-        Some((*p, space.key(InputSpec::parse_key(inputs, text).ok()??.1)?))
-    }
-
-    pub(crate) fn latest_key_request(&self, space: &IdSpace) -> Option<KeyRequest> {
-        let now = self.current_step();
-        let past = self.scenario().interventions.iter().rev().skip_while(|it| it.step > now);
+impl SmallOverlay<'_> {
+    pub(super) fn latest_key_request(&self) -> Option<KeyRequest> {
+        let now = self.run.current_step();
+        let past = self.run.scenario().interventions.iter().rev().skip_while(|it| it.step > now);
         past.take_while(|it| now - it.step < MAX_LOOKUP_STEPS).find_map(|intervention| {
-            let (origin, key) = self.requested_key(space, &intervention.action)?;
+            let (origin, key) = self.run.requested_key(&self.space, &intervention.action)?;
             let (step, kind) = (intervention.step, RequestKind::of(&intervention.action));
             self.is_accepted(step).then_some(KeyRequest { step, origin, key, kind })
         })
     }
 
     /// True if the request of a step has reached its node, and was not rejected.
-    pub(crate) fn is_accepted(&self, step: u32) -> bool {
-        let log = self.tree.current_run().log();
+    pub(super) fn is_accepted(&self, step: u32) -> bool {
+        let log = self.run.log();
         let is_rejection =
             |it: &_| matches!(it, &LoggedEffect::Ignored(..) | &LoggedEffect::Rejected(..));
         log.step_record(step).is_some_and(|it| matches!(it.event, Event::Intervention(_)))
@@ -78,34 +65,32 @@ impl OpenRun {
     }
 
     /// True if a message is a hop of the request, and not of another node's request for its key.
-    pub(crate) fn is_hop_of(
+    pub(super) fn is_hop_of(
         &self,
-        space: &IdSpace,
         request: KeyRequest,
         sender: ProcessId,
         message: &<AnyProcess as Process>::Message,
     ) -> bool {
-        self.protocol().lookup_key(message) == Some(space.key_ref(request.key))
-            && self.protocol().lookup_origin(message).unwrap_or(sender) == request.origin
+        self.queries.lookup_key(message) == Some(self.space.key_ref(request.key))
+            && self.queries.lookup_origin(message).unwrap_or(sender) == request.origin
     }
 
     /// Returns the progress of a request, and the step of its answer if it has one. `overlay` is that
     /// of the current step.
-    pub(crate) fn trace_lookup(
+    pub(super) fn trace_lookup(
         &self,
-        space: &IdSpace,
         request: KeyRequest,
         overlay: &IdSpaceView,
     ) -> Option<(LookupTrace, Option<u32>)> {
-        let (protocol, run) = (self.protocol(), self.tree.current_run());
+        let run = self.run.machine();
         let KeyRequest { step: start, origin, key, .. } = request;
-        let (log, target) = (run.log(), space.key_ref(key));
+        let (log, target) = (run.log(), self.space.key_ref(key));
         let mut lookup = LookupTrace { key, origin: origin.0, ..LookupTrace::default() };
-        for step in start..=self.current_step() {
+        for step in start..=self.run.current_step() {
             let effects = log.effects(step);
             if let Event::Deliver { id, to, origin } = log.step_record(step)?.event
                 && let Some(sent) = log.sent_message(origin).filter(|sent| sent.step >= start)
-                && self.is_hop_of(space, request, id.from, sent.message)
+                && self.is_hop_of(request, id.from, sent.message)
                 && !effects
                     .iter()
                     .any(|it| matches!(it, LoggedEffect::Lost { id: lost, .. } if *lost == id))
@@ -115,7 +100,7 @@ impl OpenRun {
             }
             let result = effects.iter().find_map(|effect| {
                 let LoggedEffect::Output(p, output) = effect else { return None };
-                let OverlayEvent::Finished(it) = protocol.overlay_event(output)? else {
+                let OverlayEvent::Finished(it) = self.queries.event(output)? else {
                     return None;
                 };
                 // An earlier lookup of the same key can end at a node that this one has not reached.
@@ -134,7 +119,7 @@ impl OpenRun {
                 return Some((LookupTrace { status: LookupStatus::Correct, ..lookup }, Some(step)));
             };
 
-            let owners = self.owners_during(space, request, step, &overlay.nodes);
+            let owners = self.owners_during(request, step, &overlay.nodes);
             let has_value = is_replica && !is_absent;
             let (status, true_owner) = match has_value || owners.contains(&found) {
                 true => (LookupStatus::Correct, None),
@@ -143,7 +128,7 @@ impl OpenRun {
             let answered = LookupTrace { owner: Some(found.0), status, true_owner, ..lookup };
             return Some((answered, Some(step)));
         }
-        if !protocol.is_lookup_active(space, run.engine(), key) {
+        if !self.queries.is_lookup_active(&self.space, run.engine(), key) {
             lookup.status = LookupStatus::Failed;
         }
         Some((lookup, None))
@@ -151,15 +136,9 @@ impl OpenRun {
 
     /// Returns the successive owners of a key from its request to the step `end`. A lookup that
     /// overlaps with a join or a crash may return any of them.
-    fn owners_during(
-        &self,
-        space: &IdSpace,
-        request: KeyRequest,
-        end: u32,
-        nodes: &[PeerView],
-    ) -> Vec<ProcessId> {
-        let mut members = self.members_before(space, request.step, nodes);
-        let owner = |members| self.protocol().key_owner(space, request.key, members);
+    fn owners_during(&self, request: KeyRequest, end: u32, nodes: &[PeerView]) -> Vec<ProcessId> {
+        let mut members = self.members_before(request.step, nodes);
+        let owner = |members| self.queries.key_owner(&self.space, request.key, members);
         let mut owners = Vec::from_iter(owner(members));
         for (p, change) in (request.step..=end).flat_map(|step| self.membership_changes(step)) {
             let node = ProcessSet::from_iter([p]);
@@ -172,10 +151,10 @@ impl OpenRun {
 
     /// Returns the live members before a step. It reasons back from the current step, because reading
     /// the whole log of a long run is slow.
-    fn members_before(&self, space: &IdSpace, step: u32, nodes: &[PeerView]) -> ProcessSet {
-        let engine = self.tree.current_run().engine();
+    fn members_before(&self, step: u32, nodes: &[PeerView]) -> ProcessSet {
+        let engine = self.run.engine();
         let later: Vec<_> =
-            (step..=self.current_step()).flat_map(|it| self.membership_changes(it)).collect();
+            (step..=self.run.current_step()).flat_map(|it| self.membership_changes(it)).collect();
         let was_member = |p: &ProcessId| {
             let (is_down, is_member) =
                 (engine.state_of(*p).status.is_down(), nodes[p.0 as usize].is_member);
@@ -192,7 +171,7 @@ impl OpenRun {
                         .flat_map(|it| self.membership_changes(it).into_iter().rev());
                     earlier
                         .find(|it| it.0 == *p)
-                        .map_or(p.0 < space.members, |it| it.1 == Change::Join)
+                        .map_or(p.0 < self.space.members, |it| it.1 == Change::Join)
                 }
             }
         };
@@ -201,7 +180,7 @@ impl OpenRun {
 
     /// Returns the changes of membership in a step, in order.
     fn membership_changes(&self, step: u32) -> Vec<(ProcessId, Change)> {
-        let log = self.tree.current_run().log();
+        let log = self.run.log();
         let mut changes = Vec::new();
         if let Some(Event::Intervention(action)) = log.step_record(step).map(|it| &it.event)
             && let Action::Crash(p) = **action
@@ -210,7 +189,7 @@ impl OpenRun {
         }
         changes.extend(log.effects(step).iter().filter_map(|effect| match effect {
             LoggedEffect::CrashedMidStep(p) => Some((*p, Change::Crash)),
-            LoggedEffect::Output(p, output) => match self.protocol().overlay_event(output)? {
+            LoggedEffect::Output(p, output) => match self.queries.event(output)? {
                 OverlayEvent::Joined => Some((*p, Change::Join)),
                 OverlayEvent::Left => Some((*p, Change::Leave)),
                 _ => None,

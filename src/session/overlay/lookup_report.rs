@@ -1,17 +1,13 @@
 //! The latest lookup of an overlay, with the nodes that it has missed and the reason why it fails.
 
+use super::SmallOverlay;
 use super::lookup::RequestKind;
-use crate::OpenRun;
 use crate::recent::Recent;
-use crate::run::cursor::Cursor;
-use bivalent_engine::run::{
-    IdSpace, LoggedEffect, OverlayEvent, Protocol, ProtocolText, Scenario, Trigger,
-};
+use crate::run::{Cursor, Run};
+use bivalent_engine::run::{LoggedEffect, OverlayEvent, ProtocolText, Scenario, Trigger};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_protocols::parts::ID_SPACES;
 use bivalent_protocols::peers::ACK;
 use bivalent_wire::overlays::identifiers::{LookupStatus, LookupTrace};
-use bivalent_wire::words::Language;
 
 thread_local! {
     /// The lookups that were last read. Each costs a replay, and every trial of a move asks again.
@@ -38,21 +34,20 @@ pub(crate) struct Lookup {
 }
 
 impl Lookup {
-    pub fn of_run(run: &OpenRun) -> Option<Self> {
-        let space = run.id_space()?;
-        let request = run.latest_key_request(&space)?;
-        let (protocol, machine) = (run.protocol(), run.tree.current_run());
-        let mut overlay = protocol.overlay(&space, machine.engine(), None, Language::English);
-        let (trace, ended) = run.trace_lookup(&space, request, &overlay)?;
+    pub fn of_run(run: &Run) -> Option<Self> {
+        let overlay = SmallOverlay::of(run)?;
+        let (request, machine) = (overlay.latest_key_request()?, run.machine());
+        let mut view = overlay.bare_view(machine.engine());
+        let (trace, ended) = overlay.trace_lookup(request, &view)?;
 
-        run.complete_keys(&space, &mut overlay);
+        overlay.complete_keys(&mut view);
         let is_value_lost =
-            trace.is_absent && overlay.keys.iter().any(|it| it.key == trace.key && it.is_lost());
+            trace.is_absent && view.keys.iter().any(|it| it.key == trace.key && it.is_lost());
 
         let last_steps = ended.into_iter().flat_map(|step| machine.log().reactions(step));
         let replicas = last_steps.flat_map(|step| step.outputs).find_map(|output| {
-            let OverlayEvent::Finished(it) = protocol.overlay_event(output)? else { return None };
-            (it.key == space.key_ref(request.key)).then_some(it.replicas)
+            let OverlayEvent::Finished(it) = overlay.queries.event(output)? else { return None };
+            (it.key == overlay.space.key_ref(request.key)).then_some(it.replicas)
         });
 
         let steps = (request.step..=machine.step()).flat_map(|step| machine.log().reactions(step));
@@ -61,7 +56,7 @@ impl Lookup {
         for step in steps {
             let is_timeout = matches!(step.trigger, Trigger::Timer(_));
             for (to, message) in step.sent {
-                if run.is_hop_of(&space, request, step.process, message) {
+                if overlay.is_hop_of(request, step.process, message) {
                     asked.insert(to);
                     if is_timeout {
                         retry = Some((step.process, to));
@@ -83,7 +78,7 @@ impl Lookup {
     }
 
     pub fn at(cursor: &Cursor) -> Option<Self> {
-        id_space(cursor)?;
+        cursor.id_space()?;
         let read = |_: &Scenario| Self::of_run(&*cursor.replay()?);
         READ.with(|known| known.get_or(cursor.scenario_here(), read))
     }
@@ -110,15 +105,6 @@ impl Lookup {
     }
 }
 
-/// Inlined so that engines without overlays omit the code that uses the result.
-#[inline(always)]
-pub(crate) fn id_space(cursor: &Cursor) -> Option<IdSpace> {
-    if !ID_SPACES.is_linked() {
-        return None;
-    }
-    cursor.protocol().id_space(cursor.scenario.processes, &cursor.scenario.settings)
-}
-
 /// The reason why the last node that a lookup has reached gives it no result.
 pub(crate) enum DeadEnd {
     Joining(ProcessId),
@@ -127,34 +113,33 @@ pub(crate) enum DeadEnd {
 
 impl DeadEnd {
     /// Examines the latest lookup of a run, which has failed.
-    pub fn find(run: &OpenRun) -> Option<Self> {
-        let space = run.id_space()?;
-        let request = run.latest_key_request(&space)?;
-        let (protocol, machine) = (run.protocol(), run.tree.current_run());
+    pub fn find(run: &Run) -> Option<Self> {
+        let overlay = SmallOverlay::of(run)?;
+        let (request, machine) = (overlay.latest_key_request()?, run.machine());
         let log = machine.log();
 
         let (arrival, last) = (request.step..=machine.step()).rev().find_map(|step| {
             let reaction = log.reactions(step).next()?;
             let Trigger::Message(from, message) = reaction.trigger else { return None };
-            run.is_hop_of(&space, request, from, message).then_some((step, reaction.process))
+            overlay.is_hop_of(request, from, message).then_some((step, reaction.process))
         })?;
 
         let loses_answer = |step: u32| {
             log.effects(step).iter().any(|effect| {
                 let LoggedEffect::Lost { to, message, origin, .. } = effect else { return false };
                 let sent = origin.map_or(step, |index| log.step_of_effect(index));
-                sent == arrival && *to == request.origin && protocol.kind(message).0 != ACK.0
+                sent == arrival && *to == request.origin && run.protocol().kind(message).0 != ACK.0
             })
         };
         if (arrival..=machine.step()).any(loses_answer) {
             return Some(Self::LostAnswer(last));
         }
 
-        let then = protocol.overlay(&space, &machine.engine_at(arrival), None, Language::English);
+        let then = overlay.bare_view(&machine.engine_at(arrival));
         // A node that has left is no member either.
         let has_left = (0..arrival).flat_map(|step| log.effects(step)).any(|effect| {
             let LoggedEffect::Output(p, output) = effect else { return false };
-            *p == last && protocol.overlay_event(output) == Some(OverlayEvent::Left)
+            *p == last && overlay.queries.event(output) == Some(OverlayEvent::Left)
         });
         (!then.nodes[last.0 as usize].is_member && !has_left).then_some(Self::Joining(last))
     }

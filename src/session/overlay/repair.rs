@@ -9,11 +9,9 @@
 //! join are asked to try again.
 
 use super::join::asked_to_join;
-use super::lookup_report::id_space;
-use super::upkeep::asked_to_maintain;
-use crate::OpenRun;
-use crate::outcome::remedy::network_repairs;
-use crate::run::cursor::Cursor;
+use super::upkeep::{asked_to_maintain, repairs_itself};
+use crate::actions::network_repairs;
+use crate::run::{Cursor, Run};
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{Intervention, ProtocolText};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
@@ -40,8 +38,8 @@ pub(crate) enum Maintenance {
 }
 
 impl Maintenance {
-    pub fn of(run: &OpenRun) -> Self {
-        if run.repairs_itself() { Self::Recorded } else { Self::Manual }
+    pub fn of(run: &Run) -> Self {
+        if repairs_itself(run) { Self::Recorded } else { Self::Manual }
     }
 
     /// Returns the run at rest after the waves that follow `now`, if there are any. `recorded` are
@@ -143,8 +141,9 @@ fn wave(now: &Cursor) -> Vec<Action> {
 }
 
 fn neighbours(now: &Cursor) -> Vec<Vec<ProcessId>> {
+    let Some(queries) = now.protocol().overlay() else { return Vec::new() };
     let all = now.engine().configuration();
-    all.process_ids().map(|p| now.protocol().neighbours(&all.state_of(p).process)).collect()
+    all.process_ids().map(|p| queries.neighbours(&all.state_of(p).process)).collect()
 }
 
 pub(crate) fn at_rest(now: Cursor) -> Option<Cursor> {
@@ -196,7 +195,7 @@ pub(crate) fn resumption(now: &Cursor) -> Vec<Action> {
 /// Returns the move that goes with the end of a lag, if the node was dragged away from the ring.
 fn move_back(repair: &Action, now: &Cursor) -> Option<Action> {
     let Action::Lag(p, _) = *repair else { return None };
-    let home = id_space(now)?.positions()[p.0 as usize];
+    let home = now.id_space()?.positions()[p.0 as usize];
     (now.engine().position(p) != home).then_some(Action::Move(p, home))
 }
 

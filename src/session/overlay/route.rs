@@ -1,8 +1,8 @@
 //! Explains the hops of a small overlay's latest lookup, and dates the spread of its latest event.
 
+use super::SmallOverlay;
 use super::lookup::KeyRequest;
-use crate::OpenRun;
-use bivalent_engine::run::{IdSpace, LoggedEffect, OverlayEvent, ProtocolText};
+use bivalent_engine::run::{LoggedEffect, OverlayEvent};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::overlays::identifiers::LookupTrace;
 use bivalent_wire::overlays::routing::{RoutedHop, RoutingChoice, SpreadView, Transit};
@@ -30,16 +30,16 @@ struct Sending {
 #[derive(Default)]
 pub(crate) struct ChoiceCache(RefCell<Vec<(Sending, RoutingChoice)>>);
 
-impl OpenRun {
+impl SmallOverlay<'_> {
     /// Returns the requests of a lookup so far, without repetitions.
-    pub(crate) fn explain_route(
+    pub(super) fn explain_route(
         &self,
-        space: &IdSpace,
         request: KeyRequest,
         lookup: &LookupTrace,
+        choices: &ChoiceCache,
         language: Language,
     ) -> Vec<RoutedHop> {
-        let run = self.tree.current_run();
+        let run = self.run.machine();
         let key = request.key;
         let state: &dyn GlobalState<_> = run.engine();
         let hop = |(step, ends): (u32, (ProcessId, ProcessId))| {
@@ -47,32 +47,32 @@ impl OpenRun {
             let mut on_link = state.messages().filter(|(_, it)| (it.id.from, it.to) == ends);
             let transit = if lookup.hops.contains(&(from.0, to.0)) {
                 Transit::Delivered
-            } else if on_link.any(|(_, it)| self.is_hop_of(space, request, from, it.message)) {
+            } else if on_link.any(|(_, it)| self.is_hop_of(request, from, it.message)) {
                 Transit::InFlight
             } else {
                 Transit::Lost
             };
-            RoutedHop { transit, ..self.explain_hop(step, ends, key, language) }
+            RoutedHop { transit, ..self.explain_hop(step, ends, key, choices, language) }
         };
-        self.requests_sent(space, request).into_iter().map(hop).collect()
+        self.requests_sent(request).into_iter().map(hop).collect()
     }
 
     /// Explains a request for `key` that was sent in `step`. The caller fills in its fate.
-    pub(crate) fn explain_hop(
+    pub(super) fn explain_hop(
         &self,
         step: u32,
         ends: (ProcessId, ProcessId),
         key: u32,
+        choices: &ChoiceCache,
         language: Language,
     ) -> RoutedHop {
-        let (run, (from, to)) = (self.tree.current_run(), ends);
-        let sending = Sending { branch: self.tree.current_branch().id, step, ends, key, language };
-        let mut cache = self.choices.0.borrow_mut();
+        let (run, (from, to)) = (self.run.machine(), ends);
+        let sending = Sending { branch: self.run.branch_id(), step, ends, key, language };
+        let mut cache = choices.0.borrow_mut();
         let known = cache.iter().find(|(known, _)| *known == sending);
         let choice = known.map(|(_, choice)| choice.clone()).unwrap_or_else(|| {
             let state = run.engine_at(step);
-            let choice =
-                self.protocol().explain_hop(&state, ends, key, language).unwrap_or_default();
+            let choice = self.queries.explain_hop(&state, ends, key, language).unwrap_or_default();
             if cache.len() == CACHED_CHOICES {
                 cache.clear();
             }
@@ -84,20 +84,16 @@ impl OpenRun {
     }
 
     /// Returns the step, the sender and the receiver of each request of a lookup.
-    fn requests_sent(
-        &self,
-        space: &IdSpace,
-        request: KeyRequest,
-    ) -> Vec<(u32, (ProcessId, ProcessId))> {
-        let (protocol, log) = (self.protocol(), self.tree.current_run().log());
-        let target = space.key_ref(request.key);
+    fn requests_sent(&self, request: KeyRequest) -> Vec<(u32, (ProcessId, ProcessId))> {
+        let log = self.run.log();
+        let target = self.space.key_ref(request.key);
         let mut sent: Vec<(u32, (ProcessId, ProcessId))> = Vec::new();
-        for step in request.step..=self.current_step() {
+        for step in request.step..=self.run.current_step() {
             for effect in log.effects(step) {
                 match effect {
                     LoggedEffect::Sent { id, to, message, .. }
                     | LoggedEffect::Lost { id, to, message, origin: None, .. }
-                        if self.is_hop_of(space, request, id.from, message) =>
+                        if self.is_hop_of(request, id.from, message) =>
                     {
                         let is_reached = id.from == request.origin
                             || sent.iter().any(|(_, ends)| ends.1 == id.from);
@@ -106,7 +102,7 @@ impl OpenRun {
                         }
                     }
                     LoggedEffect::Output(p, output) => {
-                        if let Some(OverlayEvent::Finished(it)) = protocol.overlay_event(output)
+                        if let Some(OverlayEvent::Finished(it)) = self.queries.event(output)
                             && (it.key, it.origin.unwrap_or(*p)) == (target, request.origin)
                             && (*p == request.origin || sent.iter().any(|(_, ends)| ends.1 == *p))
                         {
@@ -120,11 +116,11 @@ impl OpenRun {
         sent
     }
 
-    pub(crate) fn spread(&self, language: Language) -> Option<SpreadView> {
-        let run = self.tree.current_run();
+    pub(super) fn spread(&self, language: Language) -> Option<SpreadView> {
+        let run = self.run.machine();
         let numbers = run.step().saturating_sub(SPREAD_STEPS)..=run.step();
-        let steps = || numbers.flat_map(|number| run.log().reactions(number)).collect();
-        let mut spread = self.protocol().spread(steps, run.engine(), language)?;
+        let steps = || numbers.clone().flat_map(|number| run.log().reactions(number)).collect();
+        let mut spread = self.queries.spread(&steps, run.engine(), language)?;
         for node in &mut spread.informed {
             node.time = node.step.and_then(|step| Some(run.log().step_record(step)?.time.0));
         }

@@ -1,23 +1,28 @@
 //! The keys of a small overlay that its nodes cannot report, because they are lost.
 
+use super::SmallOverlay;
 use super::lookup::{MAX_LOOKUP_STEPS, RequestKind};
-use crate::OpenRun;
-use bivalent_engine::run::{IdSpace, LoggedEffect, OverlayEvent, ProtocolText};
+use bivalent_engine::run::{LoggedEffect, OverlayEvent};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::overlays::identifiers::{IdSpaceView, StoredKey};
 
-impl OpenRun {
+impl SmallOverlay<'_> {
     /// Adds the lost keys to a view, and gives every key its name and its owner.
-    pub(crate) fn complete_keys(&self, space: &IdSpace, view: &mut IdSpaceView) {
-        let (protocol, engine) = (self.protocol(), self.tree.current_run().engine());
-        let past =
-            self.scenario().interventions.iter().take_while(|it| it.step <= self.current_step());
-        let puts = past
-            .filter(|it| RequestKind::of(&it.action) == RequestKind::Put)
-            .filter_map(|it| Some((self.requested_key(space, &it.action)?.1, Some(it.step))));
-        for (key, put) in space.keys.iter().map(|key| (*key, None)).chain(puts) {
+    pub(super) fn complete_keys(&self, view: &mut IdSpaceView) {
+        let engine = self.run.engine();
+        let past = self
+            .run
+            .scenario()
+            .interventions
+            .iter()
+            .take_while(|it| it.step <= self.run.current_step());
+        let puts =
+            past.filter(|it| RequestKind::of(&it.action) == RequestKind::Put).filter_map(|it| {
+                Some((self.run.requested_key(&self.space, &it.action)?.1, Some(it.step)))
+            });
+        for (key, put) in self.space.keys.iter().map(|key| (*key, None)).chain(puts) {
             if let Err(index) = view.keys.binary_search_by_key(&key, |it| it.key)
-                && put.is_none_or(|step| self.was_stored(space, key, step))
+                && put.is_none_or(|step| self.was_stored(key, step))
             {
                 view.keys.insert(index, StoredKey { key, ..StoredKey::default() });
             }
@@ -27,19 +32,20 @@ impl OpenRun {
         };
         let members: ProcessSet = (0..engine.processes()).map(ProcessId).filter(is_live).collect();
         for stored in &mut view.keys {
-            stored.name = space.key_name(stored.key);
-            stored.owner = protocol.key_owner(space, stored.key, members).map(|owner| owner.0);
+            stored.name = self.space.key_name(stored.key);
+            stored.owner =
+                self.queries.key_owner(&self.space, stored.key, members).map(|owner| owner.0);
         }
     }
 
     /// True if the put that began at the step `start` has stored its value.
-    fn was_stored(&self, space: &IdSpace, key: u32, start: u32) -> bool {
-        let (log, key) = (self.tree.current_run().log(), space.key_ref(key));
-        let steps = start..=self.current_step().min(start + MAX_LOOKUP_STEPS);
+    fn was_stored(&self, key: u32, start: u32) -> bool {
+        let (log, key) = (self.run.log(), self.space.key_ref(key));
+        let steps = start..=self.run.current_step().min(start + MAX_LOOKUP_STEPS);
 
         steps.flat_map(|step| log.effects(step)).any(|effect| {
             let LoggedEffect::Output(_, output) = effect else { return false };
-            match self.protocol().overlay_event(output) {
+            match self.queries.event(output) {
                 Some(OverlayEvent::Stored(stored)) => stored == key,
                 Some(OverlayEvent::Finished(put)) => put.key == key && !put.replicas.is_empty(),
                 _ => false,

@@ -1,10 +1,11 @@
 //! Finds the maintenance in a run of a small overlay, and what it has changed.
 //!
-//! The waves that free play adds are planned in `outcome::repair`.
+//! The waves that free play adds are planned in `repair`.
 
+use super::SmallOverlay;
 use super::join::asked_to_join;
-use crate::OpenRun;
-use bivalent_engine::run::{Goal, IdSpace, Intervention, ProtocolText};
+use crate::run::Run;
+use bivalent_engine::run::{Goal, Intervention};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_protocols::shared::screen::OPENING;
 use bivalent_wire::overlays::identifiers::IdSpaceView;
@@ -32,52 +33,20 @@ pub(crate) fn some_nodes(nodes: ProcessSet, language: Language) -> String {
     }
 }
 
-impl OpenRun {
-    /// True for an overlay in free play. Scenarios, challenges, lessons and the workbench leave
-    /// maintenance to the user.
-    pub(crate) fn repairs_itself(&self) -> bool {
-        self.is_overlay_opening() && self.performed().is_none_or(|action| !action.is_manual)
-    }
-
-    pub(crate) fn is_overlay_opening(&self) -> bool {
-        self.id_space().is_some() && self.scenario().name.as_deref() == Some(OPENING)
-    }
-
-    /// Returns the first step and a title for each repair that has begun in free play.
-    pub(crate) fn repairs(&self, language: Language) -> Vec<(u32, String)> {
-        if !self.repairs_itself() {
-            return Vec::new();
-        }
-
-        let goal = self.goal();
-        let asked = |done: &Intervention| asked_to_maintain(&done.action, goal);
-        let describe = |requests: &[Intervention]| {
-            let first_wave = requests.chunk_by(|one, next| one.step + 1 == next.step).next()?;
-            let nodes = first_wave.iter().map(asked).collect::<Option<ProcessSet>>()?;
-            let who = some_nodes(nodes, language);
-            let title = say!(language, "maintenance begins at {who}", "{who} 开始维护");
-            Some((first_wave[0].step, join_chinese(&title)))
-        };
-
-        let all = &self.scenario().interventions;
-        let groups = all.chunk_by(|one, next| asked(one).is_some() && asked(next).is_some());
-        groups.take_while(|it| it[0].step <= self.current_step()).filter_map(describe).collect()
-    }
-
+impl SmallOverlay<'_> {
     /// Describes the maintenance since the latest lookup or join, once it has changed an entry. `view`
     /// has the current nodes, and that lookup has ended in the step `lookup_end`.
-    pub(crate) fn repair_view(
+    pub(super) fn repair_view(
         &self,
-        space: &IdSpace,
         view: &IdSpaceView,
         lookup_end: Option<u32>,
         language: Language,
     ) -> Option<RepairView> {
-        let (damage, machine) = (self.repaired_damage(space)?, self.tree.current_run());
+        let (damage, machine) = (self.repaired_damage()?, self.run.machine());
         let (before, now) = (machine.engine_at(damage.step - 1), machine.engine());
 
         let of_node = |node: u32| {
-            let lines = self.protocol().changed_entries(ProcessId(node), &before, now, language);
+            let lines = self.queries.changed_entries(ProcessId(node), &before, now, language);
             lines.into_iter().map(move |text| TableChange { node, text: join_chinese(&text) })
         };
         let changes: Vec<TableChange> = view.order().into_iter().flat_map(of_node).collect();
@@ -97,19 +66,20 @@ impl OpenRun {
 
     /// Returns the fault or join that the latest maintenance answers. `None` if a lookup or a join
     /// has come since, or if the run has its own story to show.
-    fn repaired_damage(&self, space: &IdSpace) -> Option<&Intervention> {
-        let (goal, all) = (self.goal(), &self.scenario().interventions);
-        let past = &all[..all.partition_point(|done| done.step <= self.current_step())];
+    fn repaired_damage(&self) -> Option<&Intervention> {
+        let (goal, all) = (self.run.goal(), &self.run.scenario().interventions);
+        let past = &all[..all.partition_point(|done| done.step <= self.run.current_step())];
 
         let is_upkeep = |done: &Intervention| asked_to_maintain(&done.action, goal).is_some();
-        let is_lookup = |done: &Intervention| self.requested_key(space, &done.action).is_some();
+        let is_lookup =
+            |done: &Intervention| self.run.requested_key(&self.space, &done.action).is_some();
         let is_join = |done: &Intervention| {
             matches!(done.action, Action::Recover(..)) || asked_to_join(&done.action).is_some()
         };
         let since = past.iter().rposition(|done| is_lookup(done) || is_join(done)).unwrap_or(0);
         let first = since + past[since..].iter().position(is_upkeep)?;
 
-        let is_scripted = self.script.built_in_interventions().contains(&past[first]);
+        let is_scripted = self.run.script.built_in_interventions().contains(&past[first]);
         let is_counterexample = all.iter().any(|done| done.action.is_scheduling());
         if is_scripted || is_counterexample {
             return None;
@@ -118,4 +88,35 @@ impl OpenRun {
         let damage = past[..first].iter().rfind(|done| !is_upkeep(done) && !is_lookup(done));
         Some(damage.unwrap_or(&past[first]))
     }
+}
+
+/// True for an overlay in free play. Scenarios, challenges, lessons and the workbench leave
+/// maintenance to the user.
+pub(crate) fn repairs_itself(run: &Run) -> bool {
+    is_overlay_opening(run) && run.performed().is_none_or(|action| !action.is_manual)
+}
+
+pub(crate) fn is_overlay_opening(run: &Run) -> bool {
+    run.id_space().is_some() && run.scenario().name.as_deref() == Some(OPENING)
+}
+
+/// Returns the first step and a title for each repair that has begun in free play.
+pub(crate) fn repairs(run: &Run, language: Language) -> Vec<(u32, String)> {
+    if !repairs_itself(run) {
+        return Vec::new();
+    }
+
+    let goal = run.goal();
+    let asked = |done: &Intervention| asked_to_maintain(&done.action, goal);
+    let describe = |requests: &[Intervention]| {
+        let first_wave = requests.chunk_by(|one, next| one.step + 1 == next.step).next()?;
+        let nodes = first_wave.iter().map(asked).collect::<Option<ProcessSet>>()?;
+        let who = some_nodes(nodes, language);
+        let title = say!(language, "maintenance begins at {who}", "{who} 开始维护");
+        Some((first_wave[0].step, join_chinese(&title)))
+    };
+
+    let all = &run.scenario().interventions;
+    let groups = all.chunk_by(|one, next| asked(one).is_some() && asked(next).is_some());
+    groups.take_while(|it| it[0].step <= run.current_step()).filter_map(describe).collect()
 }

@@ -1,14 +1,14 @@
 //! A copy of a run in which an action is prepared.
 
-use super::Performed;
-use crate::outcome::{NewRun, Variant};
-use crate::{Link, OpenRun};
+use crate::link::Link;
+use crate::outcome::{Outcomes, Variant, decided_value};
+use crate::run::{NewRun, Performed, Run};
 use bivalent_engine::run::{BranchCause, Intervention, RunError, Scenario};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::AnyProtocol;
 
 pub(super) struct Draft {
-    pub(super) run: OpenRun,
+    pub(super) run: Run,
     pub(super) performed: Performed,
     pub(super) cause: BranchCause,
     /// The interventions that the user's action consists of.
@@ -25,7 +25,7 @@ impl Draft {
     pub(super) fn new(protocol: AnyProtocol, scenario: Scenario) -> Result<Self, RunError> {
         let link = Link { scenario: Scenario { at: 0, ..scenario }, checks: Vec::new() };
         Ok(Self {
-            run: OpenRun::new(protocol, link, None)?,
+            run: Run::new(protocol, link)?,
             performed: Performed::default(),
             cause: BranchCause::None,
             applied: Vec::new(),
@@ -36,14 +36,20 @@ impl Draft {
     }
 
     /// Copies a run up to `step`, without its future.
-    pub(super) fn at(run: &OpenRun, step: u32) -> Result<Self, RunError> {
+    pub(super) fn at(outcomes: Outcomes<'_>, step: u32) -> Result<Self, RunError> {
+        let mut draft = Self::cut(outcomes.run, step)?;
+        draft.performed.added_requests = outcomes.added_requests();
+        draft.performed.added_requests.retain(|done| done.step <= step);
+        Ok(draft)
+    }
+
+    /// Like [`Self::at`], without the record of the requests that were added for the user.
+    fn cut(run: &Run, step: u32) -> Result<Self, RunError> {
         let mut scenario = run.scenario().clone();
         scenario.interventions.retain(|done| done.step <= step);
         scenario.keep_words_until(step);
         let mut draft = Self::new(*run.protocol(), scenario)?;
         draft.run.seek(step);
-        draft.performed.added_requests = run.added_requests();
-        draft.performed.added_requests.retain(|done| done.step <= step);
         Ok(draft)
     }
 
@@ -59,14 +65,14 @@ impl Draft {
     pub(super) fn with_variant(self, variant: &Variant) -> Result<Self, RunError> {
         // The variant may come after the actions, which must not happen as well.
         let before_actions = self.run.current_step() - self.applied.len() as u32;
-        let mut draft = Self::at(&self.run, variant.after.min(before_actions))?;
+        let mut draft = Self::cut(&self.run, variant.after.min(before_actions))?;
         draft.run.seek(variant.after);
         draft.apply(&variant.actions)?;
         Ok(Self { run: draft.run, cause: draft.cause, applied: draft.applied, ..self })
     }
 
     /// Describes the new run that this draft begins in place of `previous`, if it does.
-    pub(super) fn new_run_after(&self, previous: &OpenRun) -> Option<NewRun> {
+    pub(super) fn new_run_after(&self, previous: &Run) -> Option<NewRun> {
         let (began_at, now) = (self.began_at?, self.run.current_step());
         let is_action_ahead = now > began_at + self.applied.len() as u32;
         Some(NewRun {
@@ -74,7 +80,7 @@ impl Draft {
             action: self.applied.last().cloned(),
             is_action_ahead,
             has_new_setting: self.has_new_setting,
-            previous_value: previous.decided_value(),
+            previous_value: decided_value(previous),
         })
     }
 

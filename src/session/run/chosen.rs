@@ -1,6 +1,6 @@
 //! Recognizes a run whose author has chosen its steps one by one, by hand or with a Paxos table.
 
-use crate::OpenRun;
+use super::Run;
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::Action;
 use bivalent_protocols::paxos::table;
@@ -17,7 +17,7 @@ pub fn chosen_steps(interventions: &[Intervention], end: u32) -> Option<&[Interv
     (delivers && 2 * count as u32 >= end).then_some(chosen)
 }
 
-impl OpenRun {
+impl Run {
     /// True if the author has chosen the steps up to the current one. To let such a run go on by
     /// itself is no part of their story, so it has no forecast.
     pub fn is_within_script(&self) -> bool {

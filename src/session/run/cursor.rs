@@ -1,18 +1,19 @@
 //! A copy of a run at one step, without a log, and the questions that an outcome asks of it.
 
-use crate::{Link, OpenRun, open_at_link_step};
+use super::Run;
 use bivalent_engine::check::{GoalKind, Monitor, Value, VerdictStatus};
 use bivalent_engine::run::{
-    Epoch, Goal, Intervention, MAX_INTERVENTIONS, MAX_STEPS, OverlayEvent, Protocol, ProtocolText,
-    Purpose, RunState, Scenario, Standing, random_faults,
+    Epoch, Goal, IdSpace, Intervention, MAX_INTERVENTIONS, MAX_STEPS, OverlayEvent, Protocol,
+    ProtocolText, Purpose, RunState, Scenario, Standing, random_faults,
 };
 use bivalent_engine::sim::{
     Action, Engine, ObservedEffect, Observer, ProcessId, ProcessSet, ProcessState, ProcessStatus,
     Time,
 };
+use bivalent_protocols::parts::ID_SPACES;
 use bivalent_protocols::{AnyProcess, AnyProtocol, AnyReason};
 use bivalent_wire::RoleKind;
-use bivalent_wire::property::{NO_FAULT, PROGRESS, TERMINATION, is_assumption};
+use bivalent_wire::property::{CLOCK_CONDITION, NO_FAULT, PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -69,13 +70,13 @@ pub(crate) fn is_goal(monitor: &dyn Monitor<AnyProcess>, purpose: Purpose) -> bo
 
 impl Cursor {
     /// Copies a run at a step, without its later interventions.
-    pub fn at(run: &OpenRun, step: u32) -> Self {
+    pub fn at(run: &Run, step: u32) -> Self {
         let mut scenario = run.scenario().clone();
         let Scenario { seed, processes, random_fault_count, crashes, .. } = scenario;
         let faults =
             random_faults(seed, processes, random_fault_count, crashes.recovery).into_iter();
         let mut cursor = Self {
-            state: run.tree.current_run().nearest_state(step).clone(),
+            state: run.machine().nearest_state(step).clone(),
             scenario: Arc::new(scenario.clone()),
             goal: run.goal(),
             effects: Effects::default(),
@@ -86,15 +87,19 @@ impl Cursor {
         Self { scenario: Arc::new(scenario), ..cursor }
     }
 
+    /// Copies a run at its current step, without its later interventions.
+    pub fn here(run: &Run) -> Self {
+        Self::at(run, run.current_step())
+    }
+
     /// Returns a copy that will take the same steps as `later` did.
     pub fn following(&self, later: &Self) -> Self {
         Self { scenario: later.scenario.clone(), ..self.clone() }
     }
 
     /// Replays the run up to this step with a log.
-    pub fn replay(&self) -> Option<Box<OpenRun>> {
-        let scenario = self.scenario_here();
-        open_at_link_step(Link { scenario, checks: Vec::new() }).ok()
+    pub fn replay(&self) -> Option<Box<Run>> {
+        Run::replay(self.scenario_here())
     }
 
     /// Returns the scenario that opens at this step.
@@ -143,7 +148,7 @@ impl Cursor {
                 let (decided, proposed) = protocol.values(output);
                 effects.decided = decided.map(|value| (*p, value)).or(effects.decided);
                 effects.proposed = proposed.or(effects.proposed);
-                match protocol.overlay_event(output) {
+                match protocol.overlay().and_then(|overlay| overlay.event(output)) {
                     Some(OverlayEvent::Finished(_)) => effects.ends_lookup = true,
                     Some(OverlayEvent::Timeout(suspect)) => effects.timeout = Some((*p, suspect)),
                     _ => {}
@@ -198,6 +203,21 @@ impl Cursor {
     pub fn processes(&self, is_wanted: impl Fn(&ProcessState<AnyProcess>) -> bool) -> ProcessSet {
         let all = self.engine().configuration();
         all.process_ids().filter(|p| is_wanted(all.state_of(*p))).collect()
+    }
+
+    /// True if the run is about logical clocks.
+    pub fn has_logical_clocks(&self) -> bool {
+        self.state.monitors().first().is_some_and(|monitor| monitor.name() == CLOCK_CONDITION)
+    }
+
+    /// Returns the identifiers of an overlay's nodes. It is inlined so that engines without overlays
+    /// omit the code that uses the result.
+    #[inline(always)]
+    pub fn id_space(&self) -> Option<IdSpace> {
+        if !ID_SPACES.is_linked() {
+            return None;
+        }
+        self.protocol().id_space(self.scenario.processes, &self.scenario.settings)
     }
 
     /// Returns the processes that are up and have never been Byzantine.

@@ -1,12 +1,14 @@
 //! Edits a run in which messages are sent on request, so that all its other events stay.
 
-use crate::OpenRun;
-use crate::perform::Performed;
+use super::Run;
+use super::performed::Performed;
 use bivalent_engine::run::{RunError, RunTree};
 use bivalent_engine::sim::MessageId;
 use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::shared::screen::OPENING;
+use bivalent_wire::has_graph;
 
-impl OpenRun {
+impl Run {
     /// True if the run plays like any other, but a message can be drawn, moved or dropped anywhere
     /// in it. The opening of the logical clocks is such a run, also after faults.
     pub(crate) fn keeps_drawing(&self) -> bool {
@@ -24,7 +26,7 @@ impl OpenRun {
             return edit(&mut self.tree).map(|_| ());
         }
 
-        let (step, branch) = (self.current_step(), self.tree.current_branch().id);
+        let (step, branch) = (self.current_step(), self.branch_id());
         let earlier_runs = self.run_number() - 1;
 
         // The edit covers all known steps, and *Undo* returns to the step at which it was made.
@@ -32,16 +34,51 @@ impl OpenRun {
         self.seek(step);
         let edited_message = edit(&mut self.tree)?;
 
-        let edited_branch = self.tree.current_branch().id;
+        let edited_branch = self.branch_id();
         if edited_branch != branch {
             let performed = Performed { edited_message, earlier_runs, ..Performed::default() };
-            self.script.performed.insert(edited_branch, performed);
+            self.performed.insert(edited_branch, performed);
         }
         Ok(())
     }
 
     /// Returns the message that was drawn, moved or dropped to create the current branch.
     pub(crate) fn edited_message(&self) -> Option<MessageId> {
-        self.script.performed.get(&self.tree.current_branch().id)?.edited_message
+        self.action_of_branch()?.edited_message
+    }
+
+    /// Moves the delivery of a message to another step.
+    ///
+    /// # Errors
+    /// Returns the reason if that is not possible. The run is then unchanged.
+    pub fn reschedule_delivery(&mut self, message: &str, step: u32) -> Result<(), RunError> {
+        let id = MessageId::parse(message);
+        let id = id.ok_or_else(|| RunError::NotAMessage(message.chars().take(40).collect()))?;
+        match self.trace() {
+            Some(trace) => self.move_arrival(&trace, id, step),
+            None => self.edit_drawing(|tree| tree.reschedule_delivery(id, step).map(|()| Some(id))),
+        }
+    }
+
+    /// Makes one process send a message to another, given as `(from, to)`. In a hand-drawn diagram
+    /// it is sent at step `sent` and delivered at step `arrival`.
+    ///
+    /// # Errors
+    /// Returns the reason if that is not possible. The run is then unchanged.
+    pub fn send_message(
+        &mut self,
+        link: (u32, u32),
+        sent: u32,
+        arrival: u32,
+    ) -> Result<(), RunError> {
+        self.edit_drawing(|tree| tree.send_message(link, sent, arrival))
+    }
+
+    /// True if the user draws the run. An opening, a game or a bug's scenario may also consist only
+    /// of requests and deliveries, but is no drawing.
+    pub(crate) fn is_drawn_by_hand(&self) -> bool {
+        let name = self.scenario().name.as_deref();
+        let is_played = name == Some(OPENING) || has_graph(name) || self.script.demonstrates_bug();
+        !is_played && self.tree.is_manual()
     }
 }

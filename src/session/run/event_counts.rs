@@ -1,13 +1,13 @@
 //! Counts of the events in a run. They show whether the run exercised the protocol.
 
-use crate::OpenRun;
+use super::Run;
 use bivalent_engine::run::{LoggedEffect, ProtocolText};
 use bivalent_engine::sim::{Action, Event, LossReason};
 
-impl OpenRun {
+impl Run {
     /// Returns (name, count) for each kind of event in all simulated steps.
     pub fn event_counts(&self) -> Vec<(&'static str, u64)> {
-        let log = self.tree.current_run().log();
+        let log = self.log();
         let [mut delivered, mut lost, mut duplicated, mut timers, mut ignored] = [0; 5];
         let [mut crashes, mut recoveries, mut partitions, mut decisions] = [0; 4];
         for step in 0..=log.last_step() {

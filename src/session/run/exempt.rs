@@ -1,15 +1,15 @@
 //! The processes that a program or a link exempts from faults.
 
-use crate::OpenRun;
+use super::Run;
 use bivalent_engine::sim::{FailureModel, Process, ProcessId};
 use bivalent_protocols::python;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
-impl OpenRun {
+impl Run {
     /// Says in a clause which processes never fail, if any are declared correct.
     pub fn describe_exempt_processes(&self, language: Language) -> Option<String> {
-        let engine = self.tree.current_run().engine();
+        let engine = self.engine();
         let configuration = engine.configuration();
         // In an overlay, a node that may not crash has merely not joined yet.
         let is_program = python::is_user_program(self.scenario());

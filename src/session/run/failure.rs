@@ -1,9 +1,9 @@
-//! Picks the property to report when several have failed.
+//! Picks the property to report when several have failed, and tells whether the others are proved.
 
-use crate::OpenRun;
+use super::Run;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, RunState, TimeMachine};
-use bivalent_protocols::{AnyProtocol, python};
+use bivalent_protocols::{AnyProtocol, parts, python};
 use bivalent_wire::property::{is_assumption, main_properties};
 
 /// A property that has failed, and the step at which it did.
@@ -82,10 +82,10 @@ impl Failure {
     }
 }
 
-impl OpenRun {
+impl Run {
     /// Returns the failure to report among the properties that now have this verdict.
     pub(crate) fn failure(&self, verdict: VerdictStatus) -> Option<Failure> {
-        let (machine, now) = (self.tree.current_run(), self.current_step());
+        let (machine, now) = (self.machine(), self.current_step());
         let failures =
             machine.verdict_timelines().enumerate().filter_map(|(property, (_, all))| {
                 let &(step, status) = all.iter().rfind(|(step, _)| *step <= now)?;
@@ -97,6 +97,20 @@ impl OpenRun {
     /// Returns the name of the property to report among those that now have this verdict.
     pub fn failed_property(&self, verdict: VerdictStatus) -> Option<&'static str> {
         let failure = self.failure(verdict)?;
-        Some(self.tree.current_run().state().monitors()[failure.property].name())
+        Some(self.machine().state().monitors()[failure.property].name())
+    }
+
+    /// True if the run is of a program whose warning withholds the tick.
+    pub(crate) fn is_unproved(&self) -> bool {
+        self.difference_line().is_some()
+    }
+
+    /// Returns a line of the run's program whose warning withholds the tick.
+    pub fn difference_line(&self) -> Option<u32> {
+        // The flag keeps the compiler out of the small engines.
+        if !parts::python::PART.is_linked() || *self.protocol() != AnyProtocol::Python {
+            return None;
+        }
+        python::warning_line(&python::scripts(self.engine()))
     }
 }

@@ -1,44 +1,49 @@
-//! An open run of one protocol.
+//! A run with its branches, and the edits that need no look ahead.
+//!
+//! It holds only what cannot be computed again: the tree of branches, the `script`, and what the
+//! user has `performed`. A `cursor` is a copy of one of its steps, which can be played on.
 
-pub(crate) mod chosen;
-pub(crate) mod cursor;
+mod chosen;
+mod comparison;
+mod cursor;
 mod drawing;
 mod event_counts;
 mod exempt;
-pub(crate) mod failure;
+mod failure;
 mod names;
+mod performed;
 mod requests;
+mod script;
 mod texts;
-pub(crate) mod timely;
-pub(crate) mod trace;
+mod timely;
+mod trace;
 mod until;
 
-use super::link::{self, Link, MAX_NOTES};
-use super::view::matrix::count_messages;
-use super::{LoadError, TracePart, event_view};
-use crate::chapters::ChapterCache;
-use crate::link::saved::SavedTree;
-use crate::outcome::OutcomeCache;
-use crate::overlay::route::ChoiceCache;
-use crate::run::requests::RequestCache;
-use crate::script_view::Script;
-use crate::switch::{Blame, Comparison};
-use crate::view::phases::PhaseCache;
-use crate::view::value_bands::BandCache;
+pub use chosen::chosen_steps;
+pub(crate) use comparison::{Comparison, FirstDifference, RestoredRule};
+pub(crate) use cursor::{Cursor, Tenure, is_goal};
+pub(crate) use failure::Failure;
+pub(crate) use performed::{NewRun, Performed};
+pub use trace::TracePart;
+
+use crate::actions::parse_actions;
+use crate::describe::{describe_trace_event, event_view};
+use crate::link::{self, Link, LoadError, MAX_NOTES, SavedTree};
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{
-    InputError, Intervention, MAX_STEPS, Protocol, RunError, RunTree, Scenario,
+    Goal, IdSpace, InputError, InputSpec, Intervention, LogReader, MAX_STEPS, Protocol,
+    ProtocolText, RunError, RunTree, Scenario, TimeMachine,
 };
-use bivalent_engine::sim::{Action, Configuration, MessageId};
-use bivalent_protocols::{AnyProcess, AnyProtocol, python};
+use bivalent_engine::sim::{Action, Configuration, Engine, ProcessId};
+use bivalent_protocols::parts::ID_SPACES;
+use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::link::figure::Figure;
-use bivalent_wire::link::fragment::pack;
-use bivalent_wire::overlays::identifiers::{ADD_NODE, IDENTIFIERS};
 use bivalent_wire::words::Language;
-use bivalent_wire::{
-    CLEAN_RUN, EventBatch, EventView, MessageMatrix, OperationView, StepNote, StopCondition,
-};
+use bivalent_wire::{EventBatch, EventView, OperationView, StepNote, StopCondition};
+use requests::RequestCache;
+use script::Script;
+use std::collections::BTreeMap;
 
 /// The maximum number of events in one response.
 const MAX_EVENTS: u32 = 5000;
@@ -54,45 +59,49 @@ pub(crate) struct PreviousState {
     pub(crate) configuration: Configuration<AnyProcess>,
 }
 
-/// An open run with its tree of branches. The page, the CLI and the tests all work through it.
-pub struct OpenRun {
+/// A run with its tree of branches, its script, and the record of the user's actions.
+pub struct Run {
     pub(crate) tree: RunTree<AnyProtocol>,
+    /// The step at which the run's link opens.
     pub(crate) link_step: u32,
     pub(crate) previous: Option<PreviousState>,
     /// The parse or load error, if the scenario URL was damaged and only part of it was opened.
     pub(crate) damage: Option<LoadError>,
     pub(crate) script: Script,
-    pub(crate) choices: ChoiceCache,
-    pub(crate) outcomes: OutcomeCache,
-    pub(crate) chapters: ChapterCache,
-    pub(crate) bands: BandCache,
-    pub(crate) requests: RequestCache,
-    pub(crate) phases: PhaseCache,
-    /// The diagrams or executions of the imported file, if it has several.
-    pub(crate) parts: Vec<TracePart>,
+    /// The actions of the page, by the branch that each has created.
+    pub(crate) performed: BTreeMap<u32, Performed>,
     /// The result of the latest switch that restored a rule.
     pub(crate) comparison: Option<Comparison>,
-    /// The latest failure that was replayed with the rules restored.
-    pub(crate) blame: Option<Blame>,
-    /// The lag at the edge of the stage, after the branch for which it was computed.
-    pub(crate) known_edge_lag: Option<(u32, u32)>,
-    /// The step that shows the outcome without further requests, after the branch of that outcome.
-    pub(crate) known_result_step: Option<(u32, u32)>,
+    /// True if all proposals are left to the user, until the rules of an action decide.
+    pub(crate) withholds_values: bool,
+    /// The diagrams or executions of the imported file, if it has several.
+    pub(crate) parts: Vec<TracePart>,
+    requests: RequestCache,
 }
 
-impl OpenRun {
-    pub fn new(
-        protocol: AnyProtocol,
-        link: Link,
-        damage: Option<LoadError>,
-    ) -> Result<Self, InputError> {
+impl Run {
+    /// Opens a link of `protocol` at its first step.
+    pub(crate) fn new(protocol: AnyProtocol, link: Link) -> Result<Self, InputError> {
         let checks: Vec<(u32, u16)> = link.checked_steps().collect();
         let link_step = link.scenario.at;
         let undo_steps = undoable_steps(&protocol, &link.scenario);
         let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
         let opened = tree.current_branch();
         let script = Script::new(&protocol, &opened.scenario, Some(opened.id));
-        Ok(Self { damage, ..Self::of_tree(tree, link_step, script) }.with_whole_trace())
+        Ok(Self::of_tree(tree, link_step, script).with_whole_trace())
+    }
+
+    /// Opens a scenario at its first step, unless it is invalid.
+    pub(crate) fn at_start(scenario: Scenario) -> Option<Box<Self>> {
+        let protocol = AnyProtocol::from_name(scenario.protocol)?;
+        Self::new(protocol, Link { scenario, checks: Vec::new() }).ok().map(Box::new)
+    }
+
+    /// Plays a scenario up to its step `at`, unless it is invalid.
+    pub(crate) fn replay(scenario: Scenario) -> Option<Box<Self>> {
+        let mut run = Self::at_start(scenario)?;
+        run.seek(run.link_step);
+        Some(run)
     }
 
     pub(crate) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
@@ -114,17 +123,11 @@ impl OpenRun {
             previous: None,
             damage: None,
             script,
-            choices: ChoiceCache::default(),
-            chapters: ChapterCache::default(),
-            outcomes: OutcomeCache::default(),
-            bands: BandCache::default(),
-            requests: RequestCache::default(),
-            phases: PhaseCache::default(),
-            parts: Vec::new(),
+            performed: BTreeMap::new(),
             comparison: None,
-            blame: None,
-            known_edge_lag: None,
-            known_result_step: None,
+            withholds_values: false,
+            parts: Vec::new(),
+            requests: RequestCache::default(),
         }
     }
 
@@ -136,8 +139,8 @@ impl OpenRun {
     }
 
     pub(crate) fn remember_previous(&mut self) {
-        let branch = self.tree.current_branch().id;
-        let machine = self.tree.current_run();
+        let branch = self.branch_id();
+        let machine = self.machine();
         let configuration = machine.engine().configuration().clone();
         self.previous = Some(PreviousState { branch, step: machine.step(), configuration });
     }
@@ -154,11 +157,63 @@ impl OpenRun {
     pub fn scenario(&self) -> &Scenario {
         &self.tree.current_branch().scenario
     }
-}
 
-/// Parses actions that are separated by semicolons.
-pub(crate) fn parse_actions(text: &str) -> Result<Vec<Action>, RunError> {
-    Ok(text.split(';').map(str::parse).collect::<Result<_, _>>()?)
+    /// Returns the simulator of the current branch.
+    pub(crate) fn machine(&self) -> &TimeMachine<AnyProtocol> {
+        self.tree.current_run()
+    }
+
+    /// Returns the engine at the current step.
+    pub(crate) fn engine(&self) -> &Engine<AnyProcess> {
+        self.machine().engine()
+    }
+
+    pub(crate) fn log(&self) -> LogReader<'_, AnyProtocol> {
+        self.machine().log()
+    }
+
+    pub(crate) fn branch_id(&self) -> u32 {
+        self.tree.current_branch().id
+    }
+
+    pub(crate) fn goal(&self) -> Goal {
+        self.protocol().goal(self.scenario(), self.engine())
+    }
+
+    /// True if the protocol reaches one decision, instead of serving requests.
+    pub fn decides_once(&self) -> bool {
+        self.goal().purpose.decides_once()
+    }
+
+    pub(crate) fn last_intervention_step(&self) -> u32 {
+        self.scenario().interventions.last().map_or(0, |last| last.step)
+    }
+
+    /// Returns the identifiers of the nodes, if the protocol is an overlay. It is inlined so that
+    /// engines without overlays omit the code that uses the result.
+    #[inline(always)]
+    pub(crate) fn id_space_in(&self, scenario: &Scenario) -> Option<IdSpace> {
+        if !ID_SPACES.is_linked() {
+            return None;
+        }
+        self.protocol().id_space(scenario.processes, &scenario.settings)
+    }
+
+    #[inline(always)]
+    pub(crate) fn id_space(&self) -> Option<IdSpace> {
+        self.id_space_in(self.scenario())
+    }
+
+    /// Returns the node and the key, if the action is a request with a valid key.
+    pub(crate) fn requested_key(
+        &self,
+        space: &IdSpace,
+        action: &Action,
+    ) -> Option<(ProcessId, u32)> {
+        let Action::Input(p, text) = action else { return None };
+        let inputs = self.protocol().inputs(&self.scenario().settings);
+        Some((*p, space.key(InputSpec::parse_key(inputs, text).ok()??.1)?))
+    }
 }
 
 /// Returns the step numbers, up to `scenario.at`, of the actions that the user added to the
@@ -174,7 +229,7 @@ fn undoable_steps(protocol: &AnyProtocol, scenario: &Scenario) -> Vec<u32> {
     own[own.len().saturating_sub(MAX_UNDO_GROUPS)..].to_vec()
 }
 
-impl OpenRun {
+impl Run {
     /// Takes up to `steps` steps and returns the number taken.
     pub fn step(&mut self, steps: u32) -> u32 {
         (0..steps.min(MAX_STEPS)).take_while(|_| self.advance()).count() as u32
@@ -195,66 +250,6 @@ impl OpenRun {
         self.tree.check_intervention(&text.parse()?)
     }
 
-    /// Moves the delivery of a message to another step.
-    ///
-    /// # Errors
-    /// Returns the reason if that is not possible. The run is then unchanged.
-    pub fn reschedule_delivery(&mut self, message: &str, step: u32) -> Result<(), RunError> {
-        let id = MessageId::parse(message);
-        let id = id.ok_or_else(|| RunError::NotAMessage(message.chars().take(40).collect()))?;
-        match self.trace() {
-            Some(trace) => self.move_arrival(&trace, id, step),
-            None => self.edit_drawing(|tree| tree.reschedule_delivery(id, step).map(|()| Some(id))),
-        }
-    }
-
-    /// Makes one process send a message to another, given as `(from, to)`. In a hand-drawn diagram
-    /// it is sent at step `sent` and delivered at step `arrival`.
-    ///
-    /// # Errors
-    /// Returns the reason if that is not possible. The run is then unchanged.
-    pub fn send_message(
-        &mut self,
-        link: (u32, u32),
-        sent: u32,
-        arrival: u32,
-    ) -> Result<(), RunError> {
-        self.edit_drawing(|tree| tree.send_message(link, sent, arrival))
-    }
-
-    /// Sets a parameter of the scenario, which restarts the run as a new branch.
-    ///
-    /// # Errors
-    /// Returns an error that names the parameter and its allowed values. The run is then unchanged.
-    pub fn set(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
-        match self.id_space() {
-            _ if parameter == CLEAN_RUN => self.start_clean_run(value),
-            Some(space) if parameter == ADD_NODE => self.add_node(&space, value),
-            Some(_) if parameter == IDENTIFIERS => self.set_identifiers(value),
-            Some(space) => self.set_overlay_parameter(space, parameter, value),
-            None if self.trace().is_some() => self.set_trace_parameter(parameter, value),
-            None => self.tree.set_parameter(parameter, value),
-        }
-    }
-
-    /// Replaces the source of a user-written protocol and goes to the same step of the resulting
-    /// run.
-    ///
-    /// # Errors
-    /// Returns an error if the run is of a built-in protocol, or a recorded user action becomes
-    /// impossible.
-    pub fn set_source_code(&mut self, source: &str) -> Result<(), RunError> {
-        let step = self.current_step();
-        self.set(python::CODE.name, &pack(source))?;
-        self.seek(step);
-        Ok(())
-    }
-
-    /// Returns the message counts between each pair of processes, up to the current step.
-    pub fn message_matrix(&self, language: Language) -> MessageMatrix {
-        count_messages(self.tree.current_run(), language)
-    }
-
     /// Serializes the tree of branches for saving.
     pub fn serialize_branches(&self) -> String {
         SavedTree::serialize(&self.tree)
@@ -266,13 +261,13 @@ impl OpenRun {
     }
 
     pub fn current_step(&self) -> u32 {
-        self.tree.current_run().step()
+        self.machine().step()
     }
 
     /// Returns a message if the run cannot continue past the current step because of a memory
     /// limit.
     pub fn memory_limit_warning(&self, language: Language) -> Option<String> {
-        self.tree.current_run().describe_memory_limit(language)
+        self.machine().describe_memory_limit(language)
     }
 
     /// Parses user actions, such as injected faults, in the syntax of scenario URLs and applies
@@ -344,7 +339,7 @@ impl OpenRun {
         let later = if keeps_script { self.later_script(actions) } else { Vec::new() };
         self.tree.intervene_and_keep(actions, later)?;
         // The remembered configuration still precedes this step, which now belongs to a new branch.
-        let branch = self.tree.current_branch().id;
+        let branch = self.branch_id();
         self.previous = self.previous.take().filter(|earlier| earlier.step == at);
         self.previous.iter_mut().for_each(|earlier| earlier.branch = branch);
         Ok(())
@@ -406,21 +401,23 @@ impl OpenRun {
 
     /// Returns the events of steps `from..to` that have been simulated, at most 5,000.
     pub fn events(&self, from: u32, to: u32, language: Language) -> EventBatch {
-        let log = self.tree.current_run().log();
+        let log = self.log();
         let to = to.min(from.saturating_add(MAX_EVENTS));
         let mut events: Vec<EventView> =
             (from..to).map_while(|step| event_view(log, step, language)).collect();
         self.name_arrows(&mut events);
         self.names().apply(&mut events);
         if let Some(trace) = self.trace() {
-            events.iter_mut().for_each(|event| self.describe_trace_event(&trace, event, language));
+            events.iter_mut().for_each(|event| {
+                describe_trace_event(&trace, &self.scenario().figure, event, language)
+            });
         }
-        EventBatch { branch: self.tree.current_branch().id, from, events }
+        EventBatch { branch: self.branch_id(), from, events }
     }
 
     /// Returns each property's name and verdict at the current step.
     pub fn verdicts(&self, language: Language) -> Vec<(&'static str, PropertyVerdict)> {
-        let machine = self.tree.current_run();
+        let machine = self.machine();
         let mut verdicts = machine.verdicts(language);
         let names = self.names();
         verdicts.iter_mut().for_each(|it| names.apply(&mut it.why));
@@ -430,13 +427,13 @@ impl OpenRun {
     /// Returns the clients' operations up to the current step, with steps as timestamps. Empty if
     /// there are no clients.
     pub fn history(&self) -> Vec<OperationView> {
-        self.tree.current_run().operation_history()
+        self.machine().operation_history()
     }
 
     /// Returns the first property to reach `status`, and the step at which it did. `None` if no
     /// property ever reached it.
     pub fn first_property_with_status(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
-        let first = self.tree.current_run().verdict_timelines().filter_map(|(name, timeline)| {
+        let first = self.machine().verdict_timelines().filter_map(|(name, timeline)| {
             let (at, _) = timeline.iter().find(|(_, found)| *found == status)?;
             Some((name, *at))
         });
@@ -445,13 +442,13 @@ impl OpenRun {
 
     /// Returns a digest of the whole run up to the current step.
     pub fn digest(&self) -> u64 {
-        self.tree.current_run().engine().digest()
+        self.engine().digest()
     }
 
     /// Returns the scenario link (the content of a shareable URL) that reopens this run at the
     /// current step.
     pub fn link(&self) -> Link {
-        let machine = self.tree.current_run();
+        let machine = self.machine();
         let at = machine.step();
         let scenario = Scenario { at, ..self.scenario().clone() };
         let digest = |step| machine.log().digest(step);

@@ -4,9 +4,9 @@
 //! Protocols and monitors know only numbers, so the names cannot affect a run. Users' data
 //! enters a text through [`verbatim`], which protects it.
 
+use super::Run;
 use super::requests::Requests;
 use super::texts::Texts;
-use crate::OpenRun;
 use crate::describe;
 use bivalent_engine::run::{IdSpace, KeyRef, ProtocolText, Scenario};
 use bivalent_engine::sim::ProcessId;
@@ -36,7 +36,7 @@ fn renamed(mut names: Vec<String>, figure: &Figure) -> Vec<String> {
     names
 }
 
-impl OpenRun {
+impl Run {
     pub(crate) fn names(&self) -> Names<'_> {
         self.names_in(self.scenario())
     }
@@ -58,7 +58,7 @@ impl OpenRun {
 
     /// Returns the events of steps `from..to` with `p0`, `p1`, ... in place of the processes' names.
     pub fn unnamed_events(&self, from: u32, to: u32, language: Language) -> Vec<EventView> {
-        let log = self.tree.current_run().log();
+        let log = self.log();
         let mut events: Vec<_> =
             (from..to).map_while(|step| describe::event_view(log, step, language)).collect();
         let figure = Figure::default();
@@ -68,7 +68,7 @@ impl OpenRun {
 
     /// Returns the names that the processes give themselves, if any does. Equal ones get their numbers.
     fn chosen_names(&self) -> Vec<String> {
-        let all = self.tree.current_run().engine().configuration();
+        let all = self.engine().configuration();
         let chosen =
             |p| self.protocol().appearance(&all.state_of(p).process, Language::English).name;
         let names: Vec<_> = all.process_ids().map(chosen).collect();

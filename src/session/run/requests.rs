@@ -2,7 +2,7 @@
 //!
 //! The protocol identifies a request by its digest, because no process knows that order.
 
-use crate::OpenRun;
+use super::Run;
 use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
 use bivalent_protocols::pbft::digest::preferred_number;
 use bivalent_wire::words::VALUE_LETTERS;
@@ -51,16 +51,16 @@ impl Requests {
 #[derive(Default)]
 pub(crate) struct RequestCache(RefCell<(Requests, (u32, u16))>);
 
-impl OpenRun {
+impl Run {
     /// Returns the requests of the current branch, if its protocol identifies them by digests.
     pub(super) fn requests(&self) -> Option<Requests> {
         if !self.protocol().info().presentation.has_phases() {
             return None;
         }
 
-        let log = self.tree.current_run().log();
+        let log = self.log();
         let last = log.last_step().min(LAST_NUMBERED_STEP);
-        let key_at = |step| (self.tree.current_branch().id, log.digest(step));
+        let key_at = |step| (self.branch_id(), log.digest(step));
 
         let (requests, key) = &mut *self.requests.0.borrow_mut();
         let last_read = requests.steps_read.saturating_sub(1);

@@ -3,14 +3,12 @@
 //! A scenario or a counterexample uses the asynchronous schedule to choose the order of events.
 //! Beyond its script, that schedule would fire timeouts at random, so free play replaces it.
 
-use crate::OpenRun;
+use super::Run;
+use crate::actions::TIMELY;
 use bivalent_engine::sim::{Action, Schedule};
 use bivalent_wire::has_graph;
 
-/// The intervention that makes messages timely.
-pub(crate) const TIMELY: Action = Action::SetSchedule(Schedule::Timed);
-
-impl OpenRun {
+impl Run {
     /// True if some of the run's interventions choose the order of events.
     pub(crate) fn has_scripted_order(&self) -> bool {
         self.scenario().interventions.iter().any(|it| it.action.is_scheduling())
@@ -36,7 +34,7 @@ impl OpenRun {
     pub(crate) fn is_asynchronous_for_script(&self) -> bool {
         let mut past = self.scenario().interventions.iter();
         let has_ended = past.any(|it| it.action == TIMELY && it.step <= self.current_step());
-        let is_timed = self.tree.current_run().engine().is_timed();
+        let is_timed = self.engine().is_timed();
         !is_timed && !has_ended && self.has_asynchronous_script()
     }
 }

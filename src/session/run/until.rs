@@ -1,6 +1,6 @@
-//! The stop conditions of `OpenRun::run_until`.
+//! The stop conditions of `Run::run_until`.
 
-use crate::OpenRun;
+use super::Run;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{LoggedEffect, ProcessSummary, ProtocolText, StateEntry};
 use bivalent_engine::sim::{Configuration, Event, ProcessId};
@@ -8,10 +8,10 @@ use bivalent_protocols::AnyProcess;
 use bivalent_wire::StopCondition;
 use bivalent_wire::words::Language;
 
-impl OpenRun {
+impl Run {
     /// True if the stop condition was met in the current step.
     pub(super) fn is_stop_condition_met(&self, until: &StopCondition, language: Language) -> bool {
-        let machine = self.tree.current_run();
+        let machine = self.machine();
         let log = machine.log();
         let step = machine.step();
         match until {
@@ -45,7 +45,7 @@ impl OpenRun {
         value: Option<&str>,
         language: Language,
     ) -> bool {
-        let now = self.tree.current_run().engine().configuration();
+        let now = self.engine().configuration();
         let Some(earlier) = &self.previous else { return false };
         let is_field = |entry: &StateEntry| {
             [entry.name, entry.title].iter().any(|label| label.say(language) == field)

@@ -2,7 +2,7 @@
 
 use crate::describe;
 use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, describe_action};
-use bivalent_engine::sim::{Action, Event};
+use bivalent_engine::sim::Action;
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::{Language, capitalize, first_sentence, join_sentences};
 use bivalent_wire::{ScriptView, ScriptedFault, Stop, StopKind, say};
@@ -26,10 +26,6 @@ pub(super) fn faults(
         Some(ScriptedFault { step: *step, kind, title })
     };
     scenario.interventions.iter().filter_map(fault).take(MAX_FAULTS).collect()
-}
-
-pub(crate) fn is_refused(machine: &TimeMachine<AnyProtocol>, step: u32) -> bool {
-    machine.log().step_record(step).is_some_and(|it| matches!(it.event, Event::Refused(_)))
 }
 
 /// Returns stops for the script's faults, except for dropped messages.
@@ -73,7 +69,7 @@ pub(super) fn complete(
 }
 
 /// Gives the last key step of a violation its sentence, in place of a line of the event log.
-pub(super) fn end_on_violation(script: &mut ScriptView, language: Language) {
+pub(crate) fn end_on_violation(script: &mut ScriptView, language: Language) {
     // A program's key steps quote its values, which say more than the name of its property.
     let Some(violation) = script.violation.as_ref().filter(|it| it.data_flow.is_none()) else {
         return;

@@ -1,7 +1,7 @@
 //! Finds the violation of a run and asks the protocol for its cause.
 
 use super::stops;
-use crate::run::failure::Failure;
+use crate::run::Failure;
 use bivalent_engine::run::{
     Cause, KeyStep, LoggedEffect, ProtocolText, Restarts, TimeMachine, Trace, Transfer,
 };
@@ -14,74 +14,77 @@ use bivalent_wire::{Stop, StopKind, ViolationView, say};
 /// The maximum number of a verdict's witness steps that become stops.
 const MAX_WITNESS_STOPS: usize = 4;
 
-impl Failure {
-    /// Describes the violation, and returns the steps that show it.
-    pub(super) fn explain(
-        self,
-        machine: &mut TimeMachine<AnyProtocol>,
-        language: Language,
-    ) -> (ViolationView, Vec<Stop>) {
-        let step = self.step;
-        let earlier = self.forerunner(machine).and_then(|first| first.cause(machine, language));
-        let cause = earlier.or_else(|| self.cause(machine, language));
+/// Describes the violation, and returns the steps that show it.
+pub(super) fn explain_violation(
+    failure: Failure,
+    machine: &mut TimeMachine<AnyProtocol>,
+    language: Language,
+) -> (ViolationView, Vec<Stop>) {
+    let step = failure.step;
+    let earlier =
+        failure.forerunner(machine).and_then(|first| find_cause(first, machine, language));
+    let cause = earlier.or_else(|| find_cause(failure, machine, language));
 
-        machine.seek(step);
-        let machine = &*machine;
-        let property = machine.properties(language).swap_remove(self.property);
-        let name = capitalize(property.title.say(language));
-        let mut shown: Vec<Stop> = match &cause {
-            Some(cause) => cause.steps.iter().map(key_step).collect(),
-            None => {
-                let earlier = property.verdict.witness.iter().filter(|at| (1..step).contains(*at));
-                earlier.take(MAX_WITNESS_STOPS).map(|at| stops::event(*at, String::new())).collect()
-            }
-        };
-        let happened = describe_violation(property.name, property.title.say(language), language);
-        let title = capitalize(&happened);
-        shown.push(Stop { caption: property.verdict.why.clone(), ..stops::event(step, title) });
-        let decisions = (property.name == AGREEMENT).then(|| describe_decisions(machine, language));
-        let title = decisions.flatten().unwrap_or_else(|| verbatim(happened));
-        let explanation = property.verdict.why;
-        let mut view =
-            ViolationView { step, property: name, title, explanation, ..ViolationView::default() };
-        if let Some(cause) = cause {
-            (view.cause, view.data_flow) = (Some(cause.title), cause.data_flow);
-            if !cause.explanation.is_empty() {
-                view.explanation = cause.explanation;
-            }
+    machine.seek(step);
+    let machine = &*machine;
+    let property = machine.properties(language).swap_remove(failure.property);
+    let name = capitalize(property.title.say(language));
+    let mut shown: Vec<Stop> = match &cause {
+        Some(cause) => cause.steps.iter().map(key_step).collect(),
+        None => {
+            let earlier = property.verdict.witness.iter().filter(|at| (1..step).contains(*at));
+            earlier.take(MAX_WITNESS_STOPS).map(|at| stops::event(*at, String::new())).collect()
         }
-        (view, shown)
-    }
-
-    /// Describes a liveness property that is false when the run ends, and returns its key steps.
-    pub(super) fn explain_missed_goal(
-        self,
-        machine: &mut TimeMachine<AnyProtocol>,
-        language: Language,
-    ) -> Option<(ViolationView, Vec<Stop>)> {
-        let cause = self.cause(machine, language)?;
-        let property = machine.properties(language).swap_remove(self.property);
-        let view = ViolationView {
-            step: self.step,
-            property: capitalize(property.title.say(language)),
-            title: cause.title.clone(),
-            explanation: property.verdict.why,
-            cause: Some(cause.title),
-            data_flow: cause.data_flow,
-            ..ViolationView::default()
-        };
-        Some((view, cause.steps.iter().map(key_step).collect()))
-    }
-
-    /// Asks the protocol for the cause, if it promises the property.
-    fn cause(self, machine: &mut TimeMachine<AnyProtocol>, language: Language) -> Option<Cause> {
-        let states = replay_states(machine, self.step);
-        let name = machine.state().monitors()[self.property].name();
-        if !machine.state().promises(name) {
-            return None;
+    };
+    let happened = describe_violation(property.name, property.title.say(language), language);
+    let title = capitalize(&happened);
+    shown.push(Stop { caption: property.verdict.why.clone(), ..stops::event(step, title) });
+    let decisions = (property.name == AGREEMENT).then(|| describe_decisions(machine, language));
+    let title = decisions.flatten().unwrap_or_else(|| verbatim(happened));
+    let explanation = property.verdict.why;
+    let mut view =
+        ViolationView { step, property: name, title, explanation, ..ViolationView::default() };
+    if let Some(cause) = cause {
+        (view.cause, view.data_flow) = (Some(cause.title), cause.data_flow);
+        if !cause.explanation.is_empty() {
+            view.explanation = cause.explanation;
         }
-        machine.protocol().find_cause(&|| trace(machine, name, &states), language)
     }
+    (view, shown)
+}
+
+/// Describes a liveness property that is false when the run ends, and returns its key steps.
+pub(super) fn explain_missed_goal(
+    failure: Failure,
+    machine: &mut TimeMachine<AnyProtocol>,
+    language: Language,
+) -> Option<(ViolationView, Vec<Stop>)> {
+    let cause = find_cause(failure, machine, language)?;
+    let property = machine.properties(language).swap_remove(failure.property);
+    let view = ViolationView {
+        step: failure.step,
+        property: capitalize(property.title.say(language)),
+        title: cause.title.clone(),
+        explanation: property.verdict.why,
+        cause: Some(cause.title),
+        data_flow: cause.data_flow,
+        ..ViolationView::default()
+    };
+    Some((view, cause.steps.iter().map(key_step).collect()))
+}
+
+/// Asks the protocol for the cause, if it promises the property.
+fn find_cause(
+    failure: Failure,
+    machine: &mut TimeMachine<AnyProtocol>,
+    language: Language,
+) -> Option<Cause> {
+    let states = replay_states(machine, failure.step);
+    let name = machine.state().monitors()[failure.property].name();
+    if !machine.state().promises(name) {
+        return None;
+    }
+    machine.protocol().find_cause(&|| trace(machine, name, &states), language)
 }
 
 /// Names two correct processes that have decided differently, if the protocol decides one value.

@@ -1,10 +1,11 @@
 //! Lists what was done to a run.
 
 use super::messages::{Fate, ToldMessage, describe};
-use crate::OpenRun;
+use crate::actions::{ActionKinds, is_one_drag};
 use crate::describe::describe_intervention;
-use crate::overlay::join::asked_to_join;
-use crate::view::screen::{ActionKinds, is_one_drag};
+use crate::outcome::{Outcomes, is_wave};
+use crate::overlay::asked_to_join;
+use crate::run::Run;
 use bivalent_engine::run::{Intervention, ProtocolText, Trigger};
 use bivalent_engine::sim::{Action, Event};
 use bivalent_protocols::paxos::table;
@@ -72,10 +73,11 @@ impl ToldAction {
 /// Returns the faults and repairs up to the current step, and the requests and fired timers that the
 /// built-in scenario lacks. It leaves out refused interventions, those that only order events, and
 /// the requests that replay a table.
-pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
-    let (log, all) = (run.tree.current_run().log(), &run.scenario().interventions);
+pub(super) fn list(outcomes: Outcomes<'_>, language: Language) -> Vec<ToldAction> {
+    let run = outcomes.run;
+    let (log, all) = (run.log(), &run.scenario().interventions);
     let kinds = ActionKinds::of(all);
-    let added = run.added_requests();
+    let added = outcomes.added_requests();
     let mut is_partitioned = false;
     let tell = |(index, done): (usize, &Intervention)| {
         let (step, kind) = (done.step, kinds.get(done)?);
@@ -126,7 +128,7 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
             clause,
             message,
             is_timeout: false,
-            is_added: added.contains(done) || run.is_wave(done),
+            is_added: added.contains(done) || is_wave(run, done),
         })
     };
     all.iter().enumerate().filter_map(tell).collect()
@@ -134,7 +136,7 @@ pub(super) fn list(run: &OpenRun, language: Language) -> Vec<ToldAction> {
 
 /// Describes a timer that was fired by hand. The log has it as the timer's own event.
 fn fired_timer(
-    run: &OpenRun,
+    run: &Run,
     done: &Intervention,
     kind: ActionKind,
     language: Language,
@@ -142,7 +144,7 @@ fn fired_timer(
     if done.step > run.current_step() || run.script.built_in_interventions().contains(done) {
         return None;
     }
-    let reaction = run.tree.current_run().log().reactions(done.step).next()?;
+    let reaction = run.log().reactions(done.step).next()?;
     let Trigger::Timer(timer) = reaction.trigger else { return None };
 
     let (p, is_timeout) = (reaction.process, run.protocol().is_timer_prominent(timer));

@@ -1,9 +1,8 @@
 //! Narrates a run: its title, stops, last step, view and sentence.
 //!
 //! `actions` lists what was done, and `turns` finds what followed on the way. `title` puts both in
-//! one sentence with the clauses of `messages`. `stops` lists each move with its `chapters` and its
-//! result. `end` computes the last step, and `picture` how to show it all. `overlay` adds results that
-//! no outcome covers.
+//! one sentence with the clauses of `messages`. `stops` lists each move with its chapters and its
+//! result, and `picture` chooses how to show it all. `overlay` adds results that no outcome covers.
 //!
 //! Fields that a link does not set are derived from its interventions and their outcome, in the
 //! reader's language. The title and the captions tell only what has happened by the last step. An
@@ -17,13 +16,13 @@ mod stops;
 mod title;
 mod turns;
 
+use crate::actions::is_scheduled;
 use crate::chapters::Aftermath;
-use crate::outcome::analysis::Analysis;
-use crate::outcome::disruption::Disruption;
-use crate::outcome::wording::{Scope, Sentence, Wording};
-use crate::run::cursor::Cursor;
-use crate::view::ends;
-use crate::{Link, LoadError, OpenRun, open_at_link_step};
+use crate::link::{Link, LoadError};
+use crate::open::open_at_link_step;
+use crate::outcome::{Analysis, Disruption, Outcomes, Scope, Sentence, Wording};
+use crate::run::{Cursor, Run};
+use crate::view::{default_end, ends_counterexample, result_end};
 use actions::ToldAction;
 use bivalent_engine::run::{Goal, Protocol, Scenario};
 use bivalent_wire::link::figure::FigureViews;
@@ -57,7 +56,7 @@ pub fn illustrated_story(
     diagram_fits: DiagramTest,
 ) -> Result<Story, LoadError> {
     let open = |scenario| open_at_link_step(Link { scenario, checks: Vec::new() });
-    let last_action = ends::last_action(&scenario);
+    let last_action = scenario.interventions.last().map_or(0, |last| last.step);
     let at = end.unwrap_or(scenario.at.max(last_action));
     let mut run = open(Scenario { at, ..scenario.clone() })?;
     let mut view = run.view(language);
@@ -69,33 +68,33 @@ pub fn illustrated_story(
     let mut later = None;
     if at < last_action && Story::has_actions(&view) {
         // Only the forecast knows what is done after the story's end.
-        later = forecast(&run, &view, language);
+        later = forecast(run.outcomes(), &view, language);
         let mut shown = Scenario { at, ..scenario.clone() };
         shown.interventions.retain(|intervention| intervention.step <= at);
         run = open(shown)?;
         view = run.view(language);
     }
-    let is_told =
-        Story::has_actions(&view) || ends::ends_counterexample(&scenario, &view, view.step);
+    let is_told = Story::has_actions(&view) || ends_counterexample(&scenario, &view, view.step);
     if end.is_none() && (is_told || scenario.at == 0) {
-        let last = run.result_end(&view, view.step).unwrap_or_else(|| run.default_end());
+        let last =
+            result_end(run.outcomes(), &view, view.step).unwrap_or_else(|| default_end(&run));
         run.seek(last);
         view = run.view(language);
     }
 
     let views = picture::choose(&mut run, &view, diagram_fits);
+    let outcomes = run.outcomes();
     let mut story = if is_told {
-        let analysis = view.outcome.as_ref().and_then(|_| run.analysis_without_requests());
-        Narrator::new(&mut run, &view, analysis.as_deref(), language).story(&aftermaths, views)
+        let analysis = view.outcome.as_ref().and_then(|_| outcomes.analysis_without_requests());
+        Narrator::new(outcomes, &view, analysis.as_deref(), language).story(&aftermaths, views)
     } else {
-        scripted_story(&run, &view, views, language)
+        scripted_story(outcomes, &view, views, language)
     };
-    let has_result =
-        story.outcome.is_some() || ends::ends_counterexample(&scenario, &view, view.step);
+    let has_result = story.outcome.is_some() || ends_counterexample(&scenario, &view, view.step);
     story.forecast = match at < last_action || has_result {
         _ if is_scripted && story.end <= last_action => None,
         true => later,
-        false => forecast(&run, &view, language),
+        false => forecast(outcomes, &view, language),
     };
 
     story.failed_property = Story::sole_failure(&view);
@@ -104,14 +103,14 @@ pub fn illustrated_story(
 }
 
 /// Returns the outcome worded as a forecast, unless it is a fact at the view's step.
-fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome> {
+fn forecast(outcomes: Outcomes<'_>, view: &RunView, language: Language) -> Option<Outcome> {
     if view.outcome.is_none() || !Story::has_actions(view) {
         return None;
     }
 
-    let original = run.analysis()?;
-    let postponed = run.postponed_analysis(&original);
-    let wording = Wording::new(run, postponed.as_ref().unwrap_or(&original), language);
+    let (run, original) = (outcomes.run, outcomes.analysis()?);
+    let postponed = outcomes.postponed_analysis(&original);
+    let wording = Wording::new(outcomes, postponed.as_ref().unwrap_or(&original), language);
     if wording.is_fact_at(view.step) {
         return None;
     }
@@ -125,12 +124,17 @@ fn forecast(run: &OpenRun, view: &RunView, language: Language) -> Option<Outcome
 }
 
 /// Returns the story of a run to which nothing was done: its scenario's, if it has one.
-fn scripted_story(run: &OpenRun, view: &RunView, views: FigureViews, language: Language) -> Story {
+fn scripted_story(
+    outcomes: Outcomes<'_>,
+    view: &RunView,
+    views: FigureViews,
+    language: Language,
+) -> Story {
     let mut stops = Story::scripted_stops(view);
 
     // The picture of quorums shows their sizes, and no result.
-    let shows_run = run.scenario().figure.view != Some(ViewKind::Quorums);
-    let outcome = run.conclusion(view, language).filter(|_| shows_run);
+    let shows_run = outcomes.run.scenario().figure.view != Some(ViewKind::Quorums);
+    let outcome = outcomes.conclusion(view, language).filter(|_| shows_run);
 
     // Without a caption, the run would end on a line of the event log.
     let has_caption = view.script.captioned_stops().any(|stop| stop.step <= view.step);
@@ -185,7 +189,7 @@ fn defer_to_author(story: &mut Story, scenario: &Scenario, view: &RunView) {
 }
 
 /// True if the run has gone on beyond the look-ahead, and served a process that it found waiting.
-fn has_ended_stall(run: &OpenRun, analysis: &Analysis) -> bool {
+fn has_ended_stall(run: &Run, analysis: &Analysis) -> bool {
     let step = run.current_step();
     analysis.kind == OutcomeKind::Stalled
         && analysis.trial.cursor.step() < step
@@ -194,7 +198,8 @@ fn has_ended_stall(run: &OpenRun, analysis: &Analysis) -> bool {
 
 /// The facts of a run that its story tells. Their texts still have `p0` for the names.
 struct Narrator<'a> {
-    run: &'a OpenRun,
+    run: &'a Run,
+    outcomes: Outcomes<'a>,
     /// The run at the story's last step.
     view: &'a RunView,
     script: ScriptView,
@@ -210,16 +215,16 @@ struct Narrator<'a> {
 
 impl<'a> Narrator<'a> {
     fn new(
-        run: &'a mut OpenRun,
+        outcomes: Outcomes<'a>,
         view: &'a RunView,
         analysis: Option<&'a Analysis>,
         language: Language,
     ) -> Self {
-        let mut script = run.planned_script(language);
+        let mut script = outcomes.planned_script(language);
         script.violation.take_if(|violation| violation.step > view.step);
         script.missed_goal.take_if(|goal| goal.step > view.step);
-        let run = &*run;
-        let actions = actions::list(run, language);
+        let run = outcomes.run;
+        let actions = actions::list(outcomes, language);
         let first_fault = actions.iter().find(|action| action.is_fault());
         let mut turns = first_fault
             .map(|fault| Turns::find(Cursor::at(run, fault.step - 1), run, language))
@@ -230,12 +235,13 @@ impl<'a> Narrator<'a> {
         turns.overwrite.take_if(|overwrite| overwrite.step < last_move);
 
         let analysis = analysis.filter(|analysis| {
-            Wording::new(run, analysis, language).is_fact_at(view.step)
+            Wording::new(outcomes, analysis, language).is_fact_at(view.step)
                 && !has_ended_stall(run, analysis)
         });
         let mut narrator = Self {
             goal: run.goal(),
             run,
+            outcomes,
             view,
             script,
             actions,
@@ -246,7 +252,7 @@ impl<'a> Narrator<'a> {
         };
 
         let for_title =
-            |it| Wording::new(run, it, language).with_scope(narrator.scope()).for_title();
+            |it| Wording::new(outcomes, it, language).with_scope(narrator.scope()).for_title();
         narrator.wording = analysis.map(for_title);
         narrator
     }
@@ -282,7 +288,7 @@ impl<'a> Narrator<'a> {
     fn is_counterexample(&self) -> bool {
         self.script.violation.is_some()
             && self.script.is_counterexample
-            && ends::is_scheduled(self.run.scenario())
+            && is_scheduled(self.run.scenario())
     }
 
     fn kind(&self) -> Option<OutcomeKind> {

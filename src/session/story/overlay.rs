@@ -2,10 +2,8 @@
 //! join or a crash alone has none, and neither has a run with many nodes.
 
 use super::Narrator;
-use crate::outcome::request::affected;
-use crate::outcome::wording::{Wording, copied_tables, lookup_result};
-use crate::overlay::lookup::RequestKind;
-use crate::overlay::lookup_report::Lookup;
+use crate::outcome::{Wording, affected, copied_tables, lookup_result};
+use crate::overlay::{Lookup, RequestKind};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus};
 use bivalent_wire::say;

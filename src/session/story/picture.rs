@@ -1,8 +1,9 @@
 //! Chooses the views of a story, and the step of its still picture.
 
 use super::Narrator;
-use crate::OpenRun;
-use crate::view::ends::is_scheduled;
+use crate::actions::is_scheduled;
+use crate::open::OpenRun;
+use crate::run::Run;
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::Action;
 use bivalent_wire::link::figure::FigureViews;
@@ -63,7 +64,7 @@ pub(super) fn choose(run: &mut OpenRun, view: &RunView, diagram_fits: DiagramTes
 
 /// True if the run has a fault, or a timeout that its user has forced. A process that is down from
 /// the start only makes the system smaller.
-fn is_disturbed(run: &OpenRun, view: &RunView) -> bool {
+fn is_disturbed(run: &Run, view: &RunView) -> bool {
     let disturbs = |Intervention { step, action }: &Intervention| match action {
         Action::Fire(_) => Story::has_actions(view),
         Action::Crash(_) => *step > 1,
@@ -74,7 +75,7 @@ fn is_disturbed(run: &OpenRun, view: &RunView) -> bool {
 }
 
 /// Returns the ring of a small overlay, with the table that explains what was done to it.
-fn of_overlay(run: &OpenRun, view: &RunView) -> FigureViews {
+fn of_overlay(run: &Run, view: &RunView) -> FigureViews {
     let mut done = run.scenario().interventions.iter().filter(|it| it.step <= view.step);
     let has_fault = done.any(|it| !matches!(it.action, Action::Input(..)));
     let second = match &view.overlay {

@@ -3,9 +3,9 @@
 
 use super::Narrator;
 use super::actions::ToldAction;
+use crate::actions::is_scheduled;
 use crate::chapters::{Aftermath, MAX_MOVES};
-use crate::outcome::wording::{Scope, Sentence, Wording};
-use crate::view::ends::is_scheduled;
+use crate::outcome::{Scope, Sentence, Wording};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Clause, join_chinese, join_sentences};
 use bivalent_wire::{Outcome, Stop, StopKind};
@@ -22,7 +22,7 @@ impl Narrator<'_> {
 
         // The reader of an opening gets the words that its sender has read.
         let scope = if self.view.screen.is_opening { Scope::LastAction } else { self.scope() };
-        let wording = Wording::new(self.run, self.analysis?, self.language).with_scope(scope);
+        let wording = Wording::new(self.outcomes, self.analysis?, self.language).with_scope(scope);
         if !wording.has_result() {
             return None;
         }

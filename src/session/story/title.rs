@@ -1,13 +1,11 @@
 //! Says in one sentence which faults a run has, and what came of them.
 
-use super::Narrator;
 use super::actions::ToldAction;
-use super::messages::{self, Fate, ToldMessage};
-use crate::describe::roles::role;
-use crate::outcome::overwrite::Overwrite;
-use crate::outcome::request::is_usual;
-use crate::outcome::wording::{Sentence, Wording, takeover};
-use crate::overlay::join::asked_to_join;
+use super::messages::{Fate, ToldMessage};
+use super::{Narrator, messages};
+use crate::describe::role;
+use crate::outcome::{Overwrite, Sentence, Wording, is_usual, takeover};
+use crate::overlay::asked_to_join;
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::overlays::routing::Transit;
 use bivalent_wire::property::{AGREEMENT, NO_FAULT};
@@ -322,7 +320,7 @@ impl Narrator<'_> {
         if self.kind().is_some() || !has_events {
             return None;
         }
-        self.run.decisions_so_far(self.language)
+        self.outcomes.decisions_so_far(self.language)
     }
 
     /// True for an ordinary request to a service.
@@ -450,8 +448,7 @@ impl Narrator<'_> {
     }
 
     fn only_leader_before(&self, step: u32) -> Option<(ProcessId, String)> {
-        let (protocol, before) =
-            (self.run.protocol(), self.run.tree.current_run().engine_at(step - 1));
+        let (protocol, before) = (self.run.protocol(), self.run.machine().engine_at(step - 1));
         let with_role = |p| Some((p, role(protocol, &before, p, self.language)?));
 
         let roles: Vec<_> = self.run.scenario().ids().filter_map(with_role).collect();
@@ -512,7 +509,7 @@ impl Narrator<'_> {
             return false;
         }
 
-        let engine = self.run.tree.current_run().engine();
+        let engine = self.run.engine();
         let network = engine.network();
         let is_paused = |p| engine.configuration().state_of(p).status == ProcessStatus::Paused;
         match group.first.action {

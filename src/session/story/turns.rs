@@ -1,8 +1,7 @@
 //! Finds what a fault does to a replicated service on the way, which its final state may not show.
 
-use crate::OpenRun;
-use crate::outcome::overwrite::{MAX_PROCESS_STEPS, Overwrite};
-use crate::run::cursor::{Cursor, Tenure};
+use crate::outcome::{MAX_PROCESS_STEPS, Overwrite};
+use crate::run::{Cursor, Run, Tenure};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::Language;
 use std::sync::Arc;
@@ -19,7 +18,7 @@ pub(super) struct Turns {
 
 impl Turns {
     /// Follows `run` from `now` to its current step.
-    pub fn find(mut now: Cursor, run: &OpenRun, language: Language) -> Self {
+    pub fn find(mut now: Cursor, run: &Run, language: Language) -> Self {
         if !now.goal.replaces_leaders() {
             return Self::default();
         }
@@ -39,7 +38,7 @@ impl Turns {
             }
         }
 
-        let last = Cursor::at(run, run.current_step()).leader().map(|last| last.process);
+        let last = Cursor::here(run).leader().map(|last| last.process);
         Self { old_leader, leader: takeover.filter(|new| Some(new.process) == last), overwrite }
     }
 }

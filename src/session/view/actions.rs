@@ -1,6 +1,6 @@
 //! Fits the page's row of actions to the protocol.
 
-use crate::run::OpenRun;
+use crate::run::Run;
 use bivalent_engine::run::Protocol;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::ActionHints;
@@ -8,19 +8,17 @@ use bivalent_wire::words::{Language, Phrase};
 
 const CLIENT_REQUEST: Phrase = phrase!("Client request", "客户端请求");
 
-impl OpenRun {
-    pub(super) fn action_hints(&self, has_log: bool, language: Language) -> ActionHints {
-        let info = self.protocol().info();
-        let settings = &self.scenario().settings;
-        let has_clients = has_log || info.is_store;
-        let first = self.protocol().inputs(settings).first();
-        let request = first.map(|input| if has_clients { CLIENT_REQUEST } else { input.title });
-        ActionHints {
-            request: request.map(|title| title.say(language).to_owned()),
-            leader: info.presentation.leader.map(|title| title.say(language).to_owned()),
-            behaviours: (info.presentation.behaviours.iter())
-                .map(|(name, about)| ((*name).to_owned(), about.say(language).to_owned()))
-                .collect(),
-        }
+pub(super) fn action_hints(run: &Run, has_log: bool, language: Language) -> ActionHints {
+    let info = run.protocol().info();
+    let settings = &run.scenario().settings;
+    let has_clients = has_log || info.is_store;
+    let first = run.protocol().inputs(settings).first();
+    let request = first.map(|input| if has_clients { CLIENT_REQUEST } else { input.title });
+    ActionHints {
+        request: request.map(|title| title.say(language).to_owned()),
+        leader: info.presentation.leader.map(|title| title.say(language).to_owned()),
+        behaviours: (info.presentation.behaviours.iter())
+            .map(|(name, about)| ((*name).to_owned(), about.say(language).to_owned()))
+            .collect(),
     }
 }

@@ -6,9 +6,8 @@ use bivalent_engine::sim::{
     Action, Engine, Envelope, HONEST_BEHAVIOUR, MessageField, Process, ProcessState,
 };
 use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
-use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ForgeableField, Lie, MessageLabel, ReplayableMessage};
+use bivalent_wire::{ForgeableField, Lie, MessageLabel, ReplayableMessage, phrase};
 
 /// The maximum number of replayable messages shown for a Byzantine process.
 const MAX_REPLAYABLE: usize = 40;

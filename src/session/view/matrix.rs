@@ -1,6 +1,7 @@
 //! The message matrix: the number and size of the messages between each pair of processes.
 
-use super::message_kinds;
+use super::network::message_kinds;
+use crate::run::Run;
 use bivalent_engine::run::{LoggedEffect, MessageComplexity, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
@@ -10,8 +11,8 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 /// Counts the messages sent, delivered and lost up to the current step of a run.
-pub fn count_messages(machine: &TimeMachine<AnyProtocol>, language: Language) -> MessageMatrix {
-    let log = machine.log();
+pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
+    let (machine, log) = (run.machine(), run.log());
     let step = machine.step();
     let mut cells = Cells::default();
     for at in 0..=step {

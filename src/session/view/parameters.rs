@@ -3,9 +3,8 @@
 use bivalent_engine::run::{
     FLAG_OPTIONS, MAX_PROCESSES, NODE_COUNTS, Scenario, localize_options, seed_parameter_view,
 };
-use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase, verbatim};
-use bivalent_wire::{ParameterGroup, ParameterView};
+use bivalent_wire::{ParameterGroup, ParameterView, phrase};
 
 /// The values of the `fifo` parameter in a scenario URL, in the order of [`FLAG_OPTIONS`].
 const FIFO_VALUES: [&str; 2] = ["0", "1"];

@@ -1,6 +1,6 @@
 //! Adds PBFT's chart to a view, and keeps it on one sequence number while a story plays.
 
-use crate::{Link, OpenRun, open_at_link_step};
+use crate::run::Run;
 use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_protocols::parts;
 use bivalent_protocols::pbft::chart::{ChartStory, Record};
@@ -23,23 +23,23 @@ pub(crate) struct PhaseCache {
     followed: Option<(u32, u32)>,
 }
 
-impl OpenRun {
+impl PhaseCache {
     /// Keeps the chart on a sequence number in this branch. `None` returns it to the run's story.
-    pub fn follow(&mut self, sequence: Option<u32>) {
-        self.phases.followed = sequence.map(|it| (self.tree.current_branch().id, it));
+    pub fn follow(&mut self, run: &Run, sequence: Option<u32>) {
+        self.followed = sequence.map(|it| (run.branch_id(), it));
     }
 
     /// Adds the chart to a view that has its outcome.
-    pub(super) fn add_phases(&mut self, view: &mut RunView) {
+    pub fn add_to(&mut self, run: &Run, view: &mut RunView) {
         // The flag keeps the chart out of the engines without PBFT.
-        if !parts::pbft::PART.is_linked() || !self.protocol().info().presentation.has_phases() {
+        if !parts::pbft::PART.is_linked() || !run.protocol().info().presentation.has_phases() {
             return;
         }
 
-        let branch = self.tree.current_branch().id;
-        let followed = self.phases.followed.filter(|(own, _)| *own == branch);
-        let ahead = self.story_ahead(view);
-        let Some(record) = self.current_record() else { return };
+        let branch = run.branch_id();
+        let followed = self.followed.filter(|(own, _)| *own == branch);
+        let ahead = self.story_ahead(run, view);
+        let Some(record) = self.current_record(run) else { return };
 
         let so_far = record.story();
         let story = match (followed, ahead) {
@@ -48,50 +48,49 @@ impl OpenRun {
             _ => so_far,
         };
         let mut chart = PhaseChart { is_followed: followed.is_some(), ..record.chart(story) };
-        self.names().apply(&mut chart);
+        run.names().apply(&mut chart);
         view.phases = Some(chart);
     }
 
     /// Returns the record of the latest steps up to the current one.
-    fn current_record(&mut self) -> Option<&Record> {
-        let machine = self.tree.current_run();
+    fn current_record(&mut self, run: &Run) -> Option<&Record> {
+        let machine = run.machine();
         let (log, step) = (machine.log(), machine.step());
         let window = MIN_RECORDED_STEPS.max(STEPS_PER_PAIR * log.process_count().pow(2));
         let first = (step / window).saturating_sub(1) * window;
-        let key_at = |step| (self.tree.current_branch().id, log.digest(step));
+        let key_at = |step| (run.branch_id(), log.digest(step));
 
         let continues = |(key, record): &((u32, u16), Record)| {
             let read = record.steps();
             read.start == first && read.end <= step + 1 && *key == key_at(read.end - 1)
         };
-        let known = self.phases.record.take().filter(continues).map(|(_, record)| record);
+        let known = self.record.take().filter(continues).map(|(_, record)| record);
         let mut record = known.or_else(|| Record::new(log, first))?;
         record.read_to(log, step);
-        Some(&self.phases.record.insert((key_at(step), record)).1)
+        Some(&self.record.insert((key_at(step), record)).1)
     }
 
     /// Returns the story that the run will have told at its outcome, or at the end of its script or
     /// its link, if the current step is a part of that story.
-    fn story_ahead(&mut self, view: &RunView) -> Option<ChartStory> {
-        let written = if view.script.length > 0 { view.script.length } else { self.link_step };
+    fn story_ahead(&mut self, run: &Run, view: &RunView) -> Option<ChartStory> {
+        let written = if view.script.length > 0 { view.script.length } else { run.link_step };
         let end = view.outcome.as_ref().map_or(written, |outcome| outcome.step);
         if view.step >= end || end > MIN_RECORDED_STEPS {
             return None;
         }
 
-        let key = (self.tree.current_branch().id, end);
-        if self.phases.story.is_none_or(|(known, _)| known != key) {
-            self.phases.story = Some((key, self.story_at(end)));
+        let key = (run.branch_id(), end);
+        if self.story.is_none_or(|(known, _)| known != key) {
+            self.story = Some((key, story_at(run, end)));
         }
-        self.phases.story?.1.filter(|story| story.since <= view.step)
+        self.story?.1.filter(|story| story.since <= view.step)
     }
+}
 
-    fn story_at(&self, step: u32) -> Option<ChartStory> {
-        let scenario = Scenario { at: step, ..self.scenario().clone() };
-        let replay = open_at_link_step(Link { scenario, checks: Vec::new() }).ok()?;
-        let log = replay.tree.current_run().log();
-        let mut record = Record::new(log, 0)?;
-        record.read_to(log, replay.current_step());
-        Some(record.story())
-    }
+fn story_at(run: &Run, step: u32) -> Option<ChartStory> {
+    let replay = Run::replay(Scenario { at: step, ..run.scenario().clone() })?;
+    let log = replay.log();
+    let mut record = Record::new(log, 0)?;
+    record.read_to(log, replay.current_step());
+    Some(record.story())
 }

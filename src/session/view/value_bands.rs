@@ -1,6 +1,6 @@
 //! Records the states of a program's run, from which the bands of its diagram are made.
 
-use crate::OpenRun;
+use crate::run::Run;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{LoggedEffect, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Action, Event, MessageId, Process, ProcessId, Time};
@@ -26,31 +26,33 @@ pub(crate) struct BandCache {
     bands: Option<(Option<Failure>, ValueBands)>,
 }
 
-impl OpenRun {
-    /// Returns the bands of a program's run, unless the current step lies beyond the limits.
-    pub(super) fn value_bands(&mut self, language: Language) -> Option<ValueBands> {
-        if !parts::python::PART.is_linked() || !python::is_user_program(self.scenario()) {
-            return None;
-        }
-        let branch = Some((self.tree.current_branch().id, language));
-        let (cache, machine) = (&mut self.bands, self.tree.current_run_mut());
-        let now = machine.step();
-        if now > MAX_STEPS {
-            return None;
-        }
-        if cache.branch != branch || cache.recording.last > machine.log().last_step() {
-            *cache = BandCache { branch, ..BandCache::default() };
-        }
-        cache.catch_up(machine, language);
-        if now > cache.recording.last {
-            return None;
-        }
-        let failure = failure(machine).filter(|it| it.step <= cache.recording.last);
-        if cache.bands.as_ref().is_none_or(|(shown, _)| *shown != failure) {
-            cache.bands = Some((failure, cache.recording.bands(failure, language)?));
-        }
-        cache.bands.as_ref().map(|(_, bands)| bands.clone())
+/// Returns the bands of a program's run, unless the current step lies beyond the limits.
+pub(super) fn value_bands(
+    run: &mut Run,
+    cache: &mut BandCache,
+    language: Language,
+) -> Option<ValueBands> {
+    if !parts::python::PART.is_linked() || !python::is_user_program(run.scenario()) {
+        return None;
     }
+    let branch = Some((run.branch_id(), language));
+    let machine = run.tree.current_run_mut();
+    let now = machine.step();
+    if now > MAX_STEPS {
+        return None;
+    }
+    if cache.branch != branch || cache.recording.last > machine.log().last_step() {
+        *cache = BandCache { branch, ..BandCache::default() };
+    }
+    cache.catch_up(machine, language);
+    if now > cache.recording.last {
+        return None;
+    }
+    let failure = failure(machine).filter(|it| it.step <= cache.recording.last);
+    if cache.bands.as_ref().is_none_or(|(shown, _)| *shown != failure) {
+        cache.bands = Some((failure, cache.recording.bands(failure, language)?));
+    }
+    cache.bands.as_ref().map(|(_, bands)| bands.clone())
 }
 
 /// Returns the first violation in the log, or else a liveness property that is false at the run's end.

@@ -22,14 +22,14 @@ pub fn check(run: &mut OpenRun, story: &Story, goal: Goal) -> Result<(), FalseCl
     }
 
     let view = run.view(English);
-    let Some(outcome) = run.outcome_so_far(English) else { return Ok(()) };
+    let Some(outcome) = run.outcomes().outcome_so_far(English) else { return Ok(()) };
     let text = outcome.text(English);
     let fail = |flaw: &str| {
         let description = format!("at step {}, {flaw}: {text}", view.step);
         Err(FalseClaim { claim: "a forecast", description })
     };
 
-    let chinese = run.outcome_so_far(Chinese).unwrap_or_default().text(Chinese);
+    let chinese = run.outcomes().outcome_so_far(Chinese).unwrap_or_default().text(Chinese);
     if let Some(gap) = sentences::gap(&text).or_else(|| sentences::gap(&chinese)) {
         return fail(&gap);
     }

@@ -373,7 +373,8 @@ impl Facts<'_> {
         let (log, protocol) = (self.log(), self.run.protocol());
         (1..=self.view.step).flat_map(|step| log.effects(step)).any(|effect| match effect {
             LoggedEffect::Output(p, output) if *p == node => {
-                protocol.overlay_event(output) == Some(OverlayEvent::Timeout(suspect))
+                protocol.overlay().and_then(|it| it.event(output))
+                    == Some(OverlayEvent::Timeout(suspect))
             }
             _ => false,
         })

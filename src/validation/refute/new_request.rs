@@ -5,7 +5,7 @@ use super::outcomes::waiting_in;
 use bivalent_engine::run::{OverlayEvent, Protocol, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::{Action, ObservedEffect, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_session::outcome::network_repairs;
+use bivalent_session::network_repairs;
 
 type State = RunState<AnyProtocol>;
 
@@ -42,7 +42,7 @@ fn succeeds(mut state: State, p: ProcessId, request: &str, purpose: Purpose) -> 
 
     let finds_node = |effect: &ObservedEffect<'_, AnyProcess>| {
         let ObservedEffect::Output(_, output) = effect else { return false };
-        let event = protocol.overlay_event(output);
+        let event = protocol.overlay().and_then(|it| it.event(output));
         matches!(event, Some(OverlayEvent::Finished(result)) if result.found.is_some())
     };
     let (mut is_refused, mut has_found) = (false, false);

@@ -8,8 +8,7 @@ use super::{CheckAborted, FalseClaim, forecasts, sentences, unchanged};
 use bivalent_engine::run::{Goal, ProtocolText, Purpose, RunState, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
-use bivalent_session::outcome::OutcomeClaims;
-use bivalent_session::{Link, OpenRun, open_at_link_step, story};
+use bivalent_session::{Link, OpenRun, OutcomeClaims, open_at_link_step, story};
 use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::property::{NO_FAULT, PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language::{Chinese, English};
@@ -96,7 +95,7 @@ fn check_story_up_to(
     let told = story(scenario.clone(), end, English).ok();
     let Some((told, mut run)) = told.zip(open(scenario.clone())) else { return Ok(matched) };
     let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
-    let horizon = run.outcome_claims().map_or(0, |claims| claims.story_horizon);
+    let horizon = run.outcomes().outcome_claims().map_or(0, |claims| claims.story_horizon);
     extend_log(&mut run, horizon.max(told.end));
 
     // Those who have decided may crash between the outcome and the last step.
@@ -140,7 +139,7 @@ fn before_next_move(run: &mut OpenRun, step: u32) -> Option<Box<OpenRun>> {
         .pop_if(|done| done.step > step && matches!(done.action, Action::Move(..)));
 
     let mut cut = open(scenario)?;
-    let horizon = cut.outcome_claims()?.story_horizon;
+    let horizon = cut.outcomes().outcome_claims()?.story_horizon;
     extend_log(&mut cut, horizon);
     Some(cut)
 }
@@ -159,14 +158,14 @@ fn extend_log(run: &mut OpenRun, end: u32) {
 
 impl ReplayedOutcome {
     fn of(original: &OpenRun) -> Option<Self> {
-        let (outcome, claims) = (original.outcome(English)?, original.outcome_claims()?);
+        let (outcome, claims) = (original.outcome(English)?, original.outcomes().outcome_claims()?);
         let mut run = open(Link::read(&outcome.link).ok()?.scenario)?;
         let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
         let view = run.view_without_outcome(English);
         Some(Self {
             outcome,
             claims,
-            action_step: original.outcome_action_step()?,
+            action_step: original.outcomes().outcome_action_step()?,
             goal,
             run,
             view,

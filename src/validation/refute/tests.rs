@@ -179,7 +179,7 @@ fn false_claim(link: &str, text: &str) -> Option<String> {
 
     let view = run.view_without_outcome(Language::English);
     let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
-    let answer = original.outcome_claims().and_then(|claims| claims.answer);
+    let answer = original.outcomes().outcome_claims().and_then(|claims| claims.answer);
     let facts = Facts { run: &run, view: &view, goal, answer, has_added_request: Some(false) };
     facts.read(text).false_claim
 }

@@ -4,7 +4,7 @@
 use super::attempt::{Attempt, is_local_delivery};
 use super::{Challenge, parse_move};
 use bivalent_engine::sim::Action;
-use bivalent_session::{OpenRun, open_at_link_step};
+use bivalent_session::{OpenRun, explain_in, open_at_link_step};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{Gesture, Move, RunView, say};
@@ -33,7 +33,7 @@ impl Challenge {
 
         let mut copy = open_at_link_step(run.link()).ok()?;
         copy.seek(telling.step);
-        copy.explain_in(view, language);
+        explain_in(&copy, view, language);
         Some(())
     }
 

@@ -23,7 +23,7 @@ use attempt::Attempt;
 use bivalent_engine::run::{Intervention, Scenario};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LadderSpec};
-use bivalent_session::OpenRun;
+use bivalent_session::{OpenRun, sketch};
 use bivalent_wire::navigation::rules::Settings;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ChallengeVerdict, ChallengeView, Gesture, LossView, MessageView, RunView};
@@ -171,7 +171,7 @@ impl Challenge {
         self.set_scene(view, &judged.attempt, language);
         self.add_repair(view, &judged.attempt, language);
         if spec.sketch {
-            run.sketch(view, language);
+            sketch(run, view, language);
         }
         // A count of messages only crowds a sketch in which the visitor does not deliver them.
         if spec.sketch && !spec.guided {

@@ -57,7 +57,8 @@ impl Challenge {
         let mut actions = self.admit(run, next).map_err(PerformError::Unavailable)?;
 
         // The home page's loop begins before the start, and accepts a move there too.
-        run.seek(run.current_step().max(self.start.at));
+        let step = run.current_step().max(self.start.at);
+        run.seek(step);
 
         // A run skips an impossible action in silence, so a copy tries the visitor's first.
         let copy = open_at_link_step(run.link());

@@ -183,7 +183,7 @@ impl Judge<'_> {
             },
             (reason, None) => ChallengeVerdict {
                 headline: reason.unwrap_or_else(|| GOAL_NOT_MET.say(self.language).to_owned()),
-                text: self.run.ending(self.language).unwrap_or_default(),
+                text: self.run.outcomes().ending(self.language).unwrap_or_default(),
                 ..miss
             },
         }
@@ -194,7 +194,7 @@ impl Judge<'_> {
         let (last, end) = (*self.steps.start(), *self.steps.end());
         let step = match &self.outcome {
             Some(outcome) => outcome.step,
-            None => self.run.ending_step().max(last + MIN_SHOWN_STEPS),
+            None => self.run.outcomes().ending_step().max(last + MIN_SHOWN_STEPS),
         };
         step.clamp(last, end)
     }

@@ -3,7 +3,9 @@
 use super::parse::process;
 use super::{Fact, MessageCounter, NamedQuantity, Quantity};
 use crate::{Session, recent_events};
-use bivalent_session::{Link, OpenRun, fair_rounds, open_at_link_step};
+use bivalent_session::{
+    Link, OpenRun, Run, fair_rounds, most_leaders, open_at_link_step, overwritten_entries,
+};
 use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::property::is_named;
 use bivalent_wire::words::Language;
@@ -159,7 +161,7 @@ impl RunFacts {
         })
     }
 
-    fn total(&self, known: &OnceLock<Option<u32>>, count: fn(&OpenRun) -> u32) -> Option<usize> {
+    fn total(&self, known: &OnceLock<Option<u32>>, count: fn(&Run) -> u32) -> Option<usize> {
         let total = known.get_or_init(|| self.replay().map(|run| count(&run)));
         total.map(|total| total as usize)
     }
@@ -191,10 +193,8 @@ impl RunFacts {
                 let sends = self.events.iter().flat_map(|event| &event.sends);
                 sends.filter(|message| message.forged && message.lost.is_none()).count()
             }
-            NamedQuantity::Leaders => self.total(&self.leaders, OpenRun::most_leaders)?,
-            NamedQuantity::Overwritten => {
-                self.total(&self.overwritten, OpenRun::overwritten_entries)?
-            }
+            NamedQuantity::Leaders => self.total(&self.leaders, most_leaders)?,
+            NamedQuantity::Overwritten => self.total(&self.overwritten, overwritten_entries)?,
             NamedQuantity::Inversions => self.pairs(|earlier, later| earlier > later),
             NamedQuantity::Ties => self.pairs(|earlier, later| earlier == later),
             NamedQuantity::Nodes

@@ -28,7 +28,7 @@ pub fn outcome(
     let end = at.saturating_add(MAX_STEPS_AHEAD);
     run.seek(until.unwrap_or(end).clamp(at, end));
     let view = run.view_without_outcome(language);
-    let ending = run.ending(language).unwrap_or_default();
+    let ending = run.outcomes().ending(language).unwrap_or_default();
     let events = recent_events(run, u32::MAX, language);
     let first = events.iter().find(|event| event.decided.is_some()).and_then(|event| event.process);
     let values: BTreeSet<u32> = view.processes.iter().filter_map(|it| it.decided).collect();

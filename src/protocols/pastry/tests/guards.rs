@@ -7,7 +7,7 @@ use crate::peers::test_peer::TestPeer;
 use crate::peers::{Input, Message as Carried, Overlay, PeerProcess, Timer, name};
 use crate::shared::test_process::TestProcess;
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{Protocol, ProtocolText};
+use bivalent_engine::run::{OverlayQueries, Protocol};
 use bivalent_overlay::Node;
 use bivalent_overlay::pastry::node::{Message, PastryNode, Purpose, Side, Task};
 use bivalent_overlay::peer::{Action, Event, LookupTrace, NextHop, Peer};

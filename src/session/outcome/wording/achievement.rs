@@ -1,9 +1,9 @@
 //! The phrases for a protocol's progress: `X is chosen`, `p0 commits command 7`.
 
 use super::{Scope, Sentence, Wording};
-use crate::command_number::submitted_command;
+use crate::actions::submitted_command;
 use crate::outcome::overwrite::logs;
-use crate::overlay::lookup_report::Lookup;
+use crate::overlay::Lookup;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Answer, Decision, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;

@@ -1,23 +1,15 @@
 //! The sentences about what an action does to logical clocks.
 
 use super::Wording;
-use crate::run::cursor::Cursor;
+use crate::run::Cursor;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, MessageId, ProcessId};
-use bivalent_wire::property::CLOCK_CONDITION;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, list};
 
 /// The maximum number of clocks whose readings are listed.
 const MAX_LISTED: u32 = 6;
-
-impl Cursor {
-    /// True if the run is about logical clocks.
-    pub(in crate::outcome) fn has_logical_clocks(&self) -> bool {
-        self.state.monitors().first().is_some_and(|monitor| monitor.name() == CLOCK_CONDITION)
-    }
-}
 
 impl Wording<'_> {
     /// Says what has become of the message that was drawn, moved or dropped, wherever in the run
@@ -31,7 +23,7 @@ impl Wording<'_> {
 
     /// Says which arrow is the message that was last delayed, and what has become of it.
     pub fn delayed_message(&self) -> Option<String> {
-        let log = self.replay().filter(|_| self.now.has_logical_clocks())?.tree.current_run().log();
+        let log = self.replay().filter(|_| self.now.has_logical_clocks())?.log();
         let (language, end) = (self.language, self.now.step() + 1);
         let id =
             self.now.scenario.interventions.iter().rev().find_map(|done| match done.action {
@@ -74,7 +66,7 @@ impl Wording<'_> {
             return reception.filter(|step| *step > violation.step);
         }
 
-        let log = replay.tree.current_run().log();
+        let log = replay.log();
         reception.or_else(|| log.send_step_before(message, self.now.step() + 1))
     }
 
@@ -96,14 +88,14 @@ impl Wording<'_> {
 
     /// Returns the step in which a message is received, and a sentence about its timestamp.
     fn reception(&self, message: MessageId) -> Option<(u32, String)> {
-        let log = self.replay()?.tree.current_run().log();
+        let log = self.replay()?.log();
         let step = log.arrival_step(message)?;
         let text = self.delivery_at(step).or_else(|| self.event_at(step))?;
         Some((step, text))
     }
 
     fn event_at(&self, step: u32) -> Option<String> {
-        let event = self.replay()?.tree.current_run().log().reactions(step).next()?;
+        let event = self.replay()?.log().reactions(step).next()?;
         let text = self.now.protocol().describe_step(&event, self.language)?;
         Some(Clause::new(text).sentence(self.language))
     }

@@ -3,7 +3,7 @@
 use super::{Sentence, Wording};
 use crate::outcome::analysis::Analysis;
 use crate::outcome::obstacle::Obstacle;
-use crate::run::cursor::Cursor;
+use crate::run::Cursor;
 use bivalent_engine::run::{Protocol, Purpose};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_wire::property::is_assumption;

@@ -1,7 +1,7 @@
 //! The sentences about what Byzantine processes have sent: conflicting values, or no lie at all.
 
 use super::Wording;
-use crate::{Link, OpenRun, open_at_link_step};
+use crate::run::Run;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Intervention, LoggedEffect, ProtocolText};
 use bivalent_engine::sim::{Action, HONEST_BEHAVIOUR, ProcessId, ProcessSet};
@@ -22,8 +22,8 @@ struct Forgery<'a> {
 }
 
 /// Returns the forgeries of a run, in their order.
-fn forgeries(run: &OpenRun) -> Vec<Forgery<'_>> {
-    let log = run.tree.current_run().log();
+fn forgeries(run: &Run) -> Vec<Forgery<'_>> {
+    let log = run.log();
     let forgery = |done: &Intervention| {
         let Action::Forge(id, ..) = done.action else { return None };
         let (to, forged) = log.last_send(id, done.step + 1)?;
@@ -36,8 +36,8 @@ fn forgeries(run: &OpenRun) -> Vec<Forgery<'_>> {
 }
 
 /// Returns the messages that a run sends in a step, with their receivers.
-fn sends(run: &OpenRun, step: u32) -> impl Iterator<Item = (ProcessId, &AnyMessage)> {
-    run.tree.current_run().log().effects(step).iter().filter_map(|effect| match effect {
+fn sends(run: &Run, step: u32) -> impl Iterator<Item = (ProcessId, &AnyMessage)> {
+    run.log().effects(step).iter().filter_map(|effect| match effect {
         LoggedEffect::Sent { to, message, .. } => Some((*to, message)),
         _ => None,
     })
@@ -68,10 +68,10 @@ impl Wording<'_> {
                 HONEST_BEHAVIOUR.clone_into(behaviour);
             }
         }
-        let honest = open_at_link_step(Link { scenario, checks: Vec::new() }).ok()?;
+        let honest = Run::replay(scenario)?;
 
         // A process can also be Byzantine by a parameter, and then it is so in both runs.
-        let states = honest.tree.current_run().engine().configuration();
+        let states = honest.engine().configuration();
         if byzantine.iter().any(|p| states.state_of(p).behaviour().is_some()) {
             return None;
         }
@@ -112,7 +112,7 @@ impl Wording<'_> {
     fn equivocation_since(&self, start: u32, names_values: bool) -> Option<String> {
         let byzantine = self.now.processes(|state| state.behaviour().is_some());
         let replay = (!byzantine.is_empty()).then(|| self.replay())??;
-        let (protocol, log) = (self.now.protocol(), replay.tree.current_run().log());
+        let (protocol, log) = (self.now.protocol(), replay.log());
         let is_server =
             |p: ProcessId| self.now.goal.quorum.is_none_or(|quorum| quorum.servers.contains(p));
         let names = replay.drawn_value_names(self.language);

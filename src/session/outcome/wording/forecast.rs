@@ -4,7 +4,7 @@ use super::summary::takeover;
 use super::{Scope, Sentence, Wording};
 use crate::outcome::analysis::Analysis;
 use crate::outcome::obstacle::Obstacle;
-use crate::run::cursor::Cursor;
+use crate::run::Cursor;
 use bivalent_engine::run::Purpose;
 use bivalent_wire::words::{Clause, join_chinese};
 use bivalent_wire::{OutcomeKind, RepairResult, say};

@@ -1,8 +1,7 @@
 //! The sentences about the joins of an overlay that fail, or that a healing repeats.
 
 use super::{Sentence, Wording};
-use crate::overlay::join::{asked_to_join, joining_node};
-use crate::overlay::upkeep::some_nodes;
+use crate::overlay::{asked_to_join, joining_node, some_nodes};
 use bivalent_engine::sim::ProcessSet;
 use bivalent_wire::words::{Clause, agreeing};
 use bivalent_wire::{OutcomeKind, say};

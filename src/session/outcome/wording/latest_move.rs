@@ -1,10 +1,10 @@
 //! Says what became of the latest move, where an older fault would otherwise fill the sentence.
 
 use super::{Scope, Sentence, Wording};
-use crate::command_number::submitted_command;
+use crate::actions::submitted_command;
 use crate::outcome::overwrite::logs;
 use crate::outcome::request::affected;
-use crate::run::cursor::Cursor;
+use crate::run::Cursor;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::Purpose;
 use bivalent_engine::sim::Action;

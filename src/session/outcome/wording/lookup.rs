@@ -3,9 +3,7 @@
 use super::{Scope, Sentence, Wording};
 use crate::outcome::obstacle::connected_groups;
 use crate::outcome::trial::Trial;
-use crate::overlay::lookup::RequestKind;
-use crate::overlay::lookup_report::{DeadEnd, Lookup, id_space};
-use crate::overlay::upkeep::some_nodes;
+use crate::overlay::{DeadEnd, Lookup, RequestKind, SmallOverlay, some_nodes};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::overlays::routing::JoinView;
@@ -169,8 +167,10 @@ impl Wording<'_> {
     /// Returns the node that the picture shows as new. If the picture has the route of its join in
     /// place of the lookup, also lists the nodes from which it has copied its tables.
     pub(super) fn newcomer(&self) -> Option<(ProcessId, Option<String>)> {
-        let (space, language) = (id_space(self.now)?, self.language);
-        let view = self.replay()?.overlay_view(&space, language);
+        // Other runs are spared the replay.
+        self.now.id_space()?;
+        let language = self.language;
+        let view = SmallOverlay::of(self.replay()?)?.view(&self.choices, language);
         let p = view.newcomer.filter(|p| view.nodes[*p as usize].is_member)?;
 
         let join = view.join.filter(|join| join.node == p && !join.suppliers.is_empty());

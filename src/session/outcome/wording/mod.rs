@@ -24,12 +24,13 @@ mod waiting;
 pub(crate) use lookup::{copied_tables, lookup_result};
 pub(crate) use summary::takeover;
 
+use super::Outcomes;
 use super::analysis::Analysis;
-use super::announcement::NewRun;
 use super::overwrite::Overwrite;
-use crate::command_number::submitted_command;
-use crate::run::cursor::Cursor;
-use crate::{OpenRun, link_of};
+use crate::actions::submitted_command;
+use crate::link::link_of;
+use crate::overlay::ChoiceCache;
+use crate::run::{Cursor, NewRun, Run};
 use bivalent_engine::run::{GoalText, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;
 use bivalent_wire::property::describe_difference;
@@ -58,7 +59,8 @@ pub(crate) enum Scope {
 }
 
 pub(crate) struct Wording<'a> {
-    run: &'a OpenRun,
+    run: &'a Run,
+    outcomes: Outcomes<'a>,
     analysis: &'a Analysis,
     /// The run at the step that is described.
     now: &'a Cursor,
@@ -70,18 +72,21 @@ pub(crate) struct Wording<'a> {
     is_title: bool,
     /// The run that the action has started. Its viewer has not seen it without that action.
     new_run: Option<&'a NewRun>,
-    replay: OnceCell<Option<Box<OpenRun>>>,
+    replay: OnceCell<Option<Box<Run>>>,
+    /// The choices on the route of an overlay in that replay.
+    choices: ChoiceCache,
     overwrite: OnceCell<Option<Overwrite>>,
 }
 
 impl<'a> Wording<'a> {
-    pub fn new(run: &'a OpenRun, analysis: &'a Analysis, language: Language) -> Self {
-        let now = &analysis.shown;
+    pub fn new(outcomes: Outcomes<'a>, analysis: &'a Analysis, language: Language) -> Self {
+        let (run, now) = (outcomes.run, &analysis.shown);
         let (purpose, text) = (now.goal.purpose, run.protocol().goal_text());
-        let (replay, overwrite) = Default::default();
+        let (replay, choices, overwrite) = Default::default();
         let scope = Scope::LastAction;
         Self {
             run,
+            outcomes,
             analysis,
             now,
             purpose,
@@ -91,6 +96,7 @@ impl<'a> Wording<'a> {
             is_title: false,
             new_run: None,
             replay,
+            choices,
             overwrite,
         }
     }
@@ -109,7 +115,7 @@ impl<'a> Wording<'a> {
 
     /// Returns the wording for another step of the same analysis.
     fn at(&self, now: &'a Cursor) -> Self {
-        Self { now, scope: self.scope, ..Self::new(self.run, self.analysis, self.language) }
+        Self { now, scope: self.scope, ..Self::new(self.outcomes, self.analysis, self.language) }
     }
 
     /// Returns the outcome, without the names of processes and values.
@@ -223,12 +229,12 @@ impl<'a> Wording<'a> {
             return false;
         }
 
-        let tests = self.run.test_requests();
+        let tests = self.outcomes.test_requests();
         tests.iter().chain(&self.analysis.assumed).any(|request| request.step == step)
     }
 
     /// Returns the run up to the step that is described, with its log.
-    fn replay(&self) -> Option<&OpenRun> {
+    fn replay(&self) -> Option<&Run> {
         self.replay.get_or_init(|| self.now.replay()).as_deref()
     }
 

@@ -33,7 +33,7 @@ impl Wording<'_> {
         events: &[(ProcessId, u32)],
     ) -> Option<ProcessSet> {
         let quorum = self.now.goal.quorum?;
-        let log = self.replay()?.tree.current_run().log();
+        let log = self.replay()?.log();
 
         // Some replies may have arrived before the action.
         [self.since(), 0].into_iter().find_map(|since| {
@@ -71,7 +71,7 @@ impl Wording<'_> {
     /// Says that the answer has waited for a message from a slow process.
     fn awaited(&self) -> Option<String> {
         let answer = self.analysis.trial.answer.filter(|_| !self.now.slow().is_empty())?;
-        let log = self.replay()?.tree.current_run().log();
+        let log = self.replay()?.log();
         let senders = awaited(log, answer.step, self.since());
         let slow = senders.intersection(self.now.slow());
         if slow.is_empty() || slow.contains(answer.at.process) {

@@ -2,9 +2,7 @@
 
 use super::{Sentence, Wording};
 use crate::outcome::request::affected;
-use crate::outcome::side_effects::nodes;
-use crate::overlay::repair::{Repair, convergence};
-use crate::overlay::upkeep::{MAX_NAMED, some_nodes};
+use crate::overlay::{MAX_NAMED, Repair, convergence, nodes, repairs_itself, some_nodes};
 use bivalent_engine::run::Upkeep;
 use bivalent_engine::sim::{Action, ProcessSet};
 use bivalent_wire::overlays::identifiers::PeerView;
@@ -196,8 +194,7 @@ impl Wording<'_> {
     /// Says who has dropped a crashed contact, in an overlay that repairs its tables only by use.
     fn dropped_contact(&self) -> Option<String> {
         let Action::Crash(p) = *self.analysis.action()? else { return None };
-        if !self.run.repairs_itself() || self.now.goal.upkeep.is_some() || self.states_assumption()
-        {
+        if !repairs_itself(self.run) || self.now.goal.upkeep.is_some() || self.states_assumption() {
             return None;
         }
 

@@ -1,6 +1,7 @@
 //! The sentences for violations, and for runs without a goal.
 
 use super::{Scope, Sentence, Wording};
+use crate::script_view::plan_script;
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{ProtocolText, Purpose};
 use bivalent_engine::sim::Event;
@@ -14,7 +15,7 @@ impl Wording<'_> {
         let language = self.language;
         let Some(index) = self.analysis.violated else { return self.misdelivered() };
 
-        let explained = self.now.replay().and_then(|mut run| run.script_view(language).violation);
+        let explained = self.now.replay().and_then(|run| plan_script(&run, language).0.violation);
         let after_violation = explained.as_ref().and_then(|it| self.after_violation(it.step));
         // An edit of a drawing may have caused a violation anywhere in the run.
         let is_edited = self.run.edited_message().is_some();
@@ -148,7 +149,7 @@ impl Wording<'_> {
     /// Lets the protocol explain the delivery of the action's message, if this step is that.
     fn delivery(&self) -> Option<String> {
         let (message, step) = (self.analysis.message()?, self.now.step());
-        let machine = self.replay()?.tree.current_run();
+        let machine = self.replay()?.machine();
         let event = &machine.log().step_record(step)?.event;
         if !matches!(event, Event::Deliver { id, .. } if *id == message) {
             return None;
@@ -158,7 +159,7 @@ impl Wording<'_> {
 
     /// Lets the protocol explain the delivery in a step.
     pub(super) fn delivery_at(&self, step: u32) -> Option<String> {
-        let machine = self.replay()?.tree.current_run();
+        let machine = self.replay()?.machine();
         let reaction = machine.log().reactions(step).next()?;
         let before = machine.engine_at(step - 1);
         let receiver = &before.configuration().state_of(reaction.process).process;

@@ -1,9 +1,10 @@
 //! The sentences for runs that serve every running process.
 
 use super::{Scope, Sentence, Wording};
-use crate::outcome::announcement::NewRun;
 use crate::outcome::obstacle::responsive;
 use crate::outcome::request::affected;
+use crate::run::NewRun;
+use crate::switch::restoring_settings;
 use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, ProcessStatus};
 use bivalent_wire::property::LEADER_COMPLETENESS;
@@ -126,7 +127,7 @@ impl Wording<'_> {
 
     /// True unless a bug or a setting switches a clause off, which may void any guarantee.
     pub(super) fn has_all_rules(&self) -> bool {
-        self.run.restoring_settings().is_empty()
+        restoring_settings(self.run).is_empty()
     }
 
     /// Says that a lie has found no two correct replicas to divide, and so has not been defeated.

@@ -1,9 +1,9 @@
 //! The sentences about leaders that change because processes are slow or receive nothing.
 
 use super::{Scope, Wording};
+use crate::actions::is_request;
 use crate::outcome::disruption::{Disruption, later_rivals};
 use crate::outcome::request::affected;
-use crate::perform::is_request;
 use bivalent_engine::sim::{Action, ProcessId};
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, capitalize};

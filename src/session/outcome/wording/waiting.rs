@@ -1,12 +1,11 @@
 //! The sentences for runs in which processes keep waiting.
 
 use super::{Scope, Sentence, Wording};
+use crate::actions::{is_request, network_repairs};
 use crate::outcome::obstacle::{Obstacle, connected_groups};
 use crate::outcome::overwrite::logs;
-use crate::outcome::remedy::network_repairs;
 use crate::outcome::request::RequestStatus;
-use crate::perform::is_request;
-use crate::run::cursor::Cursor;
+use crate::run::Cursor;
 use bivalent_engine::check::{VerdictStatus, link_works};
 use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Purpose, Quorum};
 use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet};

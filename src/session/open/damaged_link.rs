@@ -3,8 +3,10 @@
 //! The part before the damage still describes a prefix of the intended run, which is more useful
 //! than an error.
 
-use crate::link::{Link, LinkError, default_link, parse_intervention, set_field, settle};
-use crate::{LoadError, OpenRun, open_link};
+use super::{OpenRun, open_link};
+use crate::link::{
+    Link, LinkError, LoadError, default_link, parse_intervention, set_field, settle,
+};
 use bivalent_engine::run::{MAX_INTERVENTIONS, MAX_STEPS};
 use bivalent_wire::link::fragment::{
     FragmentError, LinkEncoding, LinkFragment, ends_abruptly, without_last_part,

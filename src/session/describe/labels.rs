@@ -1,17 +1,10 @@
-//! Collects the protocol's labels and cells, and labels the faults, which are alike in all protocols.
+//! Collects the protocol's labels of a step, and labels the faults, which are alike in all protocols.
 
-use crate::describe::roles;
-use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, TimeMachine};
-use bivalent_engine::sim::{Action, Event, ProcessId, RecoveredState};
+use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText};
+use bivalent_engine::sim::{Action, Event, RecoveredState};
 use bivalent_protocols::{AnyProtocol, AnyReason, python};
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventKind, EventLabel, EventView, GridView, RoleKind, StatusChange, say};
-
-/// The number of latest steps from which a grid is made.
-const GRID_STEPS: u32 = 2000;
-
-/// The number of cells beyond which the oldest groups of a grid are left out.
-const GRID_CELLS: usize = 400;
+use bivalent_wire::{EventKind, EventLabel, EventView, StatusChange, say};
 
 /// Returns the labels of an event whose other fields are complete.
 pub(crate) fn labels(
@@ -69,23 +62,4 @@ fn describe_turn(
         StatusChange::Pause => say!(language, "pause", "暂停"),
         StatusChange::Resume => say!(language, "resume", "恢复"),
     }
-}
-
-/// Returns the protocol's grid at the current step, with the name and status of each process.
-pub(super) fn grid(machine: &TimeMachine<AnyProtocol>, language: Language) -> Option<GridView> {
-    let (protocol, all) = (machine.protocol(), machine.engine().configuration());
-    let numbers = machine.step().saturating_sub(GRID_STEPS)..=machine.step();
-    let steps = || numbers.flat_map(|number| machine.log().reactions(number)).collect();
-    let mut grid = protocol.grid(steps, machine.engine(), language)?;
-    grid.keep_latest(GRID_CELLS);
-    for row in &mut grid.rows {
-        let p = ProcessId(row.process);
-        let role = roles::role(protocol, machine.engine(), p, language);
-        row.name = p.to_string();
-        row.status = all.state_of(p).status;
-        row.byzantine = all.state_of(p).byzantine.is_some();
-        row.leads = role.as_ref().is_some_and(|role| role.kind == RoleKind::Leader);
-        row.about.splice(0..0, role.map(|role| role.title));
-    }
-    Some(grid)
 }
