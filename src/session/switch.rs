@@ -3,7 +3,7 @@
 
 use crate::actions::TIMELY;
 use crate::describe::{event_view, rules_at_current_step};
-use crate::run::{Comparison, Failure, FirstDifference, RestoredRule, Run};
+use crate::run::{Comparison, Failure, FirstDifference, RestoredRule, Run, built_in_of};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, RunError, RunTree, Scenario, TimeMachine};
 use bivalent_engine::sim::{Action, TimerId};
@@ -216,8 +216,7 @@ fn find_use(run: &mut Machine, key: &str, first: u32, last: u32) -> Option<u32> 
 
 /// Returns the step from which an unchanged built-in scenario asks to be compared, or else 0.
 fn compare_from(protocol: &AnyProtocol, scenario: &Scenario) -> u32 {
-    let name = scenario.name.as_deref();
-    let built_in = protocol.scenarios().into_iter().find(|it| Some(it.name) == name);
+    let built_in = built_in_of(protocol, scenario);
     let unchanged = built_in.filter(|it| it.scenario.parts_from(scenario).is_none());
     unchanged.map_or(0, |it| it.compare_from)
 }

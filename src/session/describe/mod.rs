@@ -326,6 +326,16 @@ pub fn describe_intervention(
     )
 }
 
+/// Describes an action as a scenario lists it, without the log. `None` if its request is invalid.
+pub(crate) fn describe_planned(
+    protocol: &AnyProtocol,
+    action: &Action,
+    language: Language,
+) -> Option<String> {
+    let typed = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
+    Some(describe_action(protocol, &typed, &|id| message_text_from_id(id, language), language))
+}
+
 /// Returns the change of a process's status (crash, recovery, pause or resumption) that an action
 /// causes, if any.
 fn status_change<I>(action: &Action<I>) -> Option<StatusChange> {

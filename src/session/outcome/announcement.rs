@@ -1,9 +1,8 @@
 //! Announces a new run: "Run 2, with p2 down."
 
 use super::obstacle::groups_among;
-use crate::describe::message_text_from_id;
+use crate::describe::describe_planned;
 use crate::run::{Cursor, NewRun, Run};
-use bivalent_engine::run::{Protocol, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, agreeing, join_chinese, list};
 use bivalent_wire::{phrase, run_label, say};
@@ -71,12 +70,7 @@ fn describe_start(run: &Run, new_run: &NewRun, language: Language) -> Option<Str
         Action::Drop(_) => say!(language, "a message is lost", "一条消息丢失"),
         Action::Lag(p, _) => say!(language, "{p} becomes slow", "{p} 变慢"),
         Action::Slow(..) => say!(language, "messages become late", "消息开始迟到"),
-        _ => {
-            let protocol = run.protocol();
-            let typed = action.clone().try_map_input(|it| protocol.parse_input(&it)).ok()?;
-            let named = |id| message_text_from_id(id, language);
-            describe_action(protocol, &typed, &named, language)
-        }
+        _ => describe_planned(run.protocol(), action, language)?,
     };
     Some(match new_run.is_action_ahead {
         true => say!(language, "{event} midway", "运行到中途时，{event}"),

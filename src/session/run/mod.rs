@@ -24,6 +24,7 @@ pub(crate) use comparison::{Comparison, FirstDifference, RestoredRule};
 pub(crate) use cursor::{Cursor, Tenure, is_goal};
 pub(crate) use failure::Failure;
 pub(crate) use performed::{NewRun, Performed};
+pub(crate) use script::built_in_of;
 pub use trace::TracePart;
 
 use crate::actions::parse_actions;
@@ -219,8 +220,7 @@ impl Run {
 /// Returns the step numbers, up to `scenario.at`, of the actions that the user added to the
 /// built-in scenario. At most the last `MAX_UNDO_GROUPS` are returned.
 fn undoable_steps(protocol: &AnyProtocol, scenario: &Scenario) -> Vec<u32> {
-    let built_in = |name: &str| protocol.scenarios().into_iter().find(|one| one.name == name);
-    let original = scenario.name.as_deref().and_then(built_in);
+    let original = built_in_of(protocol, scenario);
     let is_own = |done: &&Intervention| {
         let original = original.as_ref().map(|one| &one.scenario.interventions);
         done.step <= scenario.at && original.is_none_or(|original| !original.contains(done))

@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::actions::is_request;
-use bivalent_engine::run::{Intervention, Protocol, Scenario, WhatIfSpec};
+use bivalent_engine::run::{BuiltInScenario, Intervention, Protocol, Scenario, WhatIfSpec};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::screen::OPENING;
@@ -28,8 +28,7 @@ impl Script {
     /// Collects the interventions of the built-in scenario, and those of `opened` that come after
     /// the step at which it was opened.
     pub(crate) fn new(protocol: &AnyProtocol, opened: &Scenario, branch: Option<u32>) -> Self {
-        let find = |name: &str| protocol.scenarios().into_iter().find(|one| one.name == name);
-        let built_in = opened.name.as_deref().and_then(find);
+        let built_in = built_in_of(protocol, opened);
         let scripted = built_in.as_ref().filter(|one| !one.invites);
         let length = scripted.map_or(0, |one| one.scenario.at);
         let what_ifs = built_in.as_ref().map_or(&[][..], |one| one.what_ifs);
@@ -144,4 +143,10 @@ fn with_cures_of(mut built_in: Scenario, opened: &Scenario, protocol: &AnyProtoc
         built_in.set(flag.name, value).expect("a flag can be on or off");
     }
     built_in
+}
+
+/// Returns the protocol's built-in scenario that `scenario` has started from, if any.
+pub(crate) fn built_in_of(protocol: &AnyProtocol, scenario: &Scenario) -> Option<BuiltInScenario> {
+    let name = scenario.name.as_deref()?;
+    protocol.scenarios().into_iter().find(|one| one.name == name)
 }

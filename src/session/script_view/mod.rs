@@ -10,8 +10,8 @@ pub(crate) use stops::end_on_violation;
 
 use crate::actions::is_refused;
 use crate::overlay::has_new_identifiers;
-use crate::run::{Failure, Run};
-use bivalent_engine::run::{BranchCause, Caption, Protocol, ProtocolText, Scenario, TimeMachine};
+use crate::run::{Failure, Run, built_in_of};
+use bivalent_engine::run::{BranchCause, Caption, ProtocolText, Scenario, TimeMachine};
 use bivalent_engine::sim::{CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
@@ -109,9 +109,7 @@ pub(crate) fn plan_script(run: &Run, language: Language) -> (ScriptView, Option<
     let changed_from = original.map_or(Some(0), |original| original.parts_from(scenario));
     view.is_built_in = changed_from.is_none();
     view.picture = run.script.picture.filter(|_| view.is_built_in);
-    let name = scenario.name.as_deref();
-    let named = |name| run.protocol().scenarios().into_iter().find(|one| one.name == name);
-    let built_in = name.and_then(named);
+    let built_in = built_in_of(run.protocol(), scenario);
     let captions = built_in.as_ref().map_or(&[][..], |one| one.captions);
     for (step, text) in built_in.iter().filter(|_| view.is_built_in).flat_map(|one| one.points) {
         let text = text.say(language).to_owned();

@@ -1,7 +1,7 @@
 //! Lists the faults of a run, and derives stops from them.
 
 use crate::describe;
-use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, describe_action};
+use bivalent_engine::run::{Intervention, Scenario, TimeMachine};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::{Language, capitalize, first_sentence, join_sentences};
@@ -20,9 +20,7 @@ pub(super) fn faults(
 ) -> Vec<ScriptedFault> {
     let fault = |Intervention { step, action }: &Intervention| {
         let kind = action.fault_kind()?;
-        let action = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
-        let named = |id| describe::message_text_from_id(id, language);
-        let title = describe_action(protocol, &action, &named, language);
+        let title = describe::describe_planned(protocol, action, language)?;
         Some(ScriptedFault { step: *step, kind, title })
     };
     scenario.interventions.iter().filter_map(fault).take(MAX_FAULTS).collect()

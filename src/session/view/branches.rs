@@ -3,7 +3,7 @@
 use super::parameters::{describe_setting, parameter_views};
 use crate::describe;
 use crate::run::Run;
-use bivalent_engine::run::{Branch, BranchCause, describe_action};
+use bivalent_engine::run::{Branch, BranchCause};
 use bivalent_protocols::python;
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{BranchView, say};
@@ -82,15 +82,10 @@ fn describe_divergence(run: &Run, branch: &Branch, language: Language) -> String
             [] => say!(language, "from the start", "从头开始"),
             changes => list(language, changes),
         },
-        BranchCause::Intervention(text) => match run.tree.parse_action(text) {
-            Some(act) => describe_action(
-                run.protocol(),
-                &act,
-                &|id| describe::message_text_from_id(id, language),
-                language,
-            ),
-            None => text.clone(),
-        },
+        BranchCause::Intervention(text) => {
+            let planned = |action| describe::describe_planned(run.protocol(), &action, language);
+            text.parse().ok().and_then(planned).unwrap_or_else(|| text.clone())
+        }
         BranchCause::Set { .. } if run.trace().is_some() => {
             say!(language, "edited text", "编辑文本")
         }

@@ -32,7 +32,7 @@ pub use sketch::sketch;
 use crate::describe::{self, rules_at_current_step};
 use crate::outcome::{OutcomeCache, Outcomes, add_progress};
 use crate::overlay::ChoiceCache;
-use crate::run::Run;
+use crate::run::{Run, built_in_of};
 use crate::script_view::complete_script;
 use crate::switch::{Blame, fails_with_rule};
 use actions::action_hints;
@@ -187,14 +187,13 @@ pub(crate) fn basic_view(
 fn title_and_summary(run: &Run, language: Language) -> (String, String) {
     let now = run.scenario();
     let ProtocolInfo { title, summary, .. } = *run.protocol().info();
-    let built_in = |name: &str| run.protocol().scenarios().into_iter().find(|one| one.name == name);
     let heading = |scenario: &Scenario| {
         let usual = (title.say(language).to_owned(), summary.say(language).to_owned());
         python::heading(scenario, language)
             .map_or(usual, |(title, about)| (verbatim(title), verbatim(about)))
     };
-    let name = now.name.as_deref().filter(|name| *name != OPENING);
-    let Some(original) = name.and_then(built_in) else {
+    let named = Some(now).filter(|now| now.name.as_deref() != Some(OPENING));
+    let Some(original) = named.and_then(|now| built_in_of(run.protocol(), now)) else {
         let comment = python::first_comment(now, language);
         return match comment.filter(|_| python::heading(now, language).is_none()) {
             Some(comment) => (verbatim(comment), summary.say(language).to_owned()),

@@ -6,7 +6,7 @@ use crate::link::built_in_link_at;
 use crate::outcome::{Outcomes, announcement};
 use crate::perform::satisfies;
 use crate::run::Run;
-use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, Scenario, describe_action};
+use bivalent_engine::run::{Intervention, LoggedEffect, Protocol, Scenario};
 use bivalent_engine::sim::{Action, LossReason, ProcessId};
 use bivalent_protocols::shared::challenge::LadderSpec;
 use bivalent_protocols::shared::screen::{ButtonSpec, OPENING};
@@ -166,13 +166,10 @@ fn user_actions(outcomes: Outcomes<'_>, language: Language) -> Vec<UserAction> {
     let all = &run.scenario().interventions;
     let kinds = ActionKinds::of(all);
     let describe = |done @ Intervention { step, action }: &Intervention| {
-        let protocol = run.protocol();
         let kind = kinds.get(done).filter(|_| !is_refused(run.machine(), *step))?;
         let key = run.id_space().and_then(|ids| run.requested_key(&ids, action));
-        let typed = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
-        let named = |id| describe::message_text_from_id(id, language);
-        let text = crash_with_losses(run, done, language)
-            .unwrap_or_else(|| capitalize(&describe_action(protocol, &typed, &named, language)));
+        let plain = describe::describe_planned(run.protocol(), action, language)?;
+        let text = crash_with_losses(run, done, language).unwrap_or_else(|| capitalize(&plain));
         Some(UserAction {
             step: *step,
             kind: if key.is_some() { ActionKind::Lookup } else { kind },

@@ -14,7 +14,7 @@ use super::authored::remove_outdated_words;
 use super::protocol::{InputError, Protocol};
 use super::scenario::{MAX_INTERVENTIONS, Scenario};
 use super::time_machine::{MAX_STEPS, TimeMachine};
-use crate::sim::{Action, Event, InterventionRefusal, Process};
+use crate::sim::{Action, Event, InterventionRefusal};
 use bivalent_wire::intervention::Intervention;
 use bivalent_wire::link::figure::Figure;
 use std::collections::BTreeMap;
@@ -148,11 +148,6 @@ impl<P: Protocol> RunTree<P> {
     /// Returns the number of a branch's steps that have been computed.
     pub fn known_steps(&self, branch: &Branch) -> u32 {
         if branch.id == self.current { self.machine.log().last_step() } else { branch.known_steps }
-    }
-
-    /// Parses an injected fault or other user action for this protocol.
-    pub fn parse_action(&self, text: &str) -> Option<Action<<P::Process as Process>::Input>> {
-        text.parse::<Action>().ok()?.try_map_input(|input| self.protocol().parse_input(&input)).ok()
     }
 
     /// Checks that an injected fault or other user action is possible at the current step.
