@@ -284,7 +284,9 @@ impl<'a> Painter<'a> {
 
         let mut groups = Vec::new();
         for (sender, dot) in dots {
-            join(&mut groups, self.dot_label(view, phase, sender), dot);
+            if let Some(label) = self.dot_label(view, phase, sender) {
+                join(&mut groups, label, dot);
+            }
         }
         for Group { tone, wordings, areas } in groups {
             let beside = areas.iter().map(|dot| Spot::above(*dot)[1]);
@@ -293,32 +295,34 @@ impl<'a> Painter<'a> {
     }
 
     /// Returns the label of the dot from which a replica without a tally sends its votes.
-    fn dot_label(&self, view: &ChartView, phase: ChartPhase, sender: u32) -> (Tone, Vec<String>) {
+    fn dot_label(
+        &self,
+        view: &ChartView,
+        phase: ChartPhase,
+        sender: u32,
+    ) -> Option<(Tone, Vec<String>)> {
         let language = self.language;
         let sent =
             |phase| view.messages.iter().filter(move |it| (it.phase, it.from) == (phase, sender));
         let request = sent(phase).find_map(|it| it.request);
         if sent(phase).all(|it| it.request == request) {
             let name = self.request_name(request.unwrap_or_default());
-            let sends = match phase {
-                ChartPhase::Prepare => say!(language, "sends Prepares", "发出准备票"),
-                _ => say!(language, "sends Commits", "发出提交票"),
-            };
-            return (
-                Tone::Plain,
-                vec![say!(language, "{sends} for {name}", "为 {name} {sends}"), sends],
-            );
+            let long = say!(language, "sends Commits for {name}", "为 {name} 发出提交票");
+            let wordings = vec![long, say!(language, "sends Commits", "发出提交票")];
+
+            // The arrow of the proposal explains the dot from which Prepares leave.
+            return (phase == ChartPhase::Commit).then_some((Tone::Plain, wordings));
         }
 
         // The lie stands out in the first round in which it appears.
         let is_told = phase == ChartPhase::Commit && sent(ChartPhase::Prepare).next().is_some();
         let both = say!(language, "votes for both", "两边都投票");
         if is_told {
-            return (Tone::Plain, vec![both, say!(language, "votes", "投票")]);
+            return Some((Tone::Plain, vec![both, say!(language, "votes", "投票")]));
         }
         let mut wordings = self.with_blame(sender, vec![both]);
         wordings.push(say!(language, "lies", "说谎"));
-        (Tone::Fault, wordings)
+        Some((Tone::Fault, wordings))
     }
 
     /// Draws a box with a slot for each vote that is needed, or else a dot. Returns its area.
