@@ -28,6 +28,8 @@ pub struct Cascade {
     declarations: Vec<Declaration>,
     /// The indices of the declarations, by a class or the tag that an element needs to match them.
     candidates: BTreeMap<String, Vec<usize>>,
+    /// The custom properties of `:root`. They are most of the sheet, and every element inherits them.
+    variables: BTreeMap<String, String>,
 }
 
 struct Declaration {
@@ -63,6 +65,7 @@ struct Scope<'a> {
     classes: Vec<&'a str>,
     values: Vec<(&'a str, &'a str)>,
     parent: Option<&'a Scope<'a>>,
+    variables: &'a BTreeMap<String, String>,
 }
 
 impl Cascade {
@@ -88,14 +91,23 @@ impl Cascade {
         for declaration in declarations {
             by_precedence.entry(declaration.precedence).or_default().push(declaration);
         }
-        let declarations: Vec<Declaration> = by_precedence.into_values().flatten().collect();
+        let mut declarations: Vec<Declaration> = by_precedence.into_values().flatten().collect();
+
+        let is_root_variable = |it: &mut Declaration| match &it.selector[..] {
+            [Compound { tag, classes }] => {
+                tag == "svg" && classes.is_empty() && it.name.starts_with("--")
+            }
+            _ => false,
+        };
+        let variables = declarations.extract_if(.., is_root_variable);
+        let variables = variables.map(|it| (it.name, it.value)).collect();
 
         let mut candidates: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (index, declaration) in declarations.iter().enumerate() {
             let Some(Compound { tag, classes }) = declaration.selector.last() else { continue };
             candidates.entry(classes.last().unwrap_or(tag).clone()).or_default().push(index);
         }
-        Self { declarations, candidates }
+        Self { declarations, candidates, variables }
     }
 
     /// Returns the value of a custom property of the root element.
@@ -150,7 +162,13 @@ impl Cascade {
         values: Vec<(&'a str, &'a str)>,
         parent: Option<&'a Scope<'a>>,
     ) -> Scope<'a> {
-        let mut scope = Scope { tag, classes: classes.split(' ').collect(), values, parent };
+        let mut scope = Scope {
+            tag,
+            classes: classes.split(' ').collect(),
+            values,
+            parent,
+            variables: &self.variables,
+        };
         let names = scope.classes.iter().chain([&tag]);
         let candidates: BTreeSet<usize> =
             names.filter_map(|name| self.candidates.get(*name)).flatten().copied().collect();
@@ -214,7 +232,8 @@ impl Scope<'_> {
     /// Returns the value that this element or its nearest ancestor declares.
     fn inherited(&self, name: &str) -> Option<&str> {
         let mut values = self.lineage().flat_map(|scope| &scope.values);
-        values.find(|(known, _)| *known == name).map(|(_, value)| *value)
+        let declared = values.find(|(known, _)| *known == name).map(|(_, value)| *value);
+        declared.or_else(|| self.variables.get(name).map(String::as_str))
     }
 
     /// Evaluates `var()` and `color-mix()`, and replaces `transparent`, which SVG 1.1 lacks.
