@@ -141,7 +141,7 @@ impl ChapterCache {
         self.0 = Some((key, aftermaths));
     }
 
-    /// Returns the aftermaths of the latest moves up to the step of `view`, which is this run's.
+    /// Returns the aftermaths of the latest moves up to the step of `view`, a view of the same run.
     pub fn aftermaths(
         &self,
         outcomes: Outcomes<'_>,

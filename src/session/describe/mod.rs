@@ -1,4 +1,4 @@
-//! Describes the events of a run in text, for the event log.
+//! Describes the events, actions and processes of a run in text. It needs only the log.
 
 mod labels;
 mod latencies;

@@ -1,7 +1,8 @@
 //! A run with its branches, and the edits that need no look ahead.
 //!
-//! It holds only what cannot be computed again: the tree of branches, the `script`, and what the
-//! user has `performed`. A `cursor` is a copy of one of its steps, which can be played on.
+//! A [`Run`] holds the tree of branches, the `script`, and what the user has `performed`. It gives
+//! `names` to the processes and values in all `texts`. A `cursor` is a copy of one of its steps,
+//! which can be played on.
 
 mod chosen;
 mod comparison;
