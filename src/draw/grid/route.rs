@@ -18,7 +18,7 @@ pub fn draw_route(run: &RunView, width: f64, language: Language) -> Option<GridP
     let repair = space.shown_repair();
     let is_about_table = space.join.is_some() || space.eviction().is_some();
     let lookup = space.shown_lookup().filter(|_| !is_about_table && !space.route.is_empty());
-    let spread = space.spread.as_ref().zip(space.hierarchy());
+    let spread = space.spread.as_ref().zip(space.hierarchy);
     if lookup.is_none() && spread.is_none() && repair.is_none() {
         return draw_cited(run, space, width, language)
             .or_else(|| draw_routing_table(run, width, language));

@@ -41,7 +41,7 @@ pub fn route_panel(
         shows_card: page.session.state().shows_card(),
     };
     let has_names = space.nodes.iter().any(|node| node.is_named);
-    let has_slices = space.hierarchy().is_some();
+    let has_slices = space.hierarchy.is_some();
     let route = match (&space.join, space.shown_lookup()) {
         // The bucket explains an eviction, and the lookup that caused it does not.
         _ if space.eviction().is_some() => None,

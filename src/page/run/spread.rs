@@ -27,7 +27,7 @@ const KEY: [(&str, Phrase); 3] = [
 pub fn spread_by_unit(view: &RunView, space: &IdSpaceView, language: Language) -> Html {
     // A challenge has its own gestures, and none of the buttons.
     let advises = view.challenge.is_none();
-    let (Some(spread), Some((slices, units))) = (&space.spread, space.hierarchy()) else {
+    let (Some(spread), Some((slices, units))) = (&space.spread, space.hierarchy) else {
         let text = if advises { NO_EVENT } else { NO_NEWS };
         return html! { <p class="quiet">{ text.say(language) }</p> };
     };

@@ -36,7 +36,7 @@ pub fn tab_title(tab: ViewKind, view: &RunView, language: Language) -> String {
         (ViewKind::Network, Some(space), _) if space.is_tree => say!(language, "Tree", "二叉树"),
         (ViewKind::Network, Some(_), _) => say!(language, "Ring", "环"),
         (ViewKind::Route, Some(space), _)
-            if space.hierarchy().is_some() && space.lookup.is_none() =>
+            if space.hierarchy.is_some() && space.lookup.is_none() =>
         {
             say!(language, "Spread", "传播")
         }

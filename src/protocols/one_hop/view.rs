@@ -9,7 +9,7 @@ use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::one_hop::node::{OneHopNode, Route};
 use bivalent_wire::overlays::identifiers::{
-    IdRegion, PeerCell, PeerPointer, PeerTable, PeerView, PointerKind,
+    PeerCell, PeerPointer, PeerTable, PeerView, PointerKind,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{RoleKind, phrase, say};
@@ -86,18 +86,9 @@ impl OverlayTables for OneHopNode {
         }
     }
 
-    fn regions(setup: &Setup<Self>, language: Language) -> Vec<IdRegion> {
-        let (layout, size) = (setup.config.layout(), setup.space.format.count());
-        let region = |unit: u32| {
-            let slice = layout.slice_of_unit(unit);
-            let number = slice + 1;
-            let is_first = layout.units_of(slice).start == unit;
-            IdRegion {
-                first: ((u64::from(unit) * size).div_ceil(layout.arcs().into()) % size) as u32,
-                title: is_first.then(|| say!(language, "slice {number}", "切片 {number}")),
-            }
-        };
-        (0..layout.arcs()).map(region).collect()
+    fn hierarchy(setup: &Setup<Self>) -> Option<(u32, u32)> {
+        let layout = setup.config.layout();
+        Some((layout.slices(), layout.arcs() / layout.slices()))
     }
 }
 

@@ -6,7 +6,7 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::Context;
-use bivalent_wire::overlays::identifiers::{IdRegion, PeerView};
+use bivalent_wire::overlays::identifiers::PeerView;
 use bivalent_wire::overlays::routing::RoutingChoice;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageLabel, phrase};
@@ -31,9 +31,9 @@ pub trait OverlayTables: Overlay {
         Vec::new()
     }
 
-    /// Returns the parts into which the ring is divided.
-    fn regions(_: &Setup<Self>, _: Language) -> Vec<IdRegion> {
-        Vec::new()
+    /// Returns the number of slices and of units per slice, if the ring is divided.
+    fn hierarchy(_: &Setup<Self>) -> Option<(u32, u32)> {
+        None
     }
 }
 

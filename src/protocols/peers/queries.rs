@@ -29,7 +29,7 @@ impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
         IdSpaceView {
             nodes: state.ids().map(node).collect(),
             keys: world.stored_keys(),
-            regions: P::regions(world.setup, language),
+            hierarchy: P::hierarchy(world.setup),
             maintenance: P::MAINTENANCE_KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
             digit_bits: P::digit_bits(&world.setup.config),
             ..IdSpaceView::default()

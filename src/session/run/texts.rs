@@ -3,7 +3,7 @@
 //! Each list names every field of its type, so a new field does not compile until it is classified.
 
 use super::names::Names;
-use bivalent_wire::overlays::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, PeerView};
+use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerCell, PeerTable, PeerView};
 use bivalent_wire::overlays::routing::{
     JoinView, RepairView, RoutedHop, RoutingChoice, SpreadView, TableChange,
 };
@@ -164,7 +164,7 @@ texts! {
     DataFlow [lines check variables];
     KeyLine [text] step line code;
     ReadVariable [name] value part written;
-    IdSpaceView [nodes regions route join spread repair]
+    IdSpaceView [nodes route join spread repair] hierarchy
         cited is_lookup_aside newcomer digit_bits format is_tree keys large_link lookup maintenance;
     PeerView [mark tables] id is_member is_moved is_named pointers claim;
     PeerTable [title columns rows];
@@ -175,7 +175,6 @@ texts! {
     SpreadView [title] subject informed trail;
     RepairView [title changes] hides_lookup;
     TableChange [text] node;
-    IdRegion [title] first;
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
     EventLabel [sentence text note meaning bar milestone mark]

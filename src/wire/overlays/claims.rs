@@ -92,7 +92,7 @@ impl IdSpaceView {
     /// Returns the neighbours of the running members that a violation cites, unless those of all
     /// cited nodes are right.
     pub fn cited_tables(&self, view: &RunView) -> Vec<(u32, &PeerTable)> {
-        let is_ring = !self.is_tree && self.hierarchy().is_none();
+        let is_ring = !self.is_tree && self.hierarchy.is_none();
         if !is_ring || !self.cited.iter().any(|p| self.has_wrong_neighbour(*p)) {
             return Vec::new();
         }

@@ -97,8 +97,8 @@ pub struct IdSpaceView {
     /// The link to an overlay of 100,000 nodes with the same settings and lookup.
     #[serde(default)]
     pub large_link: String,
-    /// The slices and units into which the ring is divided.
-    pub regions: Vec<IdRegion>,
+    /// The number of slices and of units per slice, if the ring is divided.
+    pub hierarchy: Option<(u32, u32)>,
     /// The lookup that the user requested last.
     pub lookup: Option<LookupTrace>,
     /// The identifiers of the message kinds that only maintain the overlay.
@@ -210,16 +210,6 @@ pub enum PointerKind {
     Contact,
     /// A contact that the node replaced in the step of a recent violation.
     Evicted,
-}
-
-/// A part of the ring. It extends to the next region of the same level.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct IdRegion {
-    /// The first identifier.
-    pub first: u32,
-    /// The name of a slice; null for a unit within a slice.
-    pub title: Option<String>,
 }
 
 /// The progress of a lookup.

@@ -246,10 +246,4 @@ impl IdSpaceView {
         let rest = prefix.split_off(prefix.len().min(digits as usize));
         [prefix, rest]
     }
-
-    /// Returns the number of slices and of units per slice, if the ring is divided.
-    pub fn hierarchy(&self) -> Option<(u32, u32)> {
-        let slices = self.regions.iter().filter(|region| region.title.is_some()).count() as u32;
-        Some((slices, (self.regions.len() as u32).checked_div(slices)?))
-    }
 }

@@ -235,7 +235,7 @@ impl IdLayout {
         space: &IdSpaceView,
         name_size: &dyn Fn(NameStyle) -> Size,
     ) {
-        let has_slices = !space.regions.is_empty();
+        let has_slices = space.hierarchy.is_some();
         let has_legend = viewport.has_side_space || has_slices;
         let height = if has_legend { viewport.content_height() } else { viewport.height };
         let (width, count) = (viewport.width, space.nodes.len() as f64);

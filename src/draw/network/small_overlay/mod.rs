@@ -60,7 +60,7 @@ fn draw_fixed_parts(
         language,
         // On a phone, no second picture explains the marks of a hierarchy.
         hides_legend: viewport.look.is_panel
-            || viewport.is_simple && (space.regions.is_empty() || !viewport.is_narrow()),
+            || viewport.is_simple && (space.hierarchy.is_none() || !viewport.is_narrow()),
         nodes: picture.points.clone(),
         taken: picture.taken.clone(),
         ..RingPainter::default()
@@ -98,7 +98,7 @@ fn draw_fixed_parts(
     if layout.sides.is_empty() {
         painter.cited_marks();
     }
-    match space.hierarchy() {
+    match space.hierarchy {
         Some(_) if !layout.sides.is_empty() => {}
         Some(_) => painter.explain_hierarchy(),
         None => painter.marks(),
@@ -110,7 +110,7 @@ fn draw_fixed_parts(
 /// from a route through many nodes.
 fn shows_neighbours(space: &IdSpaceView) -> bool {
     let most = if space.digit_bits.is_some() { layout::FEW_NODES } else { MAX_LINKED_NODES };
-    !space.is_tree && space.regions.is_empty() && space.nodes.len() <= most
+    !space.is_tree && space.hierarchy.is_none() && space.nodes.len() <= most
 }
 
 /// Returns, for each node, whether a violation's picture can do without it. Crashes and the latest
@@ -160,7 +160,7 @@ pub(super) fn draw_id_space(
         Some(_) if !space.cited.is_empty() || !layout.sides.is_empty() => {}
         Some(_) if space.repair.is_some() => {}
         Some(bits) => painter.sectors(bits),
-        None if space.regions.is_empty() => painter.scale(),
+        None if space.hierarchy.is_none() => painter.scale(),
         None => {}
     }
     painter.routing_entries();

@@ -160,7 +160,7 @@ impl Painter<'_> {
             .pointers(process.id as usize)
             .filter(|pointer| pointer.kind == PointerKind::Successor);
         let names: Vec<String> = successors.map(|pointer| self.name(pointer.to as usize)).collect();
-        let has_lists = space.digit_bits.is_none() && space.regions.is_empty();
+        let has_lists = space.digit_bits.is_none() && space.hierarchy.is_none();
         let fits =
             space.nodes.len() <= FEW_NODES && (1..=MAX_NOTED_SUCCESSORS).contains(&names.len());
         (has_lists && fits).then(|| format!("→ {}", names.join(", ")))

@@ -55,7 +55,7 @@ impl<'a> Painter<'a> {
         let (space, is_split) = (self.space, !self.layout.sides.is_empty());
         let shows_all = shows_neighbours(space) || is_split;
         let is_busy =
-            !space.regions.is_empty() || space.cited.is_empty() && !space.shown_route().is_empty();
+            space.hierarchy.is_some() || space.cited.is_empty() && !space.shown_route().is_empty();
         if space.is_tree || is_busy && !shows_all {
             return Vec::new();
         }

@@ -12,7 +12,7 @@ const MAX_TICKS: u32 = 64;
 
 impl Painter<'_> {
     pub(super) fn ring(&mut self) {
-        match self.space.hierarchy() {
+        match self.space.hierarchy {
             Some(parts) => self.pen.hierarchy(parts, &|at| self.layout.border(at)),
             None => self.pen.band("", (0.0, 1.0)),
         }
