@@ -3,8 +3,7 @@
 
 use super::layout::StageLayout;
 use super::viewport::StageViewport;
-use crate::scene::geometry::{Point, Rect};
-use crate::scene::ring_parts::distance;
+use crate::scene::geometry::{Point, Rect, distance};
 use bivalent_wire::intervention::{Action, CanvasPosition, ProcessId, Time};
 use bivalent_wire::{ProcessView, RunView};
 

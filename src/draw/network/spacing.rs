@@ -3,7 +3,7 @@
 
 use super::layout::{MessageToken, StageLayout};
 use super::track::Track;
-use crate::scene::geometry::{Point, Rect, point_at_turn, vector_length};
+use crate::scene::geometry::{Point, Rect, distance, point_at_turn};
 use bivalent_wire::compact::CompactSort;
 
 /// The radius of a message's click target.
@@ -73,10 +73,6 @@ impl StageLayout {
         let (index, nearest) = distances.min_by(|a, b| a.1.total_cmp(&b.1))?;
         (nearest <= reach).then_some(index)
     }
-}
-
-fn distance(a: Point, b: Point) -> f64 {
-    vector_length(Point::new(a.x - b.x, a.y - b.y))
 }
 
 /// Lists positions for a message, best first. Steps of one pixel across the link keep its motion smooth.

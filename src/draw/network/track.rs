@@ -1,6 +1,6 @@
 //! The line along which messages travel.
 
-use crate::scene::geometry::{Point, vector_length};
+use crate::scene::geometry::{Point, distance, vector_length};
 use crate::scene::path::arrowhead;
 
 /// The distance, in pixels, between a network link's centre line and the line on which each
@@ -41,7 +41,7 @@ impl Track {
     }
 
     pub fn length(&self) -> f64 {
-        vector_length(Point::new(self.to.x - self.from.x, self.to.y - self.from.y))
+        distance(self.to, self.from)
     }
 
     /// Shortens the track so that a circle of `radius` moving along it touches neither end.

@@ -1,8 +1,8 @@
 //! Draws a large overlay with the parts that small ones use.
 
 use crate::scene::element::{SvgElement, circle_element, path_element};
-use crate::scene::geometry::{Point, Rect, Size};
-use crate::scene::ring_parts::{Hop, Line, NodeName, Prefixes, RingPainter, distance};
+use crate::scene::geometry::{Point, Rect, Size, distance};
+use crate::scene::ring_parts::{Hop, Line, NodeName, Prefixes, RingPainter};
 use crate::scene::shape::Primitive;
 use crate::scene::svg::append_to_path;
 use bivalent_wire::overlays::overlay::{NodePositionsView, NodeView, OverlayView, RouteView};

@@ -58,6 +58,11 @@ pub fn vector_length(Point { x: dx, y: dy }: Point) -> f64 {
     (dx * dx + dy * dy).sqrt()
 }
 
+/// Returns the distance between two points.
+pub fn distance(a: Point, b: Point) -> f64 {
+    vector_length(Point::new(a.x - b.x, a.y - b.y))
+}
+
 /// Returns the distance from a point to a line segment.
 pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     let segment = Point::new(to.x - from.x, to.y - from.y);
@@ -84,7 +89,7 @@ pub fn lerp(from: Point, to: Point, fraction: f64) -> Point {
 /// Returns the point `by` pixels before `to`, but not before the middle of the segment.
 pub fn point_before_end(from: Point, to: Point, by: f64) -> Point {
     let Point { x: dx, y: dy } = unit_direction(from, to);
-    let by = by.min(vector_length(Point::new(to.x - from.x, to.y - from.y)) * 0.5);
+    let by = by.min(distance(to, from) * 0.5);
     Point::new(to.x - dx * by, to.y - dy * by)
 }
 
@@ -263,10 +268,7 @@ pub fn spanning_tree(points: &[Point]) -> Vec<(usize, usize)> {
     while joined.len() < points.len() {
         let apart = (0..points.len()).filter(|place| !joined.contains(place));
         let pairs = apart.flat_map(|b| joined.iter().map(move |&a| (a, b)));
-        let length = |&(a, b): &(usize, usize)| {
-            let (a, b): (Point, Point) = (points[a], points[b]);
-            vector_length(Point::new(a.x - b.x, a.y - b.y))
-        };
+        let length = |&(a, b): &(usize, usize)| distance(points[a], points[b]);
         let Some(line) = pairs.min_by(|a, b| length(a).total_cmp(&length(b))) else { break };
         joined.push(line.1);
         lines.push(line);

@@ -1,6 +1,6 @@
 //! The primitive shapes of a drawing.
 
-use super::geometry::{Point, Rect, Size, lerp, unit_direction, vector_length};
+use super::geometry::{Point, Rect, Size, distance, lerp, unit_direction};
 use super::styles::shapes::{ShapeRole, ShapeTone};
 use bivalent_wire::link::figure::TimeDirection;
 use std::f64::consts::FRAC_1_SQRT_2;
@@ -161,7 +161,7 @@ pub fn jagged_outline(Point { x, y }: Point, radius: f64) -> Primitive {
 
 /// Returns a zigzag line with amplitude `size` and at most 400 segments.
 pub fn zigzag(from: Point, to: Point, size: f64) -> Vec<Primitive> {
-    let long = vector_length(Point::new(to.x - from.x, to.y - from.y));
+    let long = distance(to, from);
     let teeth = (long / (size * 2.0)).round().clamp(2.0, 400.0) as u32;
     let Point { x: ux, y: uy } = unit_direction(from, to);
     let corner = |nth: u32| {

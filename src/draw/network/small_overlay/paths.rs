@@ -1,8 +1,8 @@
 //! Draws the latest lookup or join, and the latest membership event of a small overlay.
 
 use super::Painter;
-use crate::scene::geometry::{Point, Rect};
-use crate::scene::ring_parts::{Hop, Line, NodeName, Prefixes, RingPainter, Symbol, distance};
+use crate::scene::geometry::{Point, Rect, distance};
+use crate::scene::ring_parts::{Hop, Line, NodeName, Prefixes, RingPainter, Symbol};
 use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupTrace};
 use bivalent_wire::overlays::routing::{JoinView, RoutedHop, SpreadView, Transit};
 use bivalent_wire::say;

@@ -4,9 +4,9 @@
 
 use super::Painter;
 use crate::scene::element::{circle_element, path_element, shape_element};
-use crate::scene::geometry::{Point, Size, lerp};
+use crate::scene::geometry::{Point, Size, distance, lerp};
 use crate::scene::path::line_path;
-use crate::scene::ring_parts::{RingPainter, distance};
+use crate::scene::ring_parts::RingPainter;
 use crate::scene::shape::Primitive;
 use bivalent_wire::overlays::routing::Eviction;
 use bivalent_wire::say;

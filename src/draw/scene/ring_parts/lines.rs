@@ -1,8 +1,8 @@
 //! The arrows between nodes: around the ring, or across it.
 
-use super::{ARROW_GAP, RingPainter, coordinates, distance, towards};
+use super::{ARROW_GAP, RingPainter, coordinates, towards};
 use crate::scene::element::{SvgElement, group_element, path_element};
-use crate::scene::geometry::{Point, Rect, lerp, unit_direction};
+use crate::scene::geometry::{Point, Rect, distance, lerp, unit_direction};
 use crate::scene::path::{arrowhead, line_path};
 
 const CROSS: &str = "M-4.5-4.5l9 9m0-9l-9 9";

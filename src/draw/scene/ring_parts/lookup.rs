@@ -1,11 +1,11 @@
 //! Draws a lookup: its key, its hops and its result.
 
 use super::labels::leader_line;
-use super::{Line, NodeName, RingPainter, distance, towards};
+use super::{Line, NodeName, RingPainter, towards};
 use crate::scene::element::{
     circle_element, group_element, path_element, rect_element, text_element,
 };
-use crate::scene::geometry::{Point, Rect, Size, vector_length};
+use crate::scene::geometry::{Point, Rect, Size, distance, vector_length};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::overlays::routing::Transit;
 

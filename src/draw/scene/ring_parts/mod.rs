@@ -16,7 +16,7 @@ pub use lookup::{DIAMOND, Hop};
 pub use regions::Prefixes;
 
 use super::element::{SvgElement, group_element};
-use super::geometry::{Point, Rect, lerp, point_at_turn, vector_length};
+use super::geometry::{Point, Rect, distance, lerp, point_at_turn};
 use super::path::round_to_tenths;
 use bivalent_wire::words::Language;
 use std::f64::consts::TAU;
@@ -90,10 +90,6 @@ impl RingPainter {
         let layers = [self.shapes, self.arrows, self.labels];
         group_element("id-space").with_children(layers.into_iter().flatten())
     }
-}
-
-pub fn distance(a: Point, b: Point) -> f64 {
-    vector_length(Point::new(a.x - b.x, a.y - b.y))
 }
 
 /// Returns the point that is `length` pixels from `at` in the direction of `target`.

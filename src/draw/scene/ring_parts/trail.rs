@@ -1,8 +1,8 @@
 //! Draws the messages that spread a membership event.
 
+use super::RingPainter;
 use super::lines::Line;
-use super::{RingPainter, distance};
-use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::geometry::{Point, Rect, Size, distance};
 use bivalent_wire::overlays::routing::{TrailMessage, TrailStage, Transit};
 
 /// A shorter arrow is omitted.
