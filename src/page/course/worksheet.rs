@@ -63,6 +63,6 @@ fn go_to_task(page: &PageContext, working: &OpenWorksheet, index: usize) -> Call
         let mut working = working.clone();
         working.go_to_task(index);
         session.dispatch(CourseAction::SetWorksheet(Some(working.clone())));
-        session.open_single_scenario(working.current_task_url(), false);
+        session.open_single_scenario(working.current_task_url());
     })
 }

@@ -290,7 +290,7 @@ fn open_section_run(session: &SessionHandle, lesson: &Lesson, index: usize) {
     }
 
     if let Some(run) = lesson.sections[..=index].iter().rev().find_map(|it| it.run.as_ref()) {
-        session.open_scenario_url(run, false);
+        session.open_scenario_url(run);
     }
     session.when_answered(|session| {
         session.dispatch(CourseAction::Progress(|progress| progress.is_loaded = true));

@@ -60,7 +60,7 @@ impl SessionHandle {
             Subject::Algorithm(name) if link.is_empty() => {
                 self.open_algorithm(&name, Screen::Embed)
             }
-            _ => self.open_scenario_url(&link, false),
+            _ => self.open_scenario_url(&link),
         }
     }
 
@@ -215,9 +215,9 @@ impl SessionHandle {
                 self.restore(saved, self.state().screen, link);
                 self.send_request(Command::Seek { step: step.saturating_sub(steps) });
             }
-            (_, Some((link, _))) => self.open_scenario_url(&link, false),
+            (_, Some((link, _))) => self.open_scenario_url(&link),
             (_, None) if location::is_embedded() => {
-                self.open_scenario_url(&location::url_fragment(), false)
+                self.open_scenario_url(&location::url_fragment())
             }
             (_, None) => self.open_address(self.read_address()),
         }
@@ -232,7 +232,7 @@ impl SessionHandle {
         }
         let link = self.initial_link();
         self.restart_worker();
-        self.open_scenario_url(&link.unwrap_or_default(), false);
+        self.open_scenario_url(&link.unwrap_or_default());
     }
 
     /// Returns the URL of the open scenario without the user's actions.
@@ -262,7 +262,7 @@ impl SessionHandle {
     fn restart_with_question(&self, asked: OpenQuestion, link: String) {
         self.restart_worker();
         if asked.start.is_none() && asked.allows_editing() {
-            return self.open_single_scenario(&asked.opened, false);
+            return self.open_single_scenario(&asked.opened);
         }
         self.dispatch(CourseAction::SetQuestion(Some(Box::new(asked))));
         self.send_request(Command::OpenLeniently { link });
@@ -285,12 +285,13 @@ impl SessionHandle {
     }
 
     /// Opens a scenario or worksheet URL on the present screen, skipping any parts that cannot be
-    /// parsed. With `autoplay`, the run plays as soon as it is loaded.
-    pub fn open_scenario_url(&self, link: &str, autoplay: bool) {
-        self.open_on(self.state().screen, link, autoplay);
+    /// parsed.
+    pub fn open_scenario_url(&self, link: &str) {
+        self.open_on(self.state().screen, link, false);
     }
 
-    /// Like [`Self::open_scenario_url`], on the given screen.
+    /// Like [`Self::open_scenario_url`], on the given screen. With `autoplay`, the run plays as soon
+    /// as it is loaded.
     pub(super) fn open_on(&self, screen: Screen, link: &str, autoplay: bool) {
         let link = &fragment::unseal(link);
         let sheet = Worksheet::of_link(link);
@@ -310,16 +311,16 @@ impl SessionHandle {
     /// URL without that field is only opened.
     pub fn open_and_replay(&self, link: &str) {
         let parts = link.rsplit_once("&at=").and_then(|(run, end)| Some((run, end.parse().ok()?)));
-        let Some((run, end)) = parts else { return self.open_scenario_url(link, false) };
-        self.open_scenario_url(run, false);
+        let Some((run, end)) = parts else { return self.open_scenario_url(link) };
+        self.open_scenario_url(run);
         let session = self.clone();
         // The worker answers in order, so the run is open when this answer arrives.
         self.send_request_then(Command::View, move |_| session.play_to(end));
     }
 
     /// Opens the URL of a single scenario or worksheet task, as opposed to a whole worksheet.
-    pub fn open_single_scenario(&self, link: &str, autoplay: bool) {
-        self.open_single_on(self.state().screen, link, autoplay);
+    pub fn open_single_scenario(&self, link: &str) {
+        self.open_single_on(self.state().screen, link, false);
     }
 
     fn open_single_on(&self, screen: Screen, link: &str, autoplay: bool) {

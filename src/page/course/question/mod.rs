@@ -122,7 +122,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
     });
 
     let start = asked.link.clone();
-    let onagain = page.session.callback(move |session| session.open_single_scenario(&start, false));
+    let onagain = page.session.callback(move |session| session.open_single_scenario(&start));
     let onclose = page.session.callback(|session| session.close_question());
     let is_started = !asked.is_unanswered();
     // The editor keeps its text, and has its own button for the original program.
