@@ -87,13 +87,13 @@ pub fn encode_gif(
     let animation = Animation::parse(svg).ok_or("it is not an animation")?;
     let count = animation.durations.len();
     let mut painter = Painter::new(&animation)?;
-    let mut encoder = GifEncoder::default();
+    let mut encoder = GifEncoder::new(count + 1);
     // Thumbnails and paused GIFs show the first frame, and a run starts empty. So the poster
     // also comes first, which is not noticeable in a loop.
     encoder.add_frame(painter.paint(animation.poster.unwrap_or(count - 1))?, COVER_DURATION)?;
     let mut selection = FrameSelection::new(count, &animation.stops);
     for (index, duration) in animation.durations.iter().enumerate() {
-        match selection.keeps(index, &encoder.sizes()) {
+        match selection.keeps(index, encoder.sizes()) {
             true => encoder.add_frame(painter.paint(index)?, *duration)?,
             false => encoder.merge_frame(*duration),
         }

@@ -13,6 +13,8 @@ use std::error::Error;
 const MAX_BYTES: usize = 50_000_000;
 /// The shortest delay that browsers respect, in hundredths of a second.
 const MIN_DELAY: u16 = 2;
+/// The number of unchanged rows from which the changes above and below them become two frames.
+const MIN_GAP: u16 = 300;
 
 /// An encoded animation.
 pub struct GifImage {
@@ -35,14 +37,23 @@ impl GifImage {
 /// Builds a GIF frame by frame.
 #[derive(Default)]
 pub struct GifEncoder {
+    /// True if the file stays within the limit of frames even with two for each step.
+    may_split: bool,
     palette: Palette,
     previous: RgbImage,
     /// The frames so far, already compressed. They are written once the palette is complete.
     frames: Vec<Frame<'static>>,
+    /// The number of bytes that each drawn step takes in the file.
+    sizes: Vec<usize>,
     merged: usize,
 }
 
 impl GifEncoder {
+    /// Creates an encoder that will be given at most `steps` images.
+    pub fn new(steps: usize) -> Self {
+        Self { may_split: 2 * steps < FRAME_LIMIT, ..Self::default() }
+    }
+
     /// Adds a frame that is shown for `milliseconds`. All frames must have the same size.
     ///
     /// # Errors
@@ -52,13 +63,30 @@ impl GifEncoder {
         image: &RgbImage,
         milliseconds: u32,
     ) -> Result<(), Box<dyn Error>> {
-        let changes = self.changes(image);
-        self.frames.extend(changes);
-        self.prolong(milliseconds);
+        // A tall diagram changes at its newest arrow and in its caption. Compressing all the rows
+        // between them would take most of the time.
+        let changed = changed_pixels(&self.previous, image);
+        let gap = changed.array_windows().position(|[above, below]| below.1 - above.1 > MIN_GAP);
+        let split = gap.filter(|_| self.may_split).map_or(0, |last_above| last_above + 1);
+        let (upper, lower) = changed.split_at(split);
 
+        let (first, mut remaining) = (self.frames.len(), milliseconds);
+        if let Some(frame) = self.compress(upper) {
+            self.frames.push(Frame { delay: MIN_DELAY, ..frame });
+            remaining = remaining.saturating_sub(10 * u32::from(MIN_DELAY));
+        }
+        let frame = self.compress(lower);
+        self.frames.extend(frame);
+        self.prolong(remaining);
+
+        if self.frames.len() > first {
+            // A frame has a header, and a length before every 255 bytes.
+            let size = |frame: &Frame| 24 + frame.buffer.len() + frame.buffer.len() / 255;
+            self.sizes.push(self.frames[first..].iter().map(size).sum());
+        }
         (self.previous.width, self.previous.height) = (image.width, image.height);
         self.previous.colours.clone_from(&image.colours);
-        if self.sizes().iter().sum::<usize>() > MAX_BYTES {
+        if self.sizes.iter().sum::<usize>() > MAX_BYTES {
             return Err("it would be larger than 50 MB".into());
         }
         Ok(())
@@ -77,10 +105,8 @@ impl GifEncoder {
         }
     }
 
-    /// Returns the number of bytes that each frame takes in the file.
-    pub fn sizes(&self) -> Vec<usize> {
-        // A frame has a header, and a length before every 255 bytes.
-        self.frames.iter().map(|frame| 24 + frame.buffer.len() + frame.buffer.len() / 255).collect()
+    pub fn sizes(&self) -> &[usize] {
+        &self.sizes
     }
 
     /// Returns the file, which loops forever. `missing` has the characters that the font lacks.
@@ -99,16 +125,15 @@ impl GifEncoder {
         Ok(GifImage { gif: encoder.into_inner()?, missing, frames, merged })
     }
 
-    /// Returns the compressed rectangle in which `image` differs from the previous frame, if any.
-    fn changes(&mut self, image: &RgbImage) -> Option<Frame<'static>> {
-        let changed = changed_pixels(&self.previous, image);
+    /// Returns the compressed rectangle around some changed pixels, if there are any.
+    fn compress(&mut self, changed: &[(u16, u16, Rgb)]) -> Option<Frame<'static>> {
         let (top, bottom) = (changed.first()?.1, changed.last()?.1);
         let left = changed.iter().map(|(x, ..)| *x).min()?;
         let right = changed.iter().map(|(x, ..)| *x).max()?;
         let (width, height) = (right - left + 1, bottom - top + 1);
         self.palette.extend(changed.iter().map(|(.., colour)| *colour));
         let mut indices = vec![TRANSPARENT; usize::from(width) * usize::from(height)];
-        for (x, y, colour) in changed {
+        for &(x, y, colour) in changed {
             let at = usize::from(y - top) * usize::from(width) + usize::from(x - left);
             indices[at] = self.palette.index(colour);
         }
@@ -140,6 +165,18 @@ fn changed_pixels(before: &RgbImage, image: &RgbImage) -> Vec<(u16, u16, Rgb)> {
 mod tests {
     use crate::encode_gif;
     use gif::Frame;
+
+    #[test]
+    fn distant_changes_become_two_frames_that_last_as_long_as_one() {
+        let svg = "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"40\" height=\"400\" \
+                   data-durations=\"80 500\" data-poster=\"0\">\n\
+                   <path fill=\"#fff\" d=\"M0 0H40V400H0z\"/>\n\
+                   <g class=\"f1-2\"><path d=\"M0 0h2v2H0zM0 398h2v2H0z\"/></g>\n</svg>\n";
+        let file = encode_gif(svg, &mut |_, _| {}).unwrap().gif;
+        let frames = gif::DecodeOptions::new().read_info(&file[..]).unwrap().into_iter();
+        let frames = frames.map(Result::unwrap).map(|it| (it.top, it.height, it.delay));
+        assert_eq!(frames.collect::<Vec<_>>(), [(0, 600, 10), (0, 3, 2), (597, 3, 48)]);
+    }
 
     #[test]
     fn frames_store_only_their_changes_and_equal_frames_merge() {
