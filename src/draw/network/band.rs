@@ -94,7 +94,7 @@ impl StageLayout {
     /// Finds room for the sentence about the latest band, or else for its outcome, preferably below
     /// the processes.
     fn place_sentence(&self) -> Option<(Rect, String)> {
-        let quorum = latest_final_quorum(&self.view).filter(|_| !self.viewport.is_simple)?;
+        let quorum = latest_final_quorum(&self.view).filter(|_| !self.viewport.is_on_card)?;
         let lowest = self.points.iter().map(|at| at.y).fold(0.0, f64::max);
         let first = ((lowest + self.viewport.radius + MARGIN + FONT_SIZE) / SEARCH_STEP) as u32;
         let last = (self.viewport.height / SEARCH_STEP) as u32;

@@ -113,7 +113,7 @@ impl StageLayout {
     pub(super) fn near_line(&self) -> Option<f64> {
         let has_budget = self.view.challenge.as_ref().is_some_and(|it| it.budget.is_some());
         let radius = (NEAR_LINE_RADII * self.viewport.radius).max(NEAR_LINE_MIN);
-        (has_budget && self.viewport.is_simple).then_some(radius)
+        (has_budget && self.viewport.is_on_card).then_some(radius)
     }
 
     /// Returns the interventions that complete a drag. There are none if it is no move.

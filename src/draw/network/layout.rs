@@ -305,7 +305,7 @@ impl StageLayout {
 
     /// True on an algorithm's first screen, where the sentence and the other picture give the details.
     pub(super) fn is_terse(&self) -> bool {
-        self.viewport.is_simple && self.view.screen.is_opening
+        self.viewport.is_on_card && self.view.screen.is_opening
     }
 
     /// True if every network link is drawn. An overlay shows its pointers instead.

@@ -136,7 +136,7 @@ impl LinkPainter<'_> {
             .with_attribute("tabindex", if entry { 0 } else { -1 })
             .with_attribute("aria-label", self.aria_label(there, back));
         // A challenge has no menus, so its links take no action.
-        let is_in_challenge = picture.viewport.is_simple && self.view.challenge.is_some();
+        let is_in_challenge = picture.viewport.is_on_card && self.view.challenge.is_some();
         let name = format!("{}-{}", there.from, there.to);
         let link = group_element("link-of")
             .with_key(&name)

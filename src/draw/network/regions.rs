@@ -111,7 +111,7 @@ pub(super) fn draw_regions(picture: &StageLayout) -> Option<SvgElement> {
 /// Draws the names of the regions that have room for one, and adds their areas to `taken`.
 pub(super) fn place_region_names(picture: &StageLayout, taken: &mut Vec<Rect>) -> Vec<SvgElement> {
     let mut names = Vec::new();
-    if picture.viewport.is_simple {
+    if picture.viewport.is_on_card {
         return names;
     }
 

@@ -25,7 +25,7 @@ pub fn draw_scale_bar(scene: &StageScene<'_>) -> Option<SvgElement> {
     let picture = scene.picture;
     let language = scene.language;
     let (span, length) =
-        bar(picture).filter(|_| picture.viewport.has_side_space && !picture.viewport.is_simple)?;
+        bar(picture).filter(|_| picture.viewport.has_side_space && !picture.viewport.is_on_card)?;
     let right = picture.viewport.width - MARGIN;
     let y = picture.viewport.height - MARGIN;
     let left = right - length;
@@ -61,7 +61,7 @@ fn link_styles(view: &RunView, viewport: &StageViewport) -> Vec<(&'static str, P
     styles
         .into_iter()
         .flatten()
-        .filter(|_| viewport.has_side_space && !viewport.is_simple)
+        .filter(|_| viewport.has_side_space && !viewport.is_on_card)
         .collect()
 }
 

@@ -68,7 +68,7 @@ fn drawn_fraction(timer: &TimerView, now: f64) -> f64 {
 /// process. Its arc is empty until it gets [`timer_dashes`].
 pub fn draw_timers(picture: &StageLayout, process: &ProcessView) -> Option<SvgElement> {
     let at = picture.position_of_process(process.id)?;
-    let (language, is_button) = (picture.language, !picture.viewport.is_simple);
+    let (language, is_button) = (picture.language, !picture.viewport.is_on_card);
 
     let draw = |arc: &TimerArc<'_>| {
         let (name, title) = (&process.name, &arc.timer.title);

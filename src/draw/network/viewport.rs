@@ -56,16 +56,16 @@ pub struct StageViewport {
     /// True if the panel has room for full labels and the scale bar.
     pub has_side_space: bool,
     /// True on the simple screen, which has no legends and where a click acts at once.
-    pub is_simple: bool,
+    pub is_on_card: bool,
     pub(super) look: Look,
 }
 
 impl StageViewport {
     /// Creates a viewport that shows the processes as large as the panel and `max_zoom` allow.
     pub fn new(panel: Size, processes: &[ProcessView], look: Look, max_zoom: f64) -> Self {
-        let is_simple = look.surface != Surface::Workbench;
+        let is_on_card = look.surface != Surface::Workbench;
         let count = processes.len() as f64;
-        let enough = if is_simple {
+        let enough = if is_on_card {
             Size::new(400.0 + 30.0 * count.clamp(3.0, 8.0), 260.0 + 22.0 * count.clamp(3.0, 8.0))
         } else {
             Size::new(440.0 + 60.0 * count, 230.0 + 32.0 * count)
@@ -76,16 +76,16 @@ impl StageViewport {
         let height = panel.height / zoom;
         let has_side_space = width >= ROOMY.width && height >= ROOMY.height;
         // A small card still has room for crowns and decisions, unless its processes are crowded.
-        let least = if is_simple { MIN_RADIUS_FOR_VALUE } else { 14.0 };
+        let least = if is_on_card { MIN_RADIUS_FOR_VALUE } else { 14.0 };
         let most = (width * 0.055).min(height * 0.072).clamp(least, 30.0);
         let beside = (width * 0.147).max(most + 30.0);
         let above = most + if height >= STRETCH.0 { 26.0 } else { 16.0 };
         // The lower corners of a triangle are too close to the sides for labels beside them.
-        let wide_enough = if is_simple { 1.55 } else { 1.7 };
+        let wide_enough = if is_on_card { 1.55 } else { 1.7 };
         let has_labels_below =
             processes.len() <= 3 && height >= 240.0 && width < height * wide_enough;
         let labels = if has_side_space { 42.0 } else { 38.0 };
-        let legend = if is_simple { 6.0 } else { LEGEND_HEIGHT };
+        let legend = if is_on_card { 6.0 } else { LEGEND_HEIGHT };
         let below = most + 12.0 + legend + if has_labels_below { labels } else { 0.0 };
         let (west, east) = visible_range(
             processes.iter().map(|process| process.x + slow_side(process).x * SLOW_GAP),
@@ -96,7 +96,7 @@ impl StageViewport {
         let across = ((width - 2.0 * beside) / (east - west)).max(0.05);
         let down = height - above - below;
         let vertical = across.min(down / (south - north)).max(0.05);
-        let is_short = height < if is_simple { ROOMY.height } else { STRETCH.0 };
+        let is_short = height < if is_on_card { ROOMY.height } else { STRETCH.0 };
         let stretch = if is_short { STRETCH.1 } else { 1.0 };
         let scale = Point::new(across.min(vertical * stretch), vertical);
         let room = vertical * f64::from(WORLD_SIZE);
@@ -106,7 +106,7 @@ impl StageViewport {
         let radius = (share * 0.8).max(tight).clamp(9.0, most);
         let left = (width - (east - west) * scale.x) / 2.0 - west * scale.x;
         let top = above + (down - (south - north) * vertical) / 2.0 - north * vertical;
-        Self { width, height, zoom, scale, left, top, radius, has_side_space, is_simple, look }
+        Self { width, height, zoom, scale, left, top, radius, has_side_space, is_on_card, look }
     }
 
     /// Maps the process coordinates `world` to the pixel `at`, with a horizontal and vertical scale.
@@ -118,7 +118,7 @@ impl StageViewport {
 
     /// Returns the height above the legend.
     pub fn content_height(&self) -> f64 {
-        if self.is_simple { self.height } else { self.height - LEGEND_HEIGHT }
+        if self.is_on_card { self.height } else { self.height - LEGEND_HEIGHT }
     }
 
     pub(super) fn bounds(&self) -> Rect {
@@ -127,7 +127,7 @@ impl StageViewport {
 
     /// True if there is room for only a few names of messages.
     pub(super) fn is_narrow(&self) -> bool {
-        self.is_simple && self.width < NARROW_WIDTH
+        self.is_on_card && self.width < NARROW_WIDTH
     }
 
     /// Converts process coordinates to pixels.
@@ -194,7 +194,7 @@ mod tests {
             top: 50.0,
             radius: 20.0,
             has_side_space: false,
-            is_simple: false,
+            is_on_card: false,
             look: Look::new(Surface::Workbench, &[]),
         };
         let others = [Point::new(50.0, 50.0), Point::new(300.0, 300.0)];

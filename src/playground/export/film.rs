@@ -123,7 +123,7 @@ impl StageRecorder {
 
     /// Returns the key of the latest step. The picture of the workbench has legends of its own.
     pub fn key(&self) -> Vec<KeyEntry> {
-        let shot = self.before.as_ref().filter(|shot| shot.picture.viewport.is_simple);
+        let shot = self.before.as_ref().filter(|shot| shot.picture.viewport.is_on_card);
         shot.map(|shot| network_key(&shot.scene(self.language))).unwrap_or_default()
     }
 

@@ -60,7 +60,7 @@ fn draw_fixed_parts(
         language,
         // On a phone, no second picture explains the marks of a hierarchy.
         hides_legend: viewport.look.is_panel
-            || viewport.is_simple && (space.hierarchy.is_none() || !viewport.is_narrow()),
+            || viewport.is_on_card && (space.hierarchy.is_none() || !viewport.is_narrow()),
         nodes: picture.points.clone(),
         taken: picture.taken.clone(),
         ..RingPainter::default()
@@ -177,7 +177,7 @@ pub(super) fn draw_id_space(
     description.extend(changes.map(|change| change.text.clone()));
     if let Some(lookup) = space.shown_lookup() {
         let text = describe_lookup(&picture.view, lookup, language);
-        if !picture.viewport.is_simple {
+        if !picture.viewport.is_on_card {
             painter.pen.explain(Symbol::None, &text);
         }
         description.push(text);

@@ -105,7 +105,7 @@ pub fn use_focus_hold(picture: &StageLayout, attention: Option<&Attention>) {
         Some(Attention::Focus(Selection::Message(id))) => picture.view.message(id).is_some(),
         _ => false,
     };
-    use_effect_with(is_on_message && picture.viewport.is_simple, move |&is_held| {
+    use_effect_with(is_on_message && picture.viewport.is_on_card, move |&is_held| {
         let holder = is_held.then_some(session);
         holder.iter().for_each(|session| session.hold_clock(true));
         move || holder.iter().for_each(|session| session.hold_clock(false))
@@ -133,7 +133,7 @@ pub fn use_focus_retention(
     });
     // Another message with the focus would hold the clock again, unless the user takes every step.
     let is_stepped = picture.view.challenge.as_ref().is_some_and(ChallengeView::is_stepped);
-    let prefers_message = is_stepped || !picture.viewport.is_simple;
+    let prefers_message = is_stepped || !picture.viewport.is_on_card;
     use_effect_with(picture.view.clone(), {
         let focused = focused.clone();
         move |view| keep_focus(view, &focused, prefers_message)

@@ -203,7 +203,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         picture.glides().then_some("glides")
     );
     html! {
-        <section class={classes!("panel", "stage", frame.is_simple.then_some("fitted"))} aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)}>
+        <section class={classes!("panel", "stage", frame.is_on_card.then_some("fitted"))} aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)}>
             <div class="stage-room" ref={panel}>
                 if size.width > 0.0 {
                     if picture.is_crowded() {
@@ -215,7 +215,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)} viewBox={view_box}
                         onpointerdown={controller.on(PointerController::handle_pointer_down)} onpointermove={controller.on_pointer_move()}
                         onpointerup={up} onpointercancel={controller.on(PointerController::handle_pointer_cancel)}
-                        onpointerleave={controller.on(|it, _| it.let_go())} oncontextmenu={frame.is_simple.then(|| controller.on(PointerController::handle_context_menu))}
+                        onpointerleave={controller.on(|it, _| it.let_go())} oncontextmenu={frame.is_on_card.then(|| controller.on(PointerController::handle_context_menu))}
                         onclick={controller.on(PointerController::handle_click)} onkeydown={controller.on(PointerController::handle_keydown)} {onfocusin}
                         onfocusout={controller.on(PointerController::handle_focus_out)}>
                         <Drawing element={hatch_pattern()} />
@@ -239,10 +239,10 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                     </svg>
                 }
                 { renderer.drag_status(armed) }
-                if !frame.is_simple { { tools(page, props) } }
+                if !frame.is_on_card { { tools(page, props) } }
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
-            if !frame.is_simple && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
+            if !frame.is_on_card && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
                 && !state.shows_card() {
                 { super::gestures::workbench_hints(&props.view, page.language) }
             }
@@ -369,7 +369,7 @@ impl StageRenderer<'_> {
         if self.pull != DragPreview::Nothing {
             return draw_drag_callout(picture);
         }
-        if !picture.viewport.is_simple || self.props.menu || self.props.armed {
+        if !picture.viewport.is_on_card || self.props.menu || self.props.armed {
             return None;
         }
 

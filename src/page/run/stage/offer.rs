@@ -178,7 +178,7 @@ impl Offer {
 pub fn key_hint(state: &PageState, picture: &StageLayout, item: &Selection) -> String {
     let language = state.language;
     let is_message = matches!(item, Selection::Message(_));
-    if !picture.viewport.is_simple {
+    if !picture.viewport.is_on_card {
         let arrows = if is_message { MESSAGE_KEYS } else { MOVE_KEYS };
         return [MENU_KEY, arrows, ALL_KEYS].map(|it| it.say(language)).join(language.gap());
     }

@@ -74,9 +74,9 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     // The initial positions, since a frame may be shown before playback moves them.
     let places = picture.message_positions(picture.start_playhead());
     let delivers = picture.view.challenge.as_ref().is_some_and(ChallengeView::is_stepped)
-        && picture.viewport.is_simple;
+        && picture.viewport.is_on_card;
     // A challenge has no menus, so the Tab key skips messages on which it allows no move.
-    let challenge = picture.view.challenge.as_ref().filter(|_| picture.viewport.is_simple);
+    let challenge = picture.view.challenge.as_ref().filter(|_| picture.viewport.is_on_card);
     let has_moves = challenge.is_none_or(|it| {
         delivers || it.gestures.contains(&Gesture::Drop) || it.gestures.contains(&Gesture::Lie)
     });

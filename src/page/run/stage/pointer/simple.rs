@@ -29,7 +29,7 @@ const OCCUPIED: &str = "a, button, input, label, select, summary, .menu, .popove
 
 impl PointerController {
     pub fn is_on_card(&self) -> bool {
-        self.picture.viewport.is_simple
+        self.picture.viewport.is_on_card
     }
 
     pub fn offer(&self, item: &Selection) -> Offer {
