@@ -1,7 +1,7 @@
 // "Which fix works?" in the light player.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./support/axe.mjs";
@@ -27,7 +27,7 @@ test("a fix shows its result and its code, keeps its mark, and leads back to the
   const root = join(folder, "out", "figures");
   writeFileSync(join(root, "favicon.ico"), "");
   const { open } = await chromium(t, { root });
-  const player = readdirSync(root).find((name) => name.endsWith(".html"));
+  const [player] = globSync("*.html", { cwd: root }).sort();
   const page = await open(player, { viewport: { width: 700, height: 640 }, reducedMotion: "reduce" });
   const press = (name) => page.getByRole("button", { name }).click();
   const shown = (cell) => page.locator(`.${cell} > .shown`).innerText();

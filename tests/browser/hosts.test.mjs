@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { cpSync, globSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
@@ -78,7 +78,7 @@ test("every copy of the page is an app of its own", async (t) => {
 });
 
 test("one command writes compressed copies of the large files, and the build writes none", () => {
-  assert.deepEqual(readdirSync(dist, { recursive: true }).filter((name) => /\.(br|gz)$/.test(name)), []);
+  assert.deepEqual(globSync("**/*.{br,gz}", { cwd: dist }), []);
 
   const folder = scratchFolder();
   for (const name of ["index.html", "manifest.webmanifest"]) cpSync(join(dist, name), join(folder, name));

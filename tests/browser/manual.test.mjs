@@ -1,7 +1,7 @@
 // The manual of the release build: its links, its examples, its tutorial, and the links to it.
 
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -16,8 +16,7 @@ const repository = new URL("../../", import.meta.url);
 const site = pathToFileURL(join(dist, "/"));
 const read = (path, base = repository) => readFileSync(new URL(path, base), "utf8");
 const matches = (text, pattern) => [...text.matchAll(pattern)].map(([, found]) => found.replaceAll("&amp;", "&"));
-const list = (folder, base, extension) =>
-  readdirSync(new URL(folder, base), { recursive: true }).filter((name) => name.endsWith(extension)).map((name) => folder + name);
+const list = (folder, base, extension) => globSync(`${folder}**/*${extension}`, { cwd: base });
 
 const docs = list("docs/", repository, ".md");
 const sources = [...docs, "README.md", "README.zh-Hans.md", "CHANGELOG.md", "CONTRIBUTING.md", "embed/README.md"];

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
@@ -43,25 +43,24 @@ function outputPattern(lines) {
   return new RegExp(`^${patterns.join("")}$`);
 }
 
-const docs = readdirSync(new URL("docs/", repository), { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".md"));
+const docs = globSync("docs/**/*.md", { cwd: repository });
 
-for (const path of ["README.md", "README.zh-Hans.md", ...docs.map((name) => `docs/${name}`)]) {
+for (const path of ["README.md", "README.zh-Hans.md", ...docs]) {
   const page = read(path);
   for (const example of blocks(page, "console")) {
     const [prompt, ...output] = example.trimEnd().split("\n");
 
-    test(`${path} shows the output of ${prompt}`, (t) => {
-      const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-      t.after(() => rmSync(folder, { recursive: true }));
+    test(`${path} shows the output of ${prompt}`, () => {
+      using folder = mkdtempDisposableSync(join(tmpdir(), "bivalent-"));
 
       const words = prompt.replace("$ bivalent ", "").replaceAll("'", "").split(" ");
-      for (const name of words.filter((word) => word in INPUTS)) writeFileSync(join(folder, name), INPUTS[name](page));
+      for (const name of words.filter((word) => word in INPUTS)) writeFileSync(join(folder.path, name), INPUTS[name](page));
 
       // These searches end by themselves, but a slow machine could reach the default time limit first.
       const isAutomaticSearch = words[0] === "explore" && !words.includes("--timeouts");
       if (isAutomaticSearch) words.push("--seconds", "600");
 
-      const { stdout, stderr } = spawnSync(resolve(commandPath()), words, { cwd: folder, encoding: "utf8" });
+      const { stdout, stderr } = spawnSync(resolve(commandPath()), words, { cwd: folder.path, encoding: "utf8" });
       assert.match(stdout, outputPattern(output), stdout + stderr);
     });
   }

@@ -1,7 +1,7 @@
 // A new version of the page, and what is kept of it where.
 
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { cpSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -15,7 +15,7 @@ const shown = (page) => page.locator('[data-process="0"]').waitFor();
 /** Puts a new version in the place of the old one: another script under another name. */
 function publish(folder) {
   const path = (name) => join(folder, name);
-  const integrity = (name) => `sha256-${createHash("sha256").update(readFileSync(path(name))).digest("base64")}`;
+  const integrity = (name) => `sha256-${hash("sha256", readFileSync(path(name)), "base64")}`;
   const change = (name, changes) => {
     const text = changes.reduce((text, [from, to]) => text.replaceAll(from, to), readFileSync(path(name), "utf8"));
     writeFileSync(path(name), text);

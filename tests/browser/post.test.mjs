@@ -2,11 +2,10 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { hash } from "node:crypto";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { accessible } from "./support/axe.mjs";
 import { scratchFolder } from "./support/scratch.mjs";
 import { NOT_IN_DRAFT, chromium, dist, sample, until } from "./support/support.mjs";
@@ -73,8 +72,8 @@ test("the post is accessible", async (t) => {
 
 test("the archive and the npm package contain a site that embeds figures and opens them in full", NOT_IN_DRAFT, async (t) => {
   const out = scratchFolder();
-  execFileSync(process.execPath, ["tools/release/package.mjs", dist, out], { cwd: fileURLToPath(new URL("../..", import.meta.url)) });
-  const [npm, archive] = [".tgz", ".tar.gz"].map((end) => readdirSync(out).find((name) => name.endsWith(end)));
+  execFileSync(process.execPath, ["tools/release/package.mjs", dist, out], { cwd: join(import.meta.dirname, "../..") });
+  const [npm, archive] = ["*.tgz", "*.tar.gz"].map((pattern) => globSync(pattern, { cwd: out })[0]);
   const list = (file, folder) =>
     execFileSync("tar", ["-tzf", file], { cwd: out, encoding: "utf8" })
       .split("\n")
@@ -91,7 +90,7 @@ test("the archive and the npm package contain a site that embeds figures and ope
     assert.match(readFileSync(join(out, "bivalent", folder, "index.html"), "utf8"), /"og:image" content="[^"]*preview\.png"/);
     assert.ok(files.includes(`${folder}preview.png`));
   }
-  assert.ok(worker.includes(createHash("sha256").update(index).digest("base64")), "the page can be stored for offline use");
+  assert.ok(worker.includes(hash("sha256", index, "base64")), "the page can be stored for offline use");
 
   const { open } = await chromium(t, { root: join(out, "bivalent"), base: "/blog/bivalent/" });
   const page = await open("post/#amnesia");

@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { closeShare, download, openShare, sharedDigest, sharedText } from "./support/sharing.mjs";
 import { chromium, dist, firefox, ready, until } from "./support/support.mjs";
 
@@ -23,7 +23,7 @@ const file = join(folder, NAME);
 const onDisk = pathToFileURL(file).href;
 after(() => rmSync(folder, { recursive: true }));
 if (isRelease) copyFileSync(built, file);
-else execFileSync(process.execPath, [fileURLToPath(new URL("../../tools/build/single-file.mjs", import.meta.url)), dist, file]);
+else execFileSync(process.execPath, [join(import.meta.dirname, "../../tools/build/single-file.mjs"), dist, file]);
 
 /** Writes another file beside the app, and returns its URL. */
 function beside(name, content) {

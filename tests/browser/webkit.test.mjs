@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -89,7 +89,7 @@ test("a block on another site gets its player in Firefox and WebKit", { skip }, 
 });
 
 test("the built style sheets use nothing that Safari 16.4 and Chrome 111 cannot parse", () => {
-  const sheets = readdirSync(dist, { recursive: true }).filter((name) => name.endsWith(".css"));
+  const sheets = globSync("**/*.css", { cwd: dist });
   assert.ok(sheets.length >= 2, "those of the page and of the sample post");
   for (const name of sheets) {
     assert.doesNotMatch(readFileSync(join(dist, name), "utf8"), /light-dark\(|[{;]\s*&/, name);

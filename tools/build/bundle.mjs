@@ -3,7 +3,7 @@
 // page. A page therefore never runs files of two versions: their names differ.
 
 import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
@@ -21,8 +21,8 @@ const isRelease = process.env.TRUNK_PROFILE === "release";
 // Set by tools/play/play.mjs.
 const isPlay = !isRelease && process.env.BIVALENT_PLAY === "1";
 
-const digest = (text) => createHash("sha256").update(text);
-const integrity = (name) => `sha256-${digest(readFileSync(join(folder, name))).digest("base64")}`;
+const fingerprint = (content) => hash("sha256", content).slice(0, 8).toUpperCase();
+const integrity = (name) => `sha256-${hash("sha256", readFileSync(join(folder, name)), "base64")}`;
 
 /** Bundles a script, and gives the name of the file that came of it. */
 async function bundle(name, source, { define = {}, hashed = true, ...options } = {}) {
@@ -53,7 +53,7 @@ async function bundle(name, source, { define = {}, hashed = true, ...options } =
  */
 function style(source, stem = "style") {
   const css = lower(source, { minify: isRelease });
-  const name = `${stem}-${digest(css).digest("hex").slice(0, 8).toUpperCase()}.css`;
+  const name = `${stem}-${fingerprint(css)}.css`;
   writeFileSync(join(folder, name), css);
   return name;
 }
@@ -63,7 +63,7 @@ function style(source, stem = "style") {
  * @param {string} svg
  */
 function saveOpening(svg) {
-  const name = `opening-${digest(svg).digest("hex").slice(0, 8).toUpperCase()}.svg`;
+  const name = `opening-${fingerprint(svg)}.svg`;
   writeFileSync(join(folder, name), svg);
   return name;
 }
@@ -76,7 +76,7 @@ async function program(name, source, define, format = "esm") {
   const module = isRelease ? await shrink(readFileSync(linked)) : readFileSync(linked);
   const bytes = module.length;
   const stem = name.replace("_", "-");
-  const wasm = `${stem}-${digest(module).digest("hex").slice(0, 8).toUpperCase()}.wasm`;
+  const wasm = `${stem}-${fingerprint(module)}.wasm`;
   writeFileSync(join(folder, wasm), module);
   rmSync(linked);
   const script = await bundle(stem, source, { define: { ...define, PROGRAM: wasm }, alias: { program: glue }, format });

@@ -8,9 +8,8 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
+const root = join(import.meta.dirname, "..", "..");
 // The note lies outside dist/, which is for publishing.
 const note = join(root, "target", "dist-inputs");
 // What cannot change the page.  Everything else counts, so that a new folder is never forgotten.

@@ -5,7 +5,7 @@
 //
 // The file has the site's programs and scripts, byte for byte. www/single_file.js unpacks them.
 
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { promisify } from "node:util";
@@ -68,8 +68,8 @@ function firstPaint() {
  */
 function inline(tag, source, attributes = "") {
   if (source.includes(`</${tag}`) || source.includes("<!--")) throw new Error(`this ${tag} cannot be inlined: ${source.slice(0, 80)}`);
-  const hash = createHash("sha256").update(source).digest("base64");
-  return { html: `<${tag}${attributes}>${source}</${tag}>`, hash: `'sha256-${hash}'` };
+  const digest = hash("sha256", source, "base64");
+  return { html: `<${tag}${attributes}>${source}</${tag}>`, hash: `'sha256-${digest}'` };
 }
 
 /**

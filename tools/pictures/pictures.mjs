@@ -8,15 +8,14 @@
 
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
 import { inWorkbench } from "../../tests/browser/support/support.mjs";
 import { launch } from "../test/chromium.mjs";
 import { SCREENS, reach } from "./screens.mjs";
 import { serve } from "../serve.mjs";
 
-const top = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
+const top = join(import.meta.dirname, "..", "..");
 const target = join(top, "target");
 const folder = join(target, "pictures");
 

@@ -9,13 +9,12 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { launch } from "../test/chromium.mjs";
 import { serve } from "../serve.mjs";
 
 /** @typedef {{ x: number, y: number }} Point */
 
-const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
+const folder = join(import.meta.dirname, "../../docs/pictures/");
 const VIEWPORT = { width: 1100, height: 680 };
 const MAX_BYTES = 2_000_000;
 

@@ -3,14 +3,14 @@
 //
 //   node tools/pictures/screenshots.mjs [ROOT [LANGUAGE]]    the built page, dist/ by default; en or zh-Hans, both by default
 
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { launch } from "../test/chromium.mjs";
 import { serve } from "../serve.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {(name: string, selector?: string) => Promise<void>} Save Saves a picture of the page, or of one element. */
 
-const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
+const folder = join(import.meta.dirname, "../../docs/pictures/");
 const VIEWPORT = { width: 1200, height: 740 };
 
 /** The numbered parts of two screens, in the order of docs/screens.md. */

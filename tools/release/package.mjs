@@ -4,8 +4,8 @@
 //   node tools/release/package.mjs [DIST [OUT]]    default: dist target/package
 
 import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { cpSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { hash } from "node:crypto";
+import { cpSync, globSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { readManifest } from "./manifest.mjs";
 
@@ -48,21 +48,21 @@ for (const file of [archive, `${name}-${version}.tgz`]) {
 /** Moves the page's own preview image out of previews/. Share then offers no preview pages. */
 function keepPreviewImage() {
   const [page, worker] = [join(site, "index.html"), join(site, "sw.js")];
-  const hash = () => createHash("sha256").update(readFileSync(page)).digest("base64");
-  const before = hash();
+  const digest = () => hash("sha256", readFileSync(page), "base64");
+  const before = digest();
   const html = readFileSync(page, "utf8");
   const image = /previews\/[\w-]+\.png/.exec(html)?.[0];
   if (!image) return;
   cpSync(join(dist, image), join(site, "preview.png"));
   writeFileSync(page, html.replace(new RegExp(`"[^"]*${image}`), '"preview.png'));
   // The service worker checks the integrity of each file that it stores.
-  writeFileSync(worker, readFileSync(worker, "utf8").replaceAll(before, hash()));
+  writeFileSync(worker, readFileSync(worker, "utf8").replaceAll(before, digest()));
 }
 
 /** Removes the tags that name the cases' preview images, which are not packed. */
 function removeCaseImages() {
   const folder = join(site, "cases");
-  for (const file of readdirSync(folder).filter((one) => one.endsWith(".html"))) {
+  for (const file of globSync("*.html", { cwd: folder })) {
     const path = join(folder, file);
     writeFileSync(path, readFileSync(path, "utf8").replace(/<meta property="og:image"[^>]*>/, ""));
   }

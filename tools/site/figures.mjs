@@ -5,7 +5,7 @@
 //   node tools/site/figures.mjs blocks FOLDER    copies the pages to FOLDER, with a block in place of each such picture
 //   node tools/site/figures.mjs pictures         renews the pictures from the figures in target/manual/
 
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 const DOCS = "docs";
@@ -19,7 +19,7 @@ const PROGRAM = /^```python\n([^]*?)^```$/m;
 /** The still picture of a figure in a built page. */
 const POSTER = /<img src="(\.\/figures\/[^"]+\.svg)"/g;
 
-const pages = readdirSync(DOCS, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".md"));
+const pages = globSync("**/*.md", { cwd: DOCS });
 
 /**
  * Returns a page with a `bivalent` block in place of each figure's picture.

@@ -4,8 +4,8 @@
 //   node tools/site/manual.mjs FOLDER    the folder with book.toml
 
 import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { hash } from "node:crypto";
+import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { header, pageStyle } from "./header.mjs";
 
@@ -34,8 +34,8 @@ const PLACEHOLDER = /\.\.\.|…|[/=][A-Z]{4,}(?:$|&)/;
  * @param {(text: string, name: string) => string} change
  */
 function rewrite(folder, extension, change) {
-  for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
-    if (!name.endsWith(extension) || name.includes("figures/")) continue;
+  for (const name of globSync(`**/*${extension}`, { cwd: folder })) {
+    if (name.includes("figures/")) continue;
     writeFileSync(join(folder, name), change(readFileSync(join(folder, name), "utf8"), name));
   }
 }
@@ -93,7 +93,7 @@ function withHeader(html, name) {
  */
 function policy(html) {
   const hashes = (/** @type {string[]} */ texts) =>
-    texts.map((text) => ` 'sha256-${createHash("sha256").update(text).digest("base64")}'`).join("");
+    texts.map((text) => ` 'sha256-${hash("sha256", text, "base64")}'`).join("");
   const scripts = [...html.matchAll(/<script>([^]*?)<\/script>/g)].map(([, code]) => code);
   return [
     "default-src 'none'",

@@ -2,7 +2,7 @@
 // such as two elements with one key. `make test-more` runs this file.
 
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { test } from "node:test";
 import { servePlay } from "../../../tools/play/play-server.mjs";
@@ -13,7 +13,7 @@ const sources = new URL("../../../src/", import.meta.url);
 
 /** Returns the name and the English task of every challenge. */
 function challenges() {
-  const files = readdirSync(sources, { recursive: true }).filter((name) => name.endsWith("challenges.toml"));
+  const files = globSync("**/*challenges.toml", { cwd: sources }).sort();
   const tables = files.flatMap((file) => readFileSync(new URL(file, sources), "utf8").split("[[challenge]]").slice(1));
   return tables.map((table) => ({ name: /^name = "(.*)"/m.exec(table)[1], title: /^title\.en = "(.*)"/m.exec(table)[1] }));
 }

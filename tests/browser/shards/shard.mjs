@@ -1,7 +1,7 @@
 // Runs a third of the test files of the parent folder in one process. They then share their browsers and the pool of
 // profiles, which saves several seconds for each file.
 
-import { readdirSync } from "node:fs";
+import { globSync } from "node:fs";
 import { test } from "node:test";
 import { isDraft } from "../support/support.mjs";
 
@@ -12,7 +12,7 @@ const NOT_IN_DRAFT = ["engines", "loading", "offline", "package", "single_file",
 
 /** Registers the tests of every third file, starting with the file at index `first`. */
 export function importShard(first) {
-  const all = readdirSync(folder).filter((name) => name.endsWith(".test.mjs")).sort();
+  const all = globSync("*.test.mjs", { cwd: folder }).sort();
   const files = isDraft ? all.filter((name) => !NOT_IN_DRAFT.includes(name)) : all;
   const imports = Promise.all(files.filter((_, index) => index % 3 === first).map((name) => import(new URL(name, folder))));
   // Node runs the hook that closes the browsers once, as soon as no test is left. Without this test, that could be

@@ -1,11 +1,10 @@
 // The native command, for what it and the page have to say alike.
 
 import { execFileSync } from "node:child_process";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { commandPath } from "../../../tools/build/command.mjs";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
+const root = join(import.meta.dirname, "..", "..", "..");
 
 /** What the native command says. */
 export function command(...words) {

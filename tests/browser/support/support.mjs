@@ -5,16 +5,15 @@
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { after } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import puppeteer from "puppeteer-core";
 import { launch } from "../../../tools/test/chromium.mjs";
 import { serve } from "../../../tools/serve.mjs";
 import { SHARE_PROCESS, borrow, create, saveData } from "./profiles.mjs";
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
+const root = join(import.meta.dirname, "..", "..", "..");
 export const dist = process.env.BIVALENT_DIST ?? join(root, "dist");
 
 /** True if `dist` is a draft of the release build, which `make test-more` tests in part; see docs/testing.md. */
