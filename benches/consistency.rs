@@ -9,6 +9,7 @@ use bivalent_consistency::{
     OwnedLock, Queue, QueueAction, Register, RegisterAction, SetAction, Value, WeakModel,
     WeakVerdict, check_linearizability, check_sequential_consistency, check_weak_model,
 };
+use std::assert_matches;
 use std::collections::VecDeque;
 use std::fs;
 use std::path::Path;
@@ -299,10 +300,7 @@ fn weak_models() {
         let check = || {
             let sequential = check_sequential_consistency(&history, DEFAULT_LIMIT);
             let [causal, ..] = WeakModel::ALL.map(|model| check_weak_model(&history, model));
-            assert!(matches!(
-                (sequential, causal),
-                (ConsistencyVerdict::No(_), WeakVerdict::No(_))
-            ));
+            assert_matches!((sequential, causal), (ConsistencyVerdict::No(_), WeakVerdict::No(_)));
         };
 
         let (took, ()) = time(|| (0..REPETITIONS).for_each(|_| check()));
@@ -320,7 +318,7 @@ fn lost_element() {
     let history = taking_turns(GrowOnlySet, 3, actions);
 
     let (took, verdict) = time(|| check_sequential_consistency(&history, DEFAULT_LIMIT));
-    assert!(matches!(verdict, ConsistencyVerdict::No(_)));
+    assert_matches!(verdict, ConsistencyVerdict::No(_));
     print_time("sequential consistency, a set that lost an element", took);
 }
 
@@ -334,7 +332,7 @@ fn main() {
     let [tenth, million] = [100_000, 1_000_000].map(|count| {
         let history = history(count, |number| number as i64);
         let (took, verdict) = time(|| check_linearizability(&history, DEFAULT_LIMIT));
-        assert!(matches!(verdict, ConsistencyVerdict::Yes { .. }));
+        assert_matches!(verdict, ConsistencyVerdict::Yes { .. });
         took
     });
     print_time("a million operations on a register", million);

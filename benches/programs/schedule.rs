@@ -18,6 +18,7 @@ use bivalent::wire::link::fragment::pack;
 use bivalent::wire::{Conclusion, SearchRound, SearchTarget};
 use bivalent::words::Language::English;
 use bivalent_portfolio::SearchPortfolio;
+use std::assert_matches;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -97,6 +98,6 @@ fn search_explicitly(run: &Session) -> f64 {
 
     let start = Instant::now();
     let output = command.output().expect("the command starts");
-    assert!(matches!(output.status.code(), Some(0 | 1)), "{output:?}");
+    assert_matches!(output.status.code(), Some(0 | 1), "{output:?}");
     start.elapsed().as_secs_f64()
 }

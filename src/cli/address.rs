@@ -48,7 +48,7 @@ fn algorithm_name(address: &str) -> Option<String> {
         return value("algorithm").filter(|_| !has_other_subject);
     }
 
-    let name = fragment.strip_prefix("v1/").unwrap_or(fragment).trim_matches('/');
+    let name = fragment.trim_prefix("v1/").trim_matches('/');
     if name.contains(['?', '/']) {
         return None;
     }

@@ -180,7 +180,7 @@ fn format_chapter(SummarySectionView { title, answer, lines }: &SummarySectionVi
         Some(p) => format!("  p{p}  {text}\n"),
         None => format!("  {text}\n"),
     };
-    let answer = answer.as_ref().map(|answer| format!(" {answer}")).unwrap_or_default();
+    let answer = answer.as_ref().map_or_default(|answer| format!(" {answer}"));
     format!("\n{title}{answer}\n{}", lines.iter().map(line).collect::<String>())
 }
 

@@ -66,8 +66,8 @@ pub(crate) fn linearize_owned_lock(
         at += own.len();
         let (last, others) = own.split_last()?;
         let is_one_by_one = own
-            .windows(2)
-            .all(|pair| operation(pair[0]).end.is_some_and(|end| end < operation(pair[1]).start));
+            .array_windows()
+            .all(|&[one, next]| operation(one).end.is_some_and(|end| end < operation(next).start));
         if !is_one_by_one {
             return None;
         }

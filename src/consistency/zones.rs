@@ -173,9 +173,7 @@ pub(crate) fn order_blocks(
 ) -> Result<Vec<&OperationBlock>, ConflictHint> {
     let mut zones: Vec<&OperationBlock> = blocks.iter().filter(|block| block.is_zone()).collect();
     zones.sort_unstable_by_key(|zone| zone.from);
-    for pair in zones.windows(2) {
-        let one = pair[0];
-        let other = pair[1];
+    for &[one, other] in zones.array_windows() {
         if let Some(from) = other.from.filter(|from| *from < one.to) {
             let values = [one.last as usize, other.last as usize];
             let reason = ConflictReason::BothCurrent { values, from, to: one.to.min(other.to) };

@@ -349,7 +349,7 @@ impl RecordedHistory {
     }
 
     fn value_text(&self, operation: usize) -> String {
-        self.observed_or_stored(operation).as_ref().map_or_else(String::new, format_value)
+        self.observed_or_stored(operation).as_ref().map_or_default(format_value)
     }
 
     /// Says which value an operation observed, and how: `client 1 read 4`.

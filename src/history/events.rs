@@ -54,7 +54,7 @@ const SAME_KEY: Phrase =
 impl EventType {
     /// Parses an event type in any letter case, with or without its leading colon.
     pub fn from_name(name: &str) -> Option<Self> {
-        let name = name.strip_prefix(':').unwrap_or(name);
+        let name = name.trim_prefix(':');
         let all = [
             ("invoke", Self::Invoke),
             ("ok", Self::Ok),

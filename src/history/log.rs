@@ -97,7 +97,7 @@ fn message(line: &str) -> Option<String> {
         Some(rest) if source_line(rest) => rest.trim_start_matches(|c: char| c.is_ascii_digit()),
         _ => rest,
     };
-    let rest = rest.strip_prefix([':', ']']).unwrap_or(rest).trim_start();
+    let rest = rest.trim_prefix([':', ']']).trim_start();
     let rest = rest.strip_prefix("- ").or(rest.strip_prefix(": ")).unwrap_or(rest).trim_start();
     // Some forks put the event's time in brackets before it.
     let after_time = rest.strip_prefix('[').and_then(|rest| rest.split_once(']'));

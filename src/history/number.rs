@@ -7,11 +7,11 @@ const MAX_ZEROS: u64 = 40;
 
 /// Returns the canonical spelling of a JSON or EDN number, or `None` if `word` is not a number.
 pub fn canonical_spelling(word: &str) -> Option<String> {
-    let unsigned = word.strip_prefix(['-', '+']).unwrap_or(word);
+    let unsigned = word.trim_prefix(['-', '+']);
     if !unsigned.starts_with(|c: char| c.is_ascii_digit()) {
         return None;
     }
-    let unsigned = unsigned.strip_suffix(['N', 'M']).unwrap_or(unsigned);
+    let unsigned = unsigned.trim_suffix(['N', 'M']);
     let (mantissa, exponent) = unsigned.split_once(['e', 'E']).unwrap_or((unsigned, "0"));
     let exponent: i32 = exponent.parse().ok()?;
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));

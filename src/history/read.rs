@@ -284,8 +284,8 @@ fn build_history<O: DataModel<Action: FileCodec>>(
         assumes_queue,
         ..
     } = source;
-    let shares_lines = lines.windows(2).any(|pair| pair[0] == pair[1])
-        || !has_rows && entries.windows(2).any(|pair| pair[0].line == pair[1].line);
+    let shares_lines = lines.array_windows().any(|[a, b]| a == b)
+        || !has_rows && entries.array_windows().any(|[a, b]| a.line == b.line);
     let mut numbers: BTreeMap<Option<String>, u32> = BTreeMap::new();
     let mut drained = BTreeSet::new();
     let mut record = RecordedHistory {

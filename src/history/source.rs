@@ -117,7 +117,7 @@ impl<'a> RawOperation<'a> {
     /// Describes the invocation for an error message.
     fn describe(&self) -> String {
         let value = self.action.argument.as_ref().filter(|value| **value != EdnForm::Nil);
-        let value = value.map_or(String::new(), |value| format!(" {}", value.to_error_excerpt()));
+        let value = value.map_or_default(|value| format!(" {}", value.to_error_excerpt()));
         format!("{}{value}", self.action.name)
     }
 }
@@ -276,9 +276,7 @@ impl RawHistory<'_> {
 
         let mut all: Vec<&RawOperation> = self.entries.iter().collect();
         all.sort_by_key(|entry| (entry.client, entry.start, entry.end.unwrap_or(u64::MAX)));
-        for pair in all.windows(2) {
-            let one = pair[0];
-            let other = pair[1];
+        for &[one, other] in all.array_windows() {
             // A client has abandoned an operation whose outcome is unknown.
             let is_over = one.end.is_none_or(|end| end <= other.start);
             if one.client == other.client && !is_over {

@@ -120,6 +120,7 @@ mod tests {
     use bivalent_consistency::RegisterAction::{Read, Write};
     use bivalent_consistency::Value::Number;
     use bivalent_consistency::{DEFAULT_LIMIT, Operation, Register, RegisterAction};
+    use std::assert_matches;
 
     /// Offsets at which doubled timestamps would not overflow, partly overflow, and all overflow.
     const OFFSETS: [u64; 3] = [0, u64::MAX / 2 - 15, u64::MAX - 100];
@@ -147,8 +148,8 @@ mod tests {
                     &[(0, 10, 20, Write(Number(1))), (0, 20, 30, Read(Some(Number(value))))],
                 )
             };
-            assert!(matches!(reading(1), ConsistencyVerdict::Yes { .. }), "{offset}");
-            assert!(matches!(reading(0), ConsistencyVerdict::No(_)), "{offset}");
+            assert_matches!(reading(1), ConsistencyVerdict::Yes { .. }, "{offset}");
+            assert_matches!(reading(0), ConsistencyVerdict::No(_), "{offset}");
         }
     }
 

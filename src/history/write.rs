@@ -10,9 +10,8 @@ impl RecordedHistory {
     /// Returns the history in Bivalent's JSON format (see `docs/exports.md`), one operation per
     /// line.
     pub fn json(&self) -> String {
-        let initial = self
-            .initial_json()
-            .map_or(String::new(), |initial| format!("  \"initial\": {initial},\n"));
+        let initial =
+            self.initial_json().map_or_default(|initial| format!("  \"initial\": {initial},\n"));
         let operations =
             with_history!(&self.operations, history => self.json_lines(&history.operations));
         let times = if self.is_untimed { "  \"times\": \"none\",\n" } else { "" };
@@ -173,8 +172,8 @@ impl RecordedHistory {
         let line = |(one, fields): (&Operation<A>, ActionFields)| {
             let (client, key) = self.client_and_key(one);
             let field = |name: &str, value: String| format!("\"{name}\": {value}, ");
-            let key = key.map_or(String::new(), |key| field("key", key.to_text("null")));
-            let end = one.end.map_or(String::new(), |end| field("end", self.format_time(end)));
+            let key = key.map_or_default(|key| field("key", key.to_text("null")));
+            let end = one.end.map_or_default(|end| field("end", self.format_time(end)));
             let value = fields.result.or(fields.argument);
             let value = value.map(|value| ("value", value)).into_iter();
             let rest = value.chain(fields.extra);

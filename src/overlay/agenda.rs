@@ -62,6 +62,7 @@ impl<T: Ord> Agenda<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::assert_matches;
 
     #[test]
     fn events_are_ordered_by_time_and_changes_win_ties() {
@@ -79,9 +80,9 @@ mod tests {
 
         assert_eq!(next(Time(0)), Some((Time(0), Due::Planned("before all"))));
         assert_eq!(next(Time(0)), None, "nothing more is due by then");
-        assert!(matches!(next(changes[0]), Some((at, Due::Change { .. })) if at == changes[0]));
+        assert_matches!(next(changes[0]), Some((at, Due::Change { .. })) if at == changes[0]);
         let planned = Due::Planned("with the first change");
         assert_eq!(next(changes[0]), Some((changes[0], planned)));
-        assert!(matches!(next(Time::NEVER), Some((at, Due::Change { .. })) if at == changes[1]));
+        assert_matches!(next(Time::NEVER), Some((at, Due::Change { .. })) if at == changes[1]);
     }
 }

@@ -110,7 +110,11 @@ impl LookupResult {
             hops: trace.path.len() as u32 - 1,
             messages: trace.requests,
             timeouts: trace.timeouts,
-            travelled: trace.path.windows(2).map(|it| population.distance(it[0], it[1])).sum(),
+            travelled: trace
+                .path
+                .array_windows()
+                .map(|&[from, to]| population.distance(from, to))
+                .sum(),
             direct: population.distance(source, owner.unwrap_or(source)),
         }
     }

@@ -279,10 +279,7 @@ impl Document {
 /// never shown.
 #[inline(always)]
 fn check_linked(part: &Part) -> Result<(), OpenError> {
-    match part.is_linked() {
-        true => Ok(()),
-        false => Err(LinkError::Protocol { name: String::new() }.into()),
-    }
+    part.is_linked().ok_or_else(|| LinkError::Protocol { name: String::new() }.into())
 }
 
 /// True if the text is a URL of an overlay network or an operation history, which are saved and

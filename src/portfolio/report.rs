@@ -139,7 +139,7 @@ impl SearchPortfolio {
             if is_program { "" } else { self.remark() },
             &self.sampled_runs(language),
             when(self.was_full && !self.is_exhausted(), FULL, language),
-            &self.simulated().map(|it| it.describe(language)).unwrap_or_default(),
+            &self.simulated().map_or_default(|it| it.describe(language)),
             &self.notes(language),
             &if is_program { self.describe_liveness_result(language) } else { String::new() },
         ];

@@ -296,7 +296,7 @@ fn find_word(
     at: SourceLocation,
 ) -> Result<&'static str, Diagnostic> {
     let plain = text.trim().to_ascii_lowercase().replace(['-', '_'], " ");
-    let plain = match plain.strip_prefix("crash ").unwrap_or(&plain) {
+    let plain = match plain.trim_prefix("crash ") {
         "recovery" => "recover",
         other => other,
     };

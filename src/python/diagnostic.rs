@@ -117,7 +117,7 @@ pub(crate) struct Suggestion<'a>(pub Option<&'a str>);
 
 impl Suggestion<'_> {
     pub fn say(&self, language: Language) -> String {
-        self.0.map_or_else(String::new, |other| {
+        self.0.map_or_default(|other| {
             say!(language, " Did you mean `{other}`?", "是不是想写 `{other}`？")
         })
     }

@@ -240,8 +240,7 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
 fn strip_comments<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let code = lines.map(|line| line.split('#').next().unwrap_or_default().trim_end());
     let is_docstring = |line: &str| {
-        let text =
-            line.trim_start().strip_prefix("\"\"\"").and_then(|it| it.strip_suffix("\"\"\""));
+        let text = line.trim_start().strip_circumfix("\"\"\"", "\"\"\"");
         text.is_some_and(|text| !text.contains('"'))
     };
     code.filter(|line| !line.is_empty() && !is_docstring(line)).collect::<Vec<_>>().join("\n")

@@ -297,7 +297,7 @@ fn first_difference(
         }
 
         let line = |run: &Machine, language| {
-            event_view(run.log(), step, language).map(|event| event.text).unwrap_or_default()
+            event_view(run.log(), step, language).map_or_default(|event| event.text)
         };
         let english = line(without, Language::English);
         if line(with, Language::English) != english {

@@ -45,7 +45,7 @@ fn sorting_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) 
 /// of 10 kB to round the last bit correctly.
 pub fn parse_decimal(text: &str) -> Option<f64> {
     let sign = if text.starts_with('-') { -1.0 } else { 1.0 };
-    let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
+    let digits = text.trim_prefix(['-', '+']);
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let append = |value: f64, digit: char| Some(value * 10.0 + f64::from(digit.to_digit(10)?));
     let value = whole.chars().chain(fraction.chars()).try_fold(0.0, append)?;

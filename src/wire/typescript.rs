@@ -85,7 +85,7 @@ fn layout(text: &str, indent: usize) -> String {
         let lines = parts.iter().map(|part| format!("\n{space}  | {part}"));
         return if fits(&line) { line } else { lines.collect() };
     }
-    let Some(members) = text.strip_prefix('{').and_then(|text| text.strip_suffix('}')) else {
+    let Some(members) = text.strip_circumfix('{', '}') else {
         return text.to_owned();
     };
     let members: Vec<_> = split(members, ',').iter().map(|text| member(text, indent + 2)).collect();

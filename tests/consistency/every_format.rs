@@ -297,7 +297,7 @@ fn link(original: &Original, order: &[usize]) -> String {
             Action::Write(value) => format!("w{value}"),
             Action::Swap(old, new) => format!("c{old}-{new}"),
         };
-        let end = end.map(|end| end.to_string()).unwrap_or_default();
+        let end = end.map_or_default(|end| end.to_string());
         format!("{client}.{call}_{}.{start}-{end}", ["a", "b"][key])
     };
     let operations = Vec::from_iter(order.iter().map(operation)).join(";");

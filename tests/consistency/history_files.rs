@@ -415,7 +415,7 @@ fn file_given_to_the_wrong_command_names_the_right_one() {
     for name in
         ["history-failed-write-read.edn", "jepsen-whole.log", "history-number-with-point.json"]
     {
-        let error = import(&case(name)).err().map(|it| it.to_string()).unwrap_or_default();
+        let error = import(&case(name)).err().map_or_default(|it| it.to_string());
         assert!(error.contains("history of operations. Check it with `bivalent check`"), "{error}");
     }
 }

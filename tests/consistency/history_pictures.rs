@@ -145,7 +145,7 @@ fn numbered_order_is_legal_and_runs_along_the_axis() {
             continue;
         }
         orders += 1;
-        assert!(badges.windows(2).all(|pair| pair[0].x + 20.0 < pair[1].x), "{link}");
+        assert!(badges.array_windows().all(|[a, b]| a.x + 20.0 < b.x), "{link}");
 
         // The operations, one after the other, are a linearizable history with the same program order.
         let history = open(&link, English);

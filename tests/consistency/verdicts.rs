@@ -4,6 +4,7 @@ use bivalent::history::{ConsistencyVerdict, DEFAULT_LIMIT, DataModelKind, Record
 use bivalent::session::{Document, gallery, open};
 use bivalent::wire::{Answer, VerdictStatus};
 use bivalent::words::Language;
+use std::assert_matches;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -318,7 +319,7 @@ fn checker_returns_unknown_at_its_limit() {
     let operations: Vec<String> = (0..30).map(add).chain([read_odd.to_owned()]).collect();
     let text = format!("{{\"model\": \"counter\", \"operations\": [{}]}}", operations.join(","));
     let record = read(&text, None).expect("it is a history");
-    assert!(matches!(record.linearizable(100_000), ConsistencyVerdict::Unknown { visited: 1.. }));
+    assert_matches!(record.linearizable(100_000), ConsistencyVerdict::Unknown { visited: 1.. });
 }
 
 #[test]

@@ -13,6 +13,7 @@ use bivalent_playground::catalog;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::challenge::{ChallengeSpec, LADDERS, PAGE_CHALLENGES};
 use bivalent_testing::sample;
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of steps for which a run goes on without an action.
@@ -405,7 +406,7 @@ fn a_send_is_judged_on_the_side_of_the_receive_where_it_was_drawn() {
     for refused in ["1:ask.1.send.2", "9:ask.1.send.2", "2:crash.1", "2:ask.9.send.2"] {
         let action = Move::Gesture(refused.to_owned());
         let answer = player.ask(Command::Perform { action, rules: FreePlay });
-        assert!(matches!(answer, Answer::Error { .. }), "{refused}");
+        assert_matches!(answer, Answer::Error { .. }, "{refused}");
     }
 }
 
@@ -520,7 +521,7 @@ fn only_a_win_keeps_its_challenge_with_other_rules() {
         player.gesture(next);
         assert_eq!(player.challenge().repair, None);
         let early = player.ask(Command::Perform { action: Move::Setting, rules: FreePlay });
-        assert!(matches!(early, Answer::Error { .. }));
+        assert_matches!(early, Answer::Error { .. });
 
         let settings = vec![("bug".into(), "none".into())];
         assert!(player.refuses(Command::Switch { settings, is_on: true }));
@@ -637,7 +638,7 @@ fn a_guided_challenge_has_only_the_timers_of_its_solution() {
     assert_eq!(player.possible_moves(), ["fire.0-1"]);
 
     let other = Command::Perform { action: Move::Gesture("fire.1-1".into()), rules: FreePlay };
-    assert!(matches!(player.ask(other), Answer::Error { .. }));
+    assert_matches!(player.ask(other), Answer::Error { .. });
 }
 
 #[test]

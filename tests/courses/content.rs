@@ -65,7 +65,7 @@ fn check_run(protocol: AnyProtocol, scenario: &Scenario, run: &Run) -> Result<()
     let mut link = format!("#v1/{}?", protocol.info().name);
     if scenario.program.is_some() {
         let built_in = protocol.scenarios().into_iter().find(|it| it.name == scenario.name);
-        let fields = built_in.map(|it| it.scenario.changed()).unwrap_or_default();
+        let fields = built_in.map_or_default(|it| it.scenario.changed());
         let code = fields.iter().find(|(name, _)| *name == "code");
         link += &format!("code={}&", code.ok_or("this protocol runs no `program`")?.1);
     }

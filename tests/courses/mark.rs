@@ -294,7 +294,8 @@ fn students_are_told_apart_in_every_layout() {
     for case in include_str!("../samples/layouts.txt").split("\n# ").skip(1) {
         let (title, rest) = case.split_once('\n').expect("a case has a title");
         let (table, expected) = rest.split_once("\n= ").expect("a case has totals");
-        let options = title.split_once(" | ").map_or(Vec::new(), |it| it.1.split(' ').collect());
+        let options: Vec<_> =
+            title.split_once(" | ").map_or_default(|it| it.1.split(' ').collect());
         let (found, err) = totals(with_solutions(table), &options);
         let mut expected = expected.trim_end().lines();
         let is_right = expected.next() == Some(&found);

@@ -36,7 +36,7 @@ type Damaged = (String, Vec<String>);
 /// Returns the text between the outer parentheses of a line, split at its commas.
 fn arguments(line: &str) -> Vec<&str> {
     let inner = line.split_once('(').and_then(|(_, rest)| rest.rsplit_once(')'));
-    inner.map_or(Vec::new(), |(inner, _)| inner.split(", ").collect())
+    inner.map_or_default(|(inner, _)| inner.split(", ").collect())
 }
 
 /// Returns the replacements of a line that output a constant in place of one value.

@@ -376,7 +376,7 @@ fn letters_on_the_progress_bar_stay_apart() {
         let discs = svg.lines().filter(|line| line.contains(" r=\"9.3\" ")).skip(1);
         let centres: Vec<f64> = discs.filter_map(|it| it.split('"').nth(1)?.parse().ok()).collect();
         assert_eq!(centres.len(), letters);
-        assert!(centres.windows(2).all(|pair| pair[1] - pair[0] > 20.0), "{centres:?}");
+        assert!(centres.array_windows().all(|&[a, b]| b - a > 20.0), "{centres:?}");
     }
 }
 

@@ -5,6 +5,7 @@ use bivalent::wire::link::figure::Figure;
 use bivalent::wire::{Answer, ColourTheme, Command, FileContent, Request, RunView};
 use bivalent::words::Language;
 use bivalent::worker::Worker;
+use std::assert_matches;
 
 const RUN: &str = "#v1/paxos?n=3&do=6:crash.0&at=12";
 const FIELDS: &str = "fig-view=diagram&fig-names=Alice,%E5%8C%97%E4%BA%AC&fig-from=2&fig-to=12\
@@ -79,7 +80,7 @@ fn names_replace_numbers_in_every_text_but_not_in_conditions() {
         let words: Vec<&str> = texts.split(|c: char| !c.is_alphanumeric()).collect();
         assert!(!words.iter().any(|word| ["p0", "p1", "p2"].contains(word)), "{texts}");
         let judged = ask(&mut worker, Command::Judge { conditions: vec!["p0 is crashed".into()] });
-        assert!(matches!(&judged, Answer::Judged(results) if results[0].met), "{judged:?}");
+        assert_matches!(&judged, Answer::Judged(results) if results[0].met);
     }
     let mut text = "p0, p1 and p10 step1 p1x p2。p0".to_owned();
     Figure::parse("fig-names=p1,p2").expect("valid names").rename("p", &mut text);

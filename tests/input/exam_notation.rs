@@ -35,7 +35,7 @@ fn table_of(run: &mut Session, has_columns: bool) -> String {
     let interventions = run.link().scenario.interventions;
     for event in run.events(0, view.step + 1, English).events {
         let action = interventions.iter().find(|it| it.step == event.step);
-        let action = action.map(|it| it.action.to_string()).unwrap_or_default();
+        let action = action.map_or_default(|it| it.action.to_string());
         let refusal = if event.sends.is_empty() { "✗" } else { "" };
         let (p, entry) = match (event.received, action.strip_prefix("recover.")) {
             (Some(it), _) if it.kind == "prepare" => (it.to, format!("p{}{refusal}", it.text)),

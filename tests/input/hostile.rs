@@ -11,6 +11,7 @@ use bivalent::wire::{Answer, Command, Request, Response, RunView};
 use bivalent::words::Language;
 use bivalent::worker::Worker;
 use miniz_oxide::deflate::compress_to_vec;
+use std::assert_matches;
 
 /// Sends a command to the worker and returns its answer.
 fn answer(worker: &mut Worker, command: Command) -> Answer {
@@ -36,7 +37,7 @@ fn assert_link_rejected(link: &str, words: &[&str]) {
     let command = || Command::Open { link: link.to_owned() };
     assert_eq!(answer(&mut worker, command()), Answer::Error { message: error.to_string() });
     let before = opened(&mut worker, "#v1/paxos?seed=3&at=5");
-    assert!(matches!(answer(&mut worker, command()), Answer::Error { .. }));
+    assert_matches!(answer(&mut worker, command()), Answer::Error { .. });
     assert_eq!(view_after(&mut worker, Command::View), before, "{shown} changed something");
 }
 
@@ -358,9 +359,9 @@ fn seek_beyond_the_end_stops_at_the_end() {
     assert_eq!(view_after(&mut worker, Command::Step { steps: u32::MAX }).step, end.step);
     assert_eq!(view_after(&mut worker, Command::Back { steps: u32::MAX }).step, 0);
     let far = answer(&mut worker, Command::Events { from: u32::MAX, to: 0 });
-    assert!(matches!(far, Answer::Events(events) if events.events.is_empty()));
+    assert_matches!(far, Answer::Events(events) if events.events.is_empty());
     let all = answer(&mut worker, Command::Events { from: 0, to: u32::MAX });
-    assert!(matches!(all, Answer::Events(events) if events.events.len() as u32 == end.step + 1));
+    assert_matches!(all, Answer::Events(events) if events.events.len() as u32 == end.step + 1);
 }
 
 #[test]

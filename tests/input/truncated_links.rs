@@ -7,6 +7,7 @@ use bivalent::wire::link::fragment::{
 use bivalent::wire::{EditorLink, Question, Worksheet};
 use bivalent::words::Language::{Chinese, English};
 use bivalent::words::LocalizedError;
+use std::assert_matches;
 
 const RUN: &str = "#v1/paxos?n=3&name=duel&do=2:crash.0;5:recover.0;ask.1.propose.12&at=10";
 const TEXTS: &str = "&fig-title=A%3B%20b%3Dc%2E&fig-if=Why%3D%3F/1/do=3:crash.1;5:crash.2/notes=end:No\
@@ -104,7 +105,7 @@ fn every_cut_of_a_sheet_or_an_editors_link_is_an_error() {
         assert!(Worksheet::of_link(&cut).is_err(), "{cut}");
     }
     for cut in cuts(&EditorLink::write("atomic: setting = False\n", Some("atomic"))) {
-        assert!(matches!(EditorLink::read(&cut), Some(Err(_))), "{cut}");
+        assert_matches!(EditorLink::read(&cut), Some(Err(_)), "{cut}");
     }
 }
 

@@ -107,8 +107,8 @@ fn pastry_repair_requests_add_up_by_table() {
 fn pastry_tables_grow_like_n_log_n_and_lookups_like_log_n() {
     let table = figure("pastry-cost");
     let rows: Vec<usize> = (0..table.rows.len()).collect();
-    for pair in rows.windows(2) {
-        let grew = |column| (measured(&table, pair[0], column), measured(&table, pair[1], column));
+    for &[row, next] in rows.array_windows() {
+        let grew = |column| (measured(&table, row, column), measured(&table, next, column));
         let (before, after) = grew(4);
         assert!(after <= before, "bytes a node over log2 N grew from {before} to {after}");
         // Ten times as many nodes add less than one base-16 digit.

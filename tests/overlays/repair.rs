@@ -445,7 +445,7 @@ fn repair_names_each_entry_that_has_changed() {
             session.seek(step);
             let repair = session.view_without_outcome(English).overlay.and_then(|it| it.repair);
             assert!(repair.as_ref().is_none_or(|it| !it.changes.is_empty()), "{protocol} {step}");
-            changes = repair.map(|it| it.changes).unwrap_or_default();
+            changes = repair.map_or_default(|it| it.changes);
         }
         assert_eq!(Vec::from_iter(changes.iter().map(|change| change.text.as_str())), lines);
     }

@@ -12,6 +12,7 @@ use bivalent::words::{Language, LocalizedError};
 use bivalent::worker::Worker;
 use proptest::collection::vec;
 use proptest::prelude::*;
+use std::assert_matches;
 
 fn open(link: &str) -> OverlaySession {
     OverlaySession::open(link).unwrap_or_else(|error| panic!("{link}: {error}"))
@@ -460,7 +461,7 @@ fn comparison_under_churn_completes_and_can_be_cancelled() {
     finish(&mut session);
     let compare = OverlayCommand::Compare { dead: 100, lookups: 60, session: 600, time: 120 };
     let first = command(&mut session, compare.clone());
-    assert!(matches!(first, OverlayAnswer::Compared { work: Some(_), nodes: 60, .. }), "{first:?}");
+    assert_matches!(first, OverlayAnswer::Compared { work: Some(_), nodes: 60, .. });
     // An intervention on the open overlay does not cancel the comparison.
     session.act("kill.3").expect("a good act");
     assert!(view(&session).comparing);
@@ -483,9 +484,9 @@ fn comparison_under_churn_completes_and_can_be_cancelled() {
     let other = OverlayCommand::Compare { dead: 0, lookups: 5000, session: 600, time: 3600 };
     command(&mut session, other);
     let stopped = command(&mut session, OverlayCommand::Cancel);
-    assert!(matches!(stopped, OverlayAnswer::Compared { work: None, .. }), "{stopped:?}");
+    assert_matches!(stopped, OverlayAnswer::Compared { work: None, .. });
     let next = command(&mut session, OverlayCommand::Advance { budget: 10 });
-    assert!(matches!(next, OverlayAnswer::View(view) if !view.comparing));
+    assert_matches!(next, OverlayAnswer::View(view) if !view.comparing);
 }
 
 #[test]
@@ -495,7 +496,7 @@ fn comparison_cancelled_while_building_tables_can_be_resumed() {
     finish(&mut session);
     let compare = OverlayCommand::Compare { dead: 100, lookups: 100, session: 0, time: 0 };
     let begun = command(&mut session, compare.clone());
-    assert!(matches!(begun, OverlayAnswer::Compared { work: Some(_), .. }), "{begun:?}");
+    assert_matches!(begun, OverlayAnswer::Compared { work: Some(_), .. });
     let stopped = command(&mut session, OverlayCommand::Cancel);
     let OverlayAnswer::Compared { work: None, overlays, .. } = stopped else {
         panic!("{stopped:?}")
@@ -650,12 +651,12 @@ fn worker_switches_between_overlays_and_runs() {
     assert_eq!(overlay(ask(&mut other, Command::Import { text: packed })), spoken);
     // A run replaces the overlay, and another overlay replaces the run.
     let run = ask(&mut worker, Command::Open { link: "#v1/paxos".to_owned() });
-    assert!(matches!(run, Answer::View(_)));
+    assert_matches!(run, Answer::View(_));
     let gone = ask(&mut worker, Command::Overlay(OverlayCommand::Outline));
-    assert!(matches!(gone, Answer::Error { .. }));
+    assert_matches!(gone, Answer::Error { .. });
     let wrong = ask(&mut worker, Command::Open { link: "#v1/chord?nodes=0".to_owned() });
-    assert!(matches!(wrong, Answer::Error { .. }));
-    assert!(matches!(ask(&mut worker, Command::View), Answer::View(_)), "the run is still open");
+    assert_matches!(wrong, Answer::Error { .. });
+    assert_matches!(ask(&mut worker, Command::View), Answer::View(_), "the run is still open");
     let chord = overlay(ask(&mut worker, Command::Open { link: "#v1/chord".to_owned() }));
     assert_eq!((chord.name.as_str(), chord.nodes), ("chord", 64));
 }
@@ -664,7 +665,7 @@ fn worker_switches_between_overlays_and_runs() {
 fn damaged_link_is_salvaged_with_a_warning() {
     let mut worker = Worker::default();
     let link = "#v1/pastry?nodes=50&l=999&do=kill.3;kill.4;ki".to_owned();
-    assert!(matches!(ask(&mut worker, Command::Open { link: link.clone() }), Answer::Error { .. }));
+    assert_matches!(ask(&mut worker, Command::Open { link: link.clone() }), Answer::Error { .. });
     let salvaged = overlay(ask(&mut worker, Command::OpenLeniently { link }));
     assert_eq!(salvaged.link, "#v1/pastry?nodes=50&do=kill.3;kill.4");
     let warning = &salvaged.warnings[0];

@@ -51,7 +51,7 @@ impl Drawing {
         let mut columns: Vec<f64> = self.events.iter().map(|(_, x)| *x).collect();
         columns.sort_by(f64::total_cmp);
         columns.dedup();
-        let between = columns.windows(2).map(|pair| f64::midpoint(pair[0], pair[1]));
+        let between = columns.array_windows().map(|&[a, b]| f64::midpoint(a, b));
         [columns[0] - 20.0]
             .into_iter()
             .chain(between)

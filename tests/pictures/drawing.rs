@@ -11,6 +11,7 @@ use bivalent::wire::link::fragment::seal;
 use bivalent::wire::{Answer, ColourTheme, Command, DiagramAxis, FigureOptions, Request, RunView};
 use bivalent::words::Language;
 use bivalent::worker::Worker;
+use std::assert_matches;
 
 const SIZE: Size = Size::new(1400.0, 300.0);
 
@@ -269,10 +270,10 @@ fn arrow_drag_preview_matches_the_engine() {
             > second.sent_step as usize + 1
     );
     let delivery = MovableDelivery::from_message_id(fixture.run(), &second.id).expect("it arrives");
-    assert!(matches!(
+    assert_matches!(
         delivery.find_obstacle(fixture.run(), second.sent_step + 1),
         Some(DeliveryObstacle::Overtakes(_)) | None
-    ));
+    );
 }
 
 #[test]
@@ -308,7 +309,7 @@ fn worker_draws_the_open_run_or_a_given_link() {
         let link = link.map(str::to_owned);
         Command::Draw { link, step, figure }
     };
-    assert!(matches!(ask(draw(None, None)), Answer::Error { .. }), "nothing is open");
+    assert_matches!(ask(draw(None, None)), Answer::Error { .. }, "nothing is open");
     let link = "#v1/paxos?n=3&at=20";
     ask(Command::Open { link: link.to_owned() });
     let Answer::Drawing(own) = ask(draw(None, None)) else { panic!("a drawing was asked for") };

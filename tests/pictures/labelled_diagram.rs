@@ -33,7 +33,7 @@ impl Diagram {
         let events: EventCache =
             run.events(0, view.step + 1, language).events.into_iter().collect();
         let violated = view.properties.iter().find(|it| it.verdict == VerdictStatus::Violated);
-        let focus = violated.map(|it| it.witness.clone()).unwrap_or_default();
+        let focus = violated.map_or_default(|it| it.witness.clone());
         let rows = view.processes.len();
         let clocks = Timestamps::new(&events, rows, view.clocks);
         let mut camera = Camera::new(

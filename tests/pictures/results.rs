@@ -151,10 +151,10 @@ impl Frame {
         let Some((space, result)) = view.overlay.as_ref().zip(result) else { return Ok(()) };
         let sentence = result.text(English).to_lowercase();
         let words: Vec<&str> = sentence.split(|it: char| !it.is_ascii_alphanumeric()).collect();
-        let named = words.windows(2).filter(|pair| pair[0] == "key");
+        let named = words.array_windows().filter(|[word, _]| *word == "key");
 
         let callouts = texts(&self.drawing, "id-callout");
-        for key in named.filter_map(|pair| space.format.parse(pair[1])) {
+        for key in named.filter_map(|[_, key]| space.format.parse(key)) {
             let is_sought = space.shown_lookup().is_some_and(|lookup| lookup.key == key);
             let is_in_range = space.key_ranges(view).iter().any(|range| {
                 let offset = |to| space.format.distance(range.first, to);
@@ -195,7 +195,7 @@ impl Frame {
 }
 
 fn require(holds: bool, problem: &str) -> Result<(), String> {
-    if holds { Ok(()) } else { Err(problem.to_owned()) }
+    holds.ok_or_else(|| problem.to_owned())
 }
 
 /// Returns the problems of a run's current frame, at both sizes and in both languages.

@@ -330,7 +330,7 @@ fn lesson_table(language: Language) -> String {
         let lesson = lesson.map(|name| code(&format!("?lesson={name}")));
 
         let ladder = LADDERS.iter().find(|ladder| ladder.name == protocol.info().name);
-        let challenges = ladder.map(|ladder| ladder.challenges).unwrap_or_default();
+        let challenges = ladder.map_or_default(|ladder| ladder.challenges);
         let first_challenge = challenges.first().map(|name| code(&format!("?exercise={name}")));
 
         rows.push([

@@ -84,7 +84,7 @@ fn describe_random_run(seed: u64) -> String {
     link.checks.clear();
     let link = link.text();
 
-    let sentence = run.outcome(English).map(|outcome| outcome.text(English)).unwrap_or_default();
+    let sentence = run.outcome(English).map_or_default(|outcome| outcome.text(English));
     let Story { title, captions, .. } = story(&link);
     let captions: Vec<_> = captions.iter().map(|it| format!("{}: {}", it.step, it.text)).collect();
     format!("{link}\n{sentence}\n{title}\n{}", captions.join(" | "))
@@ -104,14 +104,14 @@ fn describe_stopped_run(seed: u64) -> String {
 
     let told = [English, Chinese].map(|language| {
         let Story { title, forecast, .. } = story_up_to(&link, Some(run.current_step()), language);
-        format!("{title}\n{}", forecast.map(|it| it.text(language)).unwrap_or_default())
+        format!("{title}\n{}", forecast.map_or_default(|it| it.text(language)))
     });
     format!("{link}\n{}", told.join("\n"))
 }
 
 fn describe_scenario((name, link): (String, String)) -> String {
     let Story { title, captions, end, .. } = story(&link);
-    let last = captions.last().map(|it| format!("\n{}: {}", it.step, it.text)).unwrap_or_default();
+    let last = captions.last().map_or_default(|it| format!("\n{}: {}", it.step, it.text));
     format!("{name}, {end} steps\n{title}{last}")
 }
 

@@ -12,6 +12,7 @@ use bivalent::protocols::paxos::Paxos;
 use bivalent::protocols::paxos::messages::Input;
 use bivalent::run::{ProtocolText, TimeMachine};
 use bivalent::sim::{Action, Engine, NullObserver, ProcessId};
+use std::assert_matches;
 
 fn start<P: ProtocolText + Default>(set: &[(&str, &str)]) -> Engine<P::Process> {
     start_protocol(P::default(), set)
@@ -82,8 +83,9 @@ fn adversary_blocks_primary_backup_but_not_a_quorum_register() {
     for seed in 0..20 {
         let seed = seed.to_string();
         let answered = play("register", 100, &[("seed", &seed)]);
-        assert!(
-            matches!(answered, GameStatus::Disagreement | GameStatus::Univalent(_)),
+        assert_matches!(
+            answered,
+            GameStatus::Disagreement | GameStatus::Univalent(_),
             "seed {seed}: {answered:?}"
         );
         let blocked = play("primary-backup", 100, &[("seed", &seed)]);
@@ -97,7 +99,7 @@ fn flawed_consensus_attempts_block_split_or_settle() {
     assert_eq!(attempt("appointed"), GameStatus::Blocked(ProcessId(0)));
     assert_eq!(attempt("all-but-one"), GameStatus::Disagreement);
     assert_eq!(attempt("first"), GameStatus::Disagreement);
-    assert!(matches!(attempt("all"), GameStatus::Univalent(_)));
+    assert_matches!(attempt("all"), GameStatus::Univalent(_));
 }
 
 /// The algorithm of FLP's theorem 2 tolerates initially dead processes, but no crash during the
@@ -105,7 +107,7 @@ fn flawed_consensus_attempts_block_split_or_settle() {
 #[test]
 fn initially_dead_algorithm_is_blocked_by_a_later_crash() {
     let ending = play("initially-dead", 50, &[]);
-    assert!(matches!(ending, GameStatus::Blocked(_)), "{ending:?}");
+    assert_matches!(ending, GameStatus::Blocked(_));
 }
 
 /// FLP's lemma 2, which a lesson demonstrates.

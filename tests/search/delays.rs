@@ -11,6 +11,7 @@ use bivalent::wire::{
 };
 use bivalent::words::Language::English;
 use bivalent_portfolio::SearchPortfolio;
+use std::assert_matches;
 
 const LEASE: &str = include_str!("../programs/designs/lease.py");
 const ORPHAN: &str = include_str!("../programs/designs/orphan.py");
@@ -562,15 +563,12 @@ fn replay_that_breaks_the_assumptions_refutes_no_fix() {
 fn missed_goal_ends_the_search_at_once() {
     let (portfolio, rounds) = search(&program(ORPHAN));
     assert_eq!(portfolio.verdict(), Verdict::Counterexample);
-    assert!(
-        matches!(rounds[..], [_, _, SearchRound::Delays, SearchRound::MoreDelays]),
-        "{rounds:?}"
-    );
+    assert_matches!(rounds[..], [_, _, SearchRound::Delays, SearchRound::MoreDelays], "{rounds:?}");
 }
 
 #[test]
 fn goal_counts_under_loss_only_with_declared_crashes() {
-    assert!(matches!(verdict(RETRY), Verdict::Proved { .. }));
+    assert_matches!(verdict(RETRY), Verdict::Proved { .. });
 
     let summary = search(&program(&RETRY.replace("crashes: assume = 0\n", ""))).0.summary(English);
     assert_eq!(summary.conclusion, Conclusion::Unproved);
@@ -617,5 +615,5 @@ fn wait_after_a_restart_is_a_deadlock_only_if_no_reply_could_end_it() {
         async def on_start():\n    if me == 0:\n        await asyncio.gather(job(), job())\n\
         def on_work(sender):\n    pass\n\
         def never_three(processes):\n    return processes[0].done > 2\n";
-    assert!(matches!(verdict(awaits_reply), Verdict::Proved { .. }));
+    assert_matches!(verdict(awaits_reply), Verdict::Proved { .. });
 }

@@ -494,7 +494,7 @@ fn deadlocks_are_found_or_proven_absent() {
                 let view = run.view(Language::English);
                 let property =
                     view.properties.iter().find(|property| property.name == "termination");
-                let why = property.map(|property| property.why.as_str()).unwrap_or_default();
+                let why = property.map_or_default(|property| property.why.as_str());
                 let is_over = why.contains("Nothing more happens") || why.contains("never decide");
                 assert!(is_over, "{link}, {crashes} crashes: {why}");
             }

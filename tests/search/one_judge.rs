@@ -15,6 +15,7 @@ use bivalent::worker::Worker;
 use bivalent_content::cases::Entry;
 use bivalent_portfolio::tuning::SEARCHES_PER_FIX_CHECK;
 use bivalent_testing::{is_full_sample, sample};
+use std::assert_matches;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -194,7 +195,7 @@ fn is_sampled(file: &Path) -> bool {
 #[ignore = "more"]
 fn both_judges_report_a_deadlock_on_the_same_line() {
     let mark = mark("opposite locks", include_str!("../programs/checker/opposite-locks.py"));
-    assert!(matches!(mark, Mark::Deadlock(_)), "{mark:?}");
+    assert_matches!(mark, Mark::Deadlock(_));
 }
 
 #[test]

@@ -13,6 +13,7 @@ use bivalent_modelcheck::Driver;
 use bivalent_portfolio::SearchPortfolio;
 use bivalent_portfolio::series::SearchSeries;
 use bivalent_testing::sample_size;
+use std::assert_matches;
 
 const COUNTER: &str = include_str!("../programs/checker/count-256.py");
 const LOCKS: &str = include_str!("../programs/checker/opposite-locks.py");
@@ -81,7 +82,7 @@ fn no_resource_limit_gives_a_tick_to_a_failing_program() {
     let fourth_timeout = COUNTER.replace("> 255", "> 3");
     for (nth, source) in (0..).zip([&*fourth_timeout, LOCKS, HEARTBEAT, NEVER_DECIDES, STUCK]) {
         let failure = search_fully(source).conclusion;
-        assert!(matches!(failure, Conclusion::Refuted | Conclusion::Suspected), "{source}");
+        assert_matches!(failure, Conclusion::Refuted | Conclusion::Suspected, "{source}");
 
         let mut has_given_up = false;
         for seed in 0..sample_size(4u32, 60) {

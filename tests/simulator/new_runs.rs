@@ -188,7 +188,7 @@ fn check_new_run(session: &mut Session, before: &RunView, attempt: &Attempt) -> 
         Attempt::Fault(_, caused) => expected.extend(caused),
         // A button chooses its own target.
         Attempt::Button(_) => {
-            let act = last.map(|it| it.act.as_str()).unwrap_or_default();
+            let act = last.map_or_default(|it| it.act.as_str());
             let is_caused = |fault: &&Fault| match fault {
                 Fault::Down(p) => act == format!("crash.{p}"),
                 Fault::Cut(p, q) => [p, q].iter().any(|it| act == format!("split.{it}")),
@@ -479,7 +479,7 @@ fn chains_of_moves_are_announced_and_end_as_expected() {
             play(&mut session, &if next.contains('.') { gesture(next) } else { button(next) });
         }
         let view = session.view(English);
-        let said = view.screen.announcement.map(|it| it.text).unwrap_or_default();
+        let said = view.screen.announcement.map_or_default(|it| it.text);
         let found = view.outcome.expect("an outcome").text(English);
         let is_announced =
             said.starts_with(announcement) && said.is_empty() == announcement.is_empty();

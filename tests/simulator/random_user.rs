@@ -20,6 +20,7 @@ use bivalent::worker::Worker;
 use bivalent_testing::sample_size;
 use serde::Serialize;
 use serde_json::Value;
+use std::assert_matches;
 
 /// The number of simulated users, and the number of actions by each.
 const USERS: u64 = 220;
@@ -540,7 +541,7 @@ impl RandomUser {
         let view = settle(|command| self.ask(command));
         let mut other = self.fresh_worker();
         let opened = ask(&mut other, Command::Open { link: view.link.clone() });
-        assert!(matches!(opened, Answer::Overlay(_)), "{opened:?}");
+        assert_matches!(opened, Answer::Overlay(_));
         assert_same(&settle(|command| ask(&mut other, command)), &view, "opened by somebody else");
         if view.can_undo {
             self.ask(Command::Undo);

@@ -8,6 +8,7 @@ use bivalent::words::Language::English;
 use bivalent_playground::course::challenge::Challenge;
 use bivalent_session::story;
 use bivalent_testing::sample_size;
+use std::assert_matches;
 
 const OPENING: &str = "#v1/paxos?proposers=1&backoff=on&name=opening";
 
@@ -54,7 +55,7 @@ fn no_single_fault_of_the_proposer_stops_paxos() {
         for act in ["crash.0", "split.0", "split.0-1", "move.0.1000.81;lag.0.2400"] {
             let outcome = play(&mut paxos_at(step), &gesture(act));
             let text = outcome.text(English);
-            assert!(matches!(outcome.kind, Survived | Partial), "{}\n{text}", outcome.link);
+            assert_matches!(outcome.kind, Survived | Partial, "{}\n{text}", outcome.link);
         }
     }
 }
@@ -69,7 +70,7 @@ fn next_survivor_gets_a_value_if_the_first_crashes_or_is_cut_off() {
             session.seek(step);
             let outcome = play(&mut session, &gesture(act));
             let text = outcome.text(English);
-            assert!(matches!(outcome.kind, Survived | Partial), "{}\n{text}", outcome.link);
+            assert_matches!(outcome.kind, Survived | Partial, "{}\n{text}", outcome.link);
             session.undo();
         }
     }

@@ -366,7 +366,7 @@ fn stays_bounded<P: Protocol + Default>(link: &str) {
     let mut machine = long_run::<P>(link, 100_000);
     let kept: Vec<u32> = machine.snapshot_steps().collect();
     assert!((16..=32).contains(&kept.len()), "{link}: {} snapshots", kept.len());
-    let apart = kept.windows(2).map(|pair| pair[1] - pair[0]).max();
+    let apart = kept.array_windows().map(|&[a, b]| b - a).max();
     assert!(apart <= Some(100_000 / 16), "{link}: {apart:?} steps between snapshots");
     let digest = machine.engine().digest();
     let pending = machine.engine().queue_size();

@@ -86,7 +86,7 @@ impl SearchReport {
             Evidence { fails, summary, prior, link, violation, missed_goal: script.missed_goal };
         // Every fix would fail for the same error, or hide it.
         let judged = program.filter(|_| !run.has_runtime_error());
-        let fixes = judged.map(|it| it.judge_fixes(language)).unwrap_or_default();
+        let fixes = judged.map_or_default(|it| it.judge_fixes(language));
         let text = if arguments.format.json {
             let mut all = self.json(&evidence);
             if !fixes.is_empty() {
@@ -140,7 +140,7 @@ impl SearchReport {
     ) -> String {
         let line = |text: &str| replace_controls(text) + "\n";
         let finding = self.status.finding.as_deref();
-        let mut text = evidence.prior.as_deref().map(line).unwrap_or_default();
+        let mut text = evidence.prior.as_deref().map_or_default(line);
         if self.target != SearchTarget::Violation {
             let told = self.status.description.as_deref().unwrap_or_default();
             let (first, rest) = told.split_at(first_sentence(told).len());
@@ -236,7 +236,7 @@ pub fn format_goal_error(run: &Session, language: Language) -> String {
 
 /// Returns the line that qualifies a counterexample, if a warning about its program may affect it.
 pub fn format_difference(run: &Session, language: Language) -> String {
-    run.difference_line().map(|line| describe_difference(line, language) + "\n").unwrap_or_default()
+    run.difference_line().map_or_default(|line| describe_difference(line, language) + "\n")
 }
 
 /// Applies the actions in `trace` to the run and returns the run's scenario URL.

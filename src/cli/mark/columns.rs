@@ -300,7 +300,7 @@ impl<'a> Sample<'a> {
     }
 
     fn keys(&self, column: usize, kind: &IdKind) -> Vec<String> {
-        let key = |text: &String| Id::read(text, kind).map(|id| id.key).unwrap_or_default();
+        let key = |text: &String| Id::read(text, kind).map_or_default(|id| id.key);
         self.texts(&[column]).iter().map(key).collect()
     }
 }

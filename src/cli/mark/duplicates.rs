@@ -44,7 +44,7 @@ pub fn flag_duplicates(marks: &mut [GradedSubmission], language: Language) {
         let is_resubmission = !mark.name.is_empty() && owner == mark.owner;
         let is_accepted = mark.why.is_none() || mark.result == super::judge::Grade::Solved;
         if first != mark.place && !is_resubmission && !mark.signed.is_empty() && is_accepted {
-            let bounds = mark.why.take().map(|it| it + language.gap()).unwrap_or_default();
+            let bounds = mark.why.take().map_or_default(|it| it + language.gap());
             let remark = say!(
                 language,
                 "Identical to the link in line {first}, including the signature.",

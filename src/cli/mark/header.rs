@@ -153,8 +153,8 @@ fn is_value(text: &str) -> bool {
 }
 
 pub fn is_time(text: &str) -> bool {
-    let is_clock = |it: &[u8]| it[0].is_ascii_digit() && it[1] == b':' && it[2].is_ascii_digit();
-    text.starts_with(|c: char| c.is_ascii_digit()) && text.as_bytes().windows(3).any(is_clock)
+    let is_clock = |it: &[u8; 3]| matches!(it, [b'0'..=b'9', b':', b'0'..=b'9']);
+    text.starts_with(|c: char| c.is_ascii_digit()) && text.as_bytes().array_windows().any(is_clock)
 }
 
 fn has_role(row: &Row, test: fn(ColumnRole) -> bool) -> bool {

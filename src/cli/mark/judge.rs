@@ -106,7 +106,7 @@ impl GradedSolution {
 pub fn signature_and_hash(link: &str) -> (String, [u8; 32]) {
     let mut question = Question::of_link(link);
     let solution = question.as_mut().ok().and_then(|it| it.as_mut()?.solution.as_mut());
-    let signed = solution.map(|it| std::mem::take(&mut it.by)).unwrap_or_default();
+    let signed = solution.map_or_default(|it| std::mem::take(&mut it.by));
     (signed, Sha256::digest(format!("{question:?} {}", without_question(link))).into())
 }
 

@@ -58,7 +58,7 @@ pub fn join_wrapped_links(text: &str) -> String {
     // Mail programs quote each line with `>`.
     let words = text.split_whitespace().map(|word| word.trim_start_matches('>'));
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    let offset = |word: &str| word.as_ptr().addr() - text.as_ptr().addr();
+    let range = |word: &str| text.substr_range(word).expect("a word is a slice of the text");
     let is_start = |word: &str| word.contains("://") || word.contains("#v1");
     let mut joined = String::new();
     let (mut copied, mut breaks) = (0, 0);
@@ -73,7 +73,7 @@ pub fn join_wrapped_links(text: &str) -> String {
     };
     for pieces in words.chunk_by(|_, word| !is_start(word)).filter(|pieces| is_start(pieces[0])) {
         let Some((link, last)) = wrapped_link(pieces) else { continue };
-        let (start, end) = (offset(pieces[0]), offset(last) + last.len());
+        let (start, end) = (range(pieces[0]).start, range(last).end);
         copy(&mut joined, &text[copied..start], text[start..end].matches('\n').count());
         joined += &link;
         copied = end;

@@ -403,7 +403,7 @@ fn cells(mark: &GradedSubmission, language: Language) -> [String; 9] {
     [
         mark.place.clone(),
         mark.student().to_owned(),
-        mark.task.map(|task| task.to_string()).unwrap_or_default(),
+        mark.task.map_or_default(|task| task.to_string()),
         mark.result.title().say(language).to_owned(),
         number(mark.steps),
         number(mark.acts),

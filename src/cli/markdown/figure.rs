@@ -105,7 +105,7 @@ impl Figure {
         }
         let digest = Sha256::digest(inputs);
         let hex: Vec<_> = digest[..6].iter().map(|byte| format!("{byte:02x}")).collect();
-        let protocol = LinkFragment::read(link).map(|it| it.name().to_owned()).unwrap_or_default();
+        let protocol = LinkFragment::read(link).map_or_default(|it| it.name().to_owned());
         format!("{}-{}", protocol.replace(|c: char| !c.is_ascii_alphanumeric(), "-"), hex.concat())
     }
 

@@ -4,6 +4,7 @@ use crate::{
     ConflictReason, ConsistencyVerdict, DEFAULT_LIMIT, DataModel, History, Operation, Queue,
     QueueAction, Register, RegisterAction, check_linearizability, check_sequential_consistency,
 };
+use std::assert_matches;
 
 /// Client, object, start, end, action.
 type Row<A> = (u32, u32, u64, Option<u64>, A);
@@ -220,10 +221,10 @@ fn appended(count: u64, lost: Option<u64>) -> History<Register> {
 #[test]
 fn long_append_history_is_checked_within_small_budget() {
     let limit = 2_000_000;
-    assert!(matches!(
+    assert_matches!(
         check_linearizability(&appended(20_000, None), limit),
         ConsistencyVerdict::Yes { .. }
-    ));
+    );
     let ConsistencyVerdict::No(conflict) =
         check_linearizability(&appended(20_000, Some(12_345)), limit)
     else {
@@ -244,6 +245,6 @@ fn fully_concurrent_writes_are_linearizable_for_any_final_read() {
     for value in 0..5 {
         let rows = writes.clone().chain([last(all, value), last(all + 1, value)]).collect();
         let verdict = check_linearizability(&history(Register::new(0.into()), rows), DEFAULT_LIMIT);
-        assert!(matches!(verdict, ConsistencyVerdict::Yes { .. }), "{value}");
+        assert_matches!(verdict, ConsistencyVerdict::Yes { .. }, "{value}");
     }
 }

@@ -6,6 +6,7 @@ use crate::{
     Register, RegisterAction, Value, check_linearizability, check_sequential_consistency,
 };
 use bivalent_testing::sample_size;
+use std::assert_matches;
 
 /// A store that executes each operation atomically at a random time between its invocation and
 /// response.
@@ -124,7 +125,7 @@ fn incremental_verdicts_match_whole_history() {
                 };
                 match incremental.record_response(index, all, DEFAULT_LIMIT) {
                     Ok(()) => {
-                        assert!(matches!(whole, ConsistencyVerdict::Yes { .. }), "{seed}: {all:#?}")
+                        assert_matches!(whole, ConsistencyVerdict::Yes { .. }, "{seed}: {all:#?}")
                     }
                     Err(verdict) => assert_eq!(verdict, whole, "{seed}"),
                 }

@@ -58,7 +58,7 @@ fn gap_between(a: &BandToken, b: &BandToken) -> f64 {
 }
 
 fn line_width(line: &[BandToken]) -> f64 {
-    let gaps = line.windows(2).map(|pair| gap_between(&pair[0], &pair[1]));
+    let gaps = line.array_windows().map(|[left, right]| gap_between(left, right));
     line.iter().map(width_of).chain(gaps).sum()
 }
 

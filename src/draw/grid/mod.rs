@@ -324,7 +324,7 @@ impl<'a> GridPainter<'a> {
             if placed.folded > 0 {
                 above.push(self.fold_mark(placed));
             }
-            let spoken_subtitle = subtitle.as_ref().map(|it| self.spoken(it)).unwrap_or_default();
+            let spoken_subtitle = subtitle.as_ref().map_or_default(|it| self.spoken(it));
             for column in 0..column_count(placed.group) {
                 let name = columns.get(column).map_or("", String::as_str);
                 let at = Point::new(self.area(placed, column as u32, 0).centre().x, self.top - 9.0);
@@ -416,9 +416,9 @@ impl<'a> GridPainter<'a> {
             Rect { min: first.min, max: last.max }.grown_by(margin)
         };
         let runs: Vec<Rect> = rows.chunk_by(|a, b| a + 1 == *b).map(around).collect();
-        let joins = runs.windows(2).map(|pair| {
-            let top = Point::new(pair[0].min.x, pair[0].max.y - QUORUM_RADIUS);
-            path_element("", line_path(top, Point::new(top.x, pair[1].min.y + QUORUM_RADIUS)))
+        let joins = runs.array_windows().map(|&[a, b]| {
+            let top = Point::new(a.min.x, a.max.y - QUORUM_RADIUS);
+            path_element("", line_path(top, Point::new(top.x, b.min.y + QUORUM_RADIUS)))
         });
 
         // On one part of a divided outline, the bare title would seem to be about that part.
@@ -476,7 +476,7 @@ impl<'a> GridPainter<'a> {
                 ]
             }
         };
-        let line: String = corners.windows(2).map(|pair| line_path(pair[0], pair[1])).collect();
+        let line: String = corners.array_windows().map(|&[a, b]| line_path(a, b)).collect();
         let head = arrowhead(Point::new(tip.x - 10.0, tip.y), tip, 7.0);
         let parts = [path_element("link-line", line), path_element("link-head", head)];
         Some(group_element("grid-link").with_class(tone_class(link.tone)).with_children(parts))

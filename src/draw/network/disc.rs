@@ -164,7 +164,7 @@ impl<'a> Disc<'a> {
 }
 
 pub(super) fn role_kind(process: &ProcessView) -> RoleKind {
-    process.role.as_ref().map(|role| role.kind).unwrap_or_default()
+    process.role.as_ref().map_or_default(|role| role.kind)
 }
 
 /// Scales a symbol, and moves it `down` from the centre.

@@ -59,7 +59,7 @@ impl LogStrip {
         let has_room = log.holders.len() <= MAX_SERVERS_FOR_COMMANDS;
         let text = |entry: &LogEntryView| match entry.term {
             Some(_) if has_room && !is_short => command_label(language, entry),
-            term => term.map(|term| term.to_string()).unwrap_or_default(),
+            term => term.map_or_default(|term| term.to_string()),
         };
         let cell = |row: &LogRowView| {
             let entry = &row.cells[server];

@@ -66,7 +66,7 @@ pub(super) fn token_letters(view: &RunView, message: &MessageView) -> Option<Str
 
 /// Returns the CSS class that gives a message's outline, line and name the colour of its phase.
 pub(super) fn phase_class(view: &RunView, message: &MessageView) -> String {
-    phase_of(view, &message.kind).map(|phase| format!("phase-{phase}")).unwrap_or_default()
+    phase_of(view, &message.kind).map_or_default(|phase| format!("phase-{phase}"))
 }
 
 impl StageLayout {

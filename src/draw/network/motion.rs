@@ -166,7 +166,7 @@ impl StageLayout {
                 _ => rest,
             };
             let since = (earlier.playing && earlier.on_clock).then_some(before.playhead.time);
-            let (side, is_named) = drawn.map(|it| before.name_of(it)).unwrap_or_default();
+            let (side, is_named) = drawn.map_or_default(|it| before.name_of(it));
             Origin { part, since, rest, side, is_named }
         };
         self.view.messages.iter().map(origin).collect()

@@ -71,7 +71,7 @@ pub fn draw_process(
         .with_class_if(marks.is_witness, "proves")
         .with_class_if(process.doomed.is_some(), "doomed")
         .with_class_if(process.is_byzantine, "traitor")
-        .with_class(&node.map(|node| node.classes.join(" ")).unwrap_or_default())
+        .with_class(&node.map_or_default(|node| node.classes.join(" ")))
         .with_class(side)
         .with_attribute("data-process", id)
         .translated_to(at)

@@ -60,7 +60,7 @@ impl<'a> Painter<'a> {
     fn decision(&self, view: &ChartView, change: &ChartChange) -> (Tone, Vec<String>) {
         let (language, quorum, primary) = (self.language, self.chart.quorum, self.primary(view));
         let name = list(language, view.proposals().iter().map(|it| self.request_name(*it)));
-        let lost = change.lost.map(|it| self.request_name(it)).unwrap_or_default();
+        let lost = change.lost.map_or_default(|it| self.request_name(it));
 
         let picks = say!(language, "picks {name}", "选 {name}");
         let keeps = say!(language, "keeps {name}", "沿用 {name}");

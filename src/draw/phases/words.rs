@@ -244,7 +244,7 @@ pub(super) fn describe_mark(
     mark: &ChartMark,
     language: Language,
 ) -> String {
-    let name = mark.request.map(|it| request_name(run, it, language)).unwrap_or_default();
+    let name = mark.request.map_or_default(|it| request_name(run, it, language));
     let (count, quorum) = (mark.voters.len(), chart.quorum);
     let voters = list(language, mark.voters.iter().map(|p| run.name(*p)));
     match (mark.phase, mark.note) {

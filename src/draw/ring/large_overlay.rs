@@ -137,8 +137,7 @@ impl LargeOverlay<'_> {
         self.hierarchy(&mut pen);
         self.crashes(&mut pen);
         self.routing_entries(&mut pen);
-        let mut named =
-            route.map(|(route, hops)| self.route(&mut pen, route, hops)).unwrap_or_default();
+        let mut named = route.map_or_default(|(route, hops)| self.route(&mut pen, route, hops));
         for node in self.chosen.into_iter().flatten() {
             pen.encircle("id-selected", (self.position)(node));
         }

@@ -128,7 +128,7 @@ fn unit_update(source: Point, left: f64, leader: Point) -> SvgElement {
     let (neck, tip) =
         (Point::new(leader.x - 13.0, lane), Point::new(leader.x - 5.0, leader.y - 5.0));
     let corners = [source, Point::new(left, lane), neck, tip];
-    let line: String = corners.windows(2).map(|ends| line_path(ends[0], ends[1])).collect();
+    let line: String = corners.array_windows().map(|&[a, b]| line_path(a, b)).collect();
     let parts = [path_element("id-line", line), path_element("id-head", arrowhead(neck, tip, 6.0))];
     group_element("id-pointer id-trail id-thin").with_children(parts)
 }

@@ -146,7 +146,7 @@ pub fn value_class(value: u32) -> String {
 
 /// Returns the CSS class for a value that may have one of `names`; empty without a value.
 pub fn mark_class(names: &[String], mark: Option<u32>) -> String {
-    mark.map(|value| value_class(value_look(names, value))).unwrap_or_default()
+    mark.map_or_default(|value| value_class(value_look(names, value)))
 }
 
 /// Returns the CSS class that gives a term, ballot or view its colour. Term 0 has none.

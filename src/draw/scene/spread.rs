@@ -43,7 +43,7 @@ mod tests {
             assert_eq!(starts.is_some(), marks.len() <= 6, "{marks:?}");
 
             let starts = starts.unwrap_or_default();
-            assert!(starts.windows(2).all(|pair| pair[0] + WIDTH <= pair[1]), "{starts:?}");
+            assert!(starts.array_windows().all(|&[a, b]| a + WIDTH <= b), "{starts:?}");
             assert!(starts.iter().all(|it| (0.0..=150.0 - WIDTH).contains(it)), "{starts:?}");
         }
     }

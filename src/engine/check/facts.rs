@@ -154,7 +154,7 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Viola
     }
 
     fn conflicting_processes(&self) -> ProcessSet {
-        self.violation.as_ref().map(I::conflicting_processes).unwrap_or_default()
+        self.violation.as_ref().map_or_default(I::conflicting_processes)
     }
 
     fn input_digest(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {

@@ -118,7 +118,7 @@ impl HybridClocks {
         let readings: Vec<u64> = run.ids().map(reading).collect();
         self.max_skew = self.max_skew.max(readings.iter().max()? - readings.iter().min()?);
         self.all.resize_with(readings.len(), Clock::default);
-        let event = self.process.map(|p| self.stamp(p.0 as usize, &readings)).unwrap_or_default();
+        let event = self.process.map_or_default(|p| self.stamp(p.0 as usize, &readings));
         for id in self.sent.drain(..) {
             self.sendings.entry((id.from, id.nth)).or_insert_with(|| event.clone());
         }

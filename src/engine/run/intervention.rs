@@ -52,7 +52,7 @@ pub fn describe_action<P: ProtocolText>(
         Action::Forge(id, ..) | Action::Replay(id, _) => Some(*id),
         _ => action.affected_message(),
     };
-    let message = message.map(named).unwrap_or_default();
+    let message = message.map_or_default(named);
     match action {
         Action::Crash(p) => say!(language, "{p} crashes", "{p} 崩溃"),
         Action::CrashDuring(p, 1) => say!(

@@ -390,7 +390,7 @@ impl Parameter {
             ParameterKind::Text(_) => String::new(),
             ParameterKind::Choice(_) | ParameterKind::Variant(_) | ParameterKind::Flag => {
                 let option = self.kind.options().get(value as usize);
-                option.map_or_else(String::new, |(name, _)| (*name).to_owned())
+                option.map_or_default(|(name, _)| (*name).to_owned())
             }
         }
     }

@@ -133,7 +133,7 @@ impl StandingChange {
             let left = before.role.and_then(|it| it.left).filter(|_| !is_restart);
             clauses.extend(left.map(|it| it.say(language).to_owned()));
             if let Some(entered) = after.role.map(|it| it.entered.say(language)) {
-                let epoch = after.epoch.map(|it| it.name(language)).unwrap_or_default();
+                let epoch = after.epoch.map_or_default(|it| it.name(language));
                 is_epoch_named = entered.contains("{}");
                 clauses.push(entered.replace("{}", &epoch).trim_end().to_owned());
             }

@@ -165,7 +165,7 @@ impl DrawnHistory {
 
     /// Returns the type of object that the clients share.
     fn object(&self) -> ObjectType {
-        self.operations.first().map(|first| first.kind.object()).unwrap_or_default()
+        self.operations.first().map_or_default(|first| first.kind.object())
     }
 
     fn validated(self) -> Result<Self, HistoryEditorError> {
@@ -194,12 +194,11 @@ impl DrawnHistory {
         };
         let mut all: Vec<usize> = (0..self.operations.len()).collect();
         all.compact_sort_by_key(key);
-        let overlaps = |pair: &&[usize]| {
-            let one = &self.operations[pair[0]];
-            let other = &self.operations[pair[1]];
+        let overlaps = |pair: &[usize; 2]| {
+            let [one, other] = pair.map(|index| &self.operations[index]);
             one.client == other.client && one.end.is_some_and(|end| end > other.start)
         };
-        all.windows(2).find(overlaps).map(|pair| [pair[0], pair[1]])
+        all.array_windows().copied().find(overlaps)
     }
 }
 

@@ -94,7 +94,7 @@ impl HistoryEditor {
             total: self.current.excerpt.map_or(self.current.operations.len() as u32, |excerpt| {
                 u32::try_from(excerpt.total).unwrap_or(u32::MAX)
             }),
-            listed: imported.map(|it| it.evidence_descriptions(language)).unwrap_or_default(),
+            listed: imported.map_or_default(|it| it.evidence_descriptions(language)),
             properties,
             weaker,
             can_undo: !self.undo_stack.is_empty(),

@@ -203,7 +203,7 @@ impl Writer<'_> {
     }
 
     fn value(&self, index: usize) -> String {
-        self.problem.stored(index).map(format_value).unwrap_or_default()
+        self.problem.stored(index).map_or_default(format_value)
     }
 
     /// Names an operation, with its start if another listed one has the same name.

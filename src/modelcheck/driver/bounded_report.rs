@@ -331,10 +331,10 @@ impl Driver<'_> {
         let is_simulated =
             query.target == SearchTarget::Violation && self.has_liveness_assumptions();
         let round = is_simulated.then(|| self.simulated_round(0, query.faults, false, language));
-        let (finding, simulated) = round.map(|it| (it.finding, it.simulated)).unwrap_or_default();
+        let (finding, simulated) = round.map_or_default(|it| (it.finding, it.simulated));
         let result = finding.as_ref().map(|it| it.full_description(language));
         let result = result.or(simulated.as_ref().map(|it| it.describe(language)));
-        let result = result.map(|it| language.gap().to_owned() + &it).unwrap_or_default();
+        let result = result.map_or_default(|it| language.gap().to_owned() + &it);
         let finding = finding.or_else(|| simulated.as_ref()?.stall.clone());
         ExplorationStatus {
             description: Some(vacuity + &result),

@@ -137,7 +137,7 @@ impl Driver<'_> {
         };
         let timing =
             replayed.as_ref().and_then(|run| Driver::new(run, self.assumed).timing_cause());
-        let timing_text = timing.map(|it| it.describe(language)).unwrap_or_default();
+        let timing_text = timing.map_or_default(|it| it.describe(language));
         Counterexample {
             headline: text.clone(),
             cause: join_sentences(&[&cause, &timing_text], language),

@@ -22,7 +22,7 @@ impl Driver<'_> {
     /// those that the run and its searches have met.
     pub fn program_warnings(&self, language: Language) -> Vec<DiagnosticView> {
         let mut all =
-            self.program().map(|code| python::compile_warnings(code, language)).unwrap_or_default();
+            self.program().map_or_default(|code| python::compile_warnings(code, language));
         all.extend(self.observations(language).warnings.iter().map(RunWarning::view));
         all
     }
@@ -134,7 +134,7 @@ impl Driver<'_> {
     /// The names of the program's handlers that never ran. `reached` holds the first line of each
     /// handler that did.
     pub(super) fn unreached_handlers(&self, reached: &BTreeSet<u32>) -> Vec<String> {
-        let handlers = self.program().map(python::event_handlers).unwrap_or_default().into_iter();
+        let handlers = self.program().map_or_default(python::event_handlers).into_iter();
         handlers.filter(|(line, _)| !reached.contains(line)).map(|(_, name)| name).collect()
     }
 }

@@ -46,7 +46,7 @@ pub struct Rules {
 /// Returns the system model that the processes of a run declare.
 pub fn system_model<P: Protocol>(run: &RunState<P>) -> SystemModel {
     let first = run.engine().configuration().get(ProcessId(0));
-    first.map(|state| state.process.system_model()).unwrap_or_default()
+    first.map_or_default(|state| state.process.system_model())
 }
 
 /// Returns the largest fault budget that the system model allows from `run` on.

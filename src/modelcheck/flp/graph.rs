@@ -166,7 +166,7 @@ impl Walk {
         }
         let processes = run.tree().current_run().engine().configuration().process_count();
         let rounds = fair_rounds(processes, &events);
-        let plan = nodes.last().map(Plan::new).unwrap_or_default();
+        let plan = nodes.last().map_or_default(Plan::new);
         let start = starts.get(1).map_or(run.current_step(), |(step, _)| step - 1);
         Self { key, nodes, start, earlier: earlier as u32, rounds, plan }
     }

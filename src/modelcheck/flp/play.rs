@@ -76,7 +76,7 @@ pub fn play_adversary(
         .take(MAX_LINK_ACTIONS)
         .map(|act| act.try_map_input(|_| Err(())))
         .collect();
-    let trace = acts.map(|acts| format_actions(&acts)).unwrap_or_default();
+    let trace = acts.map_or_default(|acts| format_actions(&acts));
     Ok(AdversaryResult { stages, steps, longest_wait, description: text, trace })
 }
 

@@ -325,11 +325,11 @@ impl<P: ProtocolText> FlpAdversary<P> {
         let others = usize::MAX - 1;
         let buffer = &self.engine.configuration().buffer;
         match action {
-            Action::Deliver(id) => buffer
-                .find(*id)
-                .and_then(|key| buffer.get(key))
-                .map(|one| (protocol.kind_of(&one.message), protocol.proposed_value(&one.message)))
-                .unwrap_or_default(),
+            Action::Deliver(id) => {
+                buffer.find(*id).and_then(|key| buffer.get(key)).map_or_default(|one| {
+                    (protocol.kind_of(&one.message), protocol.proposed_value(&one.message))
+                })
+            }
             Action::Choose(_, option) => (others + 1, Some(Value(*option))),
             _ => (others, None),
         }

@@ -123,7 +123,7 @@ impl Simulation<'_> {
     fn draw_faulty(&self, rng: &mut KeyedRng) -> Vec<ProcessId> {
         let mut all = self.correct_servers();
         rng.shuffle(&mut all);
-        let needed = self.guarantee.survivor.map(|it| it.among).unwrap_or_default();
+        let needed = self.guarantee.survivor.map_or_default(|it| it.among);
         if let Some(index) = all.iter().rposition(|p| needed.contains(*p)) {
             all.remove(index);
         }

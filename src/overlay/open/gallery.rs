@@ -74,10 +74,10 @@ fn scenario(kind: OverlayKind, built_in: &ScenarioSpec, language: Language) -> S
         title: built_in.title.say(language).to_owned(),
         about: built_in.about.say(language).to_owned(),
         idea: built_in.idea.say(language).to_owned(),
-        link: link.as_ref().map_or_else(String::new, OverlayLink::text),
+        link: link.as_ref().map_or_default(OverlayLink::text),
         until: 0,
         expect: built_in.expect.iter().map(expectation).collect(),
-        broken: link.map_or_else(Vec::new, |link| link.settings.bug_settings()),
+        broken: link.map_or_default(|link| link.settings.bug_settings()),
     }
 }
 

@@ -48,18 +48,18 @@ fn value_of(field: &JsValue) -> String {
     } else if let Some(field) = field.dyn_ref::<HtmlTextAreaElement>() {
         field.value()
     } else {
-        field.dyn_ref().map(HtmlSelectElement::value).unwrap_or_default()
+        field.dyn_ref().map_or_default(HtmlSelectElement::value)
     }
 }
 
 /// Returns the value of a field, or an empty string if the field is not rendered.
 pub fn field_value(field: &NodeRef) -> String {
-    field.get().map(|field| value_of(&field)).unwrap_or_default()
+    field.get().map_or_default(|field| value_of(&field))
 }
 
 /// Returns the value of the field that an event targets.
 pub fn event_value(event: &Event) -> String {
-    event.target().map(|field| value_of(&field)).unwrap_or_default()
+    event.target().map_or_default(|field| value_of(&field))
 }
 
 /// Returns a handler that passes the value of the edited field to `then`.

@@ -228,7 +228,7 @@ pub fn LocalAddressNotice() -> Html {
 
 /// Returns the text of the question encoded in a scenario URL.
 fn question_text(link: &str) -> String {
-    Question::of_link(link).ok().flatten().map(|question| question.text).unwrap_or_default()
+    Question::of_link(link).ok().flatten().map_or_default(|question| question.text)
 }
 
 /// A button in the task form that adds the task to the worksheet draft or removes it.

@@ -65,7 +65,7 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
 
     let title_with_fix = title_with_fix(&figure.title, editor, check, language);
     let (title, address, about) = if *is_case {
-        let fix = editor.fix.as_ref().map(|fix| format!("#{fix}")).unwrap_or_default();
+        let fix = editor.fix.as_ref().map_or_default(|fix| format!("#{fix}"));
         let address = case_page.map(|page| format!("{}{page}{fix}", location::base_url()));
         (
             title_with_fix,
@@ -113,7 +113,7 @@ fn shared_figure(editor: &EditorState, check: &Check, language: Language) -> Sha
 
     let current = check.current_figure();
     let what_if = current.and_then(|figure| figure.tracks.get(what_if_index(editor, figure)? + 1));
-    let link = AttrValue::from(finished.map(|figure| figure.link.clone()).unwrap_or_default());
+    let link = AttrValue::from(finished.map_or_default(|figure| figure.link.clone()));
     SharedFigure {
         title: current.map_or_else(|| title(&editor.text, language), |it| it.title.clone()).into(),
         pictured: link.clone(),

@@ -89,8 +89,8 @@ fn captions(view: &RunView, story: Option<&Story>) -> Vec<StepNote> {
 /// Returns the figure of the link as the embed plays it: with its captions, its stops and its end.
 pub fn authors_figure(state: &PageState, figure: &Figure, story: Option<&Story>) -> Figure {
     Figure {
-        captions: state.run_view().map(|view| captions(view, story)).unwrap_or_default(),
-        stops: story.map(Story::stop_steps).unwrap_or_default(),
+        captions: state.run_view().map_or_default(|view| captions(view, story)),
+        stops: story.map_or_default(Story::stop_steps),
         to: state.embedded_end(),
         ..figure.clone()
     }

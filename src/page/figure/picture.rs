@@ -68,7 +68,7 @@ pub fn render_picture(
         }
         ViewKind::Quorums => render_quorums(view),
         ViewKind::History => html! { <HistoryPicture {theme} link={history_link(view)} /> },
-        ViewKind::Program => view.program.as_ref().map(listing).unwrap_or_default(),
+        ViewKind::Program => view.program.as_ref().map_or_default(listing),
         ViewKind::Curve => html! { <TimeSeriesChart view={view.clone()} /> },
         // In published links, the network of physical clocks stands for their plot too.
         _ => html! {
@@ -123,7 +123,7 @@ pub fn picture_tabs(
 #[component]
 fn RoutePicture(ViewProps { view }: &ViewProps) -> Html {
     let page = use_page_context();
-    view.overlay.as_ref().map(|space| route_panel(view, space, &page, true)).unwrap_or_default()
+    view.overlay.as_ref().map_or_default(|space| route_panel(view, space, &page, true))
 }
 
 /// Renders a whole diagram as it is at `step`, and its messages for screen readers. If time runs
@@ -176,5 +176,5 @@ fn HistoryPicture(props: &HistoryPictureProps) -> Html {
     let figure =
         FigureOptions { shade: use_resolved_theme(props.theme), ..FigureOptions::default() };
     let source = use_drawing(props.link.clone(), figure).filter(|_| props.link.is_some());
-    source.map(|src| html! { <img class="embed-history" {src} {alt} /> }).unwrap_or_default()
+    source.map_or_default(|src| html! { <img class="embed-history" {src} {alt} /> })
 }

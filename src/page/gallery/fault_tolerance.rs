@@ -77,7 +77,7 @@ pub fn open_table_button(page: &PageContext) -> Html {
 }
 
 fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option<usize>>) -> Html {
-    let names = rows.first().map(|row| row.cells.as_slice()).unwrap_or_default();
+    let names = rows.first().map_or_default(|row| row.cells.as_slice());
     let name = |(column, cell): (usize, &FailureCell)| {
         let is_chosen = **chosen == Some(column);
         let setter = chosen.setter();

@@ -157,7 +157,7 @@ impl Query {
             if word.is_ascii() || word.chars().count() == 1 {
                 terms.push(word);
             } else {
-                terms.extend(bounds.windows(3).map(|pair| &word[pair[0]..pair[2]]));
+                terms.extend(bounds.array_windows().map(|&[start, _, end]| &word[start..end]));
             }
         }
 

@@ -176,7 +176,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     let expected = use_field_value(operation.expected.to_string());
     let value = use_field_value(operation.value.to_string());
     let start = use_field_value(operation.start.to_string());
-    let end = use_field_value(operation.end.map_or_else(String::new, |end| end.to_string()));
+    let end = use_field_value(operation.end.map_or_default(|end| end.to_string()));
     let field = |word: Phrase, field: NodeRef, change: OperationField| {
         let onchange = change.on_change(&page.session, props.place, operation);
         let placeholder =

@@ -399,7 +399,7 @@ fn caption(
             ),
         };
     }
-    let name = chosen.map(|node| overlay.names().name(node)).unwrap_or_default();
+    let name = chosen.map_or_default(|node| overlay.names().name(node));
     match chosen {
         None if !overlay.view.wave.is_empty() => say!(
             language,

@@ -121,7 +121,7 @@ pub fn routing_tables(language: Language, node: &NodeView, onnode: &Callback<u32
         let find =
             |node| table.rows.iter().flat_map(|row| &row.entries).find(|it| it.node == Some(node));
         let name = &|node, cell: &PeerCell| {
-            [find(node).map(|it| it.shared.clone()).unwrap_or_default(), cell.text.clone()]
+            [find(node).map_or_default(|it| it.shared.clone()), cell.text.clone()]
         };
         let is_down = &|node| find(node).is_some_and(|it| !it.up);
         html! {

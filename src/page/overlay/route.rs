@@ -125,7 +125,7 @@ pub(super) fn explained_hop(
         rule: route.rule_title(hop, language),
         distance,
         why: hop.why.clone(),
-        table: table.map(|table| renderer.render(&table)).unwrap_or_default(),
+        table: table.map_or_default(|table| renderer.render(&table)),
         is_open: true,
         ..RouteHop::default()
     }

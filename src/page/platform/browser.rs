@@ -48,7 +48,7 @@ pub fn processor_count() -> u32 {
 
 /// Returns the user's preferred languages, most preferred first.
 pub fn languages() -> Vec<String> {
-    let list = window().map(|window| window.navigator().languages()).unwrap_or_default();
+    let list = window().map_or_default(|window| window.navigator().languages());
     list.iter().filter_map(|entry| entry.as_string()).collect()
 }
 

@@ -122,7 +122,7 @@ impl EngineClient {
 
     /// Returns the latest response as it was received, for scripts.
     pub fn last_packet(&self) -> JsValue {
-        self.connection.as_ref().map(|it| it.last_packet.borrow().clone()).unwrap_or_default()
+        self.connection.as_ref().map_or_default(|it| it.last_packet.borrow().clone())
     }
 
     pub fn has_pending_requests(&self) -> bool {

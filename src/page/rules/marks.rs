@@ -30,7 +30,7 @@ pub fn use_marked_rules(state: &PageState, document: u32) -> Vec<String> {
         return rules.of_chapter(chapter).map(|rule| rule.key.clone()).collect();
     }
     let found = passed.iter().find(|(step, _)| Some(*step) == told);
-    found.map(|(_, rules)| rules.clone()).unwrap_or_default()
+    found.map_or_default(|(_, rules)| rules.clone())
 }
 
 /// Returns the step that the sentence is about, if it is about one.

@@ -25,7 +25,7 @@ pub fn NoteForm(props: &ViewProps) -> Html {
     let language = page.language;
     let view = &props.view;
     let here = view.notes.iter().find(|note| note.step == view.step);
-    let text = use_field_value(here.map_or_else(String::new, |note| note.text.clone()));
+    let text = use_field_value(here.map_or_default(|note| note.text.clone()));
     let session = page.session.clone();
     let onsubmit = on_form_submit([&text], move |[text]| {
         session.set_note(&text);

@@ -103,8 +103,7 @@ impl PanelRenderer<'_> {
         let notes = self
             .state
             .script()
-            .map(|script| LineNotes::new(script, self.view.step, self.page.language))
-            .unwrap_or_default();
+            .map_or_default(|script| LineNotes::new(script, self.view.step, self.page.language));
         let has_lesson = self.state.tab_of_document() == Some(Tab::Lesson);
         // An embed cannot lead to the editor.
         if task.is_none() && !has_lesson && !location::is_embedded() {

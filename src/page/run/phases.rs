@@ -42,7 +42,7 @@ const MIN_ZOOM: f64 = 0.75;
 /// Renders the chart of a run, with the marks of the hovered step or of a verdict outlined.
 pub fn render_phases(state: &PageState, view: &IdentityRc<RunView>) -> Html {
     let highlight = state.selection.highlight.as_ref().filter(|it| it.is_expanded);
-    let mut outlined = highlight.map(|it| it.witness.clone()).unwrap_or_default();
+    let mut outlined = highlight.map_or_default(|it| it.witness.clone());
     outlined.extend(state.selection.hovered_step);
     html! { <Phases view={view.clone()} {outlined} /> }
 }

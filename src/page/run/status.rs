@@ -30,7 +30,7 @@ pub struct StatusLineProps {
 pub fn StatusLine(props: &StatusLineProps) -> Html {
     let page = use_page_context();
     let (language, view, state) = (page.language, &props.view, page.session.state());
-    let captions = &state.script().map(|_| stop_captions(view)).unwrap_or_default();
+    let captions = &state.script().map_or_default(|_| stop_captions(view));
     let (line, _) = narrate(&state, view, Place { captions, ..Place::default() });
     let sentence = wording(&state, view, &line);
     let text = match line {

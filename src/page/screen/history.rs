@@ -142,7 +142,7 @@ fn verdict_button(state: &PageState, editor: &Editor, verdict: &ConsistencyVerdi
 fn sentence(state: &PageState, editor: &Editor) -> Html {
     let (view, language) = (&editor.view, state.language);
     let verdict = editor.explained();
-    let headline = verdict.map(|it| capitalize(&it.why)).unwrap_or_default();
+    let headline = verdict.map_or_default(|it| capitalize(&it.why));
 
     // The description of a built-in history could give away an answer.
     let may_describe = view.scenario.is_some() && !state.is_reading();

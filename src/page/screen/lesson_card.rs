@@ -175,7 +175,7 @@ fn SectionSentence(StateProps { state }: &StateProps) -> Html {
     let ended = state.run_view().filter(|view| is_section_end(state, view));
     let story = use_story(&page, ended.map(|view| view.link.clone()), ended.map(|view| view.step));
     let place = Place { section: story.as_deref(), ..Place::default() };
-    state.run_view().map(|view| sentence(&page.session, view, place)).unwrap_or_default()
+    state.run_view().map_or_default(|view| sentence(&page.session, view, place))
 }
 
 fn track(page: &PageContext, state: &PageState, view: &RunView) -> Html {

@@ -117,7 +117,7 @@ fn document_slide(page: &PageContext, state: &PageState, is_narrow: bool) -> Sli
         None => heading(state.document.as_ref().map_or("", Document::title), "", language),
     };
     let told = state.script().and(state.run_view());
-    let captions = &told.map(|view| stop_captions(view)).unwrap_or_default();
+    let captions = &told.map_or_default(|view| stop_captions(view));
     // A switch needs *Show me* and the replay.
     let buttons = if state.card_shows_rules(is_narrow) { Buttons::All } else { Buttons::OfRun };
     let place = Place { captions, buttons, ..Place::default() };

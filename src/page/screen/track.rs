@@ -358,7 +358,7 @@ mod tests {
             let mut pills = action_pills(&actions, &x, width, Language::English);
             place_marks(&[], None, &x, (width, &mut pills));
             assert_eq!(pills.len(), count);
-            assert!(pills.windows(2).all(|pair| pair[0].left + pair[0].width < pair[1].left));
+            assert!(pills.array_windows().all(|[a, b]| a.left + a.width < b.left));
             assert!(pills.iter().all(|pill| pill.left + pill.width < width + RADIUS + 1.0));
         }
     }
@@ -383,7 +383,7 @@ mod tests {
 
                 assert_eq!(placed.len(), count, "{width}");
                 assert!(placed.iter().any(|(mark, _)| mark.step == current));
-                assert!(placed.windows(2).all(|pair| pair[0].1 + 2.0 * RADIUS < pair[1].1));
+                assert!(placed.array_windows().all(|[a, b]| a.1 + 2.0 * RADIUS < b.1));
                 for (_, at) in placed {
                     assert!((0.0..=width).contains(&at), "{width}: {at}");
                     assert!(!pills.iter().any(|pill| pill.covers(at)), "{width}: {at}");

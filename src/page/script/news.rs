@@ -69,8 +69,8 @@ mod tests {
         let mut decided = Vec::new();
         let mut verdicts = Vec::new();
         let mut steps = 0;
-        for pair in run.windows(2) {
-            for item in script_events(Some(&pair[0]), &pair[1]) {
+        for [before, after] in run.array_windows() {
+            for item in script_events(Some(before), after) {
                 match item {
                     ScriptEvent::Step => steps += 1,
                     ScriptEvent::Decided { process, value } => decided.push((process, value)),

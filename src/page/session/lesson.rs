@@ -40,7 +40,7 @@ pub struct LessonProgress {
 impl LessonProgress {
     /// Loads the saved progress of a lesson.
     pub fn load(lesson: &str) -> Self {
-        storage::load_local(&key(lesson)).map_or_else(Self::default, |text| Self::parse(&text))
+        storage::load_local(&key(lesson)).map_or_default(|text| Self::parse(&text))
     }
 
     fn parse(text: &str) -> Self {

@@ -492,7 +492,7 @@ impl SessionHandle {
 
     /// Returns the display name of a process of the open run.
     pub fn process_name(&self, id: u32) -> String {
-        self.state().run_view().map(|view| view.name(id)).unwrap_or_default()
+        self.state().run_view().map_or_default(|view| view.name(id))
     }
 
     /// Pauses for an edit in the diagram. In a run that keeps its drawing, the edit is a move of free

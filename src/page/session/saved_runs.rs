@@ -24,7 +24,7 @@ pub struct SavedRuns {
 impl SavedRuns {
     /// Loads the runs that this tab has saved.
     pub fn load() -> Self {
-        storage::load_session(KEY).map_or_else(Self::default, |text| Self::parse(&text))
+        storage::load_session(KEY).map_or_default(|text| Self::parse(&text))
     }
 
     /// Saves the branch tree for the scenario URL `link`, replacing any earlier one.

@@ -118,7 +118,7 @@ pub fn captions_of_win(state: &PageState, story: Option<&Story>) -> Option<Vec<S
         _ => verdict.step,
     };
 
-    let mut captions = story.map(|story| story.captions.clone()).unwrap_or_default();
+    let mut captions = story.map_or_default(|story| story.captions.clone());
     captions.retain(|caption| start < caption.step && caption.step < end);
     let text = join_sentences(&[&verdict.headline, &verdict.text], state.language);
     captions.push(StepNote { step: end, text });

@@ -94,7 +94,7 @@ impl SharedFigure {
         let parse = |text: &str| Block::parse(text, self.page_language);
         let with_link = || format!("{}\n{}", self.link, leading_settings(&self.block));
         let parsed = parse(&self.block).or_else(|_| parse(&with_link()));
-        let mut block = parsed.map(|(block, _)| block).unwrap_or_default();
+        let mut block = parsed.map_or_default(|(block, _)| block);
         if block.attribute("lang").is_none() {
             let tag = self.page_language.tag();
             block.attributes.insert(0, ("lang", tag.to_owned()));

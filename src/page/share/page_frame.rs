@@ -10,7 +10,7 @@ const HEIGHT: u32 = 760;
 /// Returns an iframe in which the app opens the query and the fragment of `address`.
 pub fn page_iframe(address: &str, title: &str, language: Language) -> String {
     let (before, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
-    let query = before.split_once('?').map_or(String::new(), |(_, query)| format!("{query}&"));
+    let query = before.split_once('?').map_or_default(|(_, query)| format!("{query}&"));
 
     // A shared address may name a preview page, which only redirects to the app.
     let (page, tag) = (location::page_url(), language.tag());

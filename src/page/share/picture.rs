@@ -146,7 +146,7 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
         Some(Ok(file)) if kind == GIF => Some(file),
         _ => None,
     };
-    let markdown = gif.map(|gif| figure.markdown_for(gif)).unwrap_or_default();
+    let markdown = gif.map_or_default(|gif| figure.markdown_for(gif));
     let copy = use_copy_field(MARKDOWN.say(language).into(), markdown.into(), COPY_MARKDOWN, 1);
     let has_markdown = gif.is_some();
 

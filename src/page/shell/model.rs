@@ -61,7 +61,7 @@ pub fn model_summary(page: &PageContext, document: &Document) -> Html {
 /// Returns the parameter `nodes`, which does not count the offline nodes of One-Hop.
 fn node_count(parameters: &[ParameterView]) -> String {
     let nodes = parameters.iter().find(|parameter| parameter.name == "nodes");
-    nodes.and_then(|nodes| nodes.value.parse().ok()).map(group_digits).unwrap_or_default()
+    nodes.and_then(|nodes| nodes.value.parse().ok()).map_or_default(group_digits)
 }
 
 /// Returns the width of the identifiers and the first few: `6 bits: 8, 24, 40`.

@@ -77,7 +77,7 @@ pub fn WorkbenchLayout(props: &StateProps) -> Html {
                     can_search={!state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search)} />
             }
             <Panes {class}
-                first={first.map(|tabs| renderer.pane(Pane::First, tabs, !is_narrow)).unwrap_or_default()}
+                first={first.map_or_default(|tabs| renderer.pane(Pane::First, tabs, !is_narrow))}
                 second={second.map(|tabs| renderer.pane(Pane::Second, tabs, false))}
                 status={html! { <>
                     if is_side_hidden && state.search.is_some() { <SearchResult state={state.clone()} /> }

@@ -121,7 +121,7 @@ impl PageState {
 
     /// Returns the figure in the link of the open document.
     pub fn open_figure(&self) -> Figure {
-        self.scenario_url().map(|link| Figure::of_link(link)).unwrap_or_default()
+        self.scenario_url().map_or_default(|link| Figure::of_link(link))
     }
 
     /// True if the screen shows a run to the readers of its author.

@@ -54,6 +54,6 @@ impl PageState {
                 view.step == section.until.unwrap_or(view.target) && !view.script.is_changed;
             return if applies { section.focus.clone() } else { Focus::default() };
         }
-        self.script().and(self.run_view()).map(|view| view.focus()).unwrap_or_default()
+        self.script().and(self.run_view()).map_or_default(|view| view.focus())
     }
 }

@@ -260,7 +260,7 @@ impl PageState {
     /// Returns the display names of the values that processes can propose. Empty if values are
     /// shown as numbers.
     pub fn value_names(&self) -> Vec<String> {
-        self.run_view().map(|view| view.values.clone()).unwrap_or_default()
+        self.run_view().map_or_default(|view| view.values.clone())
     }
 
     /// Returns true if a run, overlay network or operation history is open.

@@ -9,6 +9,7 @@ use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::property::{VALIDITY, is_named};
 use bivalent_wire::words::Language::English;
 use bivalent_wire::{Answer, Command, PropertyStatus, RunView};
+use std::assert_matches;
 
 fn badges(view: &RunView) -> Vec<PropertyStatus> {
     view.card_properties(None, false, English)
@@ -30,7 +31,7 @@ fn assert_breaks(visit: &mut Visit, run: &BreakingRun<'_>, property: &str) {
 
     let view = visit.view();
     let badge = badges(&view).into_iter().find(|it| it.name == property).expect(link);
-    assert!(matches!(badge.icon(), Violated | Impossible), "{link}: {badge:?}");
+    assert_matches!(badge.icon(), Violated | Impossible, "{link}: {badge:?}");
     assert!(!run.is_pending || badge.verdict == Pending, "{link}: {badge:?}");
     visit.read(|line, text, _| {
         let is_verdict = matches!(line, Line::Conclusion(_) | Line::Remark(_, Some(_)));

@@ -11,6 +11,7 @@ use bivalent_testing::sample_size;
 use bivalent_wire::MoveRules::FreePlay;
 use bivalent_wire::words::Language::{Chinese, English};
 use bivalent_wire::{Answer, Command, EventLabel, Move, RepairResult, RunView, Stop};
+use std::assert_matches;
 
 /// The time within which a gesture reaches its result at normal speed, in milliseconds.
 const RESULT_MS: u32 = 15_000;
@@ -520,7 +521,7 @@ fn the_last_picture_of_pbft_shows_the_view_change() {
     perform(visit, "crash.0");
     visit.watch();
 
-    visit.read(|line, _, _| assert!(matches!(line, Line::Outcome(_))));
+    visit.read(|line, _, _| assert_matches!(line, Line::Outcome(_)));
     let view = visit.view();
     let views = &view.phases.as_ref().unwrap().views;
     assert!(views.iter().any(|it| it.view == 1 && it.change.is_some()), "{views:?}");

@@ -40,8 +40,8 @@ fn imports_are_found_in_paths_and_groups() {
 #[test]
 fn table_lists_every_module() {
     let lines = include_str!("../lib.rs").lines();
-    let declared = lines
-        .filter_map(|line| line.trim_start_matches("pub ").strip_prefix("mod ")?.strip_suffix(';'));
+    let declared =
+        lines.filter_map(|line| line.trim_start_matches("pub ").strip_circumfix("mod ", ';'));
     let mut listed = layers();
     listed.sort_unstable();
     assert_eq!(declared.collect::<Vec<_>>(), listed);

@@ -3,6 +3,7 @@
 use crate::state::PlaybackAction::{self, *};
 use crate::state::PlaybackState;
 use crate::state::playback::{AfterAnswer, Chooser, Destination, Mode, Position};
+use std::assert_matches;
 
 const ACTION: PlaybackAction = Await { request: 1, then: AfterAnswer::PlayToOutcome };
 
@@ -41,7 +42,7 @@ fn a_stop_survives_a_pause_but_not_another_branch() {
 fn a_refused_second_action_keeps_the_outcome_of_the_first() {
     let second = Await { request: 2, then: AfterAnswer::PlayToOutcome };
     let mode = after(&[ACTION, second, Answer(1)]).mode();
-    assert!(matches!(mode, Mode::Awaiting(wait) if wait.on_error == AfterAnswer::PlayToOutcome));
+    assert_matches!(mode, Mode::Awaiting(wait) if wait.on_error == AfterAnswer::PlayToOutcome);
 }
 
 /// A linear congruential generator.

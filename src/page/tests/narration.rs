@@ -163,7 +163,7 @@ fn the_first_line_and_button_that_apply_are_chosen() {
         let view = state.run_view().unwrap();
         let captions = &stop_captions(view);
         let chosen = narrate(state, view, Place { captions, ..*place });
-        let chosen = [variant(chosen.0), chosen.1.map(variant).unwrap_or_default()];
+        let chosen = [variant(chosen.0), chosen.1.map_or_default(variant)];
         if chosen != [line, button] {
             wrong.push(format!("{link} {given:?}: {chosen:?}"));
         }

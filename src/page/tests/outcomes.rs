@@ -82,7 +82,7 @@ fn play_to_outcome(link: &str, act: &str, deadline_ms: Option<f64>) -> Consequen
         milliseconds += FRAME_MS;
 
         let remark = latest_remark(&view, &stop_captions(&view), true);
-        let text = remark.map(|it| it.text).unwrap_or_default();
+        let text = remark.map_or_default(|it| it.text);
         match remarks.last_mut() {
             Some((last, time)) if *last == text => *time += FRAME_MS,
             _ => remarks.push((text, FRAME_MS)),

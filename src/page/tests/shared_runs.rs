@@ -123,8 +123,8 @@ impl Reader {
     /// Returns the time of the longest stretch, given that of each step.
     fn longest_stretch(&self, durations: &[u32]) -> u32 {
         let bounds = [&[0], &self.story.stop_steps()[..], &[self.story.end]].concat();
-        let time = |pair: &[u32]| durations[pair[0] as usize..pair[1] as usize].iter().sum();
-        bounds.windows(2).map(time).max().expect("a story has a stretch")
+        let time = |&[from, to]: &[u32; 2]| durations[from as usize..to as usize].iter().sum();
+        bounds.array_windows().map(time).max().expect("a story has a stretch")
     }
 }
 

@@ -124,7 +124,7 @@ impl StageRecorder {
     /// Returns the key of the latest step. The picture of the workbench has legends of its own.
     pub fn key(&self) -> Vec<KeyEntry> {
         let shot = self.before.as_ref().filter(|shot| shot.picture.viewport.is_on_card);
-        shot.map(|shot| network_key(&shot.scene(self.language))).unwrap_or_default()
+        shot.map_or_default(|shot| network_key(&shot.scene(self.language)))
     }
 
     /// Returns all distinct SVG elements recorded, ordered by index.

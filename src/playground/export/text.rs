@@ -17,7 +17,7 @@ pub fn render_text(report: &RunReport) -> String {
         let at = event.step;
         let time = milliseconds(event.time);
         let what = single_line(&event.text);
-        let stamp = report.timestamps.format_label(event).map(|it| it + "  ").unwrap_or_default();
+        let stamp = report.timestamps.format_label(event).map_or_default(|it| it + "  ");
         text += &format!("{at:>steps$}  {time:>times$} ms  {stamp}{what}\n");
         if let Some(note) = report.note(at) {
             let indent = " ".repeat(steps + times + 7);

@@ -278,9 +278,8 @@ fn cell(model: &FailureMode, column: &Column, runs: &Sample, language: Language)
                 "In {waiting} of {RUNS} runs the others were still waiting at the end, or after {MAX_STEPS_PER_PHASE} steps.",
                 "{RUNS} 次运行中有 {waiting} 次，其余进程在运行结束时或 {MAX_STEPS_PER_PHASE} 步之后仍在等待。"
             );
-            let why = column
-                .blocking_reason
-                .map_or(String::new(), |why| format!(" {}", why.say(language)));
+            let why =
+                column.blocking_reason.map_or_default(|why| format!(" {}", why.say(language)));
             (Some(VerdictStatus::Pending), text + &why)
         }
         None => {

@@ -45,7 +45,7 @@ pub fn read_glossary(markdown: &str) -> Vec<GlossaryEntry> {
     let mut section = "";
     for line in markdown.lines() {
         section = line.strip_prefix("## ").unwrap_or(section);
-        let Some(row) = line.strip_prefix("| ").and_then(|it| it.strip_suffix(" |")) else {
+        let Some(row) = line.strip_circumfix("| ", " |") else {
             continue;
         };
         let cells: Vec<String> = row.split(" | ").map(plain_text).collect();

@@ -161,7 +161,7 @@ fn unindented_from(text: &str, first: usize) -> String {
 
     let mut result = "\n".repeat(first - 1);
     for line in lines {
-        result.extend([line.strip_prefix(margin).unwrap_or(line), "\n"]);
+        result.extend([line.trim_prefix(margin), "\n"]);
     }
     result
 }

@@ -62,7 +62,7 @@ fn sections(text: &str) -> Result<Vec<Section<'_>>, TraceError> {
     // A log may begin with the regular expressions that ShiViz needs.
     let lines = (1..).zip(text.lines().map(str::trim));
     for (number, line) in lines.filter(|(_, line)| !line.is_empty() && !line.contains("(?<")) {
-        let title = line.strip_prefix("=== ").and_then(|rest| rest.strip_suffix(" ==="));
+        let title = line.strip_circumfix("=== ", " ===");
         if let Some(title) = title.map(str::trim) {
             current = *indexes.entry(title).or_insert_with(|| {
                 all.push(Section { title, ..Section::default() });

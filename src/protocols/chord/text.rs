@@ -61,8 +61,7 @@ impl OverlayText for ChordNode {
                 "前驱 {predecessor}；{successors}"
             )
         };
-        let key =
-            message.lookup().map(|lookup| key_ref(lookup.key).to_string()).unwrap_or_default();
+        let key = message.lookup().map_or_default(|lookup| key_ref(lookup.key).to_string());
         match message {
             Message::Find(_) | Message::Confirm(_) => say!(language, "key {key}", "键 {key}"),
             Message::Referral(_, NextHop::Forward(next)) => {

@@ -102,7 +102,7 @@ impl Protocol for Diagram {
     }
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> DiagramProcess {
-        trace_of(settings).map(|trace| DiagramProcess::in_trace(&trace, p)).unwrap_or_default()
+        trace_of(settings).map_or_default(|trace| DiagramProcess::in_trace(&trace, p))
     }
 
     fn settle(&self, scenario: &mut Scenario, _: &[&str]) -> Result<(), SettingError> {

@@ -47,7 +47,7 @@ pub(super) fn ancestors(of: ProcessId, heard: impl Fn(ProcessId) -> ProcessSet) 
 /// Returns the initial clique: the processes that are ancestors of all others and heard only from
 /// each other. It is unique, so every process computes the same one.
 fn initial_clique(me: ProcessId, reports: &BTreeMap<ProcessId, Report>) -> ProcessSet {
-    let heard = |p: ProcessId| reports.get(&p).map_or(ProcessSet::default(), |it| it.heard);
+    let heard = |p: ProcessId| reports.get(&p).map_or_default(|it| it.heard);
     let of = |p: ProcessId| ancestors(p, heard);
     of(me).iter().filter(|p| of(*p).iter().all(|other| of(other).contains(*p))).collect()
 }
@@ -64,7 +64,7 @@ impl InitiallyDeadProcess {
     /// Returns the processes whose reports are still needed for a decision.
     pub fn missing_reports(&self, me: ProcessId) -> ProcessSet {
         let Disk { heard, reports, .. } = &self.state;
-        let known = |p: ProcessId| reports.get(&p).map_or(ProcessSet::default(), |it| it.heard);
+        let known = |p: ProcessId| reports.get(&p).map_or_default(|it| it.heard);
         let all = ancestors(me, known).union(*heard);
         all.without(reports.keys().copied().collect()).without([me].into_iter().collect())
     }

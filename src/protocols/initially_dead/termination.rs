@@ -37,7 +37,7 @@ fn resolvable(
             if let Some(heard) = heard_by(*q) {
                 return heard.without(all).is_empty();
             }
-            let heard = known(*q).map_or(ProcessSet::default(), |it| it.heard);
+            let heard = known(*q).map_or_default(|it| it.heard);
             let signs = signs[q.0 as usize].intersection(all);
             let need =
                 configuration.state_of(*q).process.stage_one_quorum(configuration.processes());
@@ -132,7 +132,7 @@ impl Consensus for InitiallyDeadProcess {
                 // A process that has sent its report has fixed its set of predecessors.
                 let named = |q: ProcessId| {
                     let own = state_of(configuration, q).reports.get(&q);
-                    reports.get(&q).or(own).map_or(ProcessSet::default(), |it| it.heard)
+                    reports.get(&q).or(own).map_or_default(|it| it.heard)
                 };
                 let from = ancestors(p, named).without(reports.keys().copied().collect());
                 let need = match member.config.bug {

@@ -9,6 +9,7 @@ use bivalent_engine::run::{Protocol, TimeMachine};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_overlay::kademlia::node::KademliaNode;
 use bivalent_wire::words::Language;
+use std::assert_matches;
 
 const FOUR: (&str, &str) = ("ids", "0001,0100,1000,1110");
 
@@ -52,8 +53,8 @@ fn buckets_of_0101_match_the_course_question() {
     assert_eq!(ranges, ["1xxx", "00xx", "011x", "0100"]);
     // With all 16 identifiers in use, a node's number is its identifier.
     let bucket = |row: usize| rows[row].iter().filter_map(|cell| cell.node).collect::<Vec<_>>();
-    assert!(matches!(bucket(0)[..], [a @ 8..16, b @ 8..16] if a != b));
-    assert!(matches!(bucket(1)[..], [a @ 0..4, b @ 0..4] if a != b));
+    assert_matches!(bucket(0)[..], [a @ 8..16, b @ 8..16] if a != b);
+    assert_matches!(bucket(1)[..], [a @ 0..4, b @ 0..4] if a != b);
     assert_eq!((bucket(2), bucket(3)), (vec![0b0110, 0b0111], vec![0b0100]));
 }
 

@@ -38,7 +38,7 @@ impl OverlayTables for KademliaNode {
         key: Option<Id>,
         language: Language,
     ) -> PeerView {
-        let closest = key.map(|key| self.buckets().closest(cx, key, |_| true)).unwrap_or_default();
+        let closest = key.map_or_default(|key| self.buckets().closest(cx, key, |_| true));
         let cell = |it: &Node| PeerCell { is_used: closest.contains(it), ..PeerCell::node(*it) };
         let bucket = |level| self.buckets().bucket(cx, level);
         let width = (0..cx.bits).map(|level| bucket(level).len()).max().unwrap_or(0).max(1);

@@ -32,7 +32,7 @@ pub fn find(run: &Trace<Server>, language: Language) -> Option<Cause> {
                 _ => None,
             });
             let content = stored.chain(proposed).find(|content| digest_of(content) == digest);
-            content.map(|it| Server::describe_value(it, language)).unwrap_or_default()
+            content.map_or_default(|it| Server::describe_value(it, language))
         };
         Instance {
             facts: slot_facts(run, slot),

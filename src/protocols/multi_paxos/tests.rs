@@ -11,6 +11,7 @@ use bivalent_engine::check::Value;
 use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
 use bivalent_testing::sample_size;
 use bivalent_wire::words::Language;
+use std::assert_matches;
 
 /// Settings with which nothing happens automatically, and leaders propose only explicit commands.
 const MANUAL: [(&str, &str); 2] = [("schedule", "async"), ("commands", "0")];
@@ -108,8 +109,9 @@ fn initial_logs_keep_majority_accepted_entries() {
     let fates =
         (1..=3).map(|index| outlook.durability(index, outlook.distinct_entries(index)[0].content));
     let fates: Vec<Durability> = fates.collect();
-    assert!(
-        matches!(fates[..], [Durability::Chosen, Durability::CanChange(_), Durability::Chosen]),
+    assert_matches!(
+        fates[..],
+        [Durability::Chosen, Durability::CanChange(_), Durability::Chosen],
         "{fates:?}"
     );
     let machine = built_in("given-logs", 10);

@@ -48,7 +48,7 @@ impl OverlayRouting for PastryNode {
         let column = key.digit(row, b);
         let cell = |r, c| PeerCell {
             is_used: (r, c) == (row, column),
-            ..self.tables().entry(r, c).map_or_else(PeerCell::default, PeerCell::node)
+            ..self.tables().entry(r, c).map_or_default(PeerCell::node)
         };
         let rows = excerpt_range(row, SHOWN_CELLS, cx.bits.div_ceil(b));
         let table =

@@ -33,7 +33,7 @@ pub fn describe_votes(
     if let Some(value) = locked.or_else(|| outlook.chosen()) {
         let chosen = say!(language, "{value} is chosen", "{value} 已被选定");
         let why = outlook.only(value).and_then(|(_, mut lines)| lines.pop());
-        let why = why.map(|line| line.text).unwrap_or_default();
+        let why = why.map_or_default(|line| line.text);
         return Some((Clause::starting_with_name(chosen), why));
     }
 

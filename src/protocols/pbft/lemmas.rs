@@ -339,7 +339,7 @@ impl PbftLemmas {
                 "a client accepts a read only from a quorum",
             ),
             Output::Event(ReplicationEvent::Accepted { request, .. }) => {
-                let digests = self.requests.get(&request).map(Vec::as_slice).unwrap_or_default();
+                let digests = self.requests.get(&request).map_or_default(Vec::as_slice);
                 let mut all = self.votes.values().rev().flatten();
                 require(
                     all.any(|((_, it), votes)| {

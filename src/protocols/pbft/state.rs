@@ -177,7 +177,7 @@ impl ReplicaState {
 
     /// Returns the logged CHECKPOINT messages for a sequence number.
     pub(super) fn checkpoint_votes_at(&self, sequence: SequenceNumber) -> &[Signed<Checkpoint>] {
-        self.checkpoint_votes.get(&sequence).map(Vec::as_slice).unwrap_or_default()
+        self.checkpoint_votes.get(&sequence).map_or_default(Vec::as_slice)
     }
 
     /// Returns the log entry for a sequence number, creating it if necessary.

@@ -25,6 +25,7 @@ use bivalent_engine::sim::{
     Context, Effect, Effects, ForgeError, Process, ProcessId, ProcessSet, Signed, Time,
 };
 use bivalent_wire::words::Language;
+use std::assert_matches;
 use std::sync::Arc;
 
 /// Four replicas and two clients, p4 and p5.
@@ -178,7 +179,7 @@ fn commit_needs_2f_plus_1_and_persists_before_replying() {
     assert_eq!(state_of(&backup).last_executed, 0, "two are not enough");
     let done = receive(&mut backup, 1, 3, &commit(3));
     assert_eq!((state_of(&backup).last_executed, state_of(&backup).service.store.0[0]), (1, 7));
-    assert!(matches!(done[0], Effect::Persist(_)), "written before anything is sent");
+    assert_matches!(done[0], Effect::Persist(_), "written before anything is sent");
     let replied = done.iter().any(|effect| {
         matches!(effect, Effect::Send { to: ProcessId(4), message: Message::Reply(_), .. })
     });

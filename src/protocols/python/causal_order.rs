@@ -57,8 +57,7 @@ impl CausalOrder {
         let known =
             self.records.iter().filter(|(_, it)| it.senders.union(it.receivers).contains(p));
         let causes = known.map(|(cause, _)| cause).filter(|it| is_common(*it)).cloned().collect();
-        let (mut senders, receivers) =
-            earlier.map(|it| (it.senders, it.receivers)).unwrap_or_default();
+        let (mut senders, receivers) = earlier.map_or_default(|it| (it.senders, it.receivers));
         senders.insert(p);
         self.records.insert(message.clone(), Record { senders, receivers, causes });
     }

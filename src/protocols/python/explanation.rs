@@ -66,7 +66,7 @@ pub fn describe_check(finding: &Finding, language: Language) -> String {
     let mut values: Vec<_> = witnesses.iter().take(MAX_VALUES).map(value).collect();
     values.extend((witnesses.len() > MAX_VALUES).then(|| "…".to_owned()));
     let (line, values) = (finding.line, values.join(&say!(language, ", ", "，")));
-    let text = finding.comparison.as_ref().map_or_else(String::new, |check| verbatim(&check.text));
+    let text = finding.comparison.as_ref().map_or_default(|check| verbatim(&check.text));
     match &finding.comparison {
         _ if values.is_empty() => String::new(),
         Some(Comparison { is_true: true, .. }) => say!(

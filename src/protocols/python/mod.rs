@@ -325,7 +325,7 @@ pub fn compile_warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
 
 /// Returns the lines that the named settings affect. Empty if the program has errors.
 pub fn excerpt(code: &str, settings: &[&str]) -> language::Excerpt {
-    load_program(code).program.as_ref().map(|program| program.excerpt(settings)).unwrap_or_default()
+    load_program(code).program.as_ref().map_or_default(|program| program.excerpt(settings))
 }
 
 /// Returns the program without comments, for comparisons, or `None` if it has errors.

@@ -51,7 +51,7 @@ impl ReadState {
     /// or the lease depends on.
     pub fn confirming_servers(&self) -> ProcessSet {
         let rounds = self.pending.iter().filter_map(|it| it.round).chain(self.lease);
-        rounds.min().map(|round| self.confirmed_by(round)).unwrap_or_default()
+        rounds.min().map_or_default(|round| self.confirmed_by(round))
     }
 
     /// Returns the servers that have confirmed `round` or a later one.

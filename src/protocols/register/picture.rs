@@ -180,7 +180,7 @@ fn last_read(
     if any.is_replica(reader) {
         let earlier = steps[..start].iter().filter(|step| step.process == reader);
         let own = earlier.filter_map(stored).rfind(|(of, _)| *of == key);
-        let own = own.map(|(_, version)| version).unwrap_or_default();
+        let own = own.map_or_default(|(_, version)| version);
         read.cells.push(report(reader, own, steps[start].number));
     }
 

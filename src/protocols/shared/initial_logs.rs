@@ -16,7 +16,7 @@ const MAX_TERM: u32 = 9999;
 /// Returns the entry terms of each initial log in `text`, or no logs if it is malformed. 0 marks a
 /// missing entry.
 pub fn parse_or_empty(text: &str) -> Vec<Vec<u32>> {
-    parse_logs(text).map(|(_, logs)| logs).unwrap_or_default()
+    parse_logs(text).map_or_default(|(_, logs)| logs)
 }
 
 /// Parses initial logs in URL syntax (`112/9.10`) or as the page displays them (`1 1 2 / 9 10`,

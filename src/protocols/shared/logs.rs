@@ -101,7 +101,7 @@ pub fn log_table_view(
     };
     let row = |index| LogRowView {
         index,
-        cells: logs.iter().map(|log| (log.cell)(index).map(held).unwrap_or_default()).collect(),
+        cells: logs.iter().map(|log| (log.cell)(index).map_or_default(held)).collect(),
     };
     let holder = |log: &LogRow<'_>| ReplicaView {
         process: log.p.0,

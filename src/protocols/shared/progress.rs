@@ -102,7 +102,7 @@ impl Progress {
     /// Returns the members that have not crashed permanently.
     fn members(&self) -> impl Iterator<Item = (ProcessId, &ObservedServer)> {
         let all = self.servers.iter().flatten().map(|it| it.replication);
-        let members = all.max_by_key(|it| it.recency).map(|it| it.members).unwrap_or_default();
+        let members = all.max_by_key(|it| it.recency).map_or_default(|it| it.members);
         let servers = (0..).map(ProcessId).zip(&self.servers);
         servers.filter_map(move |(p, it)| Some((p, it.as_ref().filter(|_| members.contains(p))?)))
     }

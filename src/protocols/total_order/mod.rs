@@ -294,7 +294,7 @@ impl ProtocolText for TotalOrder {
         let cell = |it: &Replica, index: usize| {
             let done = it.log.get(index);
             let known = it.log.iter().chain(&it.queue).nth(index);
-            known.map_or_else(LogEntryView::default, |&(stamp, command)| LogEntryView {
+            known.map_or_default(|&(stamp, command)| LogEntryView {
                 what: Some(format!("{stamp}: {}", describe_command(command, language))),
                 mark: write_mark(command).map(|value| value.0),
                 stage: 1 + u32::from(done.is_some()),

@@ -158,7 +158,7 @@ fn describe_missing(all: State<'_>, waiting: ProcessSet, language: Language) -> 
             return (describe_unheard(p, unheard, language), unheard);
         }
 
-        let unheard = last_command(all).map(|last| unheard(all, p, last)).unwrap_or_default();
+        let unheard = last_command(all).map_or_default(|last| unheard(all, p, last));
         (say!(language, "{p} has not received every command", "{p} 还没有收到全部命令"), unheard)
     })
 }

@@ -114,7 +114,7 @@ impl<'a> Accesses<'a> {
 
     /// Returns the access of the function that `call` calls, or passes as a callback.
     pub fn of_callee(&self, call: &Expression, function: FunctionId) -> Access {
-        self.callee(call, function).map(|callee| self.calls[callee]).unwrap_or_default()
+        self.callee(call, function).map_or_default(|callee| self.calls[callee])
     }
 
     pub fn of_block(&self, block: &[Statement], function: FunctionId) -> Access {

@@ -143,8 +143,8 @@ impl FlowGraph {
 
     /// Returns the first message that carried the value of a trail.
     fn first_send(&self, trail: &Trail<'_>) -> Option<KeyEvent> {
-        let mut hops = trail.chain.windows(2).rev();
-        hops.find_map(|it| self.send(it[1].node, self.nodes[it[0].node].process))
+        let mut hops = trail.chain.array_windows().rev();
+        hops.find_map(|[one, next]| self.send(next.node, self.nodes[one.node].process))
     }
 
     /// Returns the step of a store and, if it waited for a quorum as in `len(votes) >= majority`, the

@@ -284,7 +284,7 @@ fn parse_integer(text: &str, base: i64) -> Option<Result<i64, ParseIntError>> {
 
     let prefixed = [("0x", 16), ("0o", 8), ("0b", 2)].into_iter().find_map(|(prefix, own)| {
         let digits = rest.strip_prefix(prefix).filter(|_| base == 0 || base == own)?;
-        Some((digits.strip_prefix('_').unwrap_or(digits), own))
+        Some((digits.trim_prefix('_'), own))
     });
     let (digits, base) = prefixed.unwrap_or((rest, if base == 0 { 10 } else { base }));
 

@@ -126,7 +126,7 @@ impl<'a> Recorder<'a> {
 
     /// Adds the result of the recorded call, at its last expression.
     pub fn finish(mut self, value: &Value) -> NodeId {
-        let at = self.latest().map(|id| self.graph.nodes[id].at).unwrap_or_default();
+        let at = self.latest().map_or_default(|id| self.graph.nodes[id].at);
         self.add(value, self.returned(value), at)
     }
 

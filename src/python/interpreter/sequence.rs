@@ -305,6 +305,6 @@ impl Interpreter<'_> {
 /// Sorts pairs of a key and an item by key, stably, and returns the items.
 pub(super) fn sort_by_key(mut pairs: Vec<(Value, Value)>, is_reversed: bool) -> Vec<Value> {
     pairs.sort_by(|(a, _), (b, _)| if is_reversed { b.cmp(a) } else { a.cmp(b) });
-    pairs.windows(2).for_each(|two| check_order(&two[0].0, &two[1].0));
+    pairs.array_windows().for_each(|[a, b]| check_order(&a.0, &b.0));
     pairs.into_iter().map(|(_, item)| item).collect()
 }

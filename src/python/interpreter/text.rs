@@ -255,8 +255,8 @@ impl Interpreter<'_> {
         Ok(match method {
             Method::StartsWith => Value::Bool(text.starts_with(part)),
             Method::EndsWith => Value::Bool(text.ends_with(part)),
-            Method::RemovePrefix => Value::text(text.strip_prefix(part).unwrap_or(text)),
-            Method::RemoveSuffix => Value::text(text.strip_suffix(part).unwrap_or(text)),
+            Method::RemovePrefix => Value::text(text.trim_prefix(part)),
+            Method::RemoveSuffix => Value::text(text.trim_suffix(part)),
             Method::Count => Value::Int(text.matches(part).count() as i64),
             Method::Find => Value::Int(position_from(0).unwrap_or(-1)),
             Method::Index => {

@@ -97,7 +97,7 @@ impl<'a> Lexer<'a> {
 
     /// Returns the byte offset of `part`, which is a slice of the source.
     fn offset(&self, part: &str) -> usize {
-        part.as_ptr().addr() - self.source.as_ptr().addr()
+        self.source.substr_range(part).expect("the part is a slice of the source").start
     }
 
     fn line(&mut self, line: u32, text: &'a str) {
@@ -198,7 +198,7 @@ impl<'a> Lexer<'a> {
 
     /// Closes all open brackets. Returns the location of the last token.
     fn close(&mut self) -> SourceLocation {
-        let last = self.tokens.last().map_or(SourceLocation::default(), |(_, at)| *at);
+        let last = self.tokens.last().map_or_default(|(_, at)| *at);
         while let Some((symbol, _)) = self.open_brackets.pop() {
             self.tokens.push((Token::Symbol(closing_bracket(symbol)), last));
         }

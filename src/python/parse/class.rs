@@ -50,8 +50,8 @@ impl<'a> Parser<'a> {
     /// True if the program gives its own meaning to a name such as `Enum`.
     fn is_bound(&self, name: &str) -> bool {
         self.variables.contains_key(name)
-            || self.tokens.windows(2).any(|it| {
-                matches!(it[0].0, Token::Word("def" | "as")) && it[1].0 == Token::Word(name)
+            || self.tokens.array_windows().any(|[before, word]| {
+                matches!(before.0, Token::Word("def" | "as")) && word.0 == Token::Word(name)
             })
     }
 

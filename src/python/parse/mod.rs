@@ -257,10 +257,7 @@ impl<'a> Parser<'a> {
     }
 
     fn at(&self) -> SourceLocation {
-        self.tokens
-            .get(self.next)
-            .or(self.tokens.last())
-            .map_or(SourceLocation::default(), |(_, at)| *at)
+        self.tokens.get(self.next).or(self.tokens.last()).map_or_default(|(_, at)| *at)
     }
 
     fn token(&self) -> Token<'a> {
@@ -302,7 +299,7 @@ impl<'a> Parser<'a> {
     }
 
     fn expect(&mut self, text: &str, why: impl FnOnce() -> Diagnostic) -> ParseResult<()> {
-        if self.take(text) { Ok(()) } else { Err(why()) }
+        self.take(text).ok_or_else(why)
     }
 
     /// Parses an identifier. `what` and `chinese` describe it in the error if it is missing.

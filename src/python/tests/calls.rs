@@ -2,6 +2,7 @@
 
 use crate::harness::format_diagnostics;
 use bivalent_python::{Effect, Message, Process, Stimulus, Value, compile};
+use std::assert_matches;
 
 /// Returns a program whose `on_start` has this body from line 2 on, with a handler and helpers.
 fn program(body: &str) -> String {
@@ -120,7 +121,7 @@ fn only_the_callee_answers_and_only_a_call_of_this_incarnation() {
     let mut restarted = caller.after_crash(&[]);
     restarted.react(Stimulus::Start);
     let effects = restarted.react(Stimulus::Receive(1, reply)).effects;
-    assert!(matches!(&effects[..], [Effect::Ignore(why)] if why.starts_with("too late")));
+    assert_matches!(&effects[..], [Effect::Ignore(why)] if why.starts_with("too late"));
     assert_eq!(restarted.waiting().len(), 1);
 }
 

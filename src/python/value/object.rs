@@ -196,8 +196,8 @@ impl Sharing {
         }
         occurrences.sort_unstable();
 
-        let repeats = occurrences.windows(2).filter(|pair| pair[0].0 == pair[1].0);
-        let mut repeats: Vec<_> = repeats.map(|pair| (pair[0].1, pair[1].1)).collect();
+        let repeats = occurrences.array_windows().filter(|[a, b]| a.0 == b.0);
+        let mut repeats: Vec<_> = repeats.map(|[a, b]| (a.1, b.1)).collect();
         repeats.sort_unstable();
         Self(repeats)
     }

@@ -102,7 +102,7 @@ impl SavedTree {
 }
 
 fn parse_header(line: &str) -> Option<(u32, u32)> {
-    let line = line.strip_suffix(AUTHORING).unwrap_or(line);
+    let line = line.trim_suffix(AUTHORING);
     let mut fields = line.strip_prefix("v1\t")?.split('\t');
     let current = fields.next()?.parse().ok()?;
     let step = fields.next()?.parse().ok()?;

@@ -148,7 +148,7 @@ impl Analysis {
     /// Returns the requests that the analysis of the last action would assume.
     pub fn missing_requests(run: &Run, maintenance: Maintenance) -> Vec<Intervention> {
         let attempt = try_last_move(run, maintenance);
-        attempt.map(|attempt| added_requests(run, &attempt.trial)).unwrap_or_default()
+        attempt.map_or_default(|attempt| added_requests(run, &attempt.trial))
     }
 
     /// Analyzes how a run goes on by itself. `request` is a passive one.

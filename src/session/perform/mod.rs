@@ -275,7 +275,7 @@ pub(crate) fn start_clean_run(run: &mut Run, fields: &str) -> Result<(), RunErro
     for field in fields.split('&') {
         let (parameter, value) = field.split_once('=').unwrap_or((field, ""));
         let size = value.parse().ok().filter(|_| parameter == "n");
-        let kept = size.map(|n| switches_at_size(run, n)).unwrap_or_default();
+        let kept = size.map_or_default(|n| switches_at_size(run, n));
         let kept: Vec<_> = kept.iter().map(|(name, value)| (*name, value.as_str())).collect();
         draft.run.tree.set_parameters(&kept, parameter, value)?;
         draft.cause = BranchCause::parse(field);

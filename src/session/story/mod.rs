@@ -227,8 +227,7 @@ impl<'a> Narrator<'a> {
         let actions = actions::list(outcomes, language);
         let first_fault = actions.iter().find(|action| action.is_fault());
         let mut turns = first_fault
-            .map(|fault| Turns::find(Cursor::at(run, fault.step - 1), run, language))
-            .unwrap_or_default();
+            .map_or_default(|fault| Turns::find(Cursor::at(run, fault.step - 1), run, language));
 
         // The log marks an overwritten entry only until the next move, and may then fold it.
         let last_move = actions.iter().rfind(|told| !told.is_added).map_or(0, |told| told.step);

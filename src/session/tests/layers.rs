@@ -51,7 +51,7 @@ fn imports_and_extended_types_are_found() {
 #[test]
 fn table_lists_every_module() {
     let lines = include_str!("../lib.rs").lines();
-    let declared = lines.filter_map(|line| line.strip_prefix("mod ")?.strip_suffix(';'));
+    let declared = lines.filter_map(|line| line.strip_circumfix("mod ", ';'));
     let mut listed = layers();
     listed.sort_unstable();
     assert_eq!(declared.filter(|name| *name != "tests").collect::<Vec<_>>(), listed);

@@ -136,7 +136,7 @@ pub(crate) fn basic_view(
         edge_lag,
         jitter: run.scenario().jitter,
         fifo: run.scenario().fifo,
-        happened: happened.map_or_else(String::new, |event| event.text),
+        happened: happened.map_or_default(|event| event.text),
         rules: rules_at_current_step(machine).into_iter().map(str::to_owned).collect(),
         rules_note: run.protocol().rules_note(engine, language),
         off_rule: off_rule(run, language),

@@ -35,7 +35,7 @@ pub(super) fn screen_view(outcomes: Outcomes<'_>, language: Language) -> ScreenV
     let algorithm = if has_graph(name) { FLP_NAME } else { run.protocol().info().name };
     let ladder = LadderSpec::named(algorithm).and_then(|ladder| ladder.view(language));
     let first = ladder.as_ref().and_then(|ladder| ladder.steps.first());
-    let challenge = first.map(|step| step.title.clone()).unwrap_or_default();
+    let challenge = first.map_or_default(|step| step.title.clone());
 
     if has_graph(name) {
         return ScreenView {

@@ -24,14 +24,14 @@ pub fn sketch(run: &Run, view: &mut RunView, language: Language) {
             (say!(language, "You", "你"), None)
         } else if let Some(sketch) = sketch_of(run, ProcessId(index as u32)) {
             let value = sketch.value.map(|value| run.names().number(value.0));
-            let name = value.map(|value| view.value_name(value)).unwrap_or_default();
+            let name = value.map_or_default(|value| view.value_name(value));
             let settled = if sketch.is_final { value } else { None };
             (sketch.caption.say(language).replace(VALUE, &name), settled)
         } else {
             // A program's badge already says what its process has done.
             let role = view.processes[index].role.as_ref().filter(|_| view.program.is_some());
             let badge = role.and_then(|role| role.term.clone());
-            (badge.map(|(_, text)| text).unwrap_or_default(), None)
+            (badge.map_or_default(|(_, text)| text), None)
         };
 
         let process = &mut view.processes[index];

@@ -2,9 +2,7 @@
 //! without a leader (figure 16).
 
 use super::cells::{compared_integers, from_integer, published_cell};
-use super::{
-    ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultCell, ResultRow, ResultTable, XAxis,
-};
+use super::{ExperimentSize, Heading, PaperFigure, ProgressMeter, ResultRow, ResultTable, XAxis};
 use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_engine::sim::{
     Engine, EngineSettings, Event, KeyedRng, Network, ObservedEffect, Observer, ProcessId,
@@ -164,8 +162,7 @@ fn figure_7() -> ResultTable {
     let refused = stand(0).refused;
     let row = |p: usize| {
         let refusals = refused.iter().filter(|q| q.0 as usize == p).count() as u64;
-        let refusals = REFUSALS[p]
-            .map_or(ResultCell::default(), |paper| compared_integers(refusals, paper, 0));
+        let refusals = REFUSALS[p].map_or_default(|paper| compared_integers(refusals, paper, 0));
         // A candidate's vote for itself is not a message.
         let votes = compared_integers(1 + stand(p).votes, VOTES[p], 0);
         ResultRow { at: p as u64, cells: vec![votes, refusals] }

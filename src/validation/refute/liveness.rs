@@ -410,7 +410,7 @@ fn request_at_most_processes<P: Protocol>(
     rng: &mut KeyedRng,
 ) {
     let Some(form) = inputs.get(nth as usize % inputs.len().max(1)) else { return };
-    let number = form.number.map(|_| ".0").unwrap_or_default();
+    let number = form.number.map_or_default(|_| ".0");
     for p in run_state.engine().configuration().process_ids().filter(|_| rng.below(8) > 0) {
         apply_if_possible(run_state, &Action::Input(p, format!("{}{number}", form.name)));
     }

@@ -183,9 +183,7 @@ fn random_value<P: Protocol>(protocol: &P, parameter: &Parameter, rng: &mut Keye
         _ if matches!(parameter.kind, ParameterKind::Text(_)) => {
             let all = protocol.scenarios();
             let nth = rng.below(all.len().max(1) as u32) as usize;
-            all.get(nth)
-                .map(|it| it.scenario.settings.text_value(parameter).to_owned())
-                .unwrap_or_default()
+            all.get(nth).map_or_default(|it| it.scenario.settings.text_value(parameter).to_owned())
         }
         0 => {
             let (low, high) = parameter.kind.range();

@@ -442,7 +442,7 @@ impl Facts<'_> {
 
     fn running_servers(&self) -> ProcessSet {
         let running: ProcessSet = self.running().map(|process| ProcessId(process.id)).collect();
-        running.intersection(self.goal.quorum.map(|quorum| quorum.servers).unwrap_or_default())
+        running.intersection(self.goal.quorum.map_or_default(|quorum| quorum.servers))
     }
 }
 

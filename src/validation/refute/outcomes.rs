@@ -422,7 +422,7 @@ impl ReplayedOutcome {
 pub(super) fn waiting_in(state: &RunState<AnyProtocol>) -> ProcessSet {
     let goal =
         state.monitors().iter().find(|monitor| matches!(monitor.name(), TERMINATION | PROGRESS));
-    goal.map(|goal| goal.waiting_processes()).unwrap_or_default()
+    goal.map_or_default(|goal| goal.waiting_processes())
 }
 
 fn commit_index(state: &RunState<AnyProtocol>) -> Option<u32> {

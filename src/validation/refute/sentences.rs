@@ -90,8 +90,11 @@ pub fn gap(text: &str) -> Option<String> {
     }
     let chars: Vec<char> = text.chars().collect();
     let is_chinese = |c: char| !c.is_ascii() && c.is_alphabetic();
-    let is_split = |at: &[char]| at[1] == ' ' && is_chinese(at[0]) && is_chinese(at[2]);
-    chars.windows(3).any(is_split).then(|| "something is missing between two characters".to_owned())
+    let is_split = |&[a, gap, b]: &[char; 3]| gap == ' ' && is_chinese(a) && is_chinese(b);
+    chars
+        .array_windows()
+        .any(is_split)
+        .then(|| "something is missing between two characters".to_owned())
 }
 
 /// Quotes the words of a sentence that do not agree in number, if there are any.
@@ -99,14 +102,15 @@ fn agreement_error(text: &str) -> Option<String> {
     // The point in a timestamp such as `2.1` ends no word.
     let text = text.trim_end_matches('.').replace(". ", "; ");
     let words: Vec<&str> = text.split([' ', ';', ',', '(', ')']).collect();
-    words.windows(3).find_map(|at| has_agreement_error(at).then(|| format!("`{}`", at.join(" "))))
+    words
+        .array_windows()
+        .find_map(|at| has_agreement_error(at).then(|| format!("`{}`", at.join(" "))))
 }
 
 /// True if a noun or verb does not agree in number with the word before it.
-fn has_agreement_error(words: &[&str]) -> bool {
+fn has_agreement_error([before, subject, next]: &[&str; 3]) -> bool {
     let is_name = |word: &str| word.strip_prefix('p').is_some_and(|it| it.parse::<u32>().is_ok());
     let plural = ["are", "were", "have", "all"];
-    let [before, subject, next] = words else { return false };
     let singular = ["is", "was", "has", "does", "takes", "reaches", "process", "ms", "s", "as"];
     // In "a write of 1", the number is a value and not a count.
     let one_of_many =

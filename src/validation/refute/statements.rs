@@ -248,7 +248,7 @@ impl PhrasePattern {
 /// The list with which a text ends: `p1`, `p1, p2 and p3`, or `p1, p2 and 3 more`.
 fn list_at_end(text: &str) -> ProcessSet {
     let is_last = |word: &&str| word.ends_with(|c: char| c.is_ascii_digit());
-    let mut words = text.strip_suffix(" more").unwrap_or(text).rsplit(' ');
+    let mut words = text.trim_suffix(" more").rsplit(' ');
     let Some(last) = words.next().filter(is_last) else { return ProcessSet::default() };
     let mut named: ProcessSet = parse_process(last).into_iter().collect();
     if last.starts_with('(') || words.next() != Some("and") {

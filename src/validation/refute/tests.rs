@@ -13,6 +13,7 @@ use bivalent_playground::Link;
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::open_at_link_step;
 use bivalent_wire::words::{Language, Phrase};
+use std::assert_matches;
 
 fn budget() -> Budget<'static> {
     Budget::new(&|| false)
@@ -145,10 +146,7 @@ fn pending_must_be_reachable_without_excusing_a_waiting_process() {
     };
     let link = "#v1/raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=300";
     let found = check(&format!("{link}&crashes=stop.lost.lost.lost"));
-    assert!(
-        matches!(found, Err(CheckAborted::Refuted(FalseClaim { claim: "pending", .. }))),
-        "{found:?}"
-    );
+    assert_matches!(found, Err(CheckAborted::Refuted(FalseClaim { claim: "pending", .. })));
     assert_eq!(check(link), Ok(()));
 }
 

@@ -68,7 +68,7 @@ impl<'a> NodeNames<'a> {
     /// Writes the first digits of a node's XOR distance from a key, given by its 32 highest bits.
     pub fn xor(self, node: u32, key: u32) -> String {
         let id = self.ids.get(node as usize);
-        id.map(|id| self.prefix(id ^ key, self.usual_length()) + "…").unwrap_or_default()
+        id.map_or_default(|id| self.prefix(id ^ key, self.usual_length()) + "…")
     }
 
     /// Formats a key, given in hexadecimal, in the base of the names.

@@ -345,17 +345,13 @@ impl Counterexample {
             ),
             faults => faults.iter().map(|fault| format!(" {fault}")).collect(),
         };
-        let rule = self
-            .describe_bug_fix_effect(language)
-            .map(|rule| format!(" {rule}"))
-            .unwrap_or_default();
+        let rule = self.describe_bug_fix_effect(language).map_or_default(|rule| format!(" {rule}"));
         let assumptions =
             [&self.background, &self.assumptions].into_iter().filter(|it| !it.is_empty()).cloned();
         let notes = assumptions.chain(self.suggestions.iter().map(|it| it.describe(language)));
         let notes: String = notes.map(|it| format!(" {it}")).collect();
         let gap = if why.is_empty() { "" } else { " " };
-        let timing =
-            self.timing.map(|it| format!(" {}", it.describe(language))).unwrap_or_default();
+        let timing = self.timing.map_or_default(|it| format!(" {}", it.describe(language)));
         format!("{description}{gap}{why}{timing}{faults}{rule}{notes}")
     }
 }

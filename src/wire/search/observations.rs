@@ -133,7 +133,7 @@ impl Observations {
             matches!(row.result, PropertyResult::Holds | PropertyResult::Reached)
         };
         if self.warning_line().is_some() {
-            let detail = self.warnings.first().map(|it| it.describe(language)).unwrap_or_default();
+            let detail = self.warnings.first().map_or_default(|it| it.describe(language));
             for row in rows.iter_mut().filter(is_passed) {
                 row.result = PropertyResult::NotProved;
                 row.note = join_sentences(&[HAS_WARNING.say(language), &detail], language);

@@ -207,7 +207,7 @@ impl Counterexample {
             false => first_sentence(explanation),
         };
         let cause = violation.cause.as_ref().map(|cause| say!(language, "{cause}.", "{cause}。"));
-        let timing = self.timing.map(|it| it.describe(language)).unwrap_or_default();
+        let timing = self.timing.map_or_default(|it| it.describe(language));
         Self {
             headline: say!(language, "Counterexample: {title}.", "找到反例：{title}。"),
             cause: join_sentences(&[&cause.unwrap_or_default(), explanation, &timing], language),

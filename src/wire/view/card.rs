@@ -52,7 +52,7 @@ impl RunView {
         if is_violation && steps.len() > 1 {
             return Focus { view: None, steps };
         }
-        reached().find(|it| it.step == self.step).map(|it| it.focus.clone()).unwrap_or_default()
+        reached().find(|it| it.step == self.step).map_or_default(|it| it.focus.clone())
     }
 
     /// Returns the step of the event that the sentence tells of. It is the current one, unless the

@@ -284,7 +284,7 @@ impl OperationView {
         let expected = if kind.has_expected() { format!("{expected}-") } else { String::new() };
         let value = if kind.has_value() { value.to_string() } else { String::new() };
         let of = if *of > 0 { format!("_{}", object_name(*of)) } else { String::new() };
-        let end = end.map_or_else(String::new, |end| end.to_string());
+        let end = end.map_or_default(|end| end.to_string());
         format!("{client}.{}{expected}{value}{of}.{start}-{end}", kind.letter())
     }
 

@@ -127,7 +127,7 @@ where
         .property(Expectation::Always, "agreement", |model, state| {
             let decided = state.actor_states.iter().filter_map(|it| (model.cfg.decision)(it));
             let decided: Vec<D> = decided.collect();
-            decided.windows(2).all(|pair| pair[0] == pair[1]) && state.history.chosen.len() < 2
+            decided.array_windows().all(|[a, b]| a == b) && state.history.chosen.len() < 2
         });
     let checker = model.checker().spawn_bfs().join();
     let agrees = checker.discovery("agreement").is_none();

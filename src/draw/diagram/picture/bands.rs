@@ -59,21 +59,21 @@ impl<'a> Bands<'a> {
         let is_listed = ends.is_empty() || camera.scale < 1.0 || self.side == LETTER;
         let ends = ends.iter().map(|end| camera.axis_to_x(*end));
         let edges: Vec<f64> = [camera.margins.names].into_iter().chain(ends).collect();
-        for (nth, (note, span)) in notes.iter().zip(edges.windows(2)).enumerate() {
-            let width = if is_down { self.side } else { span[1] - span[0] };
+        for (nth, (note, &[start, end])) in notes.iter().zip(edges.array_windows()).enumerate() {
+            let width = if is_down { self.side } else { end - start };
             let words = (!is_listed).then(|| caption(note, width));
             let half = words.as_ref().map_or(8.0, |words| words.half.height);
             let corner = match is_down {
-                true => Point::new(camera.size.height, f64::midpoint(span[0], span[1]) - half),
-                false => Point::new(span[0], camera.size.height + 4.0),
+                true => Point::new(camera.size.height, f64::midpoint(start, end) - half),
+                false => Point::new(start, camera.size.height + 4.0),
             };
             self.write(picture, nth, words, corner);
         }
         let across = picture.size.turned(camera.time).height;
-        for span in edges.windows(2).skip(1).step_by(2) {
+        for &[from, to] in edges.array_windows().skip(1).step_by(2) {
             let area = turned_area(
                 camera.time,
-                Rect { min: Point::new(span[0], 2.0), max: Point::new(span[1], across - 2.0) },
+                Rect { min: Point::new(from, 2.0), max: Point::new(to, across - 2.0) },
             );
             picture.shapes.insert(0, Shape::plain(ShapeRole::Band, rounded_box(area, 6.0)));
             picture.layers = picture.layers.map(|start| start + 1);

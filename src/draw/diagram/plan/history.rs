@@ -109,10 +109,9 @@ impl HistoryPlanner<'_> {
     /// Names an operation with its argument or result.
     pub fn text(&self, operation: &OperationView) -> String {
         let language = self.language;
-        let of =
-            self.history.object_title(operation.of).map(|it| format!(" {it}")).unwrap_or_default();
+        let of = self.history.object_title(operation.of).map_or_default(|it| format!(" {it}"));
         let (value, old) = (self.name(&operation.value), self.name(&operation.expected));
-        let result = operation.end.map(|_| format!(" → {value}")).unwrap_or_default();
+        let result = operation.end.map_or_default(|_| format!(" → {value}"));
         match operation.kind {
             OperationKind::Read => say!(language, "read{of}{result}", "读{of}{result}"),
             OperationKind::Write => say!(language, "write{of} {value}", "写{of} {value}"),

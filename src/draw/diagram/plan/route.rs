@@ -98,7 +98,7 @@ pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanO
         let hits = |path: &[Point]| {
             areas
                 .iter()
-                .filter(|area| path.windows(2).any(|it| crosses(it[0], it[1], **area)))
+                .filter(|area| path.array_windows().any(|&[a, b]| crosses(a, b, **area)))
                 .count()
         };
         let mut fewest = hits(&[from, to]);

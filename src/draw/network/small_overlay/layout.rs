@@ -162,8 +162,9 @@ impl StageLayout {
         if space.is_tree {
             let even = |rank: usize| (rank as f64, (rank as f64 + 0.5) / count as f64);
             layout.anchors = (0..count).map(even).collect();
-            let difference = |pair: &[usize]| space.nodes[pair[0]].id ^ space.nodes[pair[1]].id;
-            let lowest = order.windows(2).filter_map(|pair| difference(pair).checked_ilog2()).min();
+            let difference = |&[a, b]: &[usize; 2]| space.nodes[a].id ^ space.nodes[b].id;
+            let lowest =
+                order.array_windows().map(difference).filter_map(|it| it.checked_ilog2()).min();
             layout.depth = space.format.bits - lowest.unwrap_or(0);
         } else {
             // The last hops of a route join neighbours, and need room for their labels.

@@ -217,7 +217,7 @@ fn describe_join(view: &RunView, join: &JoinView, language: Language) -> String 
 
 /// Describes a lookup: `Lookup of 54: N8 → N42 → N51; result: N56`.
 pub fn describe_lookup(view: &RunView, lookup: &LookupTrace, language: Language) -> String {
-    let key = view.overlay.as_ref().map(|space| space.format.write(lookup.key)).unwrap_or_default();
+    let key = view.overlay.as_ref().map_or_default(|space| space.format.write(lookup.key));
     let mut path = view.name(lookup.origin);
     let mut last = (None, lookup.origin);
     for &(from, to) in &lookup.hops {

@@ -164,7 +164,7 @@ impl RingPainter {
         let width = lines.iter().map(|line| text_width(line, FONT_SIZE)).fold(0.0, f64::max);
         let half = Size::new(width / 2.0 + 7.0, lines.len() as f64 * LINE_HEIGHT / 2.0 + 4.0);
         let gaps = [-22.0, -36.0, -52.0, -72.0, -96.0];
-        let mut centres = anchor.map(|at| self.near(at, &gaps, half)).unwrap_or_default();
+        let mut centres = anchor.map_or_default(|at| self.near(at, &gaps, half));
         centres.extend(
             [0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6]
                 .map(|down| Point::new(self.centre.x, self.centre.y + down * self.radius)),

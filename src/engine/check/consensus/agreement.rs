@@ -83,7 +83,7 @@ impl Agreement {
     /// that voted for both, otherwise for one, otherwise all that lost it.
     fn suspects<P: Consensus>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
         let voters = |one: &Option<Decision>| {
-            one.and_then(|it| it.quorum).map_or(ProcessSet::default(), |(_, voters)| voters)
+            one.and_then(|it| it.quorum).map_or_default(|(_, voters)| voters)
         };
         let first = voters(&self.first);
         let other = voters(&self.other);

@@ -252,8 +252,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     });
     let scene = (*scene).clone();
     let run = DiagramInput { view: &props.view, events: &events, cache: &index, reordering: None };
-    let counts =
-        (*cone).as_ref().map(|cone| cone.count(run.drawn_steps(shown_axis))).unwrap_or_default();
+    let counts = (*cone).as_ref().map_or_default(|cone| cone.count(run.drawn_steps(shown_axis)));
     let delivery =
         chosen.as_ref().and_then(|message| MovableDelivery::from_message_id(run, message));
     let severed = cut.as_ref().map(|cut| cut.crossing_messages(run));
@@ -301,7 +300,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         log: events.clone(),
         index,
         cone: cone.clone(),
-        witness: failure.map(|lit| lit.witness.clone()).unwrap_or_default(),
+        witness: failure.map_or_default(|lit| lit.witness.clone()),
         selected_message: (*chosen).clone(),
         clocks: timestamps.clone(),
         cut: (*cut).clone(),

@@ -53,7 +53,7 @@ pub fn GameCommentary(GameProps { view, game }: &GameProps) -> Html {
     });
     let rule =
         |(icon, text): (fn() -> Html, Phrase)| html! { <li>{ icon() }{ text.say(language) }</li> };
-    let (title, text) = graph.map(|graph| comment(view, game, graph, language)).unwrap_or_default();
+    let (title, text) = graph.map_or_default(|graph| comment(view, game, graph, language));
     let is_lost = graph.is_some_and(|graph| matches!(graph.valency(), Valency::Univalent(_)));
     let challenge = challenge(rounds, language).filter(|_| is_lost && rounds > 0);
     html! {

@@ -68,7 +68,7 @@ pub struct KeyFormProps {
 pub fn KeyForm(props: &KeyFormProps) -> Html {
     let language = use_page_context().language;
     let format = props.format;
-    let field = use_field_value(props.value.map(|key| format.write(key)).unwrap_or_default());
+    let field = use_field_value(props.value.map_or_default(|key| format.write(key)));
     let is_invalid = use_state_eq(|| false);
     let submit = |onkey: &Callback<u32>| {
         let (field, onkey, set_invalid) = (field.clone(), onkey.clone(), is_invalid.setter());
@@ -86,7 +86,7 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
             key.into_iter().for_each(|key| onkey.emit(key));
         })
     };
-    let first = props.buttons.first().map(|(_, onkey)| submit(onkey)).unwrap_or_default();
+    let first = props.buttons.first().map_or_default(|(_, onkey)| submit(onkey));
     let onsubmit = first.reform(|event: SubmitEvent| event.prevent_default());
     let button = |(label, onkey): &(String, Callback<u32>)| {
         html! { <button type="button" class="button" onclick={submit(onkey).reform(|_| ())}>{ label }</button> }
@@ -175,7 +175,7 @@ fn on_join(
             let request = contact.map_or_else(|| JOIN.to_owned(), |p| format!("join-via.{p}"));
             return session.apply_actions(&[Action::Input(ProcessId(*p), request)]);
         }
-        let value = format.write(id) + &contact.map(|p| format!("&{p}")).unwrap_or_default();
+        let value = format.write(id) + &contact.map_or_default(|p| format!("&{p}"));
         if session.state().plays_to_outcome() {
             return session.perform(Move::Gesture(format!("{ADD_NODE}={value}")));
         }

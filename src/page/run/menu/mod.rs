@@ -258,11 +258,9 @@ fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
     let acts = |items: Vec<MenuItem>| items.into_iter().map(|item| item.intervention).collect();
     match thing {
         Selection::Process(id) => {
-            view.process(*id).map_or_else(Vec::new, |it| process::actions_to_validate(view, it))
+            view.process(*id).map_or_default(|it| process::actions_to_validate(view, it))
         }
-        Selection::Message(id) => {
-            view.message(id).map_or_else(Vec::new, |m| acts(message::menu_items(m)))
-        }
+        Selection::Message(id) => view.message(id).map_or_default(|m| acts(message::menu_items(m))),
         Selection::Link(a, b) => link::actions_to_validate(*a, *b),
         Selection::Key(_) | Selection::Network | Selection::Event(_) => Vec::new(),
     }

@@ -235,7 +235,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} aimed={(*aimed).clone()} />
                         <g>{ challenge_marks(page, &picture) }</g>
                         // A changing number of siblings would replace the process under the finger.
-                        { renderer.callout().as_ref().map(render_svg_element).unwrap_or_default() }
+                        { renderer.callout().as_ref().map_or_default(render_svg_element) }
                     </svg>
                 }
                 { renderer.drag_status(armed) }

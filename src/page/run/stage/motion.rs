@@ -24,7 +24,7 @@ pub fn create_animation_callback(
     let tokens = message_elements(drawing, &picture);
     let arcs = timer_arcs(drawing, &picture);
     let crowd = crowd.filter(|_| picture.is_crowded());
-    let paths = crowd.map_or_else(Vec::new, |crowd| query_selector_all(&crowd, ".points"));
+    let paths = crowd.map_or_default(|crowd| query_selector_all(&crowd, ".points"));
     Rc::new(move |playhead| {
         let now = picture.message_positions(playhead);
         for token in &tokens {

@@ -108,7 +108,7 @@ pub fn StoryPage(StateProps { state }: &StateProps) -> Html {
         _ => Default::default(),
     };
     let captions = figure.captions.clone();
-    let bands = story.as_deref().map(bands).unwrap_or_default();
+    let bands = story.as_deref().map_or_default(bands);
     let can_act = state.fits_simple_screen() && state.plays_to_outcome();
     let look = look(state, &views, &shown);
     let picture = |view| {
@@ -210,7 +210,7 @@ fn with_outcome_of(story: &Story, view: &RunView) -> Option<RunView> {
 fn frame_caption(captions: &[StepNote], frame: Option<u32>) -> Html {
     let current = captions.iter().rposition(|it| frame.is_none_or(|frame| it.step <= frame));
     let mark = current.map(|index| Html::from(Stop::letter(index)));
-    let text = current.map(|index| captions[index].text.clone()).unwrap_or_default();
+    let text = current.map_or_default(|index| captions[index].text.clone());
     html! { if !captions.is_empty() { <Sentence {mark} {text} /> } }
 }
 

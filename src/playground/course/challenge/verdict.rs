@@ -135,7 +135,7 @@ impl Judge<'_> {
         self.run.seek(step);
 
         let ring = ring::select(self.spec.ring, &self.goal, self.attempt, &mut self.run);
-        let subject = ring.first().map(|id| format!("p{id}")).unwrap_or_default();
+        let subject = ring.first().map_or_default(|id| format!("p{id}"));
         let word = |text: Phrase| self.say(&text.say(self.language).replace(PROCESS, &subject));
 
         let (headline, text) = self.spec.solved;
@@ -144,7 +144,7 @@ impl Judge<'_> {
             is_solved: true,
             headline: word(headline),
             text: word(text),
-            callout: self.spec.callout.map(word).unwrap_or_default(),
+            callout: self.spec.callout.map_or_default(word),
             ring,
             ..ChallengeVerdict::default()
         })

@@ -99,7 +99,7 @@ impl<'a> ConditionParser<'a> {
     }
 
     fn expect_symbol(&mut self, symbol: &'static str) -> Result<(), ConditionError> {
-        if self.eat(symbol) { Ok(()) } else { Err(self.error(symbol)) }
+        self.eat(symbol).ok_or_else(|| self.error(symbol))
     }
 
     /// Returns the next word without consuming it.

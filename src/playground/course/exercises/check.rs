@@ -60,7 +60,7 @@ fn check_exercise(exercise: &Exercise) -> Result<(), String> {
     }
     let TaskAttempt { solved, refused, .. } = grade(&set, &start, &mut open(&solution)?, language)?;
     let why = refused.unwrap_or_default();
-    if solved { Ok(()) } else { Err(format!("the solution does not meet the task. {why}")) }
+    solved.ok_or_else(|| format!("the solution does not meet the task. {why}"))
 }
 
 /// Opens a link and completes any pending work.

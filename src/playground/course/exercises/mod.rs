@@ -36,8 +36,7 @@ fn start_link(exercise: &Exercise, language: Language) -> String {
 
 /// Returns the link of a built-in program, positioned after the interventions of its scenario.
 fn program_link(name: &str, language: Language) -> String {
-    let built_in =
-        AnyProtocol::from_name(python::ABOUT.name).map(|own| own.scenarios()).unwrap_or_default();
+    let built_in = AnyProtocol::from_name(python::ABOUT.name).map_or_default(|own| own.scenarios());
     let found = built_in.into_iter().find(|one| one.name == name);
     let Some(found) = found else { return String::new() };
     let scenario = python::in_language(&found.scenario, language);

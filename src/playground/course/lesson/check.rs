@@ -268,9 +268,8 @@ fn check_section(section: &LessonSection, run: &str, shows: Option<&str>) -> Vec
     }
     if let Some(task) = &section.task {
         let met = facts(&task.solution, None, None).and_then(|facts| all_hold(section, &facts));
-        note(met.and_then(|met| match met {
-            true => Ok(()),
-            false => Err(format!("the solution does not meet the task: {}", task.solution)),
+        note(met.and_then(|met| {
+            met.ok_or_else(|| format!("the solution does not meet the task: {}", task.solution))
         }));
     }
     problems

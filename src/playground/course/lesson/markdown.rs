@@ -56,7 +56,7 @@ pub fn markdown_to_html(text: &str, line: usize) -> Result<String, LessonError> 
 /// list, for example).
 pub fn inline_html(text: &str, line: usize) -> Result<String, LessonError> {
     let whole = markdown_to_html(text, line)?;
-    let inner = whole.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>"));
+    let inner = whole.strip_circumfix("<p>", "</p>");
     let what = "Markdown parses this as a list or a heading; rephrase it";
     inner.map(str::to_owned).ok_or_else(|| LessonError::at(line, what))
 }

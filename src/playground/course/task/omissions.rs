@@ -45,8 +45,8 @@ impl ProgramTask<'_> {
 fn stamps_all_messages(run: &Session) -> bool {
     // A handler that calls `choice` takes effect only in the step that makes the choice.
     let events = recent_events(run, ORDINARY_RUN_STEPS, Language::English);
-    let is_complete = |pair: &&[EventView]| pair[1].kind != EventKind::Choose;
-    let complete = events.windows(2).filter(is_complete).map(|pair| &pair[0]);
+    let is_complete = |[_, next]: &&[EventView; 2]| next.kind != EventKind::Choose;
+    let complete = events.array_windows().filter(is_complete).map(|[event, _]| event);
 
     let has_message = |event: &&EventView| match event.kind {
         EventKind::Deliver => true,

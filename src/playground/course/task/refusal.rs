@@ -28,7 +28,7 @@ impl From<String> for Refusal {
 impl Refusal {
     /// Refuses a program because of a counterexample from the current step of `start`.
     pub fn of_finding(start: &Session, finding: &Counterexample, language: Language) -> Self {
-        let timing = finding.timing.map(|it| it.describe(language)).unwrap_or_default();
+        let timing = finding.timing.map_or_default(|it| it.describe(language));
         Self {
             why: join_sentences(&[&finding.description, &finding.why, &timing], language),
             failure: Some(Box::new(start.driver().refine(finding.clone(), language))),
@@ -87,7 +87,7 @@ impl Refusal {
             let facts = crate::ConditionFacts::of(run);
             let goals = condition.run_checklist(&facts, run, language);
             let goal = goals.into_iter().find(|goal| goal.status != VerdictStatus::Holds);
-            let goal = goal.map(|goal| goal.text).unwrap_or_default();
+            let goal = goal.map_or_default(|goal| goal.text);
             let why = say!(
                 language,
                 "An ordinary run does not reach the goal “{goal}” by step {step}.",

@@ -241,7 +241,7 @@ impl Scope<'_> {
         if value == "transparent" {
             return "none".to_owned();
         }
-        let call = |name| Some(arguments(value.strip_prefix(name)?.strip_suffix(')')?));
+        let call = |name| Some(arguments(value.strip_circumfix(name, ')')?));
         if let Some(arguments) = call("var(") {
             let fallback = arguments.get(1).copied().unwrap_or("none");
             return self.resolve(self.inherited(arguments[0]).unwrap_or(fallback));

@@ -185,7 +185,7 @@ impl ComparedRun {
         let caption = block.figure.captions.iter().find(|caption| caption.step == end);
         Ok(Self {
             label: label.to_owned(),
-            caption: caption.map(|it| it.text.clone()).unwrap_or_default(),
+            caption: caption.map_or_default(|it| it.text.clone()),
             failed: failed.map(|it| it.name).collect(),
             end,
             properties,

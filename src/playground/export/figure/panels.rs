@@ -55,7 +55,7 @@ pub fn arrange(panels: &[Panel<'_>], columns: usize) -> Layout {
     nodes.push(("g", Vec::new(), String::new(), children));
     Layout {
         size: (width as u32, bottom as u32),
-        views: panels.first().map(|panel| panel.layout.views.clone()).unwrap_or_default(),
+        views: panels.first().map_or_default(|panel| panel.layout.views.clone()),
         nodes,
         deltas: vec![StageDelta { parts: vec![whole], moves: Vec::new() }],
         ..Layout::default()

@@ -387,7 +387,7 @@ impl RecordingPlan<'_> {
         }
 
         let diagram = pictures.iter().find(|picture| !picture.messages.is_empty());
-        let messages = diagram.map(|picture| picture.messages.clone()).unwrap_or_default();
+        let messages = diagram.map_or_default(|picture| picture.messages.clone());
         let mut layouts = pictures::layouts(pictures);
         if figure.comparison.is_none() {
             key.append_to(&mut layouts);
@@ -647,7 +647,7 @@ fn wave_steps(whole: &OverlayView, language: Language) -> Vec<(OverlayView, Stri
         let elapsed = whole.wave_time(frame).unwrap_or(start) - start;
         let mut shown = whole.clone();
         shown.wave.retain(|message| message.arrived <= start + elapsed);
-        let text = shown.event.as_mut().map_or_else(String::new, |event| {
+        let text = shown.event.as_mut().map_or_default(|event| {
             event.until = start + elapsed;
             event.describe(event.until, language)
         });

@@ -90,7 +90,7 @@ fn names(block: &Block, run: &mut Session, end: u32) -> Vec<(String, Item)> {
     let mut timers = Vec::new();
     for language in [English, Chinese] {
         let view = run.view_without_outcome(language);
-        timers.push(view.value_bands.map(|bands| bands.timers).unwrap_or_default());
+        timers.push(view.value_bands.map_or_default(|bands| bands.timers));
         names.extend(view.processes.into_iter().map(|it| (it.name, Item::Process(it.id))));
         for (kind, title) in view.kinds {
             names.extend([kind.clone(), title].map(|name| (name, Item::Kind(kind.clone()))));

@@ -158,7 +158,7 @@ impl Searched {
 
     fn random_bounds(&self, table: &ResultTable) -> FixCheck {
         let random = table.first_search(Coverage::Random);
-        random.map_or_else(FixCheck::default, |(search, _)| FixCheck {
+        random.map_or_default(|(search, _)| FixCheck {
             random_searches: self.portfolio.random_search_count() as u32,
             ..bounds(table, search)
         })

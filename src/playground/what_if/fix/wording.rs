@@ -66,7 +66,7 @@ pub fn describe(
 
     let shows_failure = result.shows_failure();
     let timing = shows_failure.then(|| run.driver().timing_cause()).flatten();
-    let timing = timing.map(|it| it.describe(language)).unwrap_or_default();
+    let timing = timing.map_or_default(|it| it.describe(language));
     let broken = shows_failure.then(|| describe_broken_property(run, language)).flatten();
     let broken = broken.unwrap_or_default();
 

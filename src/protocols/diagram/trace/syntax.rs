@@ -165,7 +165,7 @@ pub fn read<'a>(
             }
         }
     }
-    if has_header { Ok(()) } else { Err(TraceError::new(NO_HEADER, "").at(1)) }
+    has_header.ok_or_else(|| TraceError::new(NO_HEADER, "").at(1))
 }
 
 /// Returns the error for a line that precedes the header. If a header follows, the text may be in
@@ -264,7 +264,7 @@ pub fn split_text(statement: &str) -> Option<(&str, &str)> {
 fn unquoted(text: &str) -> &str {
     let text = text.trim();
     let mut quotes = ['"', '\''].into_iter();
-    quotes.find_map(|quote| text.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(text)
+    quotes.find_map(|quote| text.strip_circumfix(quote, quote)).unwrap_or(text)
 }
 
 fn declaration(text: &str) -> Option<Declaration<'_>> {

@@ -4,6 +4,7 @@ use crate::peers::test_peer::TestPeer;
 use bivalent_overlay::Node;
 use bivalent_overlay::one_hop::node::{Change, Message, OneHopNode, Route};
 use bivalent_overlay::peer::{Action, Event, LookupTrace};
+use std::assert_matches;
 
 /// The node N11. Its slice is led by N22.
 const HOST: Node = 1;
@@ -56,7 +57,7 @@ fn wrongly_suspected_node_is_told_so_and_announces_itself_again() {
 fn only_the_slice_leader_admits_a_node() {
     let answer = |me| reply(node(me).receive(JOINER, Message::Join { silent: Vec::new() }));
     assert_eq!(answer(HOST), Some(Message::AskLeader(Some(Change { node: LEADER, version: 1 }))));
-    assert!(matches!(answer(LEADER), Some(Message::Table(_))));
+    assert_matches!(answer(LEADER), Some(Message::Table(_)));
 }
 
 #[test]

@@ -105,7 +105,7 @@ impl Monitor<PbftProcess> for TotalOrder {
             PropertyVerdict {
                 status,
                 why,
-                witness: self.states.divergence().map(Divergence::steps).unwrap_or_default(),
+                witness: self.states.divergence().map_or_default(Divergence::steps),
             },
             language,
         )

@@ -11,6 +11,7 @@ use crate::pbft::process::PbftProcess;
 use crate::shared::test_process::TestProcess;
 use bivalent_engine::check::{KeyValueOperation, StoreKey};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
+use std::assert_matches;
 use std::sync::Arc;
 
 /// Starts one of the replicas p0 to p3, or one of the clients p4 and p5.
@@ -76,7 +77,7 @@ fn old_request_is_not_executed_again() {
     execute(&mut backup, 1, &write(1));
     execute(&mut backup, 2, &write(2));
     assert!(backup.ignores(4, Message::Request(write(1))));
-    assert!(matches!(backup.refusal(4, Message::Request(write(2)))[..], [Message::Reply(_)]));
+    assert_matches!(backup.refusal(4, Message::Request(write(2)))[..], [Message::Reply(_)]);
 
     // A Byzantine primary can still give it a second sequence number.
     execute(&mut backup, 3, &write(1));
@@ -93,8 +94,9 @@ fn repeated_reply_is_tentative_only_if_its_own_request_has_not_committed() {
 
     for (client, request, is_tentative) in [(4, committed, false), (5, prepared, true)] {
         let sent = backup.receive(client, Message::Request(request));
-        assert!(
-            matches!(&sent[..], [Message::Reply(it)] if it.tentative == is_tentative),
+        assert_matches!(
+            &sent[..],
+            [Message::Reply(it)] if it.tentative == is_tentative,
             "{sent:?}"
         );
     }
@@ -162,7 +164,7 @@ fn fast_read_waits_for_prepared_requests() {
     let read = Message::Request(Arc::new(read));
     let mut backup = start(1, &[("reads", "on")]);
     backup.receive(0, pre_prepare(1, &write(1)));
-    assert!(matches!(backup.receive(5, read.clone())[..], [Message::Reply(_)]));
+    assert_matches!(backup.receive(5, read.clone())[..], [Message::Reply(_)]);
 
     backup.receive(2, first_vote(2, Prepare));
     assert_eq!(backup.receive(5, read), []);

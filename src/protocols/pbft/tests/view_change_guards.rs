@@ -11,6 +11,7 @@ use crate::pbft::messages::{
 use crate::pbft::state::ReplicaState;
 use crate::pbft::view_change::{compute_view_start, is_valid_view_change};
 use bivalent_engine::sim::{ProcessId, Signed};
+use std::assert_matches;
 use std::sync::Arc;
 
 type SignedChange = Arc<Signed<ViewChange>>;
@@ -58,7 +59,7 @@ fn primary_needs_a_quorum_of_view_changes_for_its_own_view() {
     assert_eq!(primary.receive(3, Message::ViewChange(empty(3, 2))), []);
 
     let sent = primary.receive(0, Message::ViewChange(empty(0, 1)));
-    assert!(matches!(sent[0], Message::NewView(_)));
+    assert_matches!(sent[0], Message::NewView(_));
 }
 
 #[test]

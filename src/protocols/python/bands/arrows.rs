@@ -102,7 +102,7 @@ fn write(writer: Writer<'_>, arguments: &[Argument<'_>]) -> Vec<Word> {
     let main = ranked
         .min_by_key(|(rank, it)| (!subject.has_declared_values(it.family), *rank))
         .map(|(_, argument)| argument);
-    let mut words = main.map(|it| write_value(writer, it)).unwrap_or_default();
+    let mut words = main.map_or_default(|it| write_value(writer, it));
 
     // A string may be only a key, and then what follows it is the news: "set price 10".
     if let [key, value] = arguments

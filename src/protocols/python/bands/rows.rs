@@ -52,11 +52,11 @@ impl ChangingFields {
         for (process, variables) in (0..).zip(shown) {
             let states = run.states.iter().filter(|it| it.process == process);
             let states: Vec<&[Value]> = states.map(|it| it.script.inner.variables()).collect();
-            for pair in states.windows(2) {
+            for [before, after] in states.array_windows() {
                 // The index of the delivered messages is no variable.
-                for &index in variables.iter().filter(|index| **index < pair[0].len()) {
+                for &index in variables.iter().filter(|index| **index < before.len()) {
                     let family = families.of_variable(index);
-                    changing.compare(&pair[0][index], &pair[1][index], family, families);
+                    changing.compare(&before[index], &after[index], family, families);
                 }
             }
         }

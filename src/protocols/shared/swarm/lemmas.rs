@@ -67,7 +67,7 @@ impl<'a, P: Process> Transition<'a, P> {
 
 /// Fails with the statement of a lemma unless it `holds`.
 pub fn require(holds: bool, lemma: &'static str) -> Checked {
-    if holds { Ok(()) } else { Err(lemma) }
+    holds.ok_or(lemma)
 }
 
 /// True if `some` includes more than half of `all`.

@@ -103,7 +103,7 @@ impl<B: Copy + Ord, V: Copy + Eq> Synod<B, V> {
     /// Checks the votes that a proposer has counted so far.
     pub fn count_votes(&self, slot: u32, ballot: B, counted: ProcessSet) -> Checked {
         let proposal = self.proposals.get(&slot).and_then(|it| it.get(&ballot));
-        let voters = proposal.map(|(_, voters)| *voters).unwrap_or_default();
+        let voters = proposal.map_or_default(|(_, voters)| *voters);
         require(counted.without(voters).is_empty(), "a proposer counts only votes in its ballot")
     }
 

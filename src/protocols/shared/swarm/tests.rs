@@ -9,6 +9,7 @@ use super::{Lemmas, find_failure};
 use crate::shared::test_link::replay;
 use bivalent_engine::sim::Event;
 use bivalent_testing::sample_size;
+use std::assert_matches;
 use std::ops::Range;
 use std::panic::catch_unwind;
 use std::time::UNIX_EPOCH;
@@ -92,7 +93,7 @@ fn assert_finds<L: Lemmas>(bug: &str) {
     // A longer run would take seconds to shrink without optimization.
     let found = failures.find(|(run, _)| run.actions.len() <= MAX_FOUND_STEPS);
     let (run, failure) = found.expect("the tester finds the bug");
-    assert!(matches!(failure, Failure::Lemma(_)), "{failure:?}");
+    assert_matches!(failure, Failure::Lemma(_));
 
     let run = shrink(run, failure);
     let link = run.link(failure);

@@ -75,8 +75,8 @@ impl Node {
         let values: Vec<String> = variables.iter().map(Value::to_literal).collect();
 
         let trace = values[0].as_str();
-        let entries = trace.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(trace);
-        let gained = entries.strip_prefix(self.shown_entries.as_str()).unwrap_or(entries);
+        let entries = trace.strip_circumfix('[', ']').unwrap_or(trace);
+        let gained = entries.trim_prefix(self.shown_entries.as_str());
         self.shown_entries = entries.to_owned();
 
         format!("[{}] {}", gained.trim_start_matches(", "), values[1..].join(" "))

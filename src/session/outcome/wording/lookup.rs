@@ -237,7 +237,7 @@ impl Wording<'_> {
     fn way(&self, lookup: &Lookup) -> Option<String> {
         let (language, origin, hops) = (self.language, lookup.origin(), &lookup.trace.hops);
         let nodes = list(language, hops.iter().map(|(_, to)| ProcessId(*to)));
-        let is_path = hops.windows(2).all(|pair| pair[0].1 == pair[1].0);
+        let is_path = hops.array_windows().all(|[hop, next]| hop.1 == next.0);
         let is_iterative = hops.iter().all(|(from, _)| *from == origin.0);
 
         // After a put or a get, a Chinese pronoun would mean the value.

@@ -146,7 +146,7 @@ impl Wording<'_> {
             (now.running().without(largest), phrase!("cut off", "被隔离")),
         ];
 
-        let target = self.analysis.action().map(affected).unwrap_or_default();
+        let target = self.analysis.action().map_or_default(affected);
         let faults = faults.into_iter().map(|(group, fault)| (group.intersection(servers), fault));
         let present = faults.filter(|(group, _)| !group.is_empty());
         present.min_by_key(|(group, _)| group.intersection(target).is_empty())

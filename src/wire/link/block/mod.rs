@@ -194,7 +194,7 @@ impl Block {
 
 /// Returns the link in a trimmed line that is one.
 pub fn link_in(line: &str) -> Option<&str> {
-    let text = line.strip_prefix("link:").unwrap_or(line).trim_start();
+    let text = line.trim_prefix("link:").trim_start();
     let starts = ["#v1", "v1/", "v1z/", "http://", "https://", "file://"];
     let has_other_version = text.starts_with("#v") && text.contains('/');
     (has_other_version || starts.iter().any(|start| text.starts_with(start))).then_some(text)

@@ -402,7 +402,7 @@ fn field_value(value: &str) -> String {
 fn unindented(lines: &[&str]) -> String {
     let first = lines.iter().find(|line| !line.trim().is_empty()).copied().unwrap_or_default();
     let margin = &first[..first.len() - first.trim_start().len()];
-    lines.iter().flat_map(|line| [line.strip_prefix(margin).unwrap_or(line), "\n"]).collect()
+    lines.iter().flat_map(|line| [line.trim_prefix(margin), "\n"]).collect()
 }
 
 fn is_word(text: &str) -> bool {

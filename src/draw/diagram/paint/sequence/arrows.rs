@@ -47,8 +47,9 @@ pub fn returning(
     let (line, far) = if arrow.side > 0.0 { (min.y, max.y) } else { (max.y, min.y) };
     let (turn, tip) = (Point::new(max.x, far), Point::new(max.x, line + arrow.side * LOOP_GAP));
     let role = if arrow.is_dashed { ShapeRole::DashedArrow } else { ShapeRole::Arrow };
-    for ends in [Point::new(min.x, line), Point::new(min.x, far), turn, tip].windows(2) {
-        add(role, Primitive::Line(ends[0], ends[1]));
+    for &[from, to] in [Point::new(min.x, line), Point::new(min.x, far), turn, tip].array_windows()
+    {
+        add(role, Primitive::Line(from, to));
     }
     arrowhead(arrow.head, turn, tip, LOOP_HEAD_SIZE, add);
 }

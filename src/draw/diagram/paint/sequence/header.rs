@@ -61,8 +61,8 @@ impl DiagramPainter<'_> {
                 (GROUP_INSET, last),
                 (self.left(), last),
             ];
-            for ends in bracket.map(|(x, y)| Point::new(x, y)).windows(2) {
-                self.add(ShapeRole::ThinArrow, Primitive::Line(ends[0], ends[1]));
+            for &[from, to] in bracket.map(|(x, y)| Point::new(x, y)).array_windows() {
+                self.add(ShapeRole::ThinArrow, Primitive::Line(from, to));
             }
             let title = boxes.title(group);
             let centre = Point::new(

@@ -59,11 +59,8 @@ impl Marks {
 
         // The line ends inside the head, so that it does not blunt the tip.
         let neck = point_before_end(before, tip, HEAD_LENGTH * 0.6);
-        for piece in path.windows(2) {
-            self.add(
-                ink.line,
-                Primitive::Line(piece[0], if piece[1] == tip { neck } else { piece[1] }),
-            );
+        for &[from, to] in path.array_windows() {
+            self.add(ink.line, Primitive::Line(from, if to == tip { neck } else { to }));
         }
         self.add(ink.fill, arrowhead_shape(before, tip, HEAD_LENGTH));
     }

@@ -84,7 +84,7 @@ pub fn outline_history<'a>(history: &'a HistoryView, figure: &Figure) -> History
 
     let all = Vec::from_iter(0..history.operations.len() as u32);
     let is_long = history.is_excerpt || all.len() > MAX_WHOLE_OPERATIONS;
-    let cited = violated.map(ConsistencyVerdictView::cited).unwrap_or_default();
+    let cited = violated.map_or_default(ConsistencyVerdictView::cited);
     let has_arrows = violated.is_some_and(|it| !it.arrows.is_empty());
     // Without arrows, a few other operations are the context that the reader needs.
     let is_cut = is_long && !cited.is_empty() && (has_arrows || all.len() > MAX_WHOLE_OPERATIONS);

@@ -80,7 +80,7 @@ fn distance_to_path(area: Rect, path: &[Point]) -> f64 {
     if nearest > 40.0 {
         return nearest;
     }
-    path.windows(2).map(|it| area.distance_to_segment(it[0], it[1])).fold(nearest, f64::min)
+    path.array_windows().map(|&[a, b]| area.distance_to_segment(a, b)).fold(nearest, f64::min)
 }
 
 impl LabelPlacer<'_> {

@@ -45,7 +45,7 @@ pub(in crate::explore) fn replay_without_loss<P: Process>(
         if let MoveKind::Receive { envelope, .. } = &one.kind {
             let envelope =
                 closest_message(&rollout, (envelope.from, envelope.to), &envelope.message);
-            for envelope in envelope.map(|it| rollout.messages_ahead_of(it)).unwrap_or_default() {
+            for envelope in envelope.map_or_default(|it| rollout.messages_ahead_of(it)) {
                 if !rollout.reached_target {
                     let arrival = MoveKind::Receive { envelope, is_duplicate: false };
                     apply_similar(&mut rollout, &Move::new(one.process, arrival));

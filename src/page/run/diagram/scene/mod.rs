@@ -233,7 +233,7 @@ impl CanvasState {
     }
 
     fn time(&self) -> TimeDirection {
-        self.camera.map(|camera| camera.time).unwrap_or_default()
+        self.camera.map_or_default(|camera| camera.time)
     }
 
     fn current_position(&self) -> f64 {

@@ -119,7 +119,7 @@ fn of_whole_history(
         });
     }
 
-    let why = verdicts.first().map(|it| capitalize(&it.why)).unwrap_or_default();
+    let why = verdicts.first().map_or_default(|it| capitalize(&it.why));
     let detail = join_sentences(&[&why, description], language);
     let is_violated = verdicts.iter().any(|it| it.status == VerdictStatus::Violated);
     let result = if is_violated { CheckResult::Counterexample } else { CheckResult::Shown };
