@@ -17,6 +17,9 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{LocalizedError, Phrase};
 use bivalent_wire::{Answer, Command, EditorLink, Question, Worksheet};
 
+/// The time after which a file that has not opened yet shows its progress.
+const SLOW_IMPORT_MS: i32 = 500;
+
 const NO_EMBEDDED_LESSON: Phrase = phrase!(
     "A lesson cannot be embedded by this element. Open it in Bivalent, and copy its iframe from Share.",
     "课程不能用这个元素嵌入。请在 Bivalent 中打开课程，从“分享”里复制它的 iframe。"
@@ -164,7 +167,15 @@ impl SessionHandle {
         // A link or an exported run names its own step.
         let is_link = !text.trim().contains(char::is_whitespace) && text.contains("v1")
             || text.contains("\"bivalent-run\"");
+
+        let waiting = self.clone();
+        let progress = timers::set_cancellable_timeout(SLOW_IMPORT_MS, move || {
+            waiting.dispatch(PageAction::OpeningFile(true));
+        });
         self.send_request_quietly(Command::Import { text }, move |answer| {
+            drop(progress);
+            session.dispatch(PageAction::OpeningFile(false));
+
             let link = match answer {
                 Answer::View(view) => &view.link,
                 Answer::History(lab) => &lab.link,
@@ -280,6 +291,7 @@ impl SessionHandle {
         self.fetcher.borrow_mut().reset();
         self.connect();
         self.dispatch(PageAction::Recover);
+        self.dispatch(PageAction::OpeningFile(false));
         let language = self.state().language;
         self.send_request(Command::SetLanguage { language });
     }

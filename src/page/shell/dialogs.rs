@@ -3,7 +3,7 @@
 use super::header::Place;
 use super::help::HelpContent;
 use super::identifiers::{FIELDS, identifier_form};
-use super::open_file::{CORRECTION_TITLE, OpenFileForm};
+use super::open_file::{CORRECTION_TITLE, OpenFileForm, OpeningProgress};
 use super::setup::ScenarioSettingsForm;
 use super::toast::render_error_toast;
 use crate::components::StateProps;
@@ -124,12 +124,15 @@ fn title_and_content(
             let question_form = html! { <QuestionForm given={target.clone()} /> };
             (texts::SHARE_LABEL, html! { <DocumentShare {theme} {target} {question_form} /> })
         }
-        Dialog::OpenFile => {
-            (texts::OPEN_FILE_LABEL, html! { <OpenFileForm error={state.import_error.clone()} /> })
-        }
-        Dialog::Correction => {
-            (CORRECTION_TITLE, html! { <OpenFileForm error={state.import_error.clone()} /> })
-        }
+        Dialog::OpenFile => (
+            texts::OPEN_FILE_LABEL,
+            html! { <OpenFileForm error={state.import_error.clone()} is_opening={state.is_opening_file} /> },
+        ),
+        Dialog::Correction => (
+            CORRECTION_TITLE,
+            html! { <OpenFileForm error={state.import_error.clone()} is_opening={state.is_opening_file} /> },
+        ),
+        Dialog::Opening => (texts::OPEN_FILE_LABEL, html! { <OpeningProgress /> }),
         Dialog::Branches => (texts::BRANCHES_TITLE, html! { <Branches view={run?} /> }),
         Dialog::SideBySide => {
             run.map(|_| (side_by_side::COMPARISON_TITLE, html! { <ProtocolComparison /> }))?

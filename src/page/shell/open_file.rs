@@ -31,35 +31,26 @@ const TYPED_KEY: &str = "bivalent.typed";
 #[derive(PartialEq, Properties)]
 pub struct OpenFileProps {
     pub error: Option<IdentityRc<ImportError>>,
+    pub is_opening: bool,
 }
 
 /// A file picker and a text field that open a run or a history.
 #[component]
-pub fn OpenFileForm(OpenFileProps { error }: &OpenFileProps) -> Html {
+pub fn OpenFileForm(OpenFileProps { error, is_opening }: &OpenFileProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
 
-    // The dialog closes once the file is open, so only an error ends this.
-    let is_opening = use_state_eq(|| false);
-    let (session, set_opening) = (page.session.clone(), is_opening.setter());
+    let session = page.session.clone();
     let onchange = move |event: Event| {
         let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        set_opening.set(!field.value().is_empty());
         import::import_files(&session, field.files());
         // Clear the field, so that the same file can be picked again after it is fixed.
         field.set_value("");
     };
 
-    let (session, set_opening) = (page.session.clone(), is_opening.setter());
-    let cancel = move |_| {
-        set_opening.set(false);
-        session.cancel_import();
-    };
-
     let text = use_node_ref();
-    let (field, set_opening) = (text.clone(), is_opening.setter());
+    let field = text.clone();
     use_effect_with(error.clone(), move |error| {
-        set_opening.set(false);
         let table = error.as_ref().and_then(|error| error.table.clone());
         table.iter().for_each(|table| storage::save_session(TYPED_KEY, table));
         if let Some(typed) = table.or_else(|| storage::load_session(TYPED_KEY)) {
@@ -78,11 +69,7 @@ pub fn OpenFileForm(OpenFileProps { error }: &OpenFileProps) -> Html {
                     aria-describedby="open-about" />
             </label>
             if *is_opening {
-                <p class="quiet" role="status">{ OPENING.say(language) }</p>
-                <div class="buttons">
-                    <progress aria-label={OPENING.say(language)} />
-                    <button class="button" onclick={cancel}>{ CANCEL.say(language) }</button>
-                </div>
+                <OpeningProgress />
             }
             <form class="note-form" {onsubmit}>
                 <label for="open-text">{ TYPE.say(language) }</label>
@@ -94,5 +81,22 @@ pub fn OpenFileForm(OpenFileProps { error }: &OpenFileProps) -> Html {
                 <p class="warning" role="alert">{ error_text(&error.reason) }</p>
             }
         </section>
+    }
+}
+
+/// The progress of opening a file, with a button that stops it.
+#[component]
+pub fn OpeningProgress() -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let session = page.session.clone();
+    html! {
+        <>
+            <p class="quiet" role="status">{ OPENING.say(language) }</p>
+            <div class="buttons">
+                <progress aria-label={OPENING.say(language)} />
+                <button class="button" onclick={move |_| session.cancel_import()}>{ CANCEL.say(language) }</button>
+            </div>
+        </>
     }
 }

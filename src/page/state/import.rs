@@ -16,6 +16,16 @@ impl PageState {
         matches!(self.layout.dialog, Some(Dialog::OpenFile | Dialog::Correction))
     }
 
+    /// Shows or hides the progress. A dropped or pasted file gets a dialog for it.
+    pub(super) fn show_opening(&mut self, is_opening: bool) {
+        self.is_opening_file = is_opening;
+        match (is_opening, &self.layout.dialog) {
+            (true, None) => self.layout.apply(LayoutAction::OpenDialog(Dialog::Opening)),
+            (false, Some(Dialog::Opening)) => self.layout.apply(LayoutAction::Close),
+            _ => {}
+        }
+    }
+
     /// Shows the error in the dialog, which opens for a table, or else in a toast.
     pub(super) fn show_import_error(&mut self, error: ImportError) {
         if error.table.is_some() {
@@ -37,6 +47,18 @@ mod tests {
     use crate::state::PageAction;
     use std::rc::Rc;
     use yew::Reducible;
+
+    #[test]
+    fn slow_file_gets_a_dialog_for_its_progress_and_leaves_any_other() {
+        for dialog in [None, Some(Dialog::OpenFile), Some(Dialog::Help)] {
+            let mut state = PageState::default();
+            state.layout.dialog = dialog;
+
+            let state = Rc::new(state).reduce(PageAction::OpeningFile(true));
+            assert_eq!(state.layout.dialog, dialog.or(Some(Dialog::Opening)));
+            assert_eq!(state.reduce(PageAction::OpeningFile(false)).layout.dialog, dialog);
+        }
+    }
 
     #[test]
     fn error_is_shown_once_and_a_table_reaches_the_dialog_from_anywhere() {

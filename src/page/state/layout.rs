@@ -29,6 +29,8 @@ pub enum Dialog {
     OpenFile,
     /// A table that could not be opened, for correction.
     Correction,
+    /// The progress of a file that takes long to open.
+    Opening,
     Help,
     Branches,
     RunUntil,

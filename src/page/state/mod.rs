@@ -124,6 +124,8 @@ pub struct PageState {
     pub search: Option<SearchState>,
     /// The error that the dialog for opening a file shows.
     pub import_error: Option<IdentityRc<ImportError>>,
+    /// True while a file takes long to open.
+    pub is_opening_file: bool,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
     pub toast: Option<(u32, String)>,
     /// The page of the manual to which the toast links.
@@ -165,6 +167,8 @@ pub enum PageAction {
     Search(Option<SearchState>),
     /// Clears the selection, highlights and results that belong to the previous run.
     ResetSelection,
+    /// Shows or hides the progress of opening a file.
+    OpeningFile(bool),
     /// Says why a file or a text could not be opened.
     RefuseImport(ImportError),
     /// Shows an error toast.
@@ -453,6 +457,7 @@ impl Reducible for PageState {
             }
             PageAction::CatalogUnavailable(is) => state.navigation.is_catalog_unavailable = is,
             PageAction::ResetSelection => state.reset_selection(),
+            PageAction::OpeningFile(is_opening) => state.show_opening(is_opening),
             PageAction::RefuseImport(error) => state.show_import_error(error),
             PageAction::ShowToast(message) => state.show_toast(message),
             PageAction::SetToastHelp(page) => state.toast_help = page,
