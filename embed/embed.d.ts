@@ -400,8 +400,6 @@ export interface ChallengeView {
   hint: string;
   /** True if the user runs the algorithm by hand, and every click gets its reason. */
   is_guided: boolean;
-  /** Always true: every challenge stands still until the user acts. */
-  waits: boolean;
   /** The step at which the challenge begins. */
   start: number;
   /** The kinds of move that the picture accepts. */
@@ -493,6 +491,8 @@ export interface ChartMark {
 export interface ChartMessage {
   /** The message ID: `2-4`. */
   id: string;
+  /** The name of the message's kind in links: `pre-prepare`. */
+  kind: string;
   /** The column that the message belongs to. */
   phase: ChartPhase;
   /** The process that has signed the message. */
@@ -759,14 +759,10 @@ export type Command =
   | {
       perform: {
         action: Move;
-        /**
-         * True to act as free play does, where a fault starts a new run if this one has finished
-         * or has violated a property.
-         */
-        rewinds: boolean;
+        /** JSON may have `rewinds` instead: true for free play, and false for the workbench. */
+        rules: MoveRules;
       };
     }
-  | { edit: { action: Move } }
   | {
       story: {
         link: string;
@@ -1104,7 +1100,7 @@ export interface ExportedFile {
  */
 export type FailureModel = "any" | "amnesia" | "recovery" | "omission" | "stop" | "correct";
 
-/** What has become of a message. Of several copies, a chart shows the first in this order. */
+/** The fate of a message. Of several copies, a chart shows the first in this order. */
 export type Fate = "arrived" | "in-flight" | "uncounted" | "lost";
 
 /** The fault budget of a search. Messages may always be late or lost. */
@@ -1310,7 +1306,7 @@ export interface GridCell {
   /** The step that filled the cell, if it is known. */
   step: number | null;
   form: CellForm;
-  /** The main text. If it is empty, the name of the value is shown. */
+  /** The main text. If it is empty, the name of the value is shown. It replaces a badge if it fits. */
   text: string;
   /** The text to show if the main one does not fit. */
   short: string | null;
@@ -1325,8 +1321,8 @@ export interface GridCell {
   /** True if the cell contradicts another one. */
   is_conflict: boolean;
   /**
-   * True if the cell is a reply that its receiver has not counted. It is faint, without a
-   * background.
+   * True if the cell is a reply that its receiver has not counted. Its symbol is faint, and
+   * it has no background.
    */
   is_faint: boolean;
   /** A description, for tooltips and screen readers. */
@@ -1357,7 +1353,7 @@ export interface GridLink {
   /** The earlier cell: (`id` of its group, column, process). */
   from: [number, number, number];
   to: [number, number, number];
-  /** `plain` is dashed. `start` marks the arrow that determines a value, and `fault` a wrong one. */
+  /** `start` if the arrow determines a value, and `fault` if it does so wrongly. */
   tone: LabelTone;
 }
 
@@ -1401,17 +1397,7 @@ export interface GridRow {
 }
 
 /** A symbol of a grid. */
-export type GridSymbol =
-  | { cell: CellForm }
-  | "quorum"
-  | "link"
-  | "conflict"
-  | "number"
-  | "word"
-  | "bar"
-  | "triangle"
-  | "dot"
-  | "faint";
+export type GridSymbol = { cell: CellForm } | "link" | "conflict" | "number" | "word" | "bar" | "triangle" | "dot";
 
 /** The data of a grid. */
 export interface GridView {
@@ -1423,6 +1409,8 @@ export interface GridView {
   /** The groups from left to right. If they do not all fit, the first ones are folded. */
   groups: Array<GridGroup>;
   links: Array<GridLink>;
+  /** The word on the outline of each quorum, such as `majority`. */
+  quorum_title: string;
   /** The symbols in use, with their meanings. */
   key: Array<[GridSymbol, string]>;
   /** A sentence that stands in for the groups while there are none. */
@@ -1520,14 +1508,6 @@ export interface IdFormat {
   radix: number;
 }
 
-/** A part of the ring. It extends to the next region of the same level. */
-export interface IdRegion {
-  /** The first identifier. */
-  first: number;
-  /** The name of a slice; null for a unit within a slice. */
-  title: string | null;
-}
-
 /** The state of a small overlay at one step. */
 export interface IdSpaceView {
   format: IdFormat;
@@ -1539,8 +1519,8 @@ export interface IdSpaceView {
   keys: Array<StoredKey>;
   /** The link to an overlay of 100,000 nodes with the same settings and lookup. */
   large_link: string;
-  /** The slices and units into which the ring is divided. */
-  regions: Array<IdRegion>;
+  /** The number of slices and of units per slice, if the ring is divided. */
+  hierarchy: [number, number] | null;
   /** The lookup that the user requested last. */
   lookup: LookupTrace | null;
   /** The identifiers of the message kinds that only maintain the overlay. */
@@ -1865,7 +1845,7 @@ export interface ManualLookupView {
   usual: number;
 }
 
-/** Something unusual about a mark. */
+/** An unusual fact about a mark. */
 export type MarkNote =
   | "bad-digest"
   | "bad-mac"
@@ -1922,10 +1902,8 @@ export interface MessageLabel {
   is_routine: boolean;
 }
 
-/** Message counts by sender, receiver and kind, up to one step. */
+/** Message counts by sender, receiver and kind, up to the current step. */
 export interface MessageMatrix {
-  /** The last step whose messages are counted. */
-  step: number;
   /** The kinds of message: (name in code, display name). */
   kinds: Array<[string, string]>;
   /** The cells that are not empty. */
@@ -2015,8 +1993,11 @@ export interface MilestoneView {
   play: MilestoneTarget;
 }
 
-/** The argument of the `perform` command. */
+/** A gesture or a button, for the `perform` command. */
 export type Move = { gesture: string } | { button: string } | "remedy" | "earlier" | "setting";
+
+/** The rules by which a move finds its step, and by which requests are added to it. */
+export type MoveRules = "freePlay" | "workbench" | "paused";
 
 /** One direction of a network link. */
 export interface NetworkLinkView {
@@ -2027,7 +2008,7 @@ export interface NetworkLinkView {
   quality: LinkQualityView;
 }
 
-/** What a new primary makes of the reports. */
+/** The decision that a new primary derives from the reports. */
 export type NewViewChoice =
   | { waits: number }
   | "keeps"
@@ -2333,8 +2314,6 @@ export interface OverlayStatsView {
   looking: number;
   /** The simulator's memory for the tables without churn, in bytes. */
   bytes: number;
-  /** The nodes that a lookup for the user's last key visits in this network. */
-  path: Array<number>;
 }
 
 /** The current state of a peer-to-peer overlay network. */
@@ -3313,7 +3292,6 @@ export interface SearchPlan {
   systems: Array<SearchSystem>;
   /** The injected bug's own scenario, for a search that finds nothing. */
   prepared: ShownFinding | null;
-  has_bug: boolean;
 }
 
 /**
@@ -3597,6 +3575,8 @@ export interface Story {
   captions: Array<StepNote>;
   view: ViewKind;
   second_view: ViewKind | null;
+  /** The name of the failed property, if a figure names no other. */
+  failed_property: string | null;
   /** The step whose picture stands for the whole run. */
   poster: number;
   /** The last step. */
@@ -3690,8 +3670,6 @@ export interface TableView {
 export interface TaskAttempt {
   /** True if the goal is reached and no restriction is violated. */
   solved: boolean;
-  /** For a task whose goal is a count, such as `decided >= 3`: (current number, required number). */
-  progress: [number, number] | null;
   /** A description of the violated restriction; null if there is none. */
   refused: string | null;
   /** The number of user actions since the task began. */
