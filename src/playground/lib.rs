@@ -15,7 +15,6 @@ mod opened;
 pub mod parts;
 mod session;
 pub mod static_data;
-mod story;
 mod undelivered;
 mod what_if;
 pub mod worker;

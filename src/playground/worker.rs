@@ -348,7 +348,8 @@ impl Worker {
 
             Command::Story { link, end } => {
                 let link = Link::read(&link).map_err(|error| error.explain(language))?;
-                let story = crate::story::tell(link.scenario, end, language);
+                let story =
+                    bivalent_session::story(link.scenario, end, language).map_err(OpenError::from);
                 Ok(Answer::Story(Box::new(story.map_err(|error| error.explain(language))?)))
             }
             Command::WhatIf(WhatIfCommand::List { end }) => {

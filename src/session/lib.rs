@@ -60,6 +60,6 @@ pub use outcome::{
 pub use perform::{PerformError, timed_gesture};
 pub use rounds::fair_rounds;
 pub use run::{Run, TracePart, chosen_steps};
-pub use story::{illustrated_story, story};
+pub use story::story;
 pub use switch::seek_rule;
 pub use view::{explain_in, message_matrix, run_side_by_side, sketch};

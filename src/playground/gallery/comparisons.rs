@@ -5,7 +5,8 @@
 
 use crate::export::{Film, block_link};
 use crate::what_if::failure;
-use crate::{Link, open_at_link_step, story};
+use crate::{Link, open_at_link_step};
+use bivalent_session::story;
 use bivalent_wire::link::block::starts_program;
 use bivalent_wire::link::figure::{Figure, MAX_CAPTION_CHARS, OfferedComparison};
 use bivalent_wire::link::fragment::LinkFragment;
@@ -147,7 +148,7 @@ fn with_and_without_rule(link: &str, language: Language) -> Option<OfferedCompar
     replay.seek(end);
 
     // The rule often makes a process wait for another message, so the result may come a little later.
-    let result = story::tell(replay.link().scenario, None, language).ok()?.end;
+    let result = story(replay.link().scenario, None, language).ok()?.end;
     if (end..=end + MAX_EXTRA_STEPS).contains(&result) {
         replay.seek(result);
     }

@@ -29,7 +29,6 @@ use bivalent_wire::link::figure::FigureViews;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Clause, Language, join_chinese};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ScriptView, Stop, StopKind, Story, say};
-use picture::DiagramTest;
 use turns::Turns;
 
 /// The maximum number of actions in one text.
@@ -37,24 +36,9 @@ const MAX_LISTED_ACTIONS: usize = 4;
 
 /// Returns the story of a run up to step `end`. With `None`, it goes on to the run's outcome.
 ///
-/// It is for callers that need the words. This crate cannot draw, and so takes no diagram to be small.
-///
 /// # Errors
 /// Returns an error if the scenario contains an input that the protocol does not accept.
 pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result<Story, LoadError> {
-    illustrated_story(scenario, end, language, |_| false)
-}
-
-/// Like [`story`], with a test of the diagram's size, on which the choice of the picture depends.
-///
-/// # Errors
-/// Returns an error if the scenario contains an input that the protocol does not accept.
-pub fn illustrated_story(
-    scenario: Scenario,
-    end: Option<u32>,
-    language: Language,
-    diagram_fits: DiagramTest,
-) -> Result<Story, LoadError> {
     let open = |scenario| open_at_link_step(Link { scenario, checks: Vec::new() });
     let last_action = scenario.interventions.last().map_or(0, |last| last.step);
     let at = end.unwrap_or(scenario.at.max(last_action));
@@ -82,7 +66,7 @@ pub fn illustrated_story(
         view = run.view(language);
     }
 
-    let views = picture::choose(&mut run, &view, diagram_fits);
+    let views = picture::choose(&mut run, &view);
     let outcomes = run.outcomes();
     let mut story = if is_told {
         let analysis = view.outcome.as_ref().and_then(|_| outcomes.analysis_without_requests());

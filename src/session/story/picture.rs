@@ -2,22 +2,26 @@
 
 use super::Narrator;
 use crate::actions::is_scheduled;
-use crate::open::OpenRun;
+use crate::open::{OpenRun, recent_events};
 use crate::run::Run;
 use bivalent_engine::run::Intervention;
 use bivalent_engine::sim::Action;
 use bivalent_wire::link::figure::FigureViews;
 use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Language;
 use bivalent_wire::{OutcomeKind, RunView, Story};
 
 /// The number of processes up to which a diagram is legible on a phone.
 const MAX_DIAGRAM_PROCESSES: usize = 9;
 
-/// Tells whether the diagram of a run up to its current step is small enough to stand for the run.
-pub type DiagramTest = fn(&mut OpenRun) -> bool;
+/// The limits within which a diagram stands for its run. The number of messages was fitted to the
+/// diagrams with at most 30 arrows and 800 px. Laying one out instead would link the drawing code
+/// into every small engine, and add a fifth to its download.
+const MAX_DIAGRAM_MESSAGES: usize = 50;
+const MAX_DIAGRAM_STEPS: u32 = 400;
 
 /// Returns the picture that shows what happened up to the step of `view`, at which `run` is.
-pub(super) fn choose(run: &mut OpenRun, view: &RunView, diagram_fits: DiagramTest) -> FigureViews {
+pub(super) fn choose(run: &mut OpenRun, view: &RunView) -> FigureViews {
     let figure = &run.scenario().figure;
     let named = view.script.picture.filter(|it| it.is_available(view));
     let needs_diagram = view.trace.is_some() || !figure.points.is_empty();
@@ -60,6 +64,18 @@ pub(super) fn choose(run: &mut OpenRun, view: &RunView, diagram_fits: DiagramTes
         Some(views) if view.program.is_none() => views,
         _ => ViewKind::Network.into(),
     }
+}
+
+/// True if few enough messages have arrived for one diagram, apart from minor ones such as heartbeats.
+fn diagram_fits(run: &mut OpenRun) -> bool {
+    if run.current_step() > MAX_DIAGRAM_STEPS {
+        return false;
+    }
+
+    let events = recent_events(run, MAX_DIAGRAM_STEPS + 1, Language::English);
+    let received = events.iter().filter_map(|event| event.received.as_ref());
+    let drawn = received.filter(|message| message.from != message.to && !message.label.is_minor);
+    drawn.count() <= MAX_DIAGRAM_MESSAGES
 }
 
 /// True if the run has a fault, or a timeout that its user has forced. A process that is down from

@@ -6,8 +6,9 @@
 use super::panels::{self, Panel};
 use super::{ExportError, Film, FilmError, Moment, record};
 use crate::what_if::{self, failure};
-use crate::{Document, Session, recent_events, story};
+use crate::{Document, OpenError, Session, recent_events};
 use bivalent_protocols::python::is_user_program;
+use bivalent_session::story;
 use bivalent_wire::link::block::Block;
 use bivalent_wire::link::figure::{Figure, FigureViews, TimeDirection};
 use bivalent_wire::link::fragment::{LinkFragment, unseal};
@@ -207,7 +208,8 @@ impl ComparedRun {
         }
 
         // A network at rest does not show what happened.
-        let told = story::tell(run.link().scenario, Some(run.current_step()), language)?;
+        let told = story(run.link().scenario, Some(run.current_step()), language)
+            .map_err(OpenError::from)?;
         let view = told.views().iter().find(|view| *view != ViewKind::Network);
         Ok(view.unwrap_or(ViewKind::Diagram).into())
     }

@@ -5,9 +5,10 @@ use super::key::Key;
 use super::pictures::{self, Canvas, Picture};
 use super::{FigureSource, Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
-use crate::{Document, Session, story};
+use crate::{Document, OpenError, Session};
 use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring, outline_history};
 use bivalent_overlay::open::OverlaySession;
+use bivalent_session::story;
 use bivalent_wire::link::figure::{Figure, FigureViews, STRETCH_MS};
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::link::what_if::Alternative;
@@ -74,7 +75,8 @@ pub fn record(
     let mut recording = match &mut document {
         Document::Run(session) => {
             let end = session.shared_end();
-            let story = story::tell(session.link().scenario, Some(end), language)?;
+            let story =
+                story(session.link().scenario, Some(end), language).map_err(OpenError::from)?;
             figure = story.complete(figure);
             if figure.properties.is_none() {
                 session.seek(story.end);
