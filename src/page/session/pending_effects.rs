@@ -7,7 +7,7 @@ use super::SessionHandle;
 use crate::platform::{browser, media, timers};
 use crate::state::{Selection, SelectionAction};
 use bivalent_wire::intervention::Action;
-use bivalent_wire::{Command, Move, Response};
+use bivalent_wire::{Command, Move, MoveRules, Response};
 
 /// The duration of the animation in www/style/stage.css, in milliseconds.
 const FAULT_MS: i32 = 200;
@@ -43,6 +43,8 @@ impl PendingEffects {
 /// Returns the process that a command crashes, or the messages that it drops or delivers.
 pub(super) fn effect_of(command: &Command) -> Option<PendingEffect> {
     let act = match command {
+        // A gesture in a paused workbench starts no new run, so its answer need not wait.
+        Command::Perform { rules: MoveRules::Paused, .. } => return None,
         Command::Perform { action: Move::Gesture(act), .. } => act,
         Command::Act { act } | Command::Intervene { act } => act,
         _ => return None,
