@@ -133,9 +133,9 @@ impl<'a> Painter<'a> {
             wordings.push(format!("{name} {predicate}"));
         }
         match change.decision {
-            // The fault is that of the replicas that forgot, or the wording names it already.
-            NewViewChoice::Loses | NewViewChoice::Lies => (Tone::Fault, wordings),
-            wrong if wrong.is_wrong() => (Tone::Fault, self.with_blame(primary, wordings)),
+            // The fault is that of the replicas that forgot.
+            NewViewChoice::Loses => (Tone::Fault, wordings),
+            wrong if wrong.is_wrong() => (Tone::Fault, self.as_bug(primary, wordings)),
             _ => (Tone::Change, wordings),
         }
     }
@@ -198,22 +198,19 @@ impl<'a> Painter<'a> {
             view.marks_of(ChartPhase::Report).filter(|it| it.request.is_some() && it.note.is_none())
         };
         let is_contested = truthful().any(|other| other.request != report.request);
-        let fault = |long: String, short: String| {
-            let mut wordings = self.with_blame(report.process, vec![long]);
-            wordings.push(short);
-            (Tone::Fault, wordings)
-        };
+        let lie = |text, short| (Tone::Fault, self.as_lie(text, short));
 
         match (report.note, report.prepared_in) {
             (Some(MarkNote::Omits), _) if self.is_byzantine(report.process) => {
-                fault(say!(language, "hides {name}", "隐瞒 {name}"), say!(language, "lies", "说谎"))
+                lie(say!(language, "hides {name}", "隐瞒 {name}"), say!(language, "lies", "说谎"))
             }
-            (Some(MarkNote::Omits), _) => fault(
-                say!(language, "forgot {name}", "忘了 {name}"),
-                say!(language, "forgot", "忘了"),
-            ),
+            (Some(MarkNote::Omits), _) => {
+                let forgot = say!(language, "forgot {name}", "忘了 {name}");
+                let wordings = vec![forgot, say!(language, "forgot", "忘了")];
+                (Tone::Fault, self.as_bug(report.process, wordings))
+            }
             (Some(MarkNote::MadeUp), _) => {
-                fault(say!(language, "made up", "捏造的"), say!(language, "false", "假的"))
+                lie(say!(language, "made up", "捏造的"), say!(language, "false", "假的"))
             }
             (Some(_), _) => (Tone::Quiet, vec![say!(language, "checkpoint", "检查点")]),
             (None, Some(prepared_in)) if is_contested => {

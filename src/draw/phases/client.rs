@@ -93,7 +93,7 @@ impl<'a> Painter<'a> {
             let accepts = say!(language, "accepts the false {result}", "接受了错误的 {result}");
             let long = say!(language, "{replies}: {accepts}", "仅凭 {count} 份应答{accepts}");
             let wordings = match count < needed {
-                true => self.with_blame(client.process, vec![long, accepts]),
+                true => self.as_bug(client.process, vec![long, accepts]),
                 false => vec![long, accepts],
             };
             return (Tone::Fault, wordings);

@@ -266,19 +266,23 @@ impl<'a> Painter<'a> {
         view.messages.iter().filter(is_shown).collect()
     }
 
-    /// Returns a fault's wordings, preceded by those that say whether it is a lie of the replica `p`
-    /// or an injected bug.
-    fn with_blame(&self, p: u32, wordings: Vec<String>) -> Vec<String> {
+    /// Returns the wordings of a fault of `p`, after those that call it a bug if it is one.
+    fn as_bug(&self, p: u32, wordings: Vec<String>) -> Vec<String> {
         // A replica that has crashed may have lost its disk, which needs no bug.
         let is_crash = |it: &Outage| it.process == p && it.kind == OutageKind::Crash;
-        let is_bug = !self.run.broken_rules.is_empty() && !self.chart.outages.iter().any(is_crash);
-        let cause = match self.is_byzantine(p) {
-            true => say!(self.language, "lie: ", "说谎："),
-            false if is_bug => say!(self.language, "bug: ", "缺陷："),
-            false => return wordings,
-        };
-        let blamed: Vec<String> = wordings.iter().map(|text| format!("{cause}{text}")).collect();
+        let is_correct = !self.is_byzantine(p) && !self.chart.outages.iter().any(is_crash);
+        if self.run.broken_rules.is_empty() || !is_correct {
+            return wordings;
+        }
+
+        let blame = |text: &String| say!(self.language, "bug: {text}", "缺陷：{text}");
+        let blamed: Vec<String> = wordings.iter().map(blame).collect();
         [blamed, wordings].concat()
+    }
+
+    /// Returns the wordings of a lie, from the longest to the shortest.
+    fn as_lie(&self, text: String, short: String) -> Vec<String> {
+        vec![say!(self.language, "lie: {text}", "说谎：{text}"), text, short]
     }
 
     fn request_name(&self, request: u32) -> String {

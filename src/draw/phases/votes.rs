@@ -320,9 +320,7 @@ impl<'a> Painter<'a> {
         if is_told {
             return Some((Tone::Plain, vec![both, say!(language, "votes", "投票")]));
         }
-        let mut wordings = self.with_blame(sender, vec![both]);
-        wordings.push(say!(language, "lies", "说谎"));
-        Some((Tone::Fault, wordings))
+        Some((Tone::Fault, self.as_lie(both, say!(language, "lies", "说谎"))))
     }
 
     /// Draws a box with a slot for each vote that is needed, or else a dot. Returns its area.
@@ -406,7 +404,7 @@ impl<'a> Painter<'a> {
             let long = say!(language, "prepared after its report", "报告之后才准备好");
             let broken = say!(language, "prepared after\nits report", "报告之后\n才准备好");
             let wordings = vec![long, broken, say!(language, "late", "太迟")];
-            return Some((Tone::Fault, self.with_blame(tally.process, wordings)));
+            return Some((Tone::Fault, self.as_bug(tally.process, wordings)));
         }
         if self.is_quorum(tally) {
             let has_results = view.marks_of(ChartPhase::Execute).next().is_some();
@@ -497,7 +495,7 @@ impl<'a> Painter<'a> {
             );
             let broken = say!(language, "{action}\ntoo early", "过早\n{action}");
             let wordings = vec![long, broken, say!(language, "too early", "过早")];
-            let mut wordings = self.with_blame(result.process, wordings);
+            let mut wordings = self.as_bug(result.process, wordings);
             wordings.push(name);
             return (Tone::Fault, wordings);
         }
