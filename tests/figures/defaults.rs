@@ -377,7 +377,7 @@ fn a_crash_in_an_overlay_is_not_lost_among_requests() {
 #[test]
 fn a_figure_has_its_story_and_shows_its_last_step() {
     let story = story(PARTITION, Some(190));
-    assert_eq!((story.view, story.second_view), (ViewKind::Network, Some(ViewKind::Log)));
+    assert_eq!((story.view, story.second_view), (ViewKind::Diagram, None));
     assert_eq!(
         story.outcome.as_ref().expect("an outcome").headline,
         "p3's command 3 is overwritten."
