@@ -37,6 +37,9 @@ const NOTED = `${RUN};12:它落后了;20:于是重来 🎉 π ≥ 3 → «да»
 const THEMES = ["light", "dark"];
 const LOOKS = [["en", "light"], ["zh-Hans", "dark"]];
 
+/** The choice under Data that ends a file where the command does. */
+const ONLY_TO_STEP = /^(Only to step 30|只到第 30 步)$/;
+
 /** The bytes of a file as the command writes it. */
 function written(run, format, language, theme) {
   const file = join(folder, "written");
@@ -49,6 +52,7 @@ test("the page and the command write the same bytes, in both languages and both 
   const { open } = await chromium(t);
   for (const [language, theme] of LOOKS) {
     const page = await open(`?lang=${language}&tab=play${NOTED}`, { theme });
+    await (await openShare(page, "Data")).getByRole("button", { name: ONLY_TO_STEP }).click();
     for (const [english, chinese, format] of KINDS) {
       await openShare(page, "Data", language === "en" ? english : chinese);
       const { name, bytes } = await download(page);
@@ -147,6 +151,8 @@ test("a PNG has the same bytes in Firefox too", NOT_IN_DRAFT, async (t) => {
       page.evaluate((selector, nth) => document.querySelectorAll(selector)[nth].click(), selector, nth);
     await press(".share .tab", 3);
     await page.waitForSelector(".digest");
+    const labels = await page.$$eval(".share-panel .chip", (chips) => chips.map((chip) => chip.textContent));
+    await press(".share-panel .chip", labels.findIndex((label) => ONLY_TO_STEP.test(label)));
     await press(".share-panel .chip", KINDS.findIndex(([, , format]) => format === "png"));
     await press(".share-panel > .chips:has(+ .quiet) .chip", THEMES.indexOf(theme));
     await page.waitForSelector('.share-preview img[src^="data:image/png"]');
@@ -168,7 +174,7 @@ test("what draws in pixels comes once somebody asks for a PNG, and trouble is to
         return comes ? route.continue() : route.abort();
       }),
   });
-  await openShare(page, "Data");
+  await (await openShare(page, "Data")).getByRole("button", { name: ONLY_TO_STEP }).click();
   await page.locator(".share-preview img").waitFor();
   assert.deepEqual(asked, []);
   await openShare(page, "Data", "Diagram (PNG)");
@@ -196,7 +202,7 @@ test("a file comes back as the same run by the picker, by dropping and by pastin
   writeFileSync(file, text);
   const expected = JSON.parse(text);
   const arrived = async (page) => {
-    await until(async () => (await link(page)) === expected.link, "the imported run's link");
+    await until(async () => (await link(page)) === unsealed(expected.link), "the imported run's link");
     await until(async () => (await page.evaluate(() => bivalent.view())).step === 30, "the imported run's step");
   };
 
@@ -206,7 +212,7 @@ test("a file comes back as the same run by the picker, by dropping and by pastin
   await arrived(picking);
   await picking.locator("dialog").waitFor({ state: "detached" });
   await picking.goBack();
-  await until(async () => (await link(picking)) !== expected.link, "the way back");
+  await until(async () => (await link(picking)) !== unsealed(expected.link), "the way back");
 
   const dropping = await open("");
   await dropping.locator('[data-process="0"]').waitFor();

@@ -53,7 +53,7 @@ test("a stop opens its view, unless the user has chosen a tab in that pane", NOT
   const page = await open("#v1/pbft?requests=3&name=view-change&do=13:crash.0;58:recover.0&at=12", still);
   await openTab(page, "Quorums");
   await page.keyboard.press("ArrowRight");
-  await openTab(page, "Log");
+  await openTab(page, "Phases");
   await showView(page, "Network");
   await page.evaluate(() => globalThis.bivalent.seek(31));
   await page.locator(".where", { hasText: "31" }).waitFor();
