@@ -24,6 +24,9 @@ const LONG_PRESS_MS: f64 = 500.0;
 /// name, and the other buttons that are drawn in a picture.
 const SINGLE_CLICK_BUTTONS: &str = "[data-once], [data-act], [data-replica]";
 
+/// The parts of a chart that are too thin for a click to be sure to end on them.
+const THIN_PARTS: &str = "[data-arrow], .phases-drawing [data-step]";
+
 /// The elements that may appear under a finger between its release and its click.
 const CONTROLS: &str = "button, .menu, .popover-backdrop";
 
@@ -122,7 +125,7 @@ fn note_press(event: PointerEvent) {
         return;
     }
 
-    let holder = closest(&event, SINGLE_CLICK_BUTTONS);
+    let holder = closest(&event, SINGLE_CLICK_BUTTONS).or_else(|| closest(&event, THIN_PARTS));
     if let Some(holder) = &holder {
         // If the capture fails, the click only has to end on the button.
         let _ = holder.set_pointer_capture(event.pointer_id());
