@@ -145,7 +145,7 @@ test("alone on a host and under another name, the file opens its own links and i
     assert.ok(link.startsWith(own), link);
     await page.goto("about:blank");
     await page.goto(link);
-    await page.locator('[data-process="2"]').first().waitFor();
+    await page.getByText("refuses p1").first().waitFor();
     assert.equal(await sharedDigest(page), digest);
   });
 
@@ -154,7 +154,7 @@ test("alone on a host and under another name, the file opens its own links and i
     beside("post.html", frame.replace("<iframe ", '<iframe sandbox="allow-scripts" '));
     await page.goto(`${url}post.html`);
     const app = page.frameLocator("iframe");
-    await app.locator('[data-process="2"]').first().waitFor();
+    await app.getByText("refuses p1").first().waitFor();
     await app.getByText("Nothing is saved").waitFor();
   });
 
