@@ -226,7 +226,7 @@ impl ComparedRun {
         // Only a diagram shows the steps before the last.
         let has_diagram = block.figure.views().is_none_or(|it| it.contains(ViewKind::Diagram));
         if matches!(self.document, Document::Run(_)) && !has_diagram {
-            block.figure.from = Some(self.end);
+            (block.figure.from, block.figure.to) = (Some(self.end), Some(self.end));
         }
         record::record((&block.link()).into(), language, None)
     }
