@@ -36,8 +36,9 @@ pub fn boot(program: &Program, given: &GivenValues, observations: &Observations)
     interpreter.count_operations();
     match &failure {
         Some(error) => observations.note_error(error),
-        None => interpreter
-            .check_set_order(create, |other| run_top_level(program, given, other).0.is_none()),
+        None => interpreter.check_set_order(&variables, create, |other| {
+            run_top_level(program, given, other).0.is_none()
+        }),
     }
 
     // The top level has no effects, so its changes to a restored variable cannot reach the disk.

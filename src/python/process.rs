@@ -396,7 +396,7 @@ impl Process {
         let (done, last_line) = execute(&mut interpreter);
         interpreter.count_operations();
         if done.is_ok() {
-            interpreter.check_set_order(create, |other| execute(other).0.is_ok());
+            interpreter.check_set_order(&self.variables, create, |other| execute(other).0.is_ok());
         }
         // A limit may be met in a helper above the handler, which still counts as reached.
         let is_at_limit = matches!(&done, Err(EvalStop::Error(error)) if error.limit.is_some());
@@ -467,8 +467,8 @@ impl Process {
                 let result = evaluate(&mut interpreter);
                 interpreter.count_operations();
                 if let Ok(first) = result {
-                    interpreter
-                        .check_set_order(create, |other| evaluate(other).ok() == Some(first));
+                    let repeat = |other: &mut Interpreter<'_>| evaluate(other).ok() == Some(first);
+                    interpreter.check_set_order(&call.variables, create, repeat);
                 }
                 result
             });

@@ -137,15 +137,15 @@ impl<'a> Interpreter<'a> {
     }
 
     /// Repeats this finished run with other orders of sets, and records a warning if one ends
-    /// differently. `create` returns the interpreter as it was before the run. `repeat` runs the code
-    /// again, and returns true if its result is the same.
+    /// differently. `create` returns the interpreter as it was before the run, with `variables`.
+    /// `repeat` runs the code again, and returns true if its result is the same.
     pub fn check_set_order(
         &mut self,
+        variables: &[Value],
         create: impl Fn() -> Interpreter<'a>,
         repeat: impl Fn(&mut Interpreter<'a>) -> bool,
     ) {
-        let variables = create().variables;
-        for variable in variables.iter() {
+        for variable in variables {
             variable.rearranged(&mut |part, line, _| self.set_order.note(line, part.len()));
         }
         let Some(&first_line) = self.set_order.lines.keys().next() else { return };
@@ -172,7 +172,7 @@ impl<'a> Interpreter<'a> {
             // Rearranging and comparing take time too, even if the code does nothing.
             let size = self.set_order.lines[&line].size as u64;
             let operations = MAX_OPERATIONS - other.operations_left;
-            work += u64::from(operations) + u64::from(total_size(&variables) / 8) + size;
+            work += u64::from(operations) + u64::from(total_size(variables) / 8) + size;
         }
     }
 

@@ -106,10 +106,15 @@ impl Value {
         Ok(Some(value))
     }
 
+    #[inline]
     pub(super) fn replace_parts(
         &self,
         replace: &mut dyn FnMut(&Self) -> Option<Self>,
     ) -> Option<Self> {
+        // Every step asks this of all its variables and arguments, and most of them are flat.
+        if !self.size().has_objects {
+            return None;
+        }
         let Ok(value) = self.try_replace_parts::<Infallible>(&mut |part| Ok(replace(part)));
         value
     }
@@ -129,11 +134,14 @@ impl Value {
     }
 
     /// Like [`Self::for_each_inner_object`], but begins with the value itself.
+    #[inline]
     pub(crate) fn for_each_object(&self, visit: &mut dyn FnMut(Identity)) {
         if let Some(identity) = self.identity() {
             visit(identity);
         }
-        self.for_each_inner_object(visit);
+        if self.size().has_objects {
+            self.for_each_inner_object(visit);
+        }
     }
 
     /// Implements `copy`: a new object with the same items. An immutable value is its own copy.
