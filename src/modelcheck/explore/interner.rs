@@ -1,8 +1,8 @@
 //! An interner: equal values get the same id.
 
+use super::id_map::IdMap;
 use bivalent_engine::sim::Digest;
 use bivalent_statespace::Id;
-use std::collections::BTreeMap;
 use std::hash::Hash;
 use std::sync::Arc;
 
@@ -15,14 +15,22 @@ pub(super) struct Interner<T> {
     pub values: Vec<Arc<T>>,
     /// The hash of each value, which does not depend on the order of interning.
     pub hashes: Vec<u64>,
-    ids: BTreeMap<u128, Id>,
+    /// The other half of each value's 128-bit digest.
+    checks: Vec<u64>,
+    ids: IdMap,
     /// The approximate memory use in bytes.
     pub bytes: u64,
 }
 
 impl<T> Default for Interner<T> {
     fn default() -> Self {
-        Self { values: Vec::new(), hashes: Vec::new(), ids: BTreeMap::new(), bytes: 0 }
+        Self {
+            values: Vec::new(),
+            hashes: Vec::new(),
+            checks: Vec::new(),
+            ids: IdMap::default(),
+            bytes: 0,
+        }
     }
 }
 
@@ -33,11 +41,26 @@ impl<T: Hash> Interner<T> {
         value.hash(&mut digest);
         let words = digest.word_count();
         let digest = digest.finish128();
-        *self.ids.entry(digest).or_insert_with(|| {
-            self.bytes += BYTES_PER_VALUE + BYTES_PER_WORD * words;
-            self.values.push(Arc::new(value));
-            self.hashes.push(digest as u64);
-            self.values.len() as Id - 1
-        })
+        let (hash, check) = (digest as u64, (digest >> 64) as u64);
+
+        // Two values may agree in 64 bits. The second then takes the next free key.
+        let new_id = self.values.len() as Id;
+        let mut key = hash;
+        loop {
+            let id = self.ids.get_or_insert(key, new_id);
+            if id == new_id {
+                break;
+            }
+            if (self.hashes[id as usize], self.checks[id as usize]) == (hash, check) {
+                return id;
+            }
+            key = key.wrapping_add(1);
+        }
+
+        self.bytes += BYTES_PER_VALUE + BYTES_PER_WORD * words;
+        self.values.push(Arc::new(value));
+        self.hashes.push(hash);
+        self.checks.push(check);
+        new_id
     }
 }
