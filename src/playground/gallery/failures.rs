@@ -217,7 +217,10 @@ const MODELS: [FailureMode; 8] = [
 /// Computes the table of which protocol tolerates which failure model, in English and in Chinese.
 pub fn failure_tables() -> [Vec<FailureRow>; 2] {
     use rayon::prelude::*;
-    let row = |model: &FailureMode| COLUMNS.each_ref().map(|column| sample(model, column));
+    let lengths: Vec<_> = COLUMNS.par_iter().map(lengths_without_failure).collect();
+    let row = |model: &FailureMode| -> Vec<Sample> {
+        COLUMNS.iter().zip(&lengths).map(|(column, it)| sample(model, column, it)).collect()
+    };
     let samples: Vec<_> = MODELS.par_iter().map(row).collect();
     [Language::English, Language::Chinese].map(|language| {
         MODELS.iter().zip(&samples).map(|(model, row)| describe_row(model, row, language)).collect()
@@ -227,8 +230,14 @@ pub fn failure_tables() -> [Vec<FailureRow>; 2] {
 /// The link and the result of each random run of one cell.
 type Sample = Vec<(String, VerdictStatus)>;
 
-fn sample(model: &FailureMode, column: &Column) -> Sample {
-    (0..RUNS).filter_map(|seed| simulate(model, column, seed)).collect()
+/// Returns for each seed the steps of the run in which no process fails.
+fn lengths_without_failure(column: &Column) -> Vec<u32> {
+    let run = |seed| open(&format!("{}&seed={seed}", column.link));
+    (0..RUNS).map(|seed| run(seed).map_or(0, |mut run| run.step(MAX_STEPS_PER_PHASE))).collect()
+}
+
+fn sample(model: &FailureMode, column: &Column, lengths: &[u32]) -> Sample {
+    (0..).zip(lengths).filter_map(|(seed, length)| simulate(model, column, seed, *length)).collect()
 }
 
 fn describe_row(model: &FailureMode, samples: &[Sample], language: Language) -> FailureRow {
@@ -302,13 +311,17 @@ fn cell(model: &FailureMode, column: &Column, runs: &Sample, language: Language)
     }
 }
 
-/// Simulates a run in which one process fails. Returns the run's scenario link and the verdict for
-/// the other processes, or `None` if the protocol does not support this failure.
-fn simulate(model: &FailureMode, column: &Column, seed: u32) -> Option<(String, VerdictStatus)> {
+/// Simulates a run in which one process fails within `length` steps. Returns the run's link and the
+/// verdict for the other processes, or `None` if the protocol does not support this failure.
+fn simulate(
+    model: &FailureMode,
+    column: &Column,
+    seed: u32,
+    length: u32,
+) -> Option<(String, VerdictStatus)> {
     let mut rng = KeyedRng::keyed(seed.into(), RngStream::Workload, 11, 0);
     let p = seed % column.processes;
     let link = format!("{}&seed={seed}&crashes={}", column.link, model.crashes);
-    let length = open(&link).ok()?.step(MAX_STEPS_PER_PHASE);
     let mut run = open(&link).ok()?;
     // An initially dead process takes no step.
     let is_dead = model.crashes.ends_with("lost");
@@ -329,7 +342,7 @@ fn outcome_for_others(run: &mut Session, p: u32) -> VerdictStatus {
     let verdicts = run.verdicts(Language::English);
     let has = |property| verdicts.iter().any(|(name, verdict)| property == (*name, verdict.status));
     let is_broken = verdicts.iter().any(|(_, verdict)| verdict.status == VerdictStatus::Violated);
-    let view = run.view(Language::English);
+    let view = run.view_without_outcome(Language::English);
     let mut others = view.processes.iter().filter(|process| process.id != p);
     // For a replicated log, success means that the other replicas have committed every entry.
     let is_committed = view.log.filter(|log| log.parts).is_some_and(|log| {
