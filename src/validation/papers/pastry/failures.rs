@@ -11,6 +11,7 @@ use bivalent_overlay::pastry::{
     Aim, Fallback, Heuristic, Job, Keys, Lookups, Pastry, Quality, Settings, Upkeep,
 };
 use bivalent_wire::phrase;
+use std::cell::RefCell;
 
 pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
@@ -58,6 +59,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
 ];
 
 /// The measurements before the failures, after them, or after the repair.
+#[derive(Clone)]
 struct Stage {
     mean_hops: i64,
     /// The quality of the first three rows of the routing tables.
@@ -72,9 +74,26 @@ fn paired_lookups(count: u64) -> Lookups {
     Lookups::new(Keys::Uniform, count).per_key(2)
 }
 
-/// Runs the experiment behind figures 9 and 10 and the repair cost: 500 of 5,000 nodes fail
-/// silently. Returns the repaired network, and the three stages.
-fn failures(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> (Pastry, [Stage; 3]) {
+/// The repaired network, and the three stages.
+type Experiment = (Pastry, [Stage; 3]);
+
+thread_local! {
+    /// The latest experiment, after its size and its seed.
+    static LATEST: RefCell<Option<(ExperimentSize, u64, Experiment)>> = const { RefCell::new(None) };
+}
+
+/// Returns the experiment behind figures 9 and 10 and the repair cost. It runs once for all three.
+fn failures(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> Experiment {
+    LATEST.with_borrow_mut(|latest| {
+        latest.take_if(|it| (it.0, it.1) != (size, seed));
+        let run = || (size, seed, fail_and_repair(size, seed, meter));
+        let (.., experiment) = latest.get_or_insert_with(run);
+        experiment.clone()
+    })
+}
+
+/// Makes 500 of 5,000 nodes fail silently, and has the others repair their tables.
+fn fail_and_repair(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> Experiment {
     let aim = Aim::Replica { k: 5, heuristic: Heuristic::Plain };
     let without_repair = Settings {
         contact: CONTACT,

@@ -8,6 +8,8 @@ use crate::papers::{
 };
 use bivalent_overlay::pastry::{Keys, Lookups, Outcome};
 use bivalent_wire::phrase;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
@@ -19,7 +21,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "理想路由表，b = 4，|L| = 16，|M| = 32；从一个随机节点到另一个。",
         ),
         x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),
-        experiment: |size, seed, meter| sizes(size, seed, meter, mean_hops, HOPS, 150),
+        experiment: |size, seed, meter| sizes(size, seed, meter, |means| means.hops, HOPS, 150),
     },
     PaperFigure {
         name: "pastry-figure-5",
@@ -44,7 +46,9 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "同图 4：全部路由距离之和除以全部直线距离之和。",
         ),
         x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),
-        experiment: |size, seed, meter| sizes(size, seed, meter, stretch, STRETCH, 200),
+        experiment: |size, seed, meter| {
+            sizes(size, seed, meter, |means| means.stretch, STRETCH, 200)
+        },
     },
 ];
 
@@ -89,8 +93,25 @@ const STRETCH: &[(u32, i64)] = &[
     (100_000, 13_330),
 ];
 
-fn stretch(outcome: &Outcome) -> i64 {
-    from_ratio(outcome.lookups.travelled, outcome.lookups.direct)
+/// The averages over the lookups in one network, in ten-thousandths.
+#[derive(Clone, Copy)]
+struct Means {
+    hops: i64,
+    stretch: i64,
+}
+
+thread_local! {
+    /// The results by nodes, lookups and seed. Figures 4 and 6 have most of their networks in common.
+    static MEANS: RefCell<BTreeMap<(u32, u64, u64), Means>> = RefCell::default();
+}
+
+fn means(nodes: u32, lookups: u64, seed: u64, meter: ProgressMeter) -> Means {
+    let measure = || {
+        let outcome = route_between_nodes(nodes, lookups, seed, meter);
+        let stretch = from_ratio(outcome.lookups.travelled, outcome.lookups.direct);
+        Means { hops: mean_hops(&outcome), stretch }
+    };
+    MEANS.with_borrow_mut(|known| *known.entry((nodes, lookups, seed)).or_insert_with(measure))
 }
 
 /// Looks up random nodes in a network with ideal tables.
@@ -106,7 +127,7 @@ fn sizes(
     size: ExperimentSize,
     seed: u64,
     meter: ProgressMeter,
-    value: fn(&Outcome) -> i64,
+    value: fn(Means) -> i64,
     paper: &[(u32, i64)],
     tolerance: i64,
 ) -> ResultTable {
@@ -117,7 +138,7 @@ fn sizes(
     let points: Vec<_> = paper.iter().filter(|(count, _)| *count <= most).collect();
     let mut rows = Vec::new();
     for (&(count, paper), meter) in meter.split(points) {
-        let measured = value(&route_between_nodes(count, lookups, seed, meter));
+        let measured = value(means(count, lookups, seed, meter));
         let cell = compared_cell(measured, paper, tolerance);
         rows.push(ResultRow { at: count.into(), cells: vec![cell] });
     }
