@@ -41,6 +41,17 @@
     if (target instanceof Element && target.closest("#skeleton .puzzle")) document.documentElement.classList.add("has-clicked");
   });
 
+  // The program keeps the language that the address asks for, but a link that is followed before it has loaded would not.
+  document.addEventListener("click", ({ target }) => {
+    const link = target instanceof Element ? target.closest('#skeleton a[href^="?"]') : null;
+    const language = query.get("lang");
+    if (!(link instanceof HTMLAnchorElement) || !language) return;
+
+    const address = new URL(link.href);
+    address.searchParams.set("lang", language);
+    link.setAttribute("href", address.search);
+  });
+
   const titles = new Map(Object.entries(JSON.parse(document.getElementById("titles")?.textContent ?? "{}")));
   const lesson = query.get("lesson");
   const algorithm = lesson ?? /^#v1\/([^?&]+)/.exec(location.hash)?.[1] ?? query.get("algorithm") ?? "";

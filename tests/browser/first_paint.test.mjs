@@ -123,6 +123,14 @@ test("a click on the card before the app has loaded is recorded and acknowledged
   }
 });
 
+test("a tile that is clicked before the app has loaded keeps the language of the address", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  const page = await open("?lang=zh-Hans", { panels: "", before: (page) => page.route("**/*.wasm", () => {}) });
+  await page.locator('#skeleton [data-algorithm="pbft"]').click();
+  await page.waitForURL("**/?algorithm=pbft&lang=zh-Hans", { waitUntil: "domcontentloaded" });
+  assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
+});
+
 test("the first picture speaks the reader's language, and stays until the engine is there", async (t) => {
   const { open } = await chromium(t, { fresh: true });
   let release;
