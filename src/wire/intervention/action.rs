@@ -132,9 +132,7 @@ impl<I> Action<I> {
             Action::SetFailures(p, model) => Action::SetFailures(p, model),
         })
     }
-}
 
-impl<I> Action<I> {
     /// Returns the message in transit whose delivery this action affects, if any. A forgery changes
     /// only its content, and a replay sends a new message.
     pub fn affected_message(&self) -> Option<MessageId> {
@@ -146,33 +144,25 @@ impl<I> Action<I> {
             | Action::Deliver(id)
             | Action::Hold(id)
             | Action::Release(id) => Some(*id),
-            Action::Crash(_)
-            | Action::CrashDuring(..)
-            | Action::CrashDuringRestart(..)
-            | Action::Recover(..)
-            | Action::Pause(_)
-            | Action::Resume(_)
-            | Action::Fire(_)
-            | Action::Input(..)
-            | Action::Move(..)
-            | Action::SetClock(..)
-            | Action::Cut(..)
-            | Action::Heal(..)
-            | Action::Partition(_)
-            | Action::HealAll
-            | Action::SetLink(..)
-            | Action::SetSchedule(_)
-            | Action::SetCrashSemantics(_)
-            | Action::Slow(..)
-            | Action::SetBehaviour(..)
-            | Action::Forge(..)
-            | Action::Replay(..)
-            | Action::Mute(_)
-            | Action::Deafen(_)
-            | Action::Choose(..)
-            | Action::SetFailures(..)
-            | Action::Send(..)
-            | Action::Lag(..) => None,
+            _ => None,
+        }
+    }
+
+    /// Returns the process whose own event this action is, if any. Actions on messages, on links
+    /// and on groups have none.
+    pub fn process(&self) -> Option<ProcessId> {
+        match self {
+            Action::Crash(p)
+            | Action::CrashDuring(p, _)
+            | Action::CrashDuringRestart(p, _)
+            | Action::Recover(p, _)
+            | Action::Pause(p)
+            | Action::Resume(p)
+            | Action::Input(p, _)
+            | Action::Move(p, _)
+            | Action::Lag(p, _)
+            | Action::SetClock(p, _) => Some(*p),
+            _ => None,
         }
     }
 }

@@ -164,20 +164,18 @@ impl FaultBudget {
     /// first.
     pub fn up_to(most: u8, limits: Self) -> Vec<Self> {
         let counts = |limit: u8| (0..=limit.min(most)).rev();
-        let mut all: Vec<Self> = counts(limits.timeouts)
-            .flat_map(|timeouts| counts(limits.crashes).map(move |crashes| (timeouts, crashes)))
-            .flat_map(|so_far| {
-                counts(limits.duplicates).map(move |duplicates| (so_far, duplicates))
-            })
-            .flat_map(|so_far| counts(limits.lies).map(move |lies| (so_far, lies)))
-            .map(|(((timeouts, crashes), duplicates), lies)| Self {
-                crashes,
-                timeouts,
-                duplicates,
-                lies,
-            })
-            .filter(|faults| faults.sum() <= most)
-            .collect();
+        let mut all = Vec::new();
+        for timeouts in counts(limits.timeouts) {
+            for crashes in counts(limits.crashes) {
+                for duplicates in counts(limits.duplicates) {
+                    for lies in counts(limits.lies) {
+                        all.push(Self { crashes, timeouts, duplicates, lies });
+                    }
+                }
+            }
+        }
+
+        all.retain(|faults| faults.sum() <= most);
         all.compact_sort_by_key(|faults| faults.sum());
         all
     }

@@ -118,7 +118,7 @@ impl FaultRow {
 }
 
 /// The result of a search.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ResultTable {
     pub properties: Vec<PropertyRow>,
@@ -199,15 +199,7 @@ impl ResultTable {
             (faults, scope.omissions.clone())
         };
         let (searches, budgets) = searches.iter().copied().unzip();
-        Self {
-            properties,
-            searches,
-            budgets,
-            faults,
-            omissions,
-            unreached: Vec::new(),
-            observed: Observations::default(),
-        }
+        Self { properties, searches, budgets, faults, omissions, ..Self::default() }
     }
 
     /// Enters the results of simulated runs, and a counterexample.

@@ -16,9 +16,8 @@ pub enum Emphasis {
 impl RunView {
     /// Returns the property that the engine reports as failed.
     pub fn failure(&self) -> Option<&PropertyStatus> {
-        self.properties
-            .iter()
-            .find(|property| Some(&property.name) == self.failed_property.as_ref())
+        let name = self.failed_property.as_ref()?;
+        self.properties.iter().find(|property| property.name == *name)
     }
 
     /// Returns the emphasis of a step at which the run reaches its result, or ends with it.

@@ -211,6 +211,11 @@ impl Chapter {
 }
 
 impl Stop {
+    /// Creates a stop that is derived from the events of a run.
+    pub fn event(step: u32, title: String, caption: String) -> Self {
+        Self { step, kind: StopKind::Event, title, caption, ..Self::default() }
+    }
+
     /// Returns the stop's caption, or its title if it has none.
     pub fn note(&self) -> StepNote {
         let text = if self.caption.is_empty() { &self.title } else { &self.caption };

@@ -44,37 +44,24 @@ pub enum FixResult {
 }
 
 impl FixResult {
-    const ALL: [Self; 12] = [
-        Self::FailsInSameOrder,
-        Self::FailsInWrittenOrder,
-        Self::FailsInOtherOrder,
-        Self::MissesGoal,
-        Self::HoldsInAllRuns,
-        Self::HoldsWithinBounds,
-        Self::Deadlocks,
-        Self::Stuck,
-        Self::FailsBeyondAssumptions,
-        Self::SkipsAssertion,
-        Self::Idle,
-        Self::NotProved,
+    /// The results, with their names in links.
+    const NAMES: [(Self, &str); 12] = [
+        (Self::FailsInSameOrder, "replayed"),
+        (Self::FailsInWrittenOrder, "written"),
+        (Self::FailsInOtherOrder, "refuted"),
+        (Self::MissesGoal, "unreached"),
+        (Self::HoldsInAllRuns, "proved"),
+        (Self::HoldsWithinBounds, "bounded"),
+        (Self::Deadlocks, "deadlocks"),
+        (Self::Stuck, "stuck"),
+        (Self::FailsBeyondAssumptions, "beyond"),
+        (Self::SkipsAssertion, "vacuous"),
+        (Self::Idle, "idle"),
+        (Self::NotProved, "unproved"),
     ];
 
-    /// Returns the result's name in links.
     fn name(self) -> &'static str {
-        match self {
-            Self::FailsInSameOrder => "replayed",
-            Self::FailsInWrittenOrder => "written",
-            Self::FailsInOtherOrder => "refuted",
-            Self::MissesGoal => "unreached",
-            Self::HoldsInAllRuns => "proved",
-            Self::HoldsWithinBounds => "bounded",
-            Self::Deadlocks => "deadlocks",
-            Self::Stuck => "stuck",
-            Self::FailsBeyondAssumptions => "beyond",
-            Self::SkipsAssertion => "vacuous",
-            Self::Idle => "idle",
-            Self::NotProved => "unproved",
-        }
+        Self::NAMES.iter().find(|(result, _)| *result == self).map_or("", |(_, name)| name)
     }
 
     /// Returns the verdict whose mark stands for the result.
@@ -162,7 +149,7 @@ impl FixCheck {
     pub fn parse(text: &str) -> Option<Self> {
         let mut parts = text.split('.');
         let name = parts.next()?;
-        let result = FixResult::ALL.into_iter().find(|result| result.name() == name)?;
+        let (result, _) = FixResult::NAMES.into_iter().find(|(_, known)| *known == name)?;
         let digest = u32::from_str_radix(parts.next()?, 16).ok()?;
         let mut check = Self { result, digest, ..Self::default() };
         for part in parts {
