@@ -4,6 +4,7 @@
 //! fact) is extracted from each process's state, and a predicate over all facts returns the
 //! processes that violate the property.
 
+use super::waits::group_by_reason;
 use crate::check::{Monitor, PropertyVerdict, VerdictStatus, describe_pending};
 use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, digest_of,
@@ -11,7 +12,6 @@ use crate::sim::{
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::hash::Hash;
-use std::marker::PhantomData;
 
 /// The verdict on an invariant that was never violated.
 const NEVER_VIOLATED: Phrase = phrase!("It has held at every step.", "到目前为止，每一步都成立。");
@@ -129,21 +129,16 @@ pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
 
 /// The monitor of an [`Invariant`].
 pub fn invariant_monitor<P: Process, I: Invariant<P>>() -> Box<dyn Monitor<P>> {
-    Box::new(InvariantMonitor {
-        invariant: I::default(),
-        violation: None::<I::Violation>,
-        process: PhantomData,
-    })
+    Box::new(InvariantMonitor { invariant: I::default(), violation: None::<I::Violation> })
 }
 
 #[derive(Clone)]
-struct InvariantMonitor<P, I, B> {
+struct InvariantMonitor<I, V> {
     invariant: I,
-    violation: Option<B>,
-    process: PhantomData<fn() -> P>,
+    violation: Option<V>,
 }
 
-impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Violation> {
+impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<I, I::Violation> {
     fn property(&self) -> (&'static str, Phrase) {
         (I::NAME, I::TITLE)
     }
@@ -279,15 +274,8 @@ impl<P: Process> Monitor<P> for Eventually<P> {
 
 /// Writes one sentence for each distinct obstacle, naming the processes that it blocks.
 pub fn describe_obstacles(obstacles: &[(ProcessId, Phrase)], language: Language) -> String {
-    let mut groups: Vec<(Phrase, Vec<ProcessId>)> = Vec::new();
-    for (p, why) in obstacles {
-        match groups.iter_mut().find(|(known, _)| known == why) {
-            Some((_, who)) => who.push(*p),
-            None => groups.push((*why, vec![*p])),
-        }
-    }
-    let sentences = groups.into_iter().map(|(why, who)| {
-        let who = list(language, who);
+    let groups = group_by_reason(obstacles.iter().copied(), language);
+    let sentences = groups.into_iter().map(|(who, why)| {
         let why = why.say(language);
         say!(language, "Never at {who}: {why}.", "在 {who} 上永远无法满足：{why}。")
     });

@@ -197,14 +197,11 @@ impl RegisterHistory {
         let view = |(index, one): (usize, &Operation<RegisterAction>)| {
             let (start, end) = self.steps_of(index);
             let (kind, value, expected) = operation_parts(&one.action);
-            let end = one.end.map(|_| end);
-            let client = one.client;
-            let of = one.object;
             OperationView {
-                client,
+                client: one.client,
                 start,
-                end,
-                of,
+                end: one.end.map(|_| end),
+                of: one.object,
                 kind,
                 value,
                 expected,

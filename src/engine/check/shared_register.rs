@@ -7,7 +7,7 @@ use super::register_history::{
 use super::store::StoreKey;
 use super::value::Value;
 use super::verdict::{Monitor, PropertyVerdict, VerdictClaim, describe_storage_losses};
-use super::waits::MessageWait;
+use super::waits::{MessageWait, group_by_reason};
 use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Recovery, digest_of,
 };
@@ -153,26 +153,23 @@ impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
     }
 
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        match self.byzantine_client {
-            Some(byzantine_client)
-                if Monitor::<P>::status(self, engine) == VerdictStatus::Unknown =>
-            {
-                let why = say!(
-                    language,
-                    "{byzantine_client} is Byzantine and may have written anything, so the other clients' reads cannot be checked.",
-                    "{byzantine_client} 是拜占庭节点，可能写入过任何值，因此无法检查其他客户端读到的值。"
-                );
-                PropertyVerdict { status: VerdictStatus::Unknown, why, witness: Vec::new() }
-            }
-            _ => {
-                let verdict = self.history.verdict(language);
-                let last = verdict.witness.last().copied().unwrap_or_default();
-                let is_violated = verdict.status == VerdictStatus::Violated;
-                match P::inconsistency_cause(engine, last, language).filter(|_| is_violated) {
-                    Some(cause) => verdict.with_cause(cause, language),
-                    None => verdict,
-                }
-            }
+        if let Some(byzantine_client) = self.byzantine_client
+            && !self.history.is_violated()
+        {
+            let why = say!(
+                language,
+                "{byzantine_client} is Byzantine and may have written anything, so the other clients' reads cannot be checked.",
+                "{byzantine_client} 是拜占庭节点，可能写入过任何值，因此无法检查其他客户端读到的值。"
+            );
+            return PropertyVerdict { status: VerdictStatus::Unknown, why, witness: Vec::new() };
+        }
+
+        let verdict = self.history.verdict(language);
+        let last = verdict.witness.last().copied().unwrap_or_default();
+        let is_violated = verdict.status == VerdictStatus::Violated;
+        match P::inconsistency_cause(engine, last, language).filter(|_| is_violated) {
+            Some(cause) => verdict.with_cause(cause, language),
+            None => verdict,
         }
     }
 
@@ -276,10 +273,7 @@ fn obstacles<P: SharedRegister>(
     all: ProcessSet,
     language: Language,
 ) -> Vec<(String, ProgressObstacle)> {
-    ProgressObstacle::group_by_obstacle(
-        all.iter().map(|p| (p, P::explain_obstacle(engine, p, language))),
-        language,
-    )
+    group_by_reason(all.iter().map(|p| (p, P::explain_obstacle(engine, p, language))), language)
 }
 
 impl<P: SharedRegister> Monitor<P> for RegisterTermination {

@@ -1,5 +1,6 @@
 //! The replicated service: a small key-value store.
 
+use super::register_history::to_history_value;
 use crate::check::RegisterEvent;
 use bivalent_consistency::RegisterAction;
 use std::fmt;
@@ -37,7 +38,7 @@ impl KeyValueOperation {
     /// Returns the equivalent invocation on a register.
     pub fn to_invocation(self) -> RegisterAction {
         match self {
-            Self::Put(_, new) => RegisterAction::Write(i64::from(new).into()),
+            Self::Put(_, new) => RegisterAction::Write(to_history_value(new)),
             Self::Add(_, more) => RegisterAction::Add(more.into()),
             Self::Get(_) => RegisterAction::Read(None),
         }
@@ -50,13 +51,11 @@ impl KeyValueOperation {
             Self::Put(_, new) => (result, new),
             Self::Add(_, more) => (result.wrapping_sub(more), result),
             Self::Get(_) => {
-                return RegisterEvent::Respond(RegisterAction::Read(Some(
-                    i64::from(result).into(),
-                )));
+                let read = Some(to_history_value(result));
+                return RegisterEvent::Respond(RegisterAction::Read(read));
             }
         };
-        let expected = i64::from(expected).into();
-        let new = i64::from(new).into();
+        let [expected, new] = [expected, new].map(to_history_value);
         RegisterEvent::Respond(RegisterAction::CompareAndSet { expected, new, was_set: Some(true) })
     }
 }

@@ -133,6 +133,21 @@ pub fn with_blocking_faults<P: Process>(
     }
 }
 
+/// Groups the processes that are blocked for the same reason: (their names, the reason).
+pub(super) fn group_by_reason<R: PartialEq>(
+    reasons: impl Iterator<Item = (ProcessId, R)>,
+    language: Language,
+) -> Vec<(String, R)> {
+    let mut groups: Vec<(Vec<ProcessId>, R)> = Vec::new();
+    for (p, reason) in reasons {
+        match groups.iter_mut().find(|(_, known)| *known == reason) {
+            Some((processes, _)) => processes.push(p),
+            None => groups.push((vec![p], reason)),
+        }
+    }
+    groups.into_iter().map(|(processes, reason)| (list(language, processes), reason)).collect()
+}
+
 /// Writes the reason for a pending verdict, given a clause that says what is `missing`.
 pub fn describe_pending<P: Process>(
     engine: &dyn GlobalState<P>,

@@ -31,21 +31,16 @@ pub fn random_faults(
             Intervention { step, action: fault(&mut rng, processes) }
         })
         .collect();
-    let repairs = [Action::HealAll, Action::SetLink(None, LinkQuality::default())];
+
+    let mut repairs = vec![Action::HealAll, Action::SetLink(None, LinkQuality::default())];
     if recovery == Recovery::Never {
         drawn.retain(crash_stop_filter(processes));
-        drawn.extend(
-            repairs.into_iter().zip(step + 1..).map(|(action, step)| Intervention { step, action }),
-        );
-        return drawn;
+    } else {
+        // Crash first, which cancels a planned mid-step crash.
+        let all = (0..processes).map(ProcessId);
+        repairs.extend(all.flat_map(|p| [Action::Crash(p), Action::Recover(p, None)]));
     }
-    // Crash first, which cancels a planned mid-step crash.
-    let back = (0..processes).map(ProcessId);
-    let back = back.flat_map(|p| [Action::Crash(p), Action::Recover(p, None)]);
-    for action in repairs.into_iter().chain(back) {
-        step += 1;
-        drawn.push(Intervention { step, action });
-    }
+    drawn.extend((step + 1..).zip(repairs).map(|(step, action)| Intervention { step, action }));
     drawn
 }
 

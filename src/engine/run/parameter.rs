@@ -87,6 +87,19 @@ pub const fn option_names<T: Copy, const N: usize>(
 pub const FLAG_OPTIONS: &[(&str, Phrase)] =
     &[("off", phrase!("off", "关")), ("on", phrase!("on", "开"))];
 
+/// Parses the value of the parameter `name`, which is a number from `low` to `high`.
+pub(super) fn parse_number(
+    name: &str,
+    text: &str,
+    low: u64,
+    high: u64,
+) -> Result<u64, SettingError> {
+    match text.parse() {
+        Ok(value) if (low..=high).contains(&value) => Ok(value),
+        _ => Err(SettingError::NotInRange { name: name.to_owned(), text: clip(text), low, high }),
+    }
+}
+
 /// Parses a flag as a link or a program writes it.
 fn parse_flag(text: &str) -> Option<bool> {
     match &*text.to_ascii_lowercase() {
@@ -330,28 +343,19 @@ impl Parameter {
         match self.kind {
             ParameterKind::Number { .. } | ParameterKind::Processes | ParameterKind::Fraction => {
                 let (low, high) = self.kind.range();
-                let value = text.parse().ok().filter(|value| (low..=high).contains(value));
-                value.ok_or_else(|| {
-                    let text = clip(text);
-                    let low = low.into();
-                    let high = high.into();
-                    SettingError::NotInRange { name, text, low, high }
-                })
+                Ok(parse_number(self.name, text, low.into(), high.into())? as u32)
             }
             ParameterKind::Text(TextSyntax { expected, .. }) => {
                 Err(SettingError::InvalidSyntax { name, text: clip(text), expected })
             }
             ParameterKind::Flag if let Some(is_on) = parse_flag(text) => Ok(is_on.into()),
             ParameterKind::Choice(_) | ParameterKind::Variant(_) | ParameterKind::Flag => {
-                let options = self.kind.options();
-                options.iter().position(|(o, _)| *o == text).map(|index| index as u32).ok_or_else(
-                    || {
-                        let names: Vec<&str> = options.iter().map(|(o, _)| *o).collect();
-                        let text = clip(text);
-                        let options = names.join(", ");
-                        SettingError::NotAnOption { name, text, options }
-                    },
-                )
+                let names = || self.kind.options().iter().map(|(name, _)| *name);
+                let Some(index) = names().position(|name| name == text) else {
+                    let options = names().collect::<Vec<_>>().join(", ");
+                    return Err(SettingError::NotAnOption { name, text: clip(text), options });
+                };
+                Ok(index as u32)
             }
         }
     }
@@ -423,7 +427,7 @@ pub fn localize_options(all: &[(&str, Phrase)], language: Language) -> Vec<(Stri
 }
 
 /// The values of a protocol's parameters. Missing ones have their defaults.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProtocolSettings {
     parameters: &'static [Parameter],
     values: BTreeMap<&'static str, u32>,
@@ -435,12 +439,7 @@ pub struct ProtocolSettings {
 
 impl ProtocolSettings {
     pub fn new(parameters: &'static [Parameter]) -> Self {
-        Self {
-            parameters,
-            values: BTreeMap::new(),
-            texts: BTreeMap::new(),
-            program_parameters: &[],
-        }
+        Self { parameters, ..Self::default() }
     }
 
     /// The value of a parameter. Several parameters can share a name, with different defaults.

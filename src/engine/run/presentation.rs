@@ -136,7 +136,7 @@ pub enum Voice {
 
 // The types of a protocol's processes.
 type MessageOf<P> = <<P as Protocol>::Process as Process>::Message;
-type OutputOf<P> = <<P as Protocol>::Process as Process>::Output;
+pub(super) type OutputOf<P> = <<P as Protocol>::Process as Process>::Output;
 type TimerOf<P> = <<P as Protocol>::Process as Process>::Timer;
 type InputOf<P> = <<P as Protocol>::Process as Process>::Input;
 type ReasonOf<P> = <<P as Protocol>::Process as Process>::Reason;

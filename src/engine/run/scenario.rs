@@ -1,6 +1,6 @@
 //! A scenario: everything that determines a run.
 
-use super::parameter::{DEFAULT_SEED, Parameter, ProtocolSettings, SettingError};
+use super::parameter::{DEFAULT_SEED, Parameter, ProtocolSettings, SettingError, parse_number};
 use crate::sim::{
     Action, CanvasPosition, CrashSemantics, EngineSettings, LinkQuality, Network,
     PARTS_PER_THOUSAND, ProcessId, Recovery, Schedule, Time,
@@ -162,10 +162,11 @@ impl Scenario {
     ///
     /// Returns an error that lists the allowed values if the name or value is invalid.
     pub fn set(&mut self, name: &str, text: &str) -> Result<(), ScenarioError> {
-        let chance = i64::from(PARTS_PER_THOUSAND) as u64;
+        let number = |low, high| parse_number(name, text, low, high);
+        let chance = u64::from(PARTS_PER_THOUSAND);
         match name {
-            "n" => self.processes = number(name, text, 1, MAX_PROCESSES.into())? as u32,
-            "seed" => self.seed = number(name, text, 0, u64::MAX)?,
+            "n" => self.processes = number(1, MAX_PROCESSES.into())? as u32,
+            "seed" => self.seed = number(0, u64::MAX)?,
             "schedule" => {
                 let bad = || ScenarioError::Schedule(clip(text));
                 self.schedule = intervention::parse_schedule(text).ok_or_else(bad)?;
@@ -174,14 +175,12 @@ impl Scenario {
                 let bad = || ScenarioError::Crashes(clip(text));
                 self.crashes = intervention::parse_crash_semantics(text).ok_or_else(bad)?;
             }
-            "loss" => self.quality.loss = number(name, text, 0, chance)? as u16,
-            "dup" => self.quality.duplicate = number(name, text, 0, chance)? as u16,
-            "reorder" => self.quality.reorder = number(name, text, 0, chance)? as u16,
-            "jitter" => self.jitter = number(name, text, 0, MAX_JITTER.into())? as u32,
-            "fifo" => self.fifo = number(name, text, 0, 1)? == 1,
-            "storm" => {
-                self.random_fault_count = number(name, text, 0, MAX_RANDOM_FAULTS.into())? as u32
-            }
+            "loss" => self.quality.loss = number(0, chance)? as u16,
+            "dup" => self.quality.duplicate = number(0, chance)? as u16,
+            "reorder" => self.quality.reorder = number(0, chance)? as u16,
+            "jitter" => self.jitter = number(0, MAX_JITTER.into())? as u32,
+            "fifo" => self.fifo = number(0, 1)? == 1,
+            "storm" => self.random_fault_count = number(0, MAX_RANDOM_FAULTS.into())? as u32,
             ShownClocks::FIELD => {
                 let bad = || ScenarioError::Clocks(clip(text));
                 self.clocks = ShownClocks::read(text).ok_or_else(bad)?;
@@ -281,13 +280,6 @@ impl Scenario {
     /// The ids of the processes.
     pub fn ids(&self) -> impl Iterator<Item = ProcessId> + use<> {
         (0..self.processes).map(ProcessId)
-    }
-}
-
-fn number(name: &str, text: &str, low: u64, high: u64) -> Result<u64, SettingError> {
-    match text.parse() {
-        Ok(value) if (low..=high).contains(&value) => Ok(value),
-        _ => Err(SettingError::NotInRange { name: name.to_owned(), text: clip(text), low, high }),
     }
 }
 

@@ -112,6 +112,10 @@ impl Standing {
     pub fn in_epoch(self, epoch: Epoch) -> Self {
         Self { epoch: Some(epoch), ..self }
     }
+
+    pub fn has_role(self, kind: RoleKind) -> bool {
+        self.role.is_some_and(|role| role.kind == kind)
+    }
 }
 
 /// A change of a process's standing in one step.

@@ -63,7 +63,7 @@ impl<'a, P: Process> Step<'a, P> {
 impl<'a, P: Protocol> LogReader<'a, P> {
     /// Returns the reactions in a step: one per process at the start, and at most one later.
     pub fn reactions(self, number: u32) -> impl Iterator<Item = Step<'a, P::Process>> {
-        let event = self.step_record(number).map(|record| &record.event);
+        let event = self.event(number);
         let acting = match event.map(|event| (event, event.process())) {
             Some((Event::Start, _)) => 0..self.process_count(),
             Some((_, Some(p))) => p.0..p.0 + 1,

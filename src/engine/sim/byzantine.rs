@@ -45,10 +45,9 @@ impl<M: Clone> ByzantineState<M> {
 /// Compares behaviour and recorded messages, ignoring message IDs.
 impl<M: PartialEq> PartialEq for ByzantineState<M> {
     fn eq(&self, other: &Self) -> bool {
-        let contents = |byzantine: &Self| byzantine.seen.len();
         let mut pairs = self.seen.iter().zip(&other.seen);
         self.behaviour == other.behaviour
-            && contents(self) == contents(other)
+            && self.seen.len() == other.seen.len()
             && pairs.all(|(a, b)| a.to == b.to && a.message == b.message)
     }
 }

@@ -106,6 +106,11 @@ impl<P: Process> Configuration<P> {
         (0..self.process_count()).map(ProcessId)
     }
 
+    /// Returns the processes whose state satisfies a predicate.
+    pub fn processes_where(&self, is_wanted: impl Fn(&ProcessState<P>) -> bool) -> ProcessSet {
+        self.process_ids().filter(|p| is_wanted(self.state_of(*p))).collect()
+    }
+
     /// Returns the names of the Byzantine behaviours that the processes support.
     pub fn byzantine_behaviours(&self) -> &'static [&'static str] {
         self.states.first().map_or(&[], |slot| slot.process.behaviours())

@@ -40,19 +40,7 @@ impl<P: Process> Event<P> {
             Event::Deliver { to, .. } => Some(*to),
             Event::Fire { id, .. } => Some(id.process),
             Event::Choose { process, .. } => Some(*process),
-            Event::Intervention(action) => match **action {
-                Action::Crash(p)
-                | Action::CrashDuring(p, _)
-                | Action::CrashDuringRestart(p, _)
-                | Action::Recover(p, _)
-                | Action::Pause(p)
-                | Action::Resume(p)
-                | Action::Input(p, _)
-                | Action::Move(p, _)
-                | Action::Lag(p, _)
-                | Action::SetClock(p, _) => Some(p),
-                _ => None,
-            },
+            Event::Intervention(action) => action.process(),
             Event::Start | Event::Idle | Event::Refused(..) => None,
         }
     }

@@ -157,9 +157,7 @@ impl<P: Process> GlobalState<P> for Engine<P> {
     }
 
     fn surviving(&self) -> ProcessSet {
-        let configuration = self.configuration();
-        let is_left = |p: &ProcessId| configuration.state_of(*p).status != ProcessStatus::Stopped;
-        configuration.process_ids().filter(is_left).collect()
+        self.configuration().processes_where(|state| state.status != ProcessStatus::Stopped)
     }
 
     fn is_timer_set(&self, p: ProcessId, timer: P::Timer) -> bool {

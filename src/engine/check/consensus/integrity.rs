@@ -48,27 +48,24 @@ impl<P: Consensus> Monitor<P> for Integrity {
 
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let status = Monitor::<P>::status(self, engine);
-        match self.twice {
-            Some((Decision { process, value, step, .. }, again)) => {
-                let other = again.value;
-                let later = again.step;
-                let why = say!(
-                    language,
-                    "{process} decided {value} at step {step} and {other} at step {later}.",
-                    "{process} 在第 {step} 步决定了 {value}，在第 {later} 步又决定了 {other}。",
-                );
-                let verdict = PropertyVerdict { status, why, witness: vec![step, later] };
-                let itself = ProcessSet::from_iter([process]);
-                match describe_storage_losses(engine, itself, later, language) {
-                    Some(cause) => verdict.with_cause(cause, language),
-                    None => verdict,
-                }
-            }
-            None => PropertyVerdict {
-                status,
-                why: say!(language, "No process changed a decision.", "没有进程改变过自己的决定。",),
-                witness: Vec::new(),
-            },
+        let Some((Decision { process, value, step, .. }, again)) = self.twice else {
+            let why =
+                say!(language, "No process changed a decision.", "没有进程改变过自己的决定。");
+            return PropertyVerdict { status, why, witness: Vec::new() };
+        };
+
+        let other = again.value;
+        let later = again.step;
+        let why = say!(
+            language,
+            "{process} decided {value} at step {step} and {other} at step {later}.",
+            "{process} 在第 {step} 步决定了 {value}，在第 {later} 步又决定了 {other}。",
+        );
+        let verdict = PropertyVerdict { status, why, witness: vec![step, later] };
+        let itself = ProcessSet::from_iter([process]);
+        match describe_storage_losses(engine, itself, later, language) {
+            Some(cause) => verdict.with_cause(cause, language),
+            None => verdict,
         }
     }
 

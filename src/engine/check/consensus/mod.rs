@@ -98,21 +98,6 @@ impl ProgressObstacle {
     pub fn from_crashes(why: String, crashed: ProcessSet) -> Self {
         Self { why, crashed, voters: ProcessSet::default() }
     }
-
-    /// Groups the processes that have the same obstacle: (their names, the obstacle).
-    pub(crate) fn group_by_obstacle(
-        obstacles: impl Iterator<Item = (ProcessId, Self)>,
-        language: Language,
-    ) -> Vec<(String, Self)> {
-        let mut groups: Vec<(Vec<ProcessId>, Self)> = Vec::new();
-        for (p, obstacle) in obstacles {
-            match groups.iter_mut().find(|(_, known)| *known == obstacle) {
-                Some((processes, _)) => processes.push(p),
-                None => groups.push((vec![p], obstacle)),
-            }
-        }
-        groups.into_iter().map(|(processes, it)| (list(language, processes), it)).collect()
-    }
 }
 
 /// The protocol's own words for votes, ballots and decisions, used in explanations.

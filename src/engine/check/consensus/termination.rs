@@ -1,7 +1,7 @@
 //! Termination: every correct process decides eventually.
 
 use super::{Consensus, ConsensusEvent, ProgressObstacle, Value, WaitingFor};
-use crate::check::waits::{append_blocking_faults, can_hear_from};
+use crate::check::waits::{append_blocking_faults, can_hear_from, group_by_reason};
 use crate::check::{MessageWait, Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of};
 use bivalent_wire::property::TERMINATION;
@@ -156,10 +156,7 @@ fn blocked<P: Consensus>(
     all: &[ProcessId],
     language: Language,
 ) -> Vec<(String, ProgressObstacle)> {
-    ProgressObstacle::group_by_obstacle(
-        all.iter().map(|p| (*p, P::explain_obstacle(engine, *p, language))),
-        language,
-    )
+    group_by_reason(all.iter().map(|p| (*p, P::explain_obstacle(engine, *p, language))), language)
 }
 
 /// True if `p` can currently reach a quorum.

@@ -4,11 +4,13 @@ mod event_log;
 mod index;
 mod pages;
 
+use super::presentation::OutputOf;
 use super::protocol::Protocol;
 use super::standing::StandingChange;
 use super::time_machine::TimeMachine;
 use crate::sim::{
-    Event, GlobalState, LossReason, MessageId, ObservedEffect, Process, ProcessId, Time, TimerId,
+    Action, Event, GlobalState, LossReason, MessageId, ObservedEffect, Process, ProcessId, Time,
+    TimerId,
 };
 
 pub(super) use event_log::EventLog;
@@ -201,11 +203,35 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         self.page(step)?.record(step)
     }
 
+    /// Returns the event of a step, if it has been computed.
+    pub fn event(self, step: u32) -> Option<&'a Event<P::Process>> {
+        Some(&self.step_record(step)?.event)
+    }
+
+    /// Returns the intervention that has taken effect in a step, unless it only chose the event.
+    pub fn intervention(self, step: u32) -> Option<&'a Action<<P::Process as Process>::Input>> {
+        let Event::Intervention(action) = self.event(step)? else { return None };
+        Some(action)
+    }
+
+    /// True if the step is an intervention that was not possible.
+    pub fn is_refused(self, step: u32) -> bool {
+        matches!(self.event(step), Some(Event::Refused(_)))
+    }
+
     /// The effects of a step.
     pub fn effects(self, step: u32) -> &'a [LoggedEffect<P::Process>] {
         let numbers = self.events.index.first_effect(step)
             ..self.events.index.first_effect(step.saturating_add(1));
         self.page(step).map_or(&[], |page| page.effects(numbers))
+    }
+
+    /// Returns the outputs of a step, each with its process.
+    pub fn outputs(self, step: u32) -> impl Iterator<Item = (ProcessId, &'a OutputOf<P>)> {
+        self.effects(step).iter().filter_map(|effect| match effect {
+            LoggedEffect::Output(p, output) => Some((*p, output)),
+            _ => None,
+        })
     }
 
     /// Returns the changes of role, term, view or ballot in a step after the start.

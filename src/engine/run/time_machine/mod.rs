@@ -150,25 +150,19 @@ impl<P: Protocol> TimeMachine<P> {
         now.finish_step();
         let timelines = now.statuses().map(|(_, status)| vec![(0, status)]).collect();
         let snapshots = BTreeMap::from([(0, now.clone())]);
-        let stride = FIRST_STRIDE;
-        let checks = BTreeMap::new();
-        let bugs = scenario.settings.enabled_bugs().map(|(_, wrong)| wrong).collect();
-        let kinds = now.protocol.kinds(&scenario.settings);
-        let mismatch = None;
-        let replay_cursor = RefCell::default();
         Ok(Self {
             plan,
             standings: Standings::new(&now.protocol, &now.engine),
+            bugs: scenario.settings.enabled_bugs().map(|(_, wrong)| wrong).collect(),
+            kinds: now.protocol.kinds(&scenario.settings),
             now,
             events,
             timelines,
             snapshots,
-            stride,
-            checks,
-            mismatch,
-            bugs,
-            kinds,
-            replay_cursor,
+            stride: FIRST_STRIDE,
+            checks: BTreeMap::new(),
+            mismatch: None,
+            replay_cursor: RefCell::default(),
             transitions: RefCell::default(),
         })
     }
@@ -334,11 +328,8 @@ impl<P: Protocol> TimeMachine<P> {
 
     /// Returns the message to show if the memory limit ends the run at the current step.
     pub fn describe_memory_limit(&self, language: Language) -> Option<String> {
-        Some(limit::describe_memory_overrun(
-            self.now.engine.memory_overrun()?,
-            self.step(),
-            language,
-        ))
+        let overrun = self.now.engine.memory_overrun()?;
+        Some(limit::describe_memory_overrun(overrun, self.step(), language))
     }
 
     /// Previews the next step, if there is one, by taking it on a copy of the current state.

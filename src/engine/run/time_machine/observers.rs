@@ -26,11 +26,9 @@ fn notify_event<P: Process>(monitors: &mut [Box<dyn Monitor<P>>], step: u32, eve
         Event::Deliver { id, to, .. } => {
             monitors.iter_mut().for_each(|m| m.on_deliver(step, *id, *to));
         }
-        Event::Intervention(action) => {
-            if let Action::SetBehaviour(group, _) = &**action {
-                monitors
-                    .iter_mut()
-                    .for_each(|m| group.iter().for_each(|p| m.on_byzantine(step, *p)));
+        Event::Intervention(action) if let Action::SetBehaviour(group, _) = &**action => {
+            for monitor in monitors {
+                group.iter().for_each(|p| monitor.on_byzantine(step, *p));
             }
         }
         _ => {}

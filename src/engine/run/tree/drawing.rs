@@ -121,12 +121,8 @@ impl<P: Protocol> RunTree<P> {
 
         self.push_undo(self.here());
         self.save_known_steps();
-        self.branch_off(
-            same,
-            BranchCause::Intervention(intervention.to_string()),
-            scenario,
-            checks,
-        );
+        let cause = BranchCause::Intervention(intervention.to_string());
+        self.branch_off(same, cause, scenario, checks);
         self.machine = machine;
         self.check_invariants();
         Ok(())

@@ -14,7 +14,7 @@ use super::authored::remove_outdated_words;
 use super::protocol::{InputError, Protocol};
 use super::scenario::{MAX_INTERVENTIONS, Scenario};
 use super::time_machine::{MAX_STEPS, TimeMachine};
-use crate::sim::{Action, Event, InterventionRefusal};
+use crate::sim::{Action, InterventionRefusal};
 use bivalent_wire::intervention::Intervention;
 use bivalent_wire::link::figure::Figure;
 use std::collections::BTreeMap;
@@ -443,13 +443,8 @@ fn without_refused<P: Protocol>(
     while let Some(last) = scenario.interventions.last().map(|last| last.step) {
         let mut machine = TimeMachine::new(protocol.clone(), &scenario)?;
         taken += machine.seek(last);
-        let is_refused = |step| {
-            let record = machine.log().step_record(step);
-            record.is_some_and(|record| matches!(record.event, Event::Refused(_)))
-        };
-        let refused =
-            scenario.interventions.iter().position(|it| it.step > after && is_refused(it.step));
-        let Some(refused) = refused else { break };
+        let is_refused = |it: &Intervention| it.step > after && machine.log().is_refused(it.step);
+        let Some(refused) = scenario.interventions.iter().position(is_refused) else { break };
         // Later interventions may be possible without it. Finding out takes a replay, so the total
         // work is bounded.
         match taken < MAX_STEPS {

@@ -4,7 +4,7 @@ use super::queue::{NOT_QUEUED, PendingEvent};
 use super::{DeliveryState, Engine};
 use crate::sim::{
     Action, CanvasPosition, CrashRetention, Envelope, FailureModel, ForgeError, HONEST_BEHAVIOUR,
-    InterventionRefusal, LinkQuality, LocalClock, LossReason, MessageId, ObservedEffect, Observer,
+    InterventionRefusal, LocalClock, LossReason, MessageId, ObservedEffect, Observer,
     PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet, ProcessStatus, RecoveredState, Recovery,
     Time, TimerId,
 };
@@ -19,7 +19,7 @@ impl<P: Process> Engine<P> {
     /// Returns the reason if it is not.
     pub fn check_action(&self, action: &Action<P::Input>) -> Result<(), InterventionRefusal> {
         match action {
-            Action::Input(p, _) => self.check_up(*p),
+            Action::Input(p, _) | Action::Pause(p) => self.check_up(*p),
             Action::Crash(p) | Action::CrashDuring(p, _) => {
                 self.check_up(*p)?;
                 self.check_failure_model(*p, FailureModel::Stop)
@@ -33,11 +33,6 @@ impl<P: Process> Engine<P> {
                 ProcessStatus::Stopped => Err(InterventionRefusal::PermanentlyDown(*p)),
                 _ => Err(InterventionRefusal::NotDown(*p)),
             },
-            Action::Pause(p) => match self.status(*p)? {
-                ProcessStatus::Paused => Err(InterventionRefusal::Paused(*p)),
-                ProcessStatus::Up => Ok(()),
-                _ => Err(InterventionRefusal::Down(*p)),
-            },
             Action::Resume(p) => match self.status(*p)? {
                 ProcessStatus::Paused => Ok(()),
                 _ => Err(InterventionRefusal::NotPaused(*p)),
@@ -47,35 +42,21 @@ impl<P: Process> Engine<P> {
             }
             Action::Duplicate(id) => {
                 self.buffer_key_of(*id)?;
-                match self.env.copies.get(&(id.from, id.nth)) {
-                    Some(&u16::MAX) => Err(InterventionRefusal::TooManyCopies(*id)),
-                    _ => Ok(()),
-                }
+                let copies = self.env.copies.get(&(id.from, id.nth));
+                require(copies != Some(&u16::MAX), InterventionRefusal::TooManyCopies(*id))
             }
             Action::Deliver(id) => {
-                let key = self.buffer_key_of(*id)?;
-                let envelope = self
-                    .configuration
-                    .buffer
-                    .get(key)
-                    .ok_or(InterventionRefusal::NoSuchMessage(*id))?;
-                match (
-                    self.configuration.state_of(envelope.to).status,
-                    self.fifo_predecessor(envelope),
-                ) {
-                    (ProcessStatus::Paused, _) => Err(InterventionRefusal::Paused(envelope.to)),
-                    (_, Some(first)) => Err(InterventionRefusal::FifoViolation(*id, first)),
-                    (_, None) => Ok(()),
+                let envelope = self.envelope_of(*id)?;
+                let is_paused =
+                    self.configuration.state_of(envelope.to).status == ProcessStatus::Paused;
+                require(!is_paused, InterventionRefusal::Paused(envelope.to))?;
+                match self.fifo_predecessor(envelope) {
+                    Some(first) => Err(InterventionRefusal::FifoViolation(*id, first)),
+                    None => Ok(()),
                 }
             }
-            Action::Hold(id) => match self.delivery_state(self.buffer_key_of(*id)?).held {
-                true => Err(InterventionRefusal::Held(*id)),
-                false => Ok(()),
-            },
-            Action::Release(id) => match self.delivery_state(self.buffer_key_of(*id)?).held {
-                true => Ok(()),
-                false => Err(InterventionRefusal::NotHeld(*id)),
-            },
+            Action::Hold(id) => require(!self.is_held(*id)?, InterventionRefusal::Held(*id)),
+            Action::Release(id) => require(self.is_held(*id)?, InterventionRefusal::NotHeld(*id)),
             Action::Fire(id) => {
                 self.check_up(id.process)?;
                 self.timer_kind(*id).map(|_| ()).ok_or(InterventionRefusal::NoSuchTimer(*id))
@@ -97,14 +78,12 @@ impl<P: Process> Engine<P> {
                 let drifts = -LocalClock::MAX_DRIFT..=LocalClock::MAX_DRIFT;
                 in_range("drift", i64::from(clock.drift), drifts)
             }
-            Action::Cut(from, to) => match self.link(*from, *to)? {
-                true => Err(InterventionRefusal::AlreadyCut(*from, *to)),
-                false => Ok(()),
-            },
-            Action::Heal(from, to) => match self.link(*from, *to)? {
-                true => Ok(()),
-                false => Err(InterventionRefusal::NotCut(*from, *to)),
-            },
+            Action::Cut(from, to) => {
+                require(!self.link(*from, *to)?, InterventionRefusal::AlreadyCut(*from, *to))
+            }
+            Action::Heal(from, to) => {
+                require(self.link(*from, *to)?, InterventionRefusal::NotCut(*from, *to))
+            }
             Action::Partition(group) => group.iter().try_for_each(|p| self.status(*p).map(|_| ())),
             Action::SetLink(link, quality) => {
                 if let Some((from, to)) = link {
@@ -127,7 +106,7 @@ impl<P: Process> Engine<P> {
             Action::SetFailures(p, _) => {
                 let has_failed = self.status(*p)?.is_down()
                     || self.configuration.state_of(*p).byzantine.is_some();
-                if has_failed { Err(InterventionRefusal::HasFailed(*p)) } else { Ok(()) }
+                require(!has_failed, InterventionRefusal::HasFailed(*p))
             }
             Action::HealAll | Action::SetSchedule(_) | Action::SetCrashSemantics(_) => Ok(()),
             Action::SetBehaviour(group, behaviour) => self.check_behaviour(group, behaviour),
@@ -138,10 +117,8 @@ impl<P: Process> Engine<P> {
             }
             Action::Replay(id, to) => {
                 self.status(*to)?;
-                let (by, _) = self
-                    .configuration
-                    .find_replayable(*id)
-                    .ok_or(InterventionRefusal::NotRemembered(*id))?;
+                let recorded = self.configuration.find_replayable(*id);
+                let (by, _) = recorded.ok_or(InterventionRefusal::NotRemembered(*id))?;
                 self.check_up(by)
             }
         }
@@ -205,7 +182,10 @@ impl<P: Process> Engine<P> {
                 self.env.network.cuts.extend(others.map(|other| (other, p)));
             }
             Action::HealAll => self.env.network.cuts.clear(),
-            Action::SetLink(link, quality) => self.set_link(link, quality),
+            Action::SetLink(Some(link), quality) => {
+                self.env.network.links.insert(link, quality);
+            }
+            Action::SetLink(None, quality) => self.env.network.quality = quality,
             Action::Slow(Some(link), by) => {
                 self.env.network.link_extra_latency.insert(link, by);
             }
@@ -279,13 +259,9 @@ impl<P: Process> Engine<P> {
         field: &str,
         value: u32,
     ) -> Result<P::Message, InterventionRefusal> {
-        let key = self.buffer_key_of(id)?;
-        let envelope =
-            self.configuration.buffer.get(key).ok_or(InterventionRefusal::NoSuchMessage(id))?;
+        let envelope = self.envelope_of(id)?;
         let slot = self.configuration.state_of(id.from);
-        if slot.behaviour().is_none() {
-            return Err(InterventionRefusal::NotByzantine(id.from));
-        }
+        require(slot.behaviour().is_some(), InterventionRefusal::NotByzantine(id.from))?;
         let cx = self.configuration.context(id.from);
         slot.process.forge(cx, &envelope.message, field, value).map_err(|why| match why {
             ForgeError::NoSuchField => InterventionRefusal::NoSuchField(id),
@@ -325,11 +301,7 @@ impl<P: Process> Engine<P> {
         least: FailureModel,
     ) -> Result<(), InterventionRefusal> {
         let model = self.failure_model_of(p);
-        if model <= least {
-            Ok(())
-        } else {
-            Err(InterventionRefusal::OutsideFailureModel(p, model))
-        }
+        require(model <= least, InterventionRefusal::OutsideFailureModel(p, model))
     }
 
     fn check_up(&self, p: ProcessId) -> Result<(), InterventionRefusal> {
@@ -344,14 +316,21 @@ impl<P: Process> Engine<P> {
     fn link(&self, from: ProcessId, to: ProcessId) -> Result<bool, InterventionRefusal> {
         self.status(from)?;
         self.status(to)?;
-        if from == to {
-            return Err(InterventionRefusal::SelfLink(from));
-        }
+        require(from != to, InterventionRefusal::SelfLink(from))?;
         Ok(self.env.network.is_cut(from, to))
     }
 
     pub(super) fn buffer_key_of(&self, id: MessageId) -> Result<u32, InterventionRefusal> {
         self.configuration.buffer.find(id).ok_or(InterventionRefusal::NoSuchMessage(id))
+    }
+
+    fn envelope_of(&self, id: MessageId) -> Result<&Envelope<P::Message>, InterventionRefusal> {
+        let key = self.buffer_key_of(id)?;
+        self.configuration.buffer.get(key).ok_or(InterventionRefusal::NoSuchMessage(id))
+    }
+
+    fn is_held(&self, id: MessageId) -> Result<bool, InterventionRefusal> {
+        Ok(self.delivery_state(self.buffer_key_of(id)?).held)
     }
 
     pub(super) fn timer_kind(&self, id: TimerId) -> Option<P::Timer> {
@@ -486,12 +465,8 @@ impl<P: Process> Engine<P> {
         let id = MessageId { copy: *copy, ..id };
         id.hash(&mut self.env.digest);
         let DeliveryState { due, origin, .. } = self.env.deliveries[key as usize];
-        self.put_in_transit(
-            Envelope { id, ..original },
-            due.max(self.env.now),
-            Some(origin),
-            observer,
-        );
+        let copy = Envelope { id, ..original };
+        self.put_in_transit(copy, due.max(self.env.now), Some(origin), observer);
     }
 
     /// Changes the arrival time of a message, and releases it if it was held.
@@ -562,15 +537,6 @@ impl<P: Process> Engine<P> {
             }
         }
     }
-
-    fn set_link(&mut self, link: Option<(ProcessId, ProcessId)>, quality: LinkQuality) {
-        match link {
-            Some(link) => {
-                self.env.network.links.insert(link, quality);
-            }
-            None => self.env.network.quality = quality,
-        }
-    }
 }
 
 fn in_range(
@@ -580,9 +546,10 @@ fn in_range(
 ) -> Result<(), InterventionRefusal> {
     let low = i64::from(*range.start());
     let high = i64::from(*range.end());
-    if (low..=high).contains(&value) {
-        Ok(())
-    } else {
-        Err(InterventionRefusal::OutOfRange { field, low, high })
-    }
+    require((low..=high).contains(&value), InterventionRefusal::OutOfRange { field, low, high })
+}
+
+/// Refuses an action unless `condition` holds.
+fn require(condition: bool, refusal: InterventionRefusal) -> Result<(), InterventionRefusal> {
+    if condition { Ok(()) } else { Err(refusal) }
 }

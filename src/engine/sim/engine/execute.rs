@@ -38,13 +38,8 @@ impl<P: Process> Engine<P> {
             ProcessStatus::Up | ProcessStatus::Paused => LossReason::Cut,
             ProcessStatus::Crashed | ProcessStatus::Stopped => LossReason::ReceiverDown,
         };
-        observer.effect(ObservedEffect::Lost {
-            id,
-            to,
-            message: &message,
-            why,
-            origin: Some(origin),
-        });
+        let origin = Some(origin);
+        observer.effect(ObservedEffect::Lost { id, to, message: &message, why, origin });
     }
 
     pub(super) fn fire_queued_timer(

@@ -53,7 +53,7 @@ pub struct DeliveryState {
 }
 
 /// The protocol-independent part of an engine: time, network, schedule, clocks and the event queue.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct SimEnvironment {
     now: Time,
     step: u32,
@@ -93,32 +93,17 @@ impl SimEnvironment {
     fn new(settings: EngineSettings) -> Self {
         let n = settings.positions.len();
         Self {
-            now: Time(0),
-            step: 0,
             seed: settings.seed,
             network: settings.network,
             schedule: settings.schedule,
             crashes: settings.crashes,
-            failures: BTreeMap::new(),
             positions: settings.positions,
             clocks: settings.clocks,
-            deliveries: Vec::new(),
-            queue: BinaryHeap::new(),
             compact_at: MIN_COMPACT_SIZE,
-            next_ticket: 0,
             sent: vec![0; n],
             timers_set: vec![0; n],
             choices_made: vec![0; n],
-            copies: BTreeMap::new(),
-            pending_choosers: VecDeque::new(),
-            planned_crashes: BTreeMap::new(),
-            interventions: 0,
-            has_rescheduled: false,
-            past_crashes: Vec::new(),
-            storage_losses: Vec::new(),
-            byzantine_onsets: Vec::new(),
-            digest: Digest::default(),
-            footprint: MemoryFootprint::default(),
+            ..Self::default()
         }
     }
 
