@@ -162,8 +162,7 @@ fn recurs_with_rule(run: &Run, failure: Failure) -> Option<bool> {
     let property = run.machine().state().monitors()[failure.property].name();
     let mut timelines = replay.current_run().verdict_timelines();
     let (_, timeline) = timelines.find(|(name, _)| *name == property)?;
-    let mut verdicts = timeline.iter().map(|(_, verdict)| verdict);
-    Some(verdicts.any(|it| matches!(it, VerdictStatus::Violated | VerdictStatus::Impossible)))
+    Some(timeline.iter().any(|(_, verdict)| verdict.is_failure()))
 }
 
 /// Returns the settings that remove the injected bugs, or else switch the clauses on.

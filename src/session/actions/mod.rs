@@ -6,9 +6,8 @@ mod repairs;
 pub(crate) use command_number::{submitted_command, unused_command};
 pub use repairs::{network_repairs, process_repairs};
 
-use bivalent_engine::run::{Intervention, RunError, Scenario, TimeMachine};
-use bivalent_engine::sim::{Action, Event, Schedule};
-use bivalent_protocols::AnyProtocol;
+use bivalent_engine::run::{Intervention, RunError, Scenario};
+use bivalent_engine::sim::{Action, Schedule};
 use bivalent_wire::ActionKind;
 
 /// The intervention that makes messages timely.
@@ -21,10 +20,6 @@ pub(crate) fn parse_actions(text: &str) -> Result<Vec<Action>, RunError> {
 
 pub(crate) fn is_request(action: &Action) -> bool {
     matches!(action, Action::Input(..))
-}
-
-pub(crate) fn is_refused(machine: &TimeMachine<AnyProtocol>, step: u32) -> bool {
-    machine.log().step_record(step).is_some_and(|it| matches!(it.event, Event::Refused(_)))
 }
 
 /// True if a scenario has no interventions, or some that choose the order of events.

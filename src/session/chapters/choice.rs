@@ -2,9 +2,8 @@
 
 use super::{MAX_CHAPTERS, Told};
 use crate::run::Run;
-use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Moment, MomentText, Protocol, ProtocolText};
-use bivalent_engine::sim::{Action, ProcessId, ProcessSet, RecoveredState, Recovery};
+use bivalent_engine::sim::{Action, Event, ProcessId, ProcessSet, RecoveredState, Recovery};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::{Language, concat_spaced, join_chinese, list, spell_count};
@@ -77,9 +76,7 @@ fn moments(replay: &Run, steps: Range<u32>, language: Language) -> Vec<Found> {
     let log = replay.log();
     let mut found = Vec::new();
     for step in steps {
-        let Some(process) = log.step_record(step).and_then(|it| it.event.process()) else {
-            continue;
-        };
+        let Some(process) = log.event(step).and_then(Event::process) else { continue };
         let moments = log.moments(step, language).into_iter();
         found.extend(moments.map(|moment| Found { step, process, moment }));
     }
@@ -91,16 +88,12 @@ fn moments(replay: &Run, steps: Range<u32>, language: Language) -> Vec<Found> {
 fn news(earlier: &[Found], mut later: Vec<Found>) -> Vec<Found> {
     let mut retrying = ProcessSet::default();
     for found in earlier.iter().filter(|found| !found.moment.kind.is_routine) {
-        let process = ProcessSet::from_iter([found.process]);
-        retrying = match found.moment.kind.is_retry {
-            true => retrying.union(process),
-            false => retrying.without(process),
-        };
+        retrying.set(found.process, found.moment.kind.is_retry);
     }
 
     later.retain(|Found { process, moment, .. }| {
         if !moment.kind.is_retry && !moment.kind.is_routine {
-            retrying = retrying.without(ProcessSet::from_iter([*process]));
+            retrying.remove(*process);
         }
         !moment.kind.is_retry || !retrying.contains(*process)
     });
@@ -213,18 +206,12 @@ fn are_reasons_true(replay: &Run) -> bool {
     let keeps_assumptions = match protocol.tolerated_faults(engine) {
         // Crashes beyond the limit stop such a protocol, but make no reason false.
         Some(tolerated) => {
-            let all = engine.configuration();
-            let byzantine = all.process_ids().filter(|p| all.state_of(*p).byzantine.is_some());
-            byzantine.count() as u32 <= tolerated
+            engine.configuration().processes_where(|state| state.byzantine.is_some()).len()
+                <= tolerated
         }
         None => {
             let mut assumptions = state.monitors().iter().filter(|it| is_assumption(it.name()));
-            assumptions.all(|monitor| {
-                !matches!(
-                    monitor.status(engine),
-                    VerdictStatus::Impossible | VerdictStatus::Violated
-                )
-            })
+            assumptions.all(|monitor| !monitor.status(engine).is_failure())
         }
     };
     has_all_rules && !may_lose_disk && keeps_assumptions

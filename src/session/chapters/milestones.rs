@@ -19,6 +19,7 @@ pub(super) fn chapters(
     let mut minor = Vec::new();
 
     let log = replay.log();
+    let leads = |standing: Standing| standing.has_role(RoleKind::Leader);
     for reaction in steps.flat_map(|step| log.reactions(step)).filter(|it| it.number > 0) {
         let takes_office = reaction.change.is_some_and(|it| !leads(it.before) && leads(it.after));
         let earlier = (0..reaction.number).rev().flat_map(|number| log.reactions(number));
@@ -44,8 +45,4 @@ pub(super) fn chapters(
     }
     chosen.compact_sort_by_key(|told| told.stop.step);
     chosen
-}
-
-fn leads(standing: Standing) -> bool {
-    standing.role.is_some_and(|role| role.kind == RoleKind::Leader)
 }

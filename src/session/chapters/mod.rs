@@ -29,7 +29,7 @@ use spotlight::add_spotlight;
 const MAX_CHAPTERS: usize = 3;
 
 /// A chapter, with what its pictures need.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Told {
     pub stop: Stop,
     /// True if it stands in for a cause of a violation that the run has yet to reach.
@@ -51,26 +51,14 @@ impl Told {
     fn new(step: u32, process: Option<ProcessId>, clause: &str, language: Language) -> Self {
         let clause = join_chinese(clause);
         let title = capitalize(&clause);
+        let caption = say!(language, "{title}.", "{title}。");
         let stop = Stop {
-            step,
-            kind: StopKind::Event,
             process: process.map(|p| p.0),
-            caption: say!(language, "{title}.", "{title}。"),
-            title,
             is_milestone: true,
             chapter: Some(Chapter::default()),
-            ..Stop::default()
+            ..Stop::event(step, title, caption)
         };
-        Self {
-            stop,
-            is_cause: false,
-            clause,
-            since: 0,
-            kind: None,
-            attempt: None,
-            log_index: None,
-            overwritten: None,
-        }
+        Self { stop, clause, ..Self::default() }
     }
 
     fn of_cause(cause: &Stop, language: Language) -> Self {

@@ -1,10 +1,10 @@
 //! Collects the protocol's labels of a step, and labels the faults, which are alike in all protocols.
 
 use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText};
-use bivalent_engine::sim::{Action, Event, RecoveredState};
+use bivalent_engine::sim::{Action, RecoveredState};
 use bivalent_protocols::{AnyProtocol, AnyReason, python};
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventKind, EventLabel, EventView, StatusChange, say};
+use bivalent_wire::{EventLabel, EventView, StatusChange, say};
 
 /// Returns the labels of an event whose other fields are complete.
 pub(crate) fn labels(
@@ -29,9 +29,8 @@ pub(crate) fn labels(
     if let Some((process, turn)) = event.process.zip(event.turn) {
         labels.push(fault(process, describe_turn(log, event.step, turn, language)));
     }
-    if let Some(Event::Intervention(action)) = log.step_record(event.step).map(|it| &it.event) {
-        labels.extend(match **action {
-            _ if event.kind == EventKind::Refused => None,
+    if let Some(action) = log.intervention(event.step) {
+        labels.extend(match *action {
             Action::Lag(p, by) if by.0 > 0 => Some(fault(p.0, say!(language, "slow", "变慢"))),
             Action::Mute(p) => Some(fault(p.0, say!(language, "cannot send", "无法发送"))),
             Action::Deafen(p) => Some(fault(p.0, say!(language, "cannot receive", "无法接收"))),
@@ -51,10 +50,8 @@ fn describe_turn(
     turn: StatusChange,
     language: Language,
 ) -> String {
-    let is_emptied = log.step_record(step).is_some_and(|record| {
-        matches!(&record.event, Event::Intervention(action)
-            if matches!(**action, Action::Recover(_, Some(RecoveredState::Nothing))))
-    });
+    let is_emptied =
+        matches!(log.intervention(step), Some(Action::Recover(_, Some(RecoveredState::Nothing))));
     match turn {
         StatusChange::Crash => say!(language, "crash", "崩溃"),
         StatusChange::Recover if is_emptied => say!(language, "disk lost", "数据丢失"),

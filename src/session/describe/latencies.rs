@@ -2,7 +2,7 @@
 
 use super::sent_message_text;
 use bivalent_engine::run::LogReader;
-use bivalent_engine::sim::{Action, Event, MessageId, ProcessId};
+use bivalent_engine::sim::{Action, MessageId, ProcessId};
 use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{describe_latency, say};
@@ -18,8 +18,7 @@ pub(crate) fn describe_delay(
     step: u32,
     language: Language,
 ) -> Option<String> {
-    let Event::Intervention(action) = &log.step_record(step)?.event else { return None };
-    if !matches!(**action, Action::Delay(delayed, _) if delayed == id) {
+    if !matches!(*log.intervention(step)?, Action::Delay(delayed, _) if delayed == id) {
         return None;
     }
     python::script_of(log.current_state().state_of(id.from).process)?;

@@ -12,7 +12,7 @@ pub(crate) use rules::rules_at_current_step;
 pub(crate) use trace::{describe_trace_event, message_of};
 
 use bivalent_engine::run::{
-    LogReader, LoggedEffect, ProcessSummary, Protocol, ProtocolText, describe_action,
+    LogReader, LoggedEffect, ProcessSummary, Protocol, ProtocolText, SentMessage, describe_action,
 };
 use bivalent_engine::sim::{
     Action, Configuration, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId,
@@ -30,8 +30,8 @@ fn is_late_start(log: LogReader<'_, AnyProtocol>, step: u32, p: ProcessId) -> bo
         _ => false,
     };
     let script = python::script_of(log.current_state().state_of(p).process);
-    let mut earlier = (1..step).filter_map(|step| log.step_record(step));
-    script.is_some_and(|it| it.starts_late) && !earlier.any(|it| runs_handler(&it.event))
+    let mut earlier = (1..step).filter_map(|step| log.event(step));
+    script.is_some_and(|it| it.starts_late) && !earlier.any(runs_handler)
 }
 
 /// Describes why a message was lost.
@@ -115,22 +115,12 @@ pub fn event_view(
     let mut view = EventView {
         step,
         time: record.time.0,
-        kind: EventKind::Idle,
         process: record.event.process().map(|p| p.0),
-        text: String::new(),
-        received: None,
         sends: sends(log, step, language),
-        decided: None,
-        proposed: None,
-        ignored: None,
         causes: causes(log, step, &record.event),
         lamport: log.lamport_time(step),
-        clock: None,
         reading: log.clock_reading(step).filter(|reading| *reading != record.time).map(|it| it.0),
-        turn: None,
-        cut_off: None,
-        turned: Vec::new(),
-        labels: Vec::new(),
+        ..EventView::default()
     };
     let (kind, what) = describe_trigger(log, &record.event, &mut view, language);
     view.kind = kind;
@@ -215,9 +205,9 @@ fn describe_trigger(
             };
             let is_accepted = log.protocol().is_accepted_by_default(sent.message)
                 && !log.effects(view.step).iter().any(is_refusal);
-            let text = log.protocol().describe_message(sent.message, language);
             let description = match &lost {
                 None if is_accepted => {
+                    let text = log.protocol().describe_message(sent.message, language);
                     let title = message_name(log.protocol(), sent.message, language);
                     say!(
                         language,
@@ -241,17 +231,9 @@ fn describe_trigger(
             };
             let arrived = lost.is_none();
             view.received = Some(EventMessage {
-                id: id.to_string(),
-                from: from.0,
-                to: to.0,
-                kind: log.protocol().kind(sent.message).0.to_owned(),
-                text,
-                mark: log.protocol().proposed_value(sent.message).map(|v| v.0),
-                sent_step: sent.step,
                 lost,
                 is_receiver_down: loss == Some(LossReason::ReceiverDown),
-                forged: sent.forged,
-                label: log.protocol().arrow_label(sent.message, language),
+                ..event_message(log.protocol(), *id, *to, sent, language)
             });
             (if arrived { EventKind::Deliver } else { EventKind::Lost }, description)
         }
@@ -318,12 +300,8 @@ pub fn describe_intervention(
     {
         return text;
     }
-    describe_action(
-        log.protocol(),
-        intervention,
-        &|id| sent_message_text(log, id, step, language),
-        language,
-    )
+    let named = |id| sent_message_text(log, id, step, language);
+    describe_action(log.protocol(), intervention, &named, language)
 }
 
 /// Describes an action as a scenario lists it, without the log. `None` if its request is invalid.
@@ -351,44 +329,48 @@ fn status_change<I>(action: &Action<I>) -> Option<StatusChange> {
 /// Returns the messages sent in a step, lost or not, and those that a user action removed from the
 /// network. A message lost on arrival is reported as the event itself.
 fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<EventMessage> {
-    let on_arrival = |why: &LossReason| *why == LossReason::ReceiverDown;
-    let is_arrival =
-        log.step_record(step).is_some_and(|r| matches!(r.event, Event::Deliver { .. }));
-    let sent_message = |happening: &LoggedEffect<AnyProcess>| {
-        let (id, to, message, sent_step, lost, forged) = match happening {
-            LoggedEffect::Sent { id, to, message, forged } => {
-                (id, to, message, step, None, *forged)
-            }
-            LoggedEffect::Lost { why, origin, .. }
-                if on_arrival(why)
-                    || (is_arrival && origin.is_some() && *why == LossReason::Cut) =>
-            {
-                return None;
-            }
-            // The forgery takes the place of its original, so no message is lost.
-            LoggedEffect::Lost { why: LossReason::Forged, .. } => return None,
-            LoggedEffect::Lost { id, to, message, why, origin } => {
-                let sent = origin.and_then(|origin| log.sent_message(origin));
-                let (sent, forged) = sent.map_or((step, false), |sent| (sent.step, sent.forged));
-                (id, to, message, sent, Some(loss_reason_text(*why, language)), forged)
-            }
-            _ => return None,
-        };
-        Some(EventMessage {
-            id: id.to_string(),
-            from: id.from.0,
-            to: to.0,
-            kind: log.protocol().kind(message).0.to_owned(),
-            text: log.protocol().describe_message(message, language),
-            mark: log.protocol().proposed_value(message).map(|v| v.0),
-            sent_step,
-            lost,
-            is_receiver_down: false,
-            forged,
-            label: log.protocol().arrow_label(message, language),
-        })
+    let is_arrival = matches!(log.event(step), Some(Event::Deliver { .. }));
+    let sent_message = |effect: &LoggedEffect<AnyProcess>| match effect {
+        LoggedEffect::Sent { id, to, message, forged } => {
+            let sent = SentMessage { step, message, forged: *forged };
+            Some(event_message(log.protocol(), *id, *to, sent, language))
+        }
+        LoggedEffect::Lost { why: LossReason::ReceiverDown, .. } => None,
+        LoggedEffect::Lost { why: LossReason::Cut, origin: Some(_), .. } if is_arrival => None,
+        // The forgery takes the place of its original, so no message is lost.
+        LoggedEffect::Lost { why: LossReason::Forged, .. } => None,
+        LoggedEffect::Lost { id, to, message, why, origin } => {
+            let sent = origin.and_then(|origin| log.sent_message(origin));
+            let sent = sent.unwrap_or(SentMessage { step, message, forged: false });
+            let lost = Some(loss_reason_text(*why, language));
+            Some(EventMessage { lost, ..event_message(log.protocol(), *id, *to, sent, language) })
+        }
+        _ => None,
     };
     log.effects(step).iter().filter_map(sent_message).collect()
+}
+
+/// Returns the view of a message that is not lost.
+fn event_message(
+    protocol: &AnyProtocol,
+    id: MessageId,
+    to: ProcessId,
+    sent: SentMessage<'_, AnyProcess>,
+    language: Language,
+) -> EventMessage {
+    EventMessage {
+        id: id.to_string(),
+        from: id.from.0,
+        to: to.0,
+        kind: protocol.kind(sent.message).0.to_owned(),
+        text: protocol.describe_message(sent.message, language),
+        mark: protocol.proposed_value(sent.message).map(|value| value.0),
+        sent_step: sent.step,
+        lost: None,
+        is_receiver_down: false,
+        forged: sent.forged,
+        label: protocol.arrow_label(sent.message, language),
+    }
 }
 
 /// Summarizes the state of each process.

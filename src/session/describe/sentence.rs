@@ -37,9 +37,6 @@ pub(super) fn event_line(
     language: Language,
 ) -> String {
     let mut clauses = effects(log, explanation, view, language);
-    if !explanation.covers_messages {
-        clauses.extend(sends(log, view, language));
-    }
 
     if let Some(decision) = refusal_of_message(log, explanation, view, language) {
         // A rejection is itself the reply.
@@ -72,10 +69,7 @@ pub(super) fn decision_line(
     language: Language,
 ) -> Option<String> {
     let p = ProcessId(view.process?);
-    let mut clauses = effects(log, explanation, view, language);
-    if !explanation.covers_messages {
-        clauses.extend(sends(log, view, language));
-    }
+    let clauses = effects(log, explanation, view, language);
 
     let is_deed = |clause: &Clause| matches!(clause, Clause::Action(_) | Clause::Send { .. });
     if clauses.is_empty() || !clauses.iter().all(is_deed) {
@@ -137,7 +131,7 @@ fn refusal_of_message(
 }
 
 fn voice(log: LogReader<'_, AnyProtocol>, view: &EventView) -> Voice {
-    match log.step_record(view.step).map(|record| &record.event) {
+    match log.event(view.step) {
         _ if view.kind == EventKind::Lost => Voice::Object,
         Some(Event::Fire { .. }) => Voice::Possessive,
         Some(Event::Choose { .. }) => log.protocol().choice_voice(),
@@ -211,7 +205,8 @@ fn enumerate(first: Option<&str>, clauses: &[Clause], language: Language) -> Str
     text
 }
 
-/// Returns the effects other than messages. Changes of role, term, view or ballot come first.
+/// Returns the effects of a step. Changes of role, term, view or ballot come first, and messages
+/// last.
 fn effects(
     log: LogReader<'_, AnyProtocol>,
     explanation: &Explanation,
@@ -279,6 +274,9 @@ fn effects(
             }
             _ => {}
         }
+    }
+    if !explanation.covers_messages {
+        clauses.extend(sends(log, view, language));
     }
     clauses
 }

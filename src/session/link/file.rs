@@ -34,11 +34,11 @@
 //! cause a panic.
 
 use super::error::LoadError;
-use super::{Link, LinkError};
+use super::{Link, LinkError, assemble};
 use bivalent_history::FileKind;
 use bivalent_protocols::python;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::link::fragment::{FragmentError, seal};
+use bivalent_wire::link::fragment::{FragmentError, LinkEncoding, seal};
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventView, PropertyStatus, RunView, StepNote};
 use serde::{Deserialize, Serialize};
@@ -273,8 +273,8 @@ fn to_link(stored: &ScenarioJson) -> Result<Link, LinkError> {
     if !stored.checks.is_empty() {
         fields.push(("d", stored.checks.join(".")));
     }
-    let mut link =
-        Link::from_fields(&stored.protocol, fields.iter().map(|(k, v)| (*k, v.as_str())))?;
+    let fields = fields.iter().map(|(name, value)| (*name, value.as_str()));
+    let mut link = assemble(&stored.protocol, fields, LinkEncoding::Readable)?;
     for StepNote { step, text } in &stored.notes {
         link.add_note(*step, text)?;
     }

@@ -140,24 +140,10 @@ impl Link {
         assemble(fragment.name(), fragment.fields(), fragment.form)
     }
 
-    /// Builds a scenario link for a protocol from the (name, value) fields of a URL.
-    pub(crate) fn from_fields<'a>(
-        protocol: &str,
-        fields: impl Iterator<Item = (&'a str, &'a str)>,
-    ) -> Result<Self, LinkError> {
-        assemble(protocol, fields, LinkEncoding::Readable)
-    }
-
     /// Adds a note at a step, truncated to the length that a scenario URL allows.
     pub(crate) fn add_note(&mut self, at: u32, text: &str) -> Result<(), LinkError> {
         let notes = &mut self.scenario.notes;
-        if at > MAX_STEPS {
-            return Err(LinkError::Number {
-                field: "notes",
-                text: at.to_string(),
-                high: MAX_STEPS,
-            });
-        }
+        check_step("notes", at)?;
         notes.insert(at, truncate_note(text));
         match notes.len() <= MAX_NOTES {
             true => Ok(()),
@@ -241,7 +227,7 @@ fn write_intervention(before: u32, intervention: &Intervention, form: LinkEncodi
 
 /// Parses an injected fault or other user action from a scenario URL. `before` is the step of the
 /// previous action.
-pub(crate) fn parse_intervention(
+fn parse_intervention(
     before: u32,
     text: &str,
     form: LinkEncoding,
@@ -263,6 +249,7 @@ pub(crate) fn parse_intervention(
     Ok(format!("{}:{verb}{dot}{arguments}", before.saturating_add(since)).parse()?)
 }
 
+/// Builds the link of the protocol called `name` from the (name, value) fields of a URL.
 fn assemble<'a>(
     name: &str,
     fields: impl Iterator<Item = (&'a str, &'a str)>,
@@ -338,20 +325,25 @@ const NOTE_SYNTAX_ERROR: LinkError =
 fn parse_interventions(text: &str, form: LinkEncoding) -> Result<Vec<Intervention>, LinkError> {
     let mut all: Vec<Intervention> = Vec::new();
     for intervention in entries("do", text, MAX_INTERVENTIONS)? {
-        let one = parse_intervention(all.last().map_or(0, |last| last.step), intervention, form)?;
-        if one.step > MAX_STEPS {
-            return Err(LinkError::Number {
-                field: "do",
-                text: one.step.to_string(),
-                high: MAX_STEPS,
-            });
-        }
-        if all.last().is_some_and(|last| last.step >= one.step) {
-            return Err(LinkError::Order(one.step));
-        }
-        all.push(one);
+        push_intervention(&mut all, intervention, form)?;
     }
     Ok(all)
+}
+
+/// Parses the intervention that follows `all`, and appends it.
+pub(crate) fn push_intervention(
+    all: &mut Vec<Intervention>,
+    text: &str,
+    form: LinkEncoding,
+) -> Result<(), LinkError> {
+    let before = all.last().map(|last| last.step);
+    let next = parse_intervention(before.unwrap_or(0), text, form)?;
+    check_step("do", next.step)?;
+    if before >= Some(next.step) {
+        return Err(LinkError::Order(next.step));
+    }
+    all.push(next);
+    Ok(())
 }
 
 fn parse_checks(text: &str) -> Result<Vec<u16>, LinkError> {
@@ -382,6 +374,13 @@ fn parse_step(field: &'static str, text: &str) -> Result<u32, LinkError> {
     let high = MAX_STEPS;
     let bad = || LinkError::Number { field, text: clip(text), high };
     text.parse().ok().filter(|&step| step <= high).ok_or_else(bad)
+}
+
+fn check_step(field: &'static str, step: u32) -> Result<(), LinkError> {
+    if step > MAX_STEPS {
+        return Err(LinkError::Number { field, text: step.to_string(), high: MAX_STEPS });
+    }
+    Ok(())
 }
 
 /// Returns the URL fragment that opens a built-in scenario at step 0.

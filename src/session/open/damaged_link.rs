@@ -3,11 +3,9 @@
 //! The part before the damage still describes a prefix of the intended run, which is more useful
 //! than an error.
 
-use super::{OpenRun, open_link};
-use crate::link::{
-    Link, LinkError, LoadError, default_link, parse_intervention, set_field, settle,
-};
-use bivalent_engine::run::{MAX_INTERVENTIONS, MAX_STEPS};
+use super::{OpenRun, open_at_link_step, open_at_start};
+use crate::link::{Link, LinkError, LoadError, default_link, push_intervention, set_field, settle};
+use bivalent_engine::run::MAX_INTERVENTIONS;
 use bivalent_wire::link::fragment::{
     FragmentError, LinkEncoding, LinkFragment, ends_abruptly, without_last_part,
 };
@@ -20,11 +18,8 @@ use bivalent_wire::overlays::overlay::OVERLAY_NAMES;
 /// Returns the original error if no part of the URL can be opened.
 pub fn open_leniently(text: &str) -> Result<Box<OpenRun>, LoadError> {
     let error = match Link::read(text) {
-        Ok(link) => match open_link(link.clone(), None) {
-            Ok(mut session) => {
-                session.seek(link.scenario.at);
-                return Ok(session);
-            }
+        Ok(link) => match open_at_link_step(link) {
+            Ok(session) => return Ok(session),
             Err(error) => error,
         },
         Err(error) if !ends_abruptly(text) && is_in_field(&error, text) => error.into(),
@@ -35,13 +30,11 @@ pub fn open_leniently(text: &str) -> Result<Box<OpenRun>, LoadError> {
     };
     let Some(link) = parse_damaged(text) else { return Err(error) };
     // Inputs are parsed only when the run is opened, so search for the longest prefix that opens.
-    let opens = |acts: &usize| open_link(with_prefix(&link, *acts), None).is_ok();
+    let opens = |acts: &usize| open_at_start(with_prefix(&link, *acts)).is_ok();
     let all: Vec<usize> = (0..=link.scenario.interventions.len()).collect();
     let Some(good) = all.partition_point(opens).checked_sub(1) else { return Err(error) };
-    let link = with_prefix(&link, good);
-    let at = link.scenario.at;
-    let mut session = open_link(link, Some(error))?;
-    session.seek(at);
+    let mut session = open_at_link_step(with_prefix(&link, good))?;
+    session.run.damage = Some(error);
     Ok(session)
 }
 
@@ -105,17 +98,9 @@ fn parse_damaged(text: &str) -> Option<Link> {
 
 /// Parses the user actions in `value` into `link`, stopping at the first invalid one.
 fn read_valid_interventions(link: &mut Link, value: &str, form: LinkEncoding) {
-    let acts = &mut link.scenario.interventions;
     for text in value.split(';').take(MAX_INTERVENTIONS) {
-        let before = acts.last().map(|intervention| intervention.step);
-        match parse_intervention(before.unwrap_or(0), text, form) {
-            Ok(intervention)
-                if before.is_none_or(|before| intervention.step > before)
-                    && intervention.step <= MAX_STEPS =>
-            {
-                acts.push(intervention);
-            }
-            _ => return,
+        if push_intervention(&mut link.scenario.interventions, text, form).is_err() {
+            return;
         }
     }
 }

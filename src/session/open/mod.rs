@@ -190,7 +190,8 @@ pub fn open_url(text: &str) -> Result<Box<OpenRun>, LoadError> {
 /// # Errors
 /// Returns an error if the scenario contains an input that the protocol does not accept.
 pub fn open_at_start(link: Link) -> Result<Box<OpenRun>, LoadError> {
-    open_link(link, None)
+    let protocol = find_protocol(link.scenario.protocol)?;
+    Ok(OpenRun::of(Run::new(protocol, link)?))
 }
 
 /// Opens the run that a parsed scenario URL describes, at the step given by its `at` field.
@@ -202,15 +203,6 @@ pub fn open_at_link_step(link: Link) -> Result<Box<OpenRun>, LoadError> {
     let mut session = open_at_start(link)?;
     session.seek(at);
     Ok(session)
-}
-
-/// Opens the run that a parsed scenario URL describes. If only part of the URL could be parsed,
-/// `damage` is the parse error.
-fn open_link(link: Link, damage: Option<LoadError>) -> Result<Box<OpenRun>, LoadError> {
-    let protocol = find_protocol(link.scenario.protocol)?;
-    let mut run = Run::new(protocol, link)?;
-    run.damage = damage;
-    Ok(OpenRun::of(run))
 }
 
 /// Reopens a run, with all its branches, from the text that it was saved as.

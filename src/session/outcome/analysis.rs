@@ -132,10 +132,7 @@ impl Analysis {
         if repairs_itself(run) && analysis.assumed.is_empty() {
             analysis.show_repair();
         }
-        if matches!(
-            analysis.kind,
-            OutcomeKind::Stalled | OutcomeKind::Partial | OutcomeKind::Blocked
-        ) {
+        if analysis.is_waiting() {
             analysis.find_remedy();
         }
         if analysis.remedy.is_none() && analysis.repair_result() == Some(RepairResult::Paused) {
@@ -162,6 +159,16 @@ impl Analysis {
 
     pub fn action(&self) -> Option<&Action> {
         self.actions.last()
+    }
+
+    /// True if some process is not served.
+    pub fn is_waiting(&self) -> bool {
+        matches!(self.kind, OutcomeKind::Stalled | OutcomeKind::Partial | OutcomeKind::Blocked)
+    }
+
+    /// True if the obstacle is that no group of processes has a quorum.
+    pub fn lacks_quorum(&self) -> bool {
+        matches!(self.obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented))
     }
 
     /// Returns the last step up to the outcome that the open run shares with the trial.
@@ -496,8 +503,7 @@ impl Analysis {
         while self.shown.step() < end.step() && !shows_it(&self.shown) && self.shown.advance() {}
         let are_others_served = match end.goal.purpose {
             Purpose::Log => {
-                self.trial.request.status == RequestStatus::Answered
-                    && !matches!(self.obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented))
+                self.trial.request.status == RequestStatus::Answered && !self.lacks_quorum()
             }
             Purpose::Decision => end.decided_value().is_some(),
             Purpose::Properties => false,

@@ -29,18 +29,13 @@ impl RunResult {
             matches!(kind, OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::TooLate);
         let has_leader = is_served && end.goal.replaces_leaders();
         let lookup = analysis.trial.lookup.iter().filter(|_| is_served);
+        let hops = lookup.flat_map(|lookup| &lookup.trace.hops);
         Self {
             is_violated: kind == OutcomeKind::Violated,
-            is_waiting: matches!(
-                kind,
-                OutcomeKind::Stalled | OutcomeKind::Partial | OutcomeKind::Blocked
-            ),
+            is_waiting: analysis.is_waiting(),
             decided: end.decided_value().filter(|_| is_served && end.goal.purpose.decides_once()),
             leader: analysis.shown.leader().filter(|_| has_leader).map(|leader| leader.process),
-            route: lookup
-                .flat_map(|lookup| &lookup.trace.hops)
-                .map(|(_, to)| ProcessId(*to))
-                .collect(),
+            route: hops.map(|(_, to)| ProcessId(*to)).collect(),
         }
     }
 }

@@ -6,7 +6,7 @@ use super::obstacle::connected_groups;
 use super::survivor::{gives_values, missing_values};
 use crate::run::{Cursor, Run};
 use bivalent_engine::check::Value;
-use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
+use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
 use bivalent_wire::OutcomeKind;
 use std::sync::Arc;
@@ -68,13 +68,9 @@ pub(crate) fn missing_proposal(run: &Run) -> Option<Action> {
 }
 
 /// Returns the values that processes have proposed up to the step `end`.
-pub(super) fn proposals_up_to(run: &Run, end: u32) -> Vec<(ProcessId, Value)> {
-    let log = run.log();
-    let proposal = |effect: &LoggedEffect<_>| match effect {
-        LoggedEffect::Output(p, output) => Some((*p, run.protocol().values(output).1?)),
-        _ => None,
-    };
-    (0..=end).flat_map(|step| log.effects(step)).filter_map(proposal).collect()
+pub(crate) fn proposals_up_to(run: &Run, end: u32) -> Vec<(ProcessId, Value)> {
+    let outputs = (0..=end).flat_map(|step| run.log().outputs(step));
+    outputs.filter_map(|(p, output)| Some((p, run.protocol().values(output).1?))).collect()
 }
 
 /// Returns the largest group of connected processes. Of equal ones, that is the first.

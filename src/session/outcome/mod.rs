@@ -43,7 +43,7 @@ pub(crate) use analysis::Analysis;
 pub(crate) use announcement::announcement;
 pub use difference::RunResult;
 pub(crate) use disruption::Disruption;
-pub(crate) use ending::{decided_value, missing_proposal};
+pub(crate) use ending::{decided_value, missing_proposal, proposals_up_to};
 pub(crate) use moves::{first_own_step, is_wave};
 pub(crate) use overwrite::{MAX_PROCESS_STEPS, Overwrite, logs};
 pub(crate) use progress::add_progress;

@@ -102,11 +102,7 @@ pub(crate) fn add_progress(run: &Run, view: &mut RunView, language: Language) {
 /// Returns the processes that are up and have never been Byzantine.
 fn survivors(run: &Run) -> ProcessSet {
     let all = run.engine().configuration();
-    let survives = |p: &ProcessId| {
-        let state = all.state_of(*p);
-        state.status == ProcessStatus::Up && state.byzantine.is_none()
-    };
-    all.process_ids().filter(survives).collect()
+    all.processes_where(|state| state.status == ProcessStatus::Up && state.byzantine.is_none())
 }
 
 /// True if a running process has a result. To have nothing to wait for is not enough.

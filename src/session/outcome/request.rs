@@ -20,36 +20,22 @@ const MAX_SETTLING_STEPS: u32 = 300;
 /// Returns the processes that take requests: the clients, or else the leaders, or else all that are up.
 pub fn request_targets(state: &RunState<AnyProtocol>) -> ProcessSet {
     let all = state.engine().configuration();
-    let up = || all.process_ids().filter(|p| all.state_of(*p).status == ProcessStatus::Up);
-    let leads = |p: &ProcessId| {
-        let standing =
-            state.protocol().standing(&all.state_of(*p).process, *p, all.process_count());
-        standing.role.is_some_and(|role| role.kind == RoleKind::Leader)
-    };
-    let clients = all.process_ids().filter(|p| all.state_of(*p).process.is_client());
-    let groups: [ProcessSet; 3] = [clients.collect(), up().filter(leads).collect(), up().collect()];
-    groups.into_iter().find(|group| !group.is_empty()).unwrap_or_default()
+    let up = all.processes_where(|state| state.status == ProcessStatus::Up);
+    let standing = |p| state.protocol().standing(&all.state_of(p).process, p, all.process_count());
+    let leaders = up.iter().filter(|p| standing(*p).has_role(RoleKind::Leader)).collect();
+    let clients = all.processes_where(|state| state.process.is_client());
+    [clients, leaders, up].into_iter().find(|group| !group.is_empty()).unwrap_or_default()
 }
 
 /// Returns the processes at which an action is aimed.
 pub(crate) fn affected(action: &Action) -> ProcessSet {
     match action {
-        Action::Crash(p)
-        | Action::CrashDuring(p, _)
-        | Action::CrashDuringRestart(p, _)
-        | Action::Recover(p, _)
-        | Action::Pause(p)
-        | Action::Resume(p)
-        | Action::Move(p, _)
-        | Action::Lag(p, _)
-        | Action::Mute(p)
-        | Action::Deafen(p)
-        | Action::Cut(_, p)
-        | Action::Input(p, _) => ProcessSet::from_iter([*p]),
+        Action::Mute(p) | Action::Deafen(p) | Action::Cut(_, p) => ProcessSet::from_iter([*p]),
         Action::Partition(group) | Action::SetBehaviour(group, _) => {
             group.iter().copied().collect()
         }
-        _ => ProcessSet::default(),
+        Action::SetClock(..) => ProcessSet::default(),
+        _ => action.process().into_iter().collect(),
     }
 }
 

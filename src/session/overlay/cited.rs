@@ -27,10 +27,9 @@ impl SmallOverlay<'_> {
     fn recent_violations(&self) -> Vec<(&'static str, u32)> {
         let run = self.run.machine();
         let now = run.step();
-        let intervention = self.run.scenario().interventions.iter().rfind(|intervention| {
-            intervention.step <= now
-                && self.run.requested_key(&self.space, &intervention.action).is_none()
-        });
+        let mut past = self.run.past_interventions().iter();
+        let intervention =
+            past.rfind(|it| self.run.requested_key(&self.space, &it.action).is_none());
         let first = intervention.map_or(0, |intervention| intervention.step);
         let recent = first.max(now.saturating_sub(EMPHASIZED_STEPS))..=now;
 
@@ -99,7 +98,7 @@ impl SmallOverlay<'_> {
     /// Returns the change of a bucket in which one contact took the place of another in a step.
     fn replacement(&self, step: u32) -> Option<Replacement> {
         let run = self.run.machine();
-        let node = run.log().step_record(step)?.event.process()?;
+        let node = run.log().event(step)?.process()?;
         let contacts = |step| {
             let mut view = self.bare_view(&run.engine_at(step));
             view.nodes.swap_remove(node.0 as usize).pointers

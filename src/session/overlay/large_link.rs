@@ -51,9 +51,7 @@ impl SmallOverlay<'_> {
                 fields.push(format!("{name}={value}"));
             }
         }
-        let all = &scenario.interventions;
-        let (past, future) =
-            all.split_at(all.partition_point(|it| it.step <= self.run.current_step()));
+        let (past, future) = scenario.interventions.split_at(self.run.past_interventions().len());
         let nearest_first = || past.iter().rev().chain(future);
         let id = |node: ProcessId| self.space.ids.get(node.0 as usize).copied();
         let hexadecimal = |id: u32| format!("{:08x}", padded(&self.space, id, scenario.seed));

@@ -47,7 +47,7 @@ enum Change {
 impl SmallOverlay<'_> {
     pub(super) fn latest_key_request(&self) -> Option<KeyRequest> {
         let now = self.run.current_step();
-        let past = self.run.scenario().interventions.iter().rev().skip_while(|it| it.step > now);
+        let past = self.run.past_interventions().iter().rev();
         past.take_while(|it| now - it.step < MAX_LOOKUP_STEPS).find_map(|intervention| {
             let (origin, key) = self.run.requested_key(&self.space, &intervention.action)?;
             let (step, kind) = (intervention.step, RequestKind::of(&intervention.action));
@@ -60,8 +60,7 @@ impl SmallOverlay<'_> {
         let log = self.run.log();
         let is_rejection =
             |it: &_| matches!(it, &LoggedEffect::Ignored(..) | &LoggedEffect::Rejected(..));
-        log.step_record(step).is_some_and(|it| matches!(it.event, Event::Intervention(_)))
-            && !log.effects(step).iter().any(is_rejection)
+        log.intervention(step).is_some() && !log.effects(step).iter().any(is_rejection)
     }
 
     /// True if a message is a hop of the request, and not of another node's request for its key.
@@ -98,14 +97,13 @@ impl SmallOverlay<'_> {
             {
                 lookup.hops.push((id.from.0, to.0));
             }
-            let result = effects.iter().find_map(|effect| {
-                let LoggedEffect::Output(p, output) = effect else { return None };
+            let result = log.outputs(step).find_map(|(p, output)| {
                 let OverlayEvent::Finished(it) = self.queries.event(output)? else {
                     return None;
                 };
                 // An earlier lookup of the same key can end at a node that this one has not reached.
-                let is_reached = *p == origin || lookup.hops.iter().any(|hop| hop.1 == p.0);
-                (is_reached && it.key == target && it.origin.unwrap_or(*p) == origin).then_some(it)
+                let is_reached = p == origin || lookup.hops.iter().any(|hop| hop.1 == p.0);
+                (is_reached && it.key == target && it.origin.unwrap_or(p) == origin).then_some(it)
             });
             let Some(LookupResult { found, is_replica, is_absent, .. }) = result else { continue };
 
@@ -141,9 +139,7 @@ impl SmallOverlay<'_> {
         let owner = |members| self.queries.key_owner(&self.space, request.key, members);
         let mut owners = Vec::from_iter(owner(members));
         for (p, change) in (request.step..=end).flat_map(|step| self.membership_changes(step)) {
-            let node = ProcessSet::from_iter([p]);
-            members =
-                if change == Change::Join { members.union(node) } else { members.without(node) };
+            members.set(p, change == Change::Join);
             owners.extend(owner(members));
         }
         owners
@@ -182,9 +178,7 @@ impl SmallOverlay<'_> {
     fn membership_changes(&self, step: u32) -> Vec<(ProcessId, Change)> {
         let log = self.run.log();
         let mut changes = Vec::new();
-        if let Some(Event::Intervention(action)) = log.step_record(step).map(|it| &it.event)
-            && let Action::Crash(p) = **action
-        {
+        if let Some(&Action::Crash(p)) = log.intervention(step) {
             changes.push((p, Change::Crash));
         }
         changes.extend(log.effects(step).iter().filter_map(|effect| match effect {

@@ -137,10 +137,9 @@ impl DeadEnd {
 
         let then = overlay.bare_view(&machine.engine_at(arrival));
         // A node that has left is no member either.
-        let has_left = (0..arrival).flat_map(|step| log.effects(step)).any(|effect| {
-            let LoggedEffect::Output(p, output) = effect else { return false };
-            *p == last && overlay.queries.event(output) == Some(OverlayEvent::Left)
-        });
+        let mut outputs =
+            (0..arrival).flat_map(|step| log.outputs(step)).filter(|(p, _)| *p == last);
+        let has_left = outputs.any(|(_, it)| overlay.queries.event(it) == Some(OverlayEvent::Left));
         (!then.nodes[last.0 as usize].is_member && !has_left).then_some(Self::Joining(last))
     }
 }

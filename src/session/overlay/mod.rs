@@ -112,7 +112,7 @@ impl<'a> SmallOverlay<'a> {
 pub(crate) fn latest_overlay_move(run: &Run) -> u32 {
     let Some(overlay) = SmallOverlay::of(run) else { return 0 };
     let is_move = |action: &Action| !action.is_scheduling() && !overlay.is_maintenance(action);
-    let mut past = run.scenario().interventions.iter().filter(|it| it.step <= run.current_step());
+    let mut past = run.past_interventions().iter();
     past.rfind(|done| is_move(&done.action)).map_or(0, |done| done.step)
 }
 

@@ -2,7 +2,7 @@
 
 use super::SmallOverlay;
 use super::lookup::{MAX_LOOKUP_STEPS, RequestKind};
-use bivalent_engine::run::{LoggedEffect, OverlayEvent};
+use bivalent_engine::run::OverlayEvent;
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::overlays::identifiers::{IdSpaceView, StoredKey};
 
@@ -10,12 +10,7 @@ impl SmallOverlay<'_> {
     /// Adds the lost keys to a view, and gives every key its name and its owner.
     pub(super) fn complete_keys(&self, view: &mut IdSpaceView) {
         let engine = self.run.engine();
-        let past = self
-            .run
-            .scenario()
-            .interventions
-            .iter()
-            .take_while(|it| it.step <= self.run.current_step());
+        let past = self.run.past_interventions().iter();
         let puts =
             past.filter(|it| RequestKind::of(&it.action) == RequestKind::Put).filter_map(|it| {
                 Some((self.run.requested_key(&self.space, &it.action)?.1, Some(it.step)))
@@ -43,13 +38,11 @@ impl SmallOverlay<'_> {
         let (log, key) = (self.run.log(), self.space.key_ref(key));
         let steps = start..=self.run.current_step().min(start + MAX_LOOKUP_STEPS);
 
-        steps.flat_map(|step| log.effects(step)).any(|effect| {
-            let LoggedEffect::Output(_, output) = effect else { return false };
-            match self.queries.event(output) {
-                Some(OverlayEvent::Stored(stored)) => stored == key,
-                Some(OverlayEvent::Finished(put)) => put.key == key && !put.replicas.is_empty(),
-                _ => false,
-            }
+        let mut outputs = steps.flat_map(|step| log.outputs(step));
+        outputs.any(|(_, output)| match self.queries.event(output) {
+            Some(OverlayEvent::Stored(stored)) => stored == key,
+            Some(OverlayEvent::Finished(put)) => put.key == key && !put.replicas.is_empty(),
+            _ => false,
         })
     }
 }

@@ -3,7 +3,7 @@
 //! The waves that free play adds are planned in `repair`.
 
 use super::SmallOverlay;
-use super::join::asked_to_join;
+use super::join::{asked_to_join, joining_node};
 use crate::run::Run;
 use bivalent_engine::run::{Goal, Intervention};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet};
@@ -68,14 +68,12 @@ impl SmallOverlay<'_> {
     /// has come since, or if the run has its own story to show.
     fn repaired_damage(&self) -> Option<&Intervention> {
         let (goal, all) = (self.run.goal(), &self.run.scenario().interventions);
-        let past = &all[..all.partition_point(|done| done.step <= self.run.current_step())];
+        let past = self.run.past_interventions();
 
         let is_upkeep = |done: &Intervention| asked_to_maintain(&done.action, goal).is_some();
         let is_lookup =
             |done: &Intervention| self.run.requested_key(&self.space, &done.action).is_some();
-        let is_join = |done: &Intervention| {
-            matches!(done.action, Action::Recover(..)) || asked_to_join(&done.action).is_some()
-        };
+        let is_join = |done: &Intervention| joining_node(&done.action).is_some();
         let since = past.iter().rposition(|done| is_lookup(done) || is_join(done)).unwrap_or(0);
         let first = since + past[since..].iter().position(is_upkeep)?;
 

@@ -260,11 +260,8 @@ impl Draft {
     pub(super) fn finish_opening_join(&mut self, actions: &[Action]) {
         let is_fault = |it: &Action| is_lasting_fault(it) && !matches!(it, Action::Move(..));
         let run = &mut self.run;
-        let has_fault = run
-            .scenario()
-            .interventions
-            .iter()
-            .any(|done| !is_request(&done.action) && !matches!(done.action, Action::Move(..)));
+        let mut earlier = run.scenario().interventions.iter().map(|done| &done.action);
+        let has_fault = earlier.any(|it| !is_request(it) && !matches!(it, Action::Move(..)));
 
         if is_overlay_opening(run) && !has_fault && actions.iter().any(is_fault) {
             play_until(run, |run| !is_event_spreading(run));

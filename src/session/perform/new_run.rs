@@ -6,7 +6,6 @@
 //! would return. The nodes that the visitor has added to an overlay become initial members.
 
 use super::draft::Draft;
-use crate::actions::is_refused;
 use crate::outcome::{Outcomes, missing_proposal, violating_variant};
 use crate::overlay::{asked_to_join, is_own_network};
 use crate::run::Run;
@@ -102,10 +101,7 @@ pub(super) fn has_own_rules(run: &Run) -> bool {
 
 /// Returns the actions up to the current step that still affect the processes or the network.
 fn standing_actions(run: &Run) -> Vec<Action> {
-    let machine = run.machine();
-    let has_happened =
-        |done: &&Intervention| done.step <= run.current_step() && !is_refused(machine, done.step);
-    let past = run.scenario().interventions.iter().filter(has_happened);
+    let past = run.past_interventions().iter().filter(|done| !run.log().is_refused(done.step));
     let past: Vec<&Action> = past.map(|done| &done.action).collect();
 
     let mut opening = run.script.opening_requests().iter().peekable();
@@ -211,11 +207,10 @@ pub(super) fn begin_new_run(
 fn keep_added_nodes(run: &Run, scenario: &mut Scenario) -> Result<(), RunError> {
     let Some(mut space) = run.id_space_in(scenario) else { return Ok(()) };
     let is_visitors = |done: &&Intervention| {
-        done.step <= run.current_step()
-            && !run.script.is_built_in(&done.action)
+        !run.script.is_built_in(&done.action)
             && !run.script.opening_requests().contains(&done.action)
     };
-    let requests = run.scenario().interventions.iter().filter(is_visitors);
+    let requests = run.past_interventions().iter().filter(is_visitors);
     let last = requests.filter_map(|done| asked_to_join(&done.action)).max();
 
     // Members come first, so every node keeps its number only if those before it are members too.

@@ -3,9 +3,10 @@
 use super::PerformError;
 use crate::actions::{is_request, unused_command};
 use crate::describe::role;
+use crate::outcome::proposals_up_to;
 use crate::overlay::Lookup;
 use crate::run::Run;
-use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText, Purpose};
+use bivalent_engine::run::{Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::{Action, GlobalState, LocalState, MessageId, ProcessId, Time};
 use bivalent_protocols::AnyProcess;
 use bivalent_protocols::shared::screen::Guard;
@@ -220,11 +221,7 @@ pub(crate) fn unused_value(run: &Run) -> u32 {
         Action::Input(_, request) => request.rsplit_once('.')?.1.parse::<u32>().ok(),
         _ => None,
     });
-    let initial = run.log().effects(0).iter();
-    let proposed = initial.filter_map(|effect| match effect {
-        LoggedEffect::Output(_, output) => run.protocol().values(output).1.map(|value| value.0),
-        _ => None,
-    });
+    let proposed = proposals_up_to(run, 0).into_iter().map(|(_, value)| value.0);
     requested.chain(proposed).max().unwrap_or(0) % MAX_VALUE + 1
 }
 

@@ -201,8 +201,7 @@ impl Cursor {
     }
 
     pub fn processes(&self, is_wanted: impl Fn(&ProcessState<AnyProcess>) -> bool) -> ProcessSet {
-        let all = self.engine().configuration();
-        all.process_ids().filter(|p| is_wanted(all.state_of(*p))).collect()
+        self.engine().configuration().processes_where(is_wanted)
     }
 
     /// True if the run is about logical clocks.
@@ -295,7 +294,7 @@ impl Cursor {
     }
 
     pub fn leads(&self, p: ProcessId) -> bool {
-        self.standing(p).role.is_some_and(|role| role.kind == RoleKind::Leader)
+        self.standing(p).has_role(RoleKind::Leader)
     }
 
     /// Returns the leader of the latest term or view among the processes that are up.

@@ -11,7 +11,7 @@ impl Run {
         let [mut delivered, mut lost, mut duplicated, mut timers, mut ignored] = [0; 5];
         let [mut crashes, mut recoveries, mut partitions, mut decisions] = [0; 4];
         for step in 0..=log.last_step() {
-            match log.step_record(step).map(|record| &record.event) {
+            match log.event(step) {
                 Some(Event::Deliver { .. }) => delivered += 1,
                 Some(Event::Fire { .. }) => timers += 1,
                 Some(Event::Intervention(action)) => match **action {

@@ -191,6 +191,12 @@ impl Run {
         self.scenario().interventions.last().map_or(0, |last| last.step)
     }
 
+    /// Returns the interventions up to the current step.
+    pub(crate) fn past_interventions(&self) -> &[Intervention] {
+        let all = &self.scenario().interventions;
+        &all[..all.partition_point(|done| done.step <= self.current_step())]
+    }
+
     /// Returns the identifiers of the nodes, if the protocol is an overlay. It is inlined so that
     /// engines without overlays omit the code that uses the result.
     #[inline(always)]

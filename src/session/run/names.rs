@@ -8,7 +8,7 @@ use super::Run;
 use super::requests::Requests;
 use super::texts::Texts;
 use crate::describe;
-use bivalent_engine::run::{IdSpace, KeyRef, ProtocolText, Scenario};
+use bivalent_engine::run::{IdSpace, KeyRef, ProtocolText};
 use bivalent_engine::sim::ProcessId;
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_protocols::pbft::digest::REQUEST_MARK;
@@ -38,20 +38,15 @@ fn renamed(mut names: Vec<String>, figure: &Figure) -> Vec<String> {
 
 impl Run {
     pub(crate) fn names(&self) -> Names<'_> {
-        self.names_in(self.scenario())
-    }
-
-    pub(super) fn names_in<'a>(&'a self, scenario: &'a Scenario) -> Names<'a> {
+        let scenario = self.scenario();
+        let participants =
+            self.trace().map_or_else(|| self.chosen_names(), |trace| trace.names.clone());
+        let values = self.protocol().placeholder_names(scenario).unwrap_or_default();
         Names {
             figure: &scenario.figure,
-            participants: self
-                .trace()
-                .map_or_else(|| self.chosen_names(), |trace| trace.names.clone()),
-            space: self.id_space_in(scenario),
-            values: renamed(
-                self.protocol().placeholder_names(scenario).unwrap_or_default(),
-                &scenario.figure,
-            ),
+            participants,
+            space: self.id_space(),
+            values: renamed(values, &scenario.figure),
             requests: self.requests(),
         }
     }

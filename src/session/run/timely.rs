@@ -32,8 +32,7 @@ impl Run {
 
     /// True if the run is asynchronous at the current step, and only for the sake of its script.
     pub(crate) fn is_asynchronous_for_script(&self) -> bool {
-        let mut past = self.scenario().interventions.iter();
-        let has_ended = past.any(|it| it.action == TIMELY && it.step <= self.current_step());
+        let has_ended = self.past_interventions().iter().any(|it| it.action == TIMELY);
         let is_timed = self.engine().is_timed();
         !is_timed && !has_ended && self.has_asynchronous_script()
     }

@@ -2,7 +2,7 @@
 
 use super::Run;
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{LoggedEffect, ProcessSummary, ProtocolText, StateEntry};
+use bivalent_engine::run::{ProcessSummary, ProtocolText, StateEntry};
 use bivalent_engine::sim::{Configuration, Event, ProcessId};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::StopCondition;
@@ -15,22 +15,17 @@ impl Run {
         let log = machine.log();
         let step = machine.step();
         match until {
-            StopCondition::Decision => log.effects(step).iter().any(|done| match done {
-                LoggedEffect::Output(_, output) => self.protocol().values(output).0.is_some(),
-                _ => false,
-            }),
-            StopCondition::Violation => machine.verdict_timelines().any(|(_, timeline)| {
-                timeline
-                    .iter()
-                    .any(|(at, status)| *at == step && *status == VerdictStatus::Violated)
-            }),
+            StopCondition::Decision => {
+                log.outputs(step).any(|(_, output)| self.protocol().values(output).0.is_some())
+            }
+            StopCondition::Violation => {
+                let mut timelines = machine.verdict_timelines();
+                timelines.any(|(_, timeline)| timeline.contains(&(step, VerdictStatus::Violated)))
+            }
             StopCondition::Message { kind } => {
-                match log.step_record(step).map(|record| &record.event) {
-                    Some(Event::Deliver { origin, .. }) => log
-                        .sent_message(*origin)
-                        .is_some_and(|sent| self.protocol().kind(sent.message).0 == kind),
-                    _ => false,
-                }
+                let Some(Event::Deliver { origin, .. }) = log.event(step) else { return false };
+                log.sent_message(*origin)
+                    .is_some_and(|sent| self.protocol().kind(sent.message).0 == kind)
             }
             StopCondition::Field { process, field, value } => {
                 self.field_became(ProcessId(*process), field, value.as_deref(), language)

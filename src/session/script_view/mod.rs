@@ -8,7 +8,6 @@ mod what_ifs;
 
 pub(crate) use stops::end_on_violation;
 
-use crate::actions::is_refused;
 use crate::overlay::has_new_identifiers;
 use crate::run::{Failure, Run, built_in_of};
 use bivalent_engine::run::{BranchCause, Caption, ProtocolText, Scenario, TimeMachine};
@@ -125,7 +124,7 @@ pub(crate) fn plan_script(run: &Run, language: Language) -> (ScriptView, Option<
     let machine = is_replayed.then(|| TimeMachine::new(*run.protocol(), scenario));
     let Some(Ok(mut machine)) = machine else { return (view, None) };
     view.length = length.min(machine.seek(end));
-    view.faults.retain(|fault| !is_refused(&machine, fault.step));
+    view.faults.retain(|fault| !machine.log().is_refused(fault.step));
 
     let last_own = run.last_own_step();
     let violation = violation_in(run, &machine);

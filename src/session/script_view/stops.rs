@@ -36,11 +36,7 @@ pub(super) fn of_faults(scenario: &Scenario, script: &ScriptView) -> Vec<Stop> {
     let groups = script.faults.chunk_by(|one, next| one.step + 1 == next.step);
     let last = groups.filter_map(|group| group.iter().rfind(|fault| !is_drop(fault.step)));
     let shown = last.filter(|fault| fault.step <= script.length).take(MAX_FAULT_STOPS);
-    shown.map(|fault| event(fault.step, fault.title.clone())).collect()
-}
-
-pub(super) fn event(step: u32, title: String) -> Stop {
-    Stop { step, kind: StopKind::Event, title, ..Stop::default() }
+    shown.map(|fault| Stop::event(fault.step, fault.title.clone(), String::new())).collect()
 }
 
 /// Adds the process of a stop's step, and the step's description if the stop has no other.

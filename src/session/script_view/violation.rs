@@ -1,6 +1,5 @@
 //! Finds the violation of a run and asks the protocol for its cause.
 
-use super::stops;
 use crate::run::Failure;
 use bivalent_engine::run::{
     Cause, KeyStep, LoggedEffect, ProtocolText, Restarts, TimeMachine, Trace, Transfer,
@@ -33,12 +32,13 @@ pub(super) fn explain_violation(
         Some(cause) => cause.steps.iter().map(key_step).collect(),
         None => {
             let earlier = property.verdict.witness.iter().filter(|at| (1..step).contains(*at));
-            earlier.take(MAX_WITNESS_STOPS).map(|at| stops::event(*at, String::new())).collect()
+            let untitled = |at: &u32| Stop::event(*at, String::new(), String::new());
+            earlier.take(MAX_WITNESS_STOPS).map(untitled).collect()
         }
     };
     let happened = describe_violation(property.name, property.title.say(language), language);
     let title = capitalize(&happened);
-    shown.push(Stop { caption: property.verdict.why.clone(), ..stops::event(step, title) });
+    shown.push(Stop::event(step, title, property.verdict.why.clone()));
     let decisions = (property.name == AGREEMENT).then(|| describe_decisions(machine, language));
     let title = decisions.flatten().unwrap_or_else(|| verbatim(happened));
     let explanation = property.verdict.why;
@@ -108,7 +108,7 @@ fn describe_decisions(machine: &TimeMachine<AnyProtocol>, language: Language) ->
 
 fn key_step(KeyStep { step, title, is_cause }: &KeyStep) -> Stop {
     let kind = if *is_cause { StopKind::Cause } else { StopKind::Event };
-    Stop { kind, ..stops::event(*step, title.clone()) }
+    Stop { step: *step, kind, title: title.clone(), ..Stop::default() }
 }
 
 /// Replays the run up to step `end`. Returns the initial state of every process, and its state
@@ -121,7 +121,7 @@ fn replay_states(
     for step in 0..=end {
         machine.seek(step);
         let all = machine.engine().configuration();
-        let acted = machine.log().step_record(step).and_then(|record| record.event.process());
+        let acted = machine.log().event(step).and_then(Event::process);
         let changed = all.process_ids().filter(|p| step == 0 || Some(*p) == acted);
         states.extend(changed.map(|p| (step, p, all.state_of(p).process.clone())));
     }
@@ -139,8 +139,8 @@ fn trace<'a>(
     let mut trace = Trace {
         property,
         processes: all.process_count(),
-        byzantine: all.process_ids().filter(|p| all.state_of(*p).byzantine.is_some()).collect(),
-        down: all.process_ids().filter(|p| all.state_of(*p).status.is_down()).collect(),
+        byzantine: all.processes_where(|state| state.byzantine.is_some()),
+        down: all.processes_where(|state| state.status.is_down()),
         sent: Vec::new(),
         received: Vec::new(),
         outputs: Vec::new(),
@@ -149,14 +149,11 @@ fn trace<'a>(
         steps: (0..=machine.step()).flat_map(|step| log.reactions(step)).collect(),
     };
     for step in 0..=machine.step() {
-        let event = log.step_record(step).map(|record| &record.event);
-        let mut delivered = match event {
+        let mut delivered = match log.event(step) {
             Some(Event::Deliver { id, to, origin }) => Some((*id, *to, *origin)),
             _ => None,
         };
-        if let Some(Event::Intervention(action)) = event
-            && let Action::Recover(p, _) = **action
-        {
+        if let Some(&Action::Recover(p, _)) = log.intervention(step) {
             trace.restarts.0.push((step, p));
         }
         for effect in log.effects(step) {

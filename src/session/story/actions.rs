@@ -7,7 +7,7 @@ use crate::outcome::{Outcomes, is_wave};
 use crate::overlay::asked_to_join;
 use crate::run::Run;
 use bivalent_engine::run::{Intervention, ProtocolText, Trigger};
-use bivalent_engine::sim::{Action, Event};
+use bivalent_engine::sim::Action;
 use bivalent_protocols::paxos::table;
 use bivalent_wire::words::{Language, list as join_names};
 use bivalent_wire::{ActionKind, say};
@@ -85,7 +85,7 @@ pub(super) fn list(outcomes: Outcomes<'_>, language: Language) -> Vec<ToldAction
             return fired_timer(run, done, kind, language);
         }
 
-        let Event::Intervention(typed) = &log.step_record(step)?.event else { return None };
+        let typed = log.intervention(step)?;
         let is_scripted = kind == ActionKind::Request
             && run.script.built_in_interventions().contains(done)
             || table::is_own_request(run.scenario(), &done.action);

@@ -123,9 +123,7 @@ fn scripted_story(
     // Without a caption, the run would end on a line of the event log.
     let has_caption = view.script.captioned_stops().any(|stop| stop.step <= view.step);
     if let Some(outcome) = outcome.as_ref().filter(|_| !has_caption) {
-        let (title, caption) = (outcome.headline.clone(), outcome.text(language));
-        let stop =
-            Stop { step: view.step, kind: StopKind::Event, title, caption, ..Stop::default() };
+        let stop = Stop::event(view.step, outcome.headline.clone(), outcome.text(language));
         stops.retain(|other| other.step != stop.step);
         stops.insert(stops.partition_point(|other| other.step < stop.step), stop);
     }

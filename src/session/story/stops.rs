@@ -87,12 +87,9 @@ impl Narrator<'_> {
 
     /// Returns the results of all moves but the last, which the story tells as it stands at its end.
     fn earlier_results(&self, aftermaths: &[Aftermath]) -> Vec<Stop> {
-        let stop = |result: &Outcome| Stop {
-            step: result.step,
-            kind: StopKind::Event,
-            title: result.headline.trim_end_matches(['.', '。']).to_owned(),
-            caption: result.text(self.language),
-            ..Stop::default()
+        let stop = |result: &Outcome| {
+            let title = result.headline.trim_end_matches(['.', '。']).to_owned();
+            Stop::event(result.step, title, result.text(self.language))
         };
         let earlier = &aftermaths[..aftermaths.len().saturating_sub(1)];
         let results = earlier.iter().filter_map(|aftermath| aftermath.result.as_ref());
@@ -173,8 +170,7 @@ impl Narrator<'_> {
     }
 
     fn stop(&self, step: u32, clause: &Clause) -> Stop {
-        let (title, caption) = (clause.title(), clause.sentence(self.language));
-        Stop { step, kind: StopKind::Event, title, caption, ..Stop::default() }
+        Stop::event(step, clause.title(), clause.sentence(self.language))
     }
 
     /// Orders stops, and joins those of one step.

@@ -1,7 +1,7 @@
 //! Fits the page's row of actions to the protocol.
 
 use crate::run::Run;
-use bivalent_engine::run::Protocol;
+use bivalent_engine::run::{Protocol, localize_options};
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::ActionHints;
 use bivalent_wire::words::{Language, Phrase};
@@ -17,8 +17,6 @@ pub(super) fn action_hints(run: &Run, has_log: bool, language: Language) -> Acti
     ActionHints {
         request: request.map(|title| title.say(language).to_owned()),
         leader: info.presentation.leader.map(|title| title.say(language).to_owned()),
-        behaviours: (info.presentation.behaviours.iter())
-            .map(|(name, about)| ((*name).to_owned(), about.say(language).to_owned()))
-            .collect(),
+        behaviours: localize_options(info.presentation.behaviours, language),
     }
 }

@@ -1,6 +1,7 @@
 //! Views of Byzantine processes: their behaviours, the messages they can replay and the fields they
 //! can forge.
 
+use crate::run::Run;
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{
     Action, Engine, Envelope, HONEST_BEHAVIOUR, MessageField, Process, ProcessState,
@@ -14,11 +15,8 @@ const MAX_REPLAYABLE: usize = 40;
 
 /// Returns (name, title) for each Byzantine behaviour of the protocol, followed by the honest
 /// behaviour.
-pub fn behaviour_options(
-    protocol: &AnyProtocol,
-    known: &'static [&'static str],
-    language: Language,
-) -> Vec<(String, String)> {
+pub fn behaviour_options(run: &Run, language: Language) -> Vec<(String, String)> {
+    let (protocol, known) = (run.protocol(), run.engine().configuration().byzantine_behaviours());
     let title = |name: &&str| ((*name).to_owned(), behaviour_title(protocol, name, language));
     let honest = phrase!("follows the protocol", "遵守协议").say(language).to_owned();
     let honest = (!known.is_empty()).then(|| (HONEST_BEHAVIOUR.to_owned(), honest));

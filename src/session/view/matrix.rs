@@ -1,10 +1,11 @@
 //! The message matrix: the number and size of the messages between each pair of processes.
 
-use super::network::message_kinds;
 use crate::run::Run;
-use bivalent_engine::run::{LoggedEffect, MessageComplexity, ProtocolText, TimeMachine};
+use bivalent_engine::run::{
+    LoggedEffect, MessageComplexity, ProtocolText, TimeMachine, localize_options,
+};
 use bivalent_engine::sim::{Action, Event, ProcessId};
-use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
+use bivalent_protocols::{AnyMessage, AnyProtocol};
 use bivalent_wire::words::Language;
 use bivalent_wire::{MessageComplexityView, MessageMatrix, MessageMatrixCell};
 use std::collections::BTreeMap;
@@ -17,13 +18,10 @@ pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
     let mut cells = Cells::default();
     for at in 0..=step {
         // A forgery is logged as a loss and a send, but only changes a message that is counted.
-        if let Some(Event::Intervention(action)) = log.step_record(at).map(|record| &record.event)
-            && matches!(**action, Action::Forge(..))
-        {
+        if let Some(Action::Forge(..)) = log.intervention(at) {
             continue;
         }
-        if let Some(Event::Deliver { id, to, origin }) =
-            log.step_record(at).map(|record| &record.event)
+        if let Some(Event::Deliver { id, to, origin }) = log.event(at)
             && let Some(sent) = log.sent_message(*origin)
         {
             cells.of(machine.protocol(), id.from, *to, sent.message).delivered += 1;
@@ -39,8 +37,7 @@ pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
                     if origin.is_none() {
                         count(cell, message);
                     }
-                    if matches!(log.step_record(at).map(|r| &r.event),
-                        Some(Event::Deliver { id: arrived, .. }) if arrived == id)
+                    if matches!(log.event(at), Some(Event::Deliver { id: arrived, .. }) if arrived == id)
                     {
                         // The message was lost on arrival, so undo its count as delivered.
                         cell.delivered -= 1;
@@ -50,7 +47,7 @@ pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
             }
         }
     }
-    let kinds = message_kinds(machine, language);
+    let kinds = localize_options(machine.message_kinds(), language);
     let cells = cells.0.into_values().collect();
     MessageMatrix { kinds, cells, complexity: message_complexity(machine) }
 }
@@ -60,15 +57,15 @@ pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
 fn message_complexity(machine: &TimeMachine<AnyProtocol>) -> Option<MessageComplexityView> {
     let MessageComplexity { counts, formula } =
         machine.protocol().message_complexity(machine.engine())?;
-    let done = (0..=machine.step()).flat_map(|step| machine.log().effects(step));
-    let begins = |done: &&LoggedEffect<AnyProcess>| matches!(done, LoggedEffect::Output(_, output) if machine.protocol().starts_request(output));
+    let outputs = (0..=machine.step()).flat_map(|step| machine.log().outputs(step));
+    let requests = outputs.filter(|(_, output)| machine.protocol().starts_request(output));
     Some(MessageComplexityView {
         prices: counts
             .into_iter()
             .map(|price| (price.kind as u32, price.formula.to_owned(), price.count))
             .collect(),
         formula: formula.to_owned(),
-        requests: done.filter(begins).count() as u32,
+        requests: requests.count() as u32,
     })
 }
 

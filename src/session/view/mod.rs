@@ -48,8 +48,7 @@ use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::property::{MAX_MAIN, NO_ERRORS, RETRIEVABLE, TERMINATION, main_properties};
 use bivalent_wire::words::{Language, verbatim};
 use bivalent_wire::{
-    FLP_LESSON, FLP_TITLE, OperationView, PropertyStatus, RunView, StepNote, VerdictStatus,
-    has_graph,
+    FLP_LESSON, FLP_TITLE, OperationView, PropertyStatus, RunView, VerdictStatus, has_graph,
 };
 use branches::branch_views;
 use edge_lag::edge_lag;
@@ -95,7 +94,6 @@ pub(crate) fn basic_view(
     let engine = machine.engine();
     let happened = describe::event_view(machine.log(), machine.step(), language);
     let acted = happened.as_ref().and_then(|event| event.process).map(ProcessId);
-    let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
     let properties: Vec<&str> = machine.verdict_timelines().map(|(name, _)| name).collect();
     let preferred = run.protocol().info().presentation.main_properties;
     let mut main_properties = main_properties(&properties, preferred);
@@ -147,18 +145,14 @@ pub(crate) fn basic_view(
         can_redo: run.tree.can_redo(),
         link: run.link().text(),
         warnings: warnings(run, language),
-        notes: run.scenario().notes.iter().map(note).collect(),
+        notes: run.figure().captions,
         parameters: parameter_views(run.scenario(), language),
         inputs: input_views(run, language),
         schedule: engine.schedule().to_string(),
         schedule_title: describe_schedule(engine.schedule(), language),
         crashes: engine.crash_semantics().to_string(),
         crashes_title: describe_crashes(engine.crash_semantics(), language),
-        behaviours: byzantine::behaviour_options(
-            run.protocol(),
-            engine.configuration().byzantine_behaviours(),
-            language,
-        ),
+        behaviours: byzantine::behaviour_options(run, language),
         tolerated: run.protocol().tolerated_faults(engine),
         quorum_attack: run.protocol().info().presentation.quorum_attack.map(str::to_owned),
         summary: run.protocol().progress_summary(engine, machine.state().locked_value(), language),
@@ -237,11 +231,6 @@ pub(super) fn property_statuses(
     language: Language,
 ) -> Vec<PropertyStatus> {
     let show = |property: bivalent_engine::run::MonitoredProperty<'_>| PropertyStatus {
-        progress: None,
-        is_stuck: false,
-        awaits_minority: false,
-        awaits_only_crashed: false,
-        is_unproved: false,
         name: property.name.to_owned(),
         title: property.title.say(language).to_owned(),
         verdict: property.verdict.status,
@@ -252,6 +241,7 @@ pub(super) fn property_statuses(
             .then(|| property.conflicting.iter().map(|p| p.0).collect()),
         timeline: property.timeline.to_vec(),
         history: lab::link_of(property.history),
+        ..PropertyStatus::default()
     };
     machine.properties(language).into_iter().map(show).collect()
 }

@@ -6,14 +6,14 @@ use crate::describe::{process_summaries, replicated_log, role};
 use crate::overlay::{SmallOverlay, latest_overlay_move};
 use crate::run::{PreviousState, Run};
 use bivalent_engine::run::{
-    ProcessSummary, Protocol, ProtocolText, StateEntry, StepPreview, TimeMachine,
+    ProcessSummary, Protocol, ProtocolText, StateEntry, StepPreview, localize_options,
 };
 use bivalent_engine::sim::{
     Configuration, Envelope, LinkQuality, Network, Process, ProcessId, Time,
 };
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Language;
 use bivalent_wire::{
     LinkQualityView, MessageView, NetworkLinkView, NextStep, ProcessView, RunView, StateField,
     TimerView,
@@ -59,7 +59,7 @@ pub(super) fn unnamed_network_view(
         links: links(engine.network()),
         base: engine.network().base.0,
         per_unit: engine.network().per_unit.0,
-        kinds: message_kinds(machine, language),
+        kinds: localize_options(machine.message_kinds(), language),
         values: run.drawn_value_names(language),
         log: replicated_log(run.protocol(), engine, language),
         grid: grid::grid(machine, language),
@@ -253,14 +253,4 @@ fn links(network: &Network) -> Vec<NetworkLinkView> {
         quality: quality(network.quality(from, to), network.extra_latency(from, to)),
     };
     own.into_iter().map(show).collect()
-}
-
-/// Returns (identifier, display name) for each message kind of the protocol.
-pub fn message_kinds(
-    machine: &TimeMachine<AnyProtocol>,
-    language: Language,
-) -> Vec<(String, String)> {
-    let words =
-        |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());
-    machine.message_kinds().iter().map(words).collect()
 }

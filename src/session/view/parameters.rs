@@ -64,26 +64,22 @@ pub fn parameter_views(scenario: &Scenario, language: Language) -> Vec<Parameter
         let usual = first(&view.usual);
         ParameterView { value, usual, options: localize_options(all, language), ..view }
     };
-    let processes = number(
-        "n",
-        phrase!("processes", "进程数"),
-        phrase!("The number of processes.", "一共有多少个进程。"),
-        ParameterGroup::Basics,
-        (1, MAX_PROCESSES),
-    );
-    let processes = match scenario.pinned.contains(&"n") {
-        true => number(
-            "n",
+    let (title, help, range) = match scenario.pinned.contains(&"n") {
+        true => (
             phrase!("nodes", "节点数"),
             phrase!(
                 "The number of nodes, including those that join later.",
                 "节点的数量，包括稍后加入的节点。"
             ),
-            ParameterGroup::Basics,
             NODE_COUNTS,
         ),
-        false => processes,
+        false => (
+            phrase!("processes", "进程数"),
+            phrase!("The number of processes.", "一共有多少个进程。"),
+            (1, MAX_PROCESSES),
+        ),
     };
+    let processes = number("n", title, help, ParameterGroup::Basics, range);
     let flag = FLAG_OPTIONS.iter().map(|(_, words)| *words);
     let in_order: Vec<_> = FIFO_VALUES.into_iter().zip(flag).collect();
     let others = [

@@ -1,6 +1,6 @@
 //! Builds the view of an algorithm's first screen.
 
-use crate::actions::{ActionKinds, is_one_drag, is_refused};
+use crate::actions::{ActionKinds, is_one_drag};
 use crate::describe;
 use crate::link::built_in_link_at;
 use crate::outcome::{Outcomes, announcement};
@@ -49,19 +49,16 @@ pub(super) fn screen_view(outcomes: Outcomes<'_>, language: Language) -> ScreenV
             ..ScreenView::default()
         };
     }
+
+    let keeps_drawing = run.keeps_drawing();
+    let plain =
+        ScreenView { keeps_drawing, acted, run_number, announcement, ..ScreenView::default() };
     let Some(screen) = run.protocol().screen() else {
         let pictures = match run.protocol().info().presentation.opens {
             (ViewKind::Diagram, _) => vec![ViewKind::Diagram],
             _ => vec![ViewKind::Network, ViewKind::Diagram],
         };
-        return ScreenView {
-            pictures,
-            keeps_drawing: run.keeps_drawing(),
-            acted,
-            run_number,
-            announcement,
-            ..ScreenView::default()
-        };
+        return ScreenView { pictures, ..plain };
     };
     let first_offered = |buttons: &[ButtonSpec]| {
         let button = buttons.iter().find(|button| satisfies(run, button.guard))?;
@@ -80,12 +77,8 @@ pub(super) fn screen_view(outcomes: Outcomes<'_>, language: Language) -> ScreenV
         is_endless: screen.is_endless || run.id_space().is_some(),
         opening: opening_link(run).unwrap_or_default(),
         is_opening: name == Some(OPENING),
-        keeps_drawing: run.keeps_drawing(),
         buttons: variants.filter_map(first_offered).collect(),
-        acted,
-        run_number,
-        announcement,
-        ..ScreenView::default()
+        ..plain
     }
 }
 
@@ -166,7 +159,7 @@ fn user_actions(outcomes: Outcomes<'_>, language: Language) -> Vec<UserAction> {
     let all = &run.scenario().interventions;
     let kinds = ActionKinds::of(all);
     let describe = |done @ Intervention { step, action }: &Intervention| {
-        let kind = kinds.get(done).filter(|_| !is_refused(run.machine(), *step))?;
+        let kind = kinds.get(done).filter(|_| !run.log().is_refused(*step))?;
         let key = run.id_space().and_then(|ids| run.requested_key(&ids, action));
         let plain = describe::describe_planned(run.protocol(), action, language)?;
         let text = crash_with_losses(run, done, language).unwrap_or_else(|| capitalize(&plain));
@@ -239,20 +232,10 @@ fn action_target(run: &Run, action: &Action, step: u32, language: Language) -> S
         return receiver.map_or_else(|| from.to_string(), |to| format!("{from} → {to}"));
     }
     match action {
-        Action::Crash(p)
-        | Action::CrashDuring(p, _)
-        | Action::CrashDuringRestart(p, _)
-        | Action::Recover(p, _)
-        | Action::Pause(p)
-        | Action::Resume(p)
-        | Action::Input(p, _)
-        | Action::Move(p, _)
-        | Action::Lag(p, _)
-        | Action::SetClock(p, _)
-        | Action::SetFailures(p, _)
-        | Action::Mute(p)
-        | Action::Deafen(p)
-        | Action::Send(p, ..) => p.to_string(),
+        _ if let Some(p) = action.process() => p.to_string(),
+        Action::SetFailures(p, _) | Action::Mute(p) | Action::Deafen(p) | Action::Send(p, ..) => {
+            p.to_string()
+        }
         Action::Fire(timer) => timer.process.to_string(),
         Action::Forge(message, ..) | Action::Replay(message, _) => message.from.to_string(),
         Action::Partition(group) | Action::SetBehaviour(group, _) => {

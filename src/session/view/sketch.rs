@@ -1,7 +1,7 @@
 //! Reduces the network drawing to who says what, for challenges about lies.
 
 use crate::run::Run;
-use bivalent_engine::run::{LoggedEffect, ProtocolText, Sketch};
+use bivalent_engine::run::{ProtocolText, Sketch};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::Language;
 use bivalent_wire::{RoleKind, RunView, say};
@@ -48,12 +48,7 @@ pub fn sketch(run: &Run, view: &mut RunView, language: Language) {
 
 fn sketch_of(run: &Run, p: ProcessId) -> Option<Sketch> {
     let machine = run.machine();
-    let effects = (0..=machine.step()).flat_map(|step| machine.log().effects(step));
-    let outputs: Vec<_> = effects
-        .filter_map(|effect| match effect {
-            LoggedEffect::Output(by, output) if *by == p => Some(output),
-            _ => None,
-        })
-        .collect();
+    let outputs = (0..=machine.step()).flat_map(|step| machine.log().outputs(step));
+    let outputs: Vec<_> = outputs.filter(|(by, _)| *by == p).map(|(_, output)| output).collect();
     run.protocol().sketch(&machine.engine().configuration().state_of(p).process, &outputs)
 }

@@ -1,7 +1,7 @@
 //! The messages that the network drawing treats specially: lost ones, late replies and repeats.
 
 use bivalent_engine::run::{LoggedEffect, ProtocolText, TimeMachine};
-use bivalent_engine::sim::{Action, Event, LossReason, Network, ProcessId};
+use bivalent_engine::sim::{Action, LossReason, Network, ProcessId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
 use bivalent_wire::{LossView, MessageView};
@@ -54,9 +54,7 @@ pub(super) fn losses(
                 });
             }
         }
-        if let Some(Event::Intervention(action)) = log.step_record(step).map(|record| &record.event)
-            && let Action::Recover(p, _) = **action
-        {
+        if let Some(&Action::Recover(p, _)) = log.intervention(step) {
             restarted.insert(p);
         }
     }

@@ -95,7 +95,7 @@ impl BandCache {
     /// Records the timer that the current step fires, or the first that it cancels by a crash.
     fn record_timer(&mut self, machine: &TimeMachine<AnyProtocol>, language: Language) {
         let step = machine.step();
-        let (p, timer, is_cancelled) = match machine.log().step_record(step).map(|it| &it.event) {
+        let (p, timer, is_cancelled) = match machine.log().event(step) {
             Some(Event::Fire { id, timer, .. }) => (id.process, *timer, false),
             Some(Event::Intervention(action)) if let Action::Crash(p) = **action => {
                 let before = machine.engine_at(step - 1);
@@ -162,7 +162,7 @@ impl BandCache {
             }
         }
         let all = machine.engine().configuration();
-        let acted = log.step_record(step).and_then(|record| record.event.process());
+        let acted = log.event(step).and_then(Event::process);
         for p in all.process_ids() {
             let is_byzantine = all.state_of(p).byzantine.is_some();
             let has_turned =
@@ -177,10 +177,8 @@ impl BandCache {
         let (step, state) = (machine.step(), machine.engine().configuration().state_of(p));
         let AnyProcess::Python(script) = &state.process else { return };
         let script = script.process.clone();
-        let delivered = machine.log().effects(step).iter().filter_map(|effect| match effect {
-            LoggedEffect::Output(by, AnyOutput::Python(Output::Delivered(value))) if *by == p => {
-                Some(value.clone())
-            }
+        let delivered = machine.log().outputs(step).filter_map(|(by, output)| match output {
+            AnyOutput::Python(Output::Delivered(value)) if by == p => Some(value.clone()),
             _ => None,
         });
         let delivered = self.recording.deliveries(p.0, &delivered.collect::<Vec<_>>());

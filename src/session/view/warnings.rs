@@ -4,11 +4,9 @@ use crate::describe;
 use crate::link::{LinkError, LoadError};
 use crate::overlay::settings_warnings;
 use crate::run::Run;
-use bivalent_engine::run::{
-    BranchCause, DigestMismatch, IdSpace, LoggedEffect, ProtocolText, TimeMachine,
-};
+use bivalent_engine::run::{BranchCause, DigestMismatch, IdSpace, ProtocolText, TimeMachine};
 use bivalent_engine::sim::Event;
-use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_protocols::AnyProtocol;
 use bivalent_wire::link::fragment::{self, FragmentError};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, verbatim};
@@ -25,19 +23,15 @@ pub(super) fn warnings(run: &Run, language: Language) -> Vec<String> {
     let about_settings = settings_warnings(run, language);
     let refused = run.scenario().interventions.iter().filter_map(|intervention| {
         let step = intervention.step;
-        match &machine.log().step_record(step)?.event {
-            Event::Refused(refused) => {
-                let (act, why) = &**refused;
-                let act = describe::describe_intervention(machine.log(), act, step, language);
-                let why = why.explain(language);
-                Some(say!(
-                    language,
-                    "Step {step} was not possible and changed nothing: {act} ({why}).",
-                    "第 {step} 步无法执行，什么也没有改变：{act}（{why}）。",
-                ))
-            }
-            _ => None,
-        }
+        let Event::Refused(refused) = machine.log().event(step)? else { return None };
+        let (act, why) = &**refused;
+        let act = describe::describe_intervention(machine.log(), act, step, language);
+        let why = why.explain(language);
+        Some(say!(
+            language,
+            "Step {step} was not possible and changed nothing: {act} ({why}).",
+            "第 {step} 步无法执行，什么也没有改变：{act}（{why}）。",
+        ))
     });
     let left_out = dropped_interventions_warning(run, language);
     run.memory_limit_warning(language)
@@ -94,13 +88,10 @@ fn digest_mismatch_warning(
         "这个链接由另一版本的引擎生成，或在途中被改动。运行到第 {same} 步为止相同，最迟从第 {differs} 步起不同。",
     );
     let log = machine.log();
-    let is_mark = |done: &LoggedEffect<AnyProcess>| match done {
-        LoggedEffect::Output(_, output) => machine.protocol().marks_correction(output),
-        _ => false,
+    let is_marked = |step: &u32| {
+        log.outputs(*step).any(|(_, output)| machine.protocol().marks_correction(output))
     };
-    match (same + 1..=differs.min(log.last_step()))
-        .find(|step| log.effects(*step).iter().any(is_mark))
-    {
+    match (same + 1..=differs.min(log.last_step())).find(is_marked) {
         Some(step) => say!(
             language,
             "{range} Earlier versions differ from step {step} on, where a rule of the algorithm was corrected.",

@@ -59,8 +59,7 @@ impl Wording<'_> {
         }
 
         // Without a quorum, a service is blocked whether or not a request is waiting.
-        let lacks_quorum = *kind == OutcomeKind::Blocked
-            && matches!(obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented));
+        let lacks_quorum = *kind == OutcomeKind::Blocked && self.analysis.lacks_quorum();
         let has_stopped = assumed.is_empty()
             && trial.last_progress <= now.step()
             && (*kind == OutcomeKind::Blocked || now.leader() == shown.leader());

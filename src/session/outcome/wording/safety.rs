@@ -149,8 +149,7 @@ impl Wording<'_> {
     /// Lets the protocol explain the delivery of the action's message, if this step is that.
     fn delivery(&self) -> Option<String> {
         let (message, step) = (self.analysis.message()?, self.now.step());
-        let machine = self.replay()?.machine();
-        let event = &machine.log().step_record(step)?.event;
+        let event = self.replay()?.log().event(step)?;
         if !matches!(event, Event::Deliver { id, .. } if *id == message) {
             return None;
         }

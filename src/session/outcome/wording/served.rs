@@ -237,7 +237,7 @@ impl Wording<'_> {
         // on to depose leaders does not follow for long.
         let standing = self.now.standing(p);
         let follows = standing.epoch == leader.epoch
-            && standing.role.is_some_and(|role| role.kind == RoleKind::Follower)
+            && standing.has_role(RoleKind::Follower)
             && self.analysis.disruption.is_none();
         let is_unaware =
             self.purpose == Purpose::Log && self.now.leads(p) && standing.epoch < leader.epoch;

@@ -57,9 +57,7 @@ impl Wording<'_> {
 
     /// Says that the votes have fixed the decision, although no quorum is left to announce it.
     fn settled_value(&self) -> Option<String> {
-        let lacks_quorum =
-            matches!(self.analysis.obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented));
-        let value = self.now.state.locked_value().filter(|_| lacks_quorum)?;
+        let value = self.now.state.locked_value().filter(|_| self.analysis.lacks_quorum())?;
 
         let name = self.decision(value).name;
         Some(say!(
@@ -199,11 +197,9 @@ impl Wording<'_> {
     /// Says that no process which knows the decision can tell it. Learning it needs no quorum.
     fn out_of_earshot(&self) -> Option<String> {
         let (now, waiting) = (self.now, self.analysis.trial.waiting());
-        let lacks_quorum =
-            matches!(self.analysis.obstacle, Some(Obstacle::TooFew(_) | Obstacle::Fragmented));
         let can_tell = |p| waiting.iter().any(|q| link_works(now.engine(), p, q));
         let mut informed = now.running().iter().filter(|p| now.decision(*p).is_some());
-        if !self.purpose.decides_once() || !lacks_quorum || informed.any(can_tell) {
+        if !self.purpose.decides_once() || !self.analysis.lacks_quorum() || informed.any(can_tell) {
             return None;
         }
 
@@ -306,8 +302,7 @@ impl Wording<'_> {
         let Quorum { servers, size } = end.goal.quorum?;
         let is_candidate = |p| {
             let standing = end.standing(p);
-            matches!(standing.epoch, Some(Epoch::Term(_)))
-                && standing.role.is_some_and(|role| role.kind == RoleKind::Candidate)
+            matches!(standing.epoch, Some(Epoch::Term(_))) && standing.has_role(RoleKind::Candidate)
         };
 
         let running = servers.intersection(end.running());
@@ -543,6 +538,9 @@ impl Wording<'_> {
         let (language, engine) = (self.language, self.now.engine());
         let (who, waits) = (self.names(waiting), agreeing(waiting.len(), "waits", "wait"));
         let (count, goals) = self.goals_with(VerdictStatus::Pending);
+        let mut messages = engine.configuration().buffer.iter();
+        let has_held_message = messages.any(|(key, _)| engine.delivery_state(key).held);
+
         if self.purpose == Purpose::Properties && count > 0 {
             let (goals, does) = (capitalize(&goals), agreeing(count, "does", "do"));
             say!(
@@ -550,12 +548,7 @@ impl Wording<'_> {
                 "{goals} {does} not hold, and nothing more happens.",
                 "{goals}不成立，而且不会再有事件发生。"
             )
-        } else if engine
-            .configuration()
-            .buffer
-            .iter()
-            .any(|(key, _)| engine.delivery_state(key).held)
-        {
+        } else if has_held_message {
             say!(
                 language,
                 "{who} {waits}, and nothing happens while a message is held.",
