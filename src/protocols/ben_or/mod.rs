@@ -195,13 +195,8 @@ impl ProtocolText for BenOr {
             }
         };
         let gathering = state.decided.is_none().then(|| {
-            run::quorum_progress(
-                title,
-                state.current_phase_senders().iter(),
-                quorum(n),
-                mark,
-                language,
-            )
+            let senders = state.current_phase_senders();
+            run::quorum_progress(title, senders.iter(), quorum(n), mark, language)
         });
         ProcessSummary {
             highlights: vec![

@@ -1,7 +1,8 @@
 //! The labels of Ben-Or's protocol in the diagram, and its grid of reports and votes by rounds.
 
 use super::messages::{Message, Phase, RoundPhase};
-use super::process::{BenOrProcess, max_faults};
+use super::process::BenOrProcess;
+use crate::shared::consensus::max_faults;
 use crate::shared::picture::{decided, decision_label, proposed};
 use crate::shared::rounds::{Decision, Rounds, round_title, text_cell, value_cell};
 use bivalent_engine::check::Value;
@@ -70,10 +71,8 @@ fn cell(
     language: Language,
 ) -> GridCell {
     let Some(value) = value else {
-        return text_cell(
-            "?".to_owned(),
-            say!(language, "{p} votes for no value", "{p} 不投给任何值"),
-        );
+        let about = say!(language, "{p} votes for no value", "{p} 不投给任何值");
+        return text_cell("?".to_owned(), about);
     };
     let (form, about) = match phase {
         Phase::Vote => {
@@ -146,13 +145,8 @@ pub fn grid<'a>(
             let stage = RoundPhase { round, phase: Phase::Vote };
             let voters = heard.get(&(p, stage, Some(value))).copied().unwrap_or_default();
             let needed = max_faults(n) + 1;
-            rounds.decide(Decision {
-                place: (round, VOTE, p),
-                step: number,
-                value,
-                voters,
-                needed,
-            });
+            let place = (round, VOTE, p);
+            rounds.decide(Decision { place, step: number, value, voters, needed });
         }
     }
     let mut grid = rounds.finish(language);

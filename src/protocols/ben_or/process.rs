@@ -1,6 +1,7 @@
 //! A process of Ben-Or's protocol, and the analysis of whether it can still decide.
 
 use super::messages::{Disk, Input, Message, Phase, Reason, RetryTimer, RoundPhase};
+use crate::shared::consensus::max_faults;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 
@@ -30,6 +31,13 @@ pub struct Config {
     pub proposal: Value,
 }
 
+impl Config {
+    /// Returns the number of votes for a value that let a process decide it: t + 1.
+    pub(super) fn votes_needed(self, n: u32) -> u32 {
+        if self.bug == Bug::DecidesOnOneVote { 1 } else { max_faults(n) + 1 }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BenOrProcess {
     pub(super) config: Config,
@@ -38,11 +46,6 @@ pub struct BenOrProcess {
     pub(super) is_flipping: bool,
     /// The process that was last asked for a retransmission.
     last_asked: ProcessId,
-}
-
-/// Returns t, the number of crashes tolerated among `n` processes: fewer than half.
-pub fn max_faults(n: u32) -> u32 {
-    n.saturating_sub(1) / 2
 }
 
 /// Returns n - t, the number of messages that a process waits for in each phase.
@@ -56,10 +59,8 @@ impl Disk {
         &self,
         stage: RoundPhase,
     ) -> impl Iterator<Item = (ProcessId, Option<Value>)> {
-        self.received
-            .iter()
-            .filter(move |((of, _), _)| *of == stage)
-            .map(|((_, p), said)| (*p, *said))
+        let of_stage = self.received.iter().filter(move |((of, _), _)| *of == stage);
+        of_stage.map(|((_, p), said)| (*p, *said))
     }
 
     pub fn current_phase_senders(&self) -> ProcessSet {
@@ -108,10 +109,7 @@ impl BenOrProcess {
                 self.enter_phase(cx, stage, most.filter(is_majority), fx);
             }
             Phase::Vote => {
-                let enough = match self.config.bug {
-                    Bug::DecidesOnOneVote => 1,
-                    _ => max_faults(cx.processes) + 1,
-                };
+                let enough = self.config.votes_needed(cx.processes);
                 match most {
                     Some(value) if times(value) >= enough => self.decide(cx, value, fx),
                     Some(value) if self.config.bug != Bug::AlwaysFlips => {
@@ -138,11 +136,8 @@ impl BenOrProcess {
     fn decide(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
         self.state.decided = Some(value);
         self.is_flipping = false;
-        fx.output(ConsensusEvent::Decided {
-            value,
-            ballot: NO_BALLOT,
-            voters: ProcessSet::default(),
-        });
+        let voters = ProcessSet::default();
+        fx.output(ConsensusEvent::Decided { value, ballot: NO_BALLOT, voters });
         fx.send_all(cx.others(), &Message::Decided(value));
         fx.cancel_timer(RetryTimer);
     }

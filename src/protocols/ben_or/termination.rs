@@ -1,7 +1,8 @@
 //! Termination of Ben-Or: whether a process can still decide, and what it waits for.
 
 use super::messages::{Disk, Message, Phase, RoundPhase};
-use super::process::{BenOrProcess, Bug, max_faults, quorum};
+use super::process::{BenOrProcess, Bug, quorum};
+use crate::shared::consensus::is_decision_in_flight;
 use bivalent_engine::check::{
     Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, Value, WaitingFor,
     senders_in_transit,
@@ -20,11 +21,8 @@ fn in_flight(
     p: ProcessId,
     stage: RoundPhase,
 ) -> ProcessSet {
-    senders_in_transit(
-        configuration,
-        p,
-        |it| matches!(it, Message::ReportOrVote(of, _) if *of == stage),
-    )
+    let is_match = |it: &Message| matches!(it, Message::ReportOrVote(of, _) if *of == stage);
+    senders_in_transit(configuration, p, is_match)
 }
 
 /// True if `p` can still decide although the survivors alone are too few for a quorum.
@@ -46,17 +44,10 @@ fn may_decide(
         false => state_of(configuration, q),
     };
     let own = state(p);
-    let is_told = || {
-        !senders_in_transit(configuration, p, |it| BenOrProcess::announced_decision(it).is_some())
-            .is_empty()
-    };
-    if own.decided.is_some() || is_told() {
+    if own.decided.is_some() || is_decision_in_flight(configuration, p) {
         return true;
     }
-    let enough = match configuration.state_of(p).process.config.bug {
-        Bug::DecidesOnOneVote => 1,
-        _ => max_faults(n) + 1,
-    };
+    let enough = configuration.state_of(p).process.config.votes_needed(n);
     let messages = || configuration.messages().map(|(_, it)| it).filter(|it| it.to == p);
     let said = |stage: RoundPhase| -> BTreeMap<ProcessId, Option<Value>> {
         let coming = messages().filter_map(|it| match *it.message {
@@ -111,11 +102,8 @@ fn may_decide(
             }
             let can_win = |value: Value| {
                 let votes = said.values().filter(|said| **said == Some(value)).count();
-                let more = if may_be_voted_for(configuration, value, reports, forgetful) {
-                    free
-                } else {
-                    0
-                };
+                let may_gain = may_be_voted_for(configuration, value, reports, forgetful);
+                let more = if may_gain { free } else { 0 };
                 votes + more >= enough as usize
             };
             stage = match stage.phase {
@@ -229,17 +217,10 @@ impl Consensus for BenOrProcess {
             Phase::Report => phrase!("report", "个报告"),
             Phase::Vote => phrase!("vote", "张票"),
         };
-        match from.len() >= need {
-            _ if sent.len() < need && !informed.is_empty() => WaitingFor::Decision(informed),
-            true => {
-                WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, from) })
-            }
-            false => WaitingFor::Decision(informed),
+        if from.len() < need || sent.len() < need && !informed.is_empty() {
+            return WaitingFor::Decision(informed);
         }
-    }
-
-    fn quorum_size(configuration: &dyn GlobalState<Self>) -> u32 {
-        quorum(configuration.processes())
+        WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, from) })
     }
 
     /// Returns whether `p` can still decide: always if a quorum survives, and otherwise only if

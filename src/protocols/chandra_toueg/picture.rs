@@ -2,7 +2,7 @@
 
 use super::messages::{Estimate, Input, Message, Timer};
 use super::process::{Bug, ChandraTouegProcess, coordinator};
-use crate::shared::picture::{decided, decision_label, proposed};
+use crate::shared::picture::{decided, decision_label, proposal_label, proposed};
 use crate::shared::rounds::{
     Decision, Rounds, coordinator_remark, proposal_remark, round_title, text_cell, value_cell,
 };
@@ -41,10 +41,7 @@ pub fn labels(step: &Step<'_, ChandraTouegProcess>, language: Language) -> Vec<E
         Trigger::Timer(Timer::Suspicion) | Trigger::Input(Input::Suspect(_))
     );
     let label = |(nth, message)| match message {
-        Message::Proposal(_, value) => Some(
-            EventLabel::start(say!(language, "proposes {value}", "提议 {value}"))
-                .with_mark(value.0),
-        ),
+        Message::Proposal(_, value) => Some(proposal_label(value, language)),
         Message::Ack(round) => {
             Some(EventLabel::new(say!(language, "ack {round}", "采纳 {round}")).repeating())
         }
@@ -140,9 +137,8 @@ impl Builder<'_> {
         }
         let collected = self.collected.entry(round).or_default();
         collected.acks.insert(p);
-        collected
-            .estimates
-            .extend(self.estimates.get(&p).filter(|_| !is_resent).map(|own| (p, *own)));
+        let own = self.estimates.get(&p).filter(|_| !is_resent);
+        collected.estimates.extend(own.map(|own| (p, *own)));
         let senders: ProcessSet = collected.estimates.keys().copied().chain([p]).collect();
         if senders.len() >= majority(step.processes) {
             self.rounds.outline((round, ESTIMATE), senders, number);
@@ -185,11 +181,8 @@ impl Builder<'_> {
                 Message::Ack(round) => self.adopt(round, p, number),
                 Message::Nack(round) => {
                     let about = say!(language, "{p} sends a nack", "{p} 回复拒绝");
-                    self.rounds.fill(
-                        (round, ACK, p),
-                        number,
-                        text_cell(say!(language, "nack", "拒绝"), about),
-                    );
+                    let cell = text_cell(say!(language, "nack", "拒绝"), about);
+                    self.rounds.fill((round, ACK, p), number, cell);
                 }
                 Message::Decide(_) | Message::Heartbeat(_) => {}
             }
@@ -202,13 +195,8 @@ impl Builder<'_> {
             if let Some((&round, it)) =
                 self.collected.iter().rfind(|(round, it)| is_own(**round, it))
             {
-                self.rounds.decide(Decision {
-                    place: (round, ACK, p),
-                    step: number,
-                    value,
-                    voters: it.acks,
-                    needed,
-                });
+                let (place, voters) = ((round, ACK, p), it.acks);
+                self.rounds.decide(Decision { place, step: number, value, voters, needed });
             }
         } else if let Some(change) = step.change.filter(|it| it.before.epoch != it.after.epoch)
             && let Some(Epoch::Round(round @ 1..)) = change.after.epoch

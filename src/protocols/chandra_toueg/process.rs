@@ -52,12 +52,8 @@ impl Disk {
 
 impl ChandraTouegProcess {
     pub fn new(config: Config) -> Self {
-        Self {
-            config,
-            state: Disk::default(),
-            suspects: ProcessSet::default(),
-            false_suspicions: 0,
-        }
+        let suspects = ProcessSet::default();
+        Self { config, state: Disk::default(), suspects, false_suspicions: 0 }
     }
 
     fn enter_round(&mut self, cx: Context, round: u32, fx: &mut Effects<Self>) {
@@ -93,9 +89,8 @@ impl ChandraTouegProcess {
 
     /// Restarts the failure detector's timeout for the coordinator.
     fn reset_suspicion_timer(&self, fx: &mut Effects<Self>) {
-        let timeout = Time::millis(
-            u64::from(self.config.suspicion_timeout) * u64::from(self.false_suspicions + 1),
-        );
+        let factor = u64::from(self.false_suspicions + 1);
+        let timeout = Time::millis(u64::from(self.config.suspicion_timeout) * factor);
         fx.set_timer(Timer::Suspicion, timeout, timeout);
     }
 

@@ -2,6 +2,7 @@
 
 use super::messages::{Disk, Message, RoundState};
 use super::process::{Bug, ChandraTouegProcess, coordinator};
+use crate::shared::consensus::is_decision_in_flight;
 use bivalent_engine::check::{
     Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, Value, WaitingFor, majority,
     senders_in_transit,
@@ -30,6 +31,11 @@ fn possible_ackers(
     round: u32,
     wiped: ProcessSet,
 ) -> ProcessSet {
+    // With this bug, a nack is as good as an ack, and any process can send one.
+    if configuration.state_of(ProcessId(0)).process.config.bug == Bug::IgnoresNacks {
+        return configuration.surviving();
+    }
+
     let has_agreed =
         |q| state_of(configuration, q).estimate.is_some_and(|it| it.timestamp == round);
     let is_able =
@@ -46,13 +52,7 @@ fn may_decide(
     wiped: ProcessSet,
 ) -> bool {
     let Disk { decided, round_state, round, .. } = *state_of(configuration, p);
-    let is_told = || {
-        !senders_in_transit(configuration, p, |it| {
-            ChandraTouegProcess::announced_decision(it).is_some()
-        })
-        .is_empty()
-    };
-    if decided.is_some() || is_told() {
+    if decided.is_some() || is_decision_in_flight(configuration, p) {
         return true;
     }
     let others = wiped.without(ProcessSet::from_iter([p]));
@@ -66,10 +66,7 @@ fn may_decide(
         Message::Nack(of) => *of == round && ignores_nacks,
         _ => false,
     });
-    let able = match ignores_nacks {
-        true => configuration.surviving(),
-        false => possible_ackers(configuration, round, others),
-    };
+    let able = possible_ackers(configuration, round, others);
     let all = acks.union(nacks).union(coming).union(able);
     (nacks.is_empty() || ignores_nacks) && all.len() >= majority(configuration.processes())
 }
@@ -98,19 +95,13 @@ fn has_replies_in_flight(
             || round == state.round && state.round_state != RoundState::CollectingEstimates;
         let told = state.estimates.keys().filter(|(of, _)| *of == round && !begins_anew);
         let told: ProcessSet = told.map(|(_, q)| *q).collect();
-        let estimates = senders_in_transit(
-            configuration,
-            p,
-            |it| matches!(it, Message::Estimate(of, _) if *of == round),
-        );
+        let is_estimate = |it: &Message| matches!(it, Message::Estimate(of, _) if *of == round);
+        let estimates = senders_in_transit(configuration, p, is_estimate);
         let left = configuration.surviving();
         let tellers =
             left.iter().filter(|q| can_reach_round(configuration, *q, round, wiped)).collect();
         let answers = senders_in_transit(configuration, p, |it| answered(it) == Some(round));
-        let able = match ignores_nacks {
-            true => left,
-            false => possible_ackers(configuration, round, wiped),
-        };
+        let able = possible_ackers(configuration, round, wiped);
         (begins_anew || !is_made)
             && answers.union(able).len() >= majority(n)
             && estimates.union(told).union(tellers).len() >= majority(n)
@@ -154,7 +145,7 @@ impl Consensus for ChandraTouegProcess {
             let can = |q: &ProcessId| may_decide(configuration, *q, nobody);
             return WaitingFor::Decision(others.iter().filter(can).collect());
         }
-        let (kind, have, need, sent) = match state.round_state {
+        let (kind, have, sent) = match state.round_state {
             RoundState::AwaitingProposal if informed.contains(coordinator) => {
                 return WaitingFor::Decision(ProcessSet::from_iter([coordinator]));
             }
@@ -182,16 +173,16 @@ impl Consensus for ChandraTouegProcess {
                 let is_match =
                     |it: &Message| matches!(it, Message::Estimate(of, _) if *of == round);
                 let sent = senders_in_transit(configuration, p, is_match);
-                (phrase!("estimate", "个估计值"), state.estimate_senders(), majority(n), sent)
+                (phrase!("estimate", "个估计值"), state.estimate_senders(), sent)
             }
             RoundState::AwaitingAcks { acks, nacks } => {
                 let is_match = |it: &Message| matches!(it, Message::Ack(of) | Message::Nack(of) if *of == round);
                 let sent = senders_in_transit(configuration, p, is_match);
-                (phrase!("reply", "个应答"), acks.union(nacks), majority(n), sent)
+                (phrase!("reply", "个应答"), acks.union(nacks), sent)
             }
         };
         let sent = sent.without(have);
-        let need = need.saturating_sub(have.len()).max(1);
+        let need = majority(n).saturating_sub(have.len()).max(1);
         if sent.len() < need && !informed.is_empty() {
             return WaitingFor::Decision(informed);
         }
@@ -204,12 +195,10 @@ impl Consensus for ChandraTouegProcess {
             }
             _ => kind,
         };
-        match from.len() < need {
-            true => WaitingFor::Retry,
-            false => {
-                WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, from) })
-            }
+        if from.len() < need {
+            return WaitingFor::Retry;
         }
+        WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, from) })
     }
 
     fn retries_by_itself(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {

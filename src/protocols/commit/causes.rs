@@ -13,10 +13,9 @@ pub const NEED_RESTARTS: &[&str] = &["unlogged-vote", "late-log"];
 type Run<'a> = Trace<'a, <TwoPhaseCommit as Protocol>::Process>;
 
 pub fn find(run: &Run, language: Language) -> Option<Cause> {
-    let mut cause = run
-        .outputs
-        .iter()
-        .find_map(|&(step, p, output)| wrong_decision(run, step, p, *output, language))?;
+    let mut outputs = run.outputs.iter();
+    let mut cause =
+        outputs.find_map(|&(step, p, it)| wrong_decision(run, step, p, *it, language))?;
     for outcome in Outcome::ALL {
         let stage = TransactionState::Decided(outcome);
         let is_it = |output: &CommitOutput| matches!(output, CommitOutput::Decided(it) if it.stage == stage);
@@ -27,7 +26,7 @@ pub fn find(run: &Run, language: Language) -> Option<Cause> {
     Some(cause)
 }
 
-fn decides(p: ProcessId, outcome: Outcome, language: Language) -> String {
+pub fn decides(p: ProcessId, outcome: Outcome, language: Language) -> String {
     match outcome {
         Outcome::Abort => say!(language, "{p} aborts", "{p} 中止"),
         Outcome::Commit => say!(language, "{p} commits", "{p} 提交"),

@@ -156,11 +156,8 @@ impl Protocol for TwoPhaseCommit {
 
     fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> CommitProcess {
         let can_commit = p.0 + settings.get(&AGAINST) < n;
-        CommitProcess::new(Config {
-            bug: settings.selected_option(&BUG, &BUGS),
-            processes: n,
-            can_commit,
-        })
+        let bug = settings.selected_option(&BUG, &BUGS);
+        CommitProcess::new(Config { bug, processes: n, can_commit })
     }
 
     fn standing(&self, _: &CommitProcess, p: ProcessId, _: u32) -> Standing {
@@ -249,14 +246,10 @@ impl ProtocolText for TwoPhaseCommit {
         let now = StateEntry::new(phrase!("state", "状态"), now);
         let mut state = vec![now.clone()];
         if is_coordinator {
-            let votes = member.votes;
-            let done = member.acknowledged;
-            state
-                .push(StateEntry::new(phrase!("voted yes", "赞成"), list_or_dash(votes, language)));
-            state.push(StateEntry::new(
-                phrase!("acknowledged", "已确认"),
-                list_or_dash(done, language),
-            ));
+            let votes = list_or_dash(member.votes, language);
+            let done = list_or_dash(member.acknowledged, language);
+            state.push(StateEntry::new(phrase!("voted yes", "赞成"), votes));
+            state.push(StateEntry::new(phrase!("acknowledged", "已确认"), done));
         }
         let log = (disk.stage != TransactionState::Working).then(|| describe_stage(disk, language));
         let votes = phrase!("yes votes", "赞成票");
@@ -336,13 +329,8 @@ impl ProtocolText for TwoPhaseCommit {
         Voice::Object
     }
 
-    fn describe_input(
-        &self,
-        p: ProcessId,
-        OperatorDecision(outcome): &OperatorDecision,
-        language: Language,
-    ) -> String {
-        match outcome {
+    fn describe_input(&self, p: ProcessId, input: &OperatorDecision, language: Language) -> String {
+        match input.0 {
             Outcome::Commit => {
                 say!(language, "An operator tells {p} to commit", "操作员要求 {p} 提交")
             }
@@ -370,10 +358,7 @@ impl ProtocolText for TwoPhaseCommit {
             CommitOutput::UnilateralAbort(AbortCause::Operator) => {
                 say!(language, "is told to abort", "被要求中止")
             }
-            CommitOutput::Decided(LogRecord {
-                stage: TransactionState::Decided(Outcome::Commit),
-                ..
-            }) => {
+            CommitOutput::Decided(record) if logged_outcome(record) == Some(Outcome::Commit) => {
                 say!(language, "commits", "提交事务")
             }
             CommitOutput::Decided(_) => say!(language, "aborts", "中止事务"),

@@ -1,14 +1,16 @@
 //! The labels and in-doubt bars of two-phase commit in the diagram, and its grid of votes.
 
-use super::messages::{AbortCause, CommitOutput, LogRecord, Message, Outcome, TransactionState};
+use super::causes::decides;
+use super::messages::{AbortCause, CommitOutput, Message, Outcome, TransactionState};
 use super::process::{COORDINATOR, CommitProcess};
+use super::properties::logged_outcome;
 use crate::shared::rounds::{Rounds, text_cell, value_cell};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessSet};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
-    ArrowLabel, BarTone, CellForm, EventLabel, GridCell, GridGroup, GridQuorum, GridRemark,
-    GridSymbol, GridView, LabelTone, say,
+    ArrowLabel, BarTone, CellForm, EventLabel, GridCell, GridGroup, GridRemark, GridSymbol,
+    GridView, LabelTone, say,
 };
 
 const VOTE: u32 = 0;
@@ -55,23 +57,15 @@ pub fn labels(step: &Step<'_, CommitProcess>, language: Language) -> Vec<EventLa
             CommitOutput::UnilateralAbort(AbortCause::VotedNo) => {
                 EventLabel::new(vote_text(Outcome::Abort, language))
             }
-            CommitOutput::Decided(LogRecord {
-                stage: TransactionState::Decided(outcome),
-                is_heuristic,
-            }) => {
-                let (text, milestone) = match outcome {
-                    Outcome::Commit => (
-                        say!(language, "commits", "提交"),
-                        say!(language, "{p} commits", "{p} 提交"),
-                    ),
-                    Outcome::Abort => {
-                        (say!(language, "aborts", "中止"), say!(language, "{p} aborts", "{p} 中止"))
-                    }
+            CommitOutput::Decided(record) if let Some(outcome) = logged_outcome(&record) => {
+                let text = match outcome {
+                    Outcome::Commit => say!(language, "commits", "提交"),
+                    Outcome::Abort => say!(language, "aborts", "中止"),
                 };
                 let is_told = matches!(step.trigger, Trigger::Message(_, Message::Outcome(_)));
                 EventLabel {
-                    note: is_heuristic.then(|| say!(language, "by hand", "人工决定")),
-                    milestone: (!is_told).then_some(milestone),
+                    note: record.is_heuristic.then(|| say!(language, "by hand", "人工决定")),
+                    milestone: (!is_told).then(|| decides(p, outcome, language)),
                     ..EventLabel::result(text).with_mark(outcome.to_value().0).closing()
                 }
             }
@@ -146,6 +140,10 @@ pub fn grid<'a>(
             }
         }
     }
+    if let Some(step) = unanimous {
+        table.outline((0, COUNTED), counted, step);
+    }
+
     let group = table.round(0);
     let mut logged = Vec::new();
     for p in all.ids() {
@@ -166,13 +164,7 @@ pub fn grid<'a>(
     for cell in &mut group.cells {
         cell.is_conflict = is_conflict && cell.form == CellForm::Final;
     }
-    let members = counted.iter().map(|p| p.0).collect();
-    group.quorums.extend(unanimous.map(|step| GridQuorum {
-        column: COUNTED,
-        members,
-        step,
-        ..GridQuorum::default()
-    }));
+
     let (have, need) = (counted.len(), all.processes());
     let (text, tone) = match logged.first() {
         _ if is_conflict => (say!(language, "The outcomes differ", "结果不一致"), LabelTone::Fault),

@@ -230,19 +230,15 @@ impl Process for CommitProcess {
 
     /// Handles an operator's order. A process that has not voted may abort freely. For a prepared
     /// process, the order is a heuristic decision.
-    fn input(
-        &mut self,
-        cx: Context,
-        OperatorDecision(outcome): &OperatorDecision,
-        fx: &mut Effects<Self>,
-    ) {
+    fn input(&mut self, cx: Context, input: &OperatorDecision, fx: &mut Effects<Self>) {
+        let OperatorDecision(outcome) = *input;
         match (self.record.stage, outcome) {
             (TransactionState::Decided(known), _) => fx.ignored(Reason::AlreadyDecided(known)),
             (TransactionState::Working, Outcome::Commit) => fx.ignored(Reason::NotPrepared),
             (TransactionState::Working, Outcome::Abort) => self.abort(cx, AbortCause::Operator, fx),
             (TransactionState::Prepared, _) => {
                 self.record.is_heuristic = true;
-                self.decide(*outcome, fx);
+                self.decide(outcome, fx);
             }
         }
     }

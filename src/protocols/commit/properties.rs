@@ -122,12 +122,8 @@ impl Monitor<CommitProcess> for Unanimity {
 
     fn on_output(&mut self, step: u32, p: ProcessId, notice: &CommitOutput) {
         match notice {
-            CommitOutput::VotedYes => {
-                self.yes.insert(p);
-            }
-            CommitOutput::UnilateralAbort(cause) => {
-                self.cause.get_or_insert((step, p, *cause));
-            }
+            CommitOutput::VotedYes => _ = self.yes.insert(p),
+            CommitOutput::UnilateralAbort(cause) => _ = self.cause.get_or_insert((step, p, *cause)),
             CommitOutput::Decided(_) | CommitOutput::Contradicted(_) => {}
         }
     }
@@ -156,41 +152,35 @@ impl Monitor<CommitProcess> for Unanimity {
     ) -> PropertyVerdict {
         let status = self.status(engine);
         let yes = list(language, self.yes.iter());
-        let (why, witness) = match (self.violation, self.cause) {
+        let why = match (self.violation, self.cause) {
             (Some((at, p, Outcome::Commit, missing)), _) => {
                 let who = list(language, missing.iter());
-                let why = say!(
+                say!(
                     language,
                     "{p} committed at step {at} without a yes vote from {who}.",
                     "{p} 在第 {at} 步提交，却没有 {who} 的赞成票。"
-                );
-                (why, vec![at])
+                )
             }
-            (Some((at, p, Outcome::Abort, _)), _) => {
-                let why = say!(
-                    language,
-                    "{p} aborted at step {at}, although no process voted no or failed.",
-                    "{p} 在第 {at} 步中止，但没有进程反对，也没有进程出故障。"
-                );
-                (why, vec![at])
-            }
-            (None, Some((at, p, cause))) => (describe_cause(at, p, cause, language), vec![at]),
+            (Some((at, p, Outcome::Abort, _)), _) => say!(
+                language,
+                "{p} aborted at step {at}, although no process voted no or failed.",
+                "{p} 在第 {at} 步中止，但没有进程反对，也没有进程出故障。"
+            ),
+            (None, Some((at, p, cause))) => describe_cause(at, p, cause, language),
             (None, None) if self.yes.len() == engine.processes() => {
-                (say!(language, "All have voted yes.", "全体都投了赞成票。"), Vec::new())
+                say!(language, "All have voted yes.", "全体都投了赞成票。")
             }
             (None, None) if self.yes.is_empty() => {
-                (say!(language, "No process has voted yet.", "还没有进程投票。"), Vec::new())
+                say!(language, "No process has voted yet.", "还没有进程投票。")
             }
-            (None, None) => {
-                let why = say!(
-                    language,
-                    "No process may commit until all have voted yes; so far: {yes}.",
-                    "全体赞成之前，任何进程都不能提交；目前 {yes} 已投赞成票。"
-                );
-                (why, Vec::new())
-            }
+            (None, None) => say!(
+                language,
+                "No process may commit until all have voted yes; so far: {yes}.",
+                "全体赞成之前，任何进程都不能提交；目前 {yes} 已投赞成票。"
+            ),
         };
-        PropertyVerdict { status, why, witness }
+        let step = self.violation.map(|(at, ..)| at).or(self.cause.map(|(at, ..)| at));
+        PropertyVerdict { status, why, witness: Vec::from_iter(step) }
     }
 
     fn fingerprint(&self) -> u128 {
@@ -266,14 +256,11 @@ impl Monitor<CommitProcess> for Assumptions {
     }
 
     fn status(&self, engine: &dyn GlobalState<CommitProcess>) -> VerdictStatus {
-        match () {
-            () if !self.heuristic.is_empty() || !engine.storage_losses().is_empty() => {
-                VerdictStatus::Impossible
-            }
-            () if engine.surviving().len() < engine.processes() => VerdictStatus::Impossible,
-            () if Self::is_healthy(engine) => VerdictStatus::Holds,
-            () => VerdictStatus::Pending,
+        let is_unsafe = !self.heuristic.is_empty() || !engine.storage_losses().is_empty();
+        if is_unsafe || engine.surviving().len() < engine.processes() {
+            return VerdictStatus::Impossible;
         }
+        if Self::is_healthy(engine) { VerdictStatus::Holds } else { VerdictStatus::Pending }
     }
 
     fn verdict(
@@ -364,7 +351,6 @@ impl Monitor<CommitProcess> for Assumptions {
 /// True if `p`, once it is up, can tell others whether the transaction committed, or can still
 /// decide that itself.
 pub(super) fn can_report_outcome(p: ProcessId, local_state: LocalState<'_, CommitProcess>) -> bool {
-    let record =
-        if local_state.status.is_down() { *local_state.stable } else { local_state.process.record };
+    let record = local_state.persistent_state(|process| &process.record);
     !record.is_heuristic && (p == COORDINATOR || record.stage != TransactionState::Prepared)
 }

@@ -2,7 +2,8 @@
 //! after the global stabilization time (GST).
 
 use super::messages::Message;
-use super::process::{DlsProcess, ROUNDS_PER_PHASE, max_faults};
+use super::process::{DlsProcess, ROUNDS_PER_PHASE};
+use crate::shared::consensus::max_faults;
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Time, digest_of};
 use bivalent_wire::words::{Language, Phrase, list};
@@ -94,6 +95,7 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
             !local_state.status.is_down() && local_state.stable.decided.is_none()
         });
         let owing: Vec<ProcessId> = owing.collect();
+        let who = list(language, &owing);
         let why = match (self.missed, self.gst_round) {
             (Some((p, round, _)), _) => say!(
                 language,
@@ -105,7 +107,6 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
                 say!(language, "Every running process has decided.", "正在运行的进程都已做出决定。")
             }
             (None, Some(from)) if self.has_bug => {
-                let who = list(language, &owing);
                 let last = from + within;
                 say!(
                     language,
@@ -119,7 +120,6 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
                 "目前消息可能丢失或迟到，或者崩溃的进程太多，期限还没有开始计算。系统稳定后，论文给出的上限是 {within} 轮。由于注入了缺陷，可能会超过这个上限。"
             ),
             (None, Some(from)) => {
-                let who = list(language, &owing);
                 let last = from + within;
                 say!(
                     language,

@@ -17,6 +17,13 @@ pub enum Payload {
     Locks(BTreeMap<Value, u32>),
 }
 
+impl Payload {
+    /// Returns the values, if this is a list of acceptable ones.
+    pub fn list(&self) -> Option<&BTreeSet<Value>> {
+        if let Self::Acceptable(values) = self { Some(values) } else { None }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A message of one round: the round number, the payload, and all values that the sender knows

@@ -28,6 +28,7 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
+use crate::shared::consensus::max_faults;
 use crate::shared::picture::picture_hooks;
 use crate::shared::proposals::{
     self, ALTERNATING_PROPOSALS, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal,
@@ -47,12 +48,12 @@ use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::{GlobalState, ProcessId, Time};
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::TERMINATION;
-use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
 use deadline::DeadlineMonitor;
 use messages::{Disk, Message, Payload, Reason, RoundTimer};
-use process::{Bug, Config, DlsProcess, RoundKind, coordinator, max_faults, round_kind};
+use process::{Bug, Config, DlsProcess, RoundKind, coordinator, round_kind};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Dls;
@@ -148,11 +149,8 @@ impl Protocol for Dls {
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> DlsProcess {
         let proposal = Value(settings.selected_option(&VALUES, &PROPOSALS)(p));
         let round_duration = Time::millis(settings.get(&ROUND).into());
-        DlsProcess::new(Config {
-            bug: settings.selected_option(&BUG, &BUGS),
-            proposal,
-            round_duration,
-        })
+        let bug = settings.selected_option(&BUG, &BUGS);
+        DlsProcess::new(Config { bug, proposal, round_duration })
     }
 
     fn standing(&self, process: &DlsProcess, p: ProcessId, n: u32) -> Standing {
@@ -176,9 +174,8 @@ fn locks_entry(state: &Disk, language: Language) -> StateEntry {
     let one = |(value, phase): (&Value, &u32)| {
         say!(language, "{value} (phase {phase})", "{value}（第 {phase} 阶段）")
     };
-    let all = state.locks.iter().map(one).collect::<Vec<_>>().join(", ");
+    let all = join_or_dash(state.locks.iter().map(one), ", ");
     let newest = state.locks.iter().max_by_key(|(_, phase)| **phase).map(|(value, _)| *value);
-    let all = if all.is_empty() { or_dash(None::<Value>) } else { all };
     StateEntry::new(phrase!("locked", "锁定"), all).with_proposed_value(newest)
 }
 

@@ -1,8 +1,9 @@
 //! The labels of the DLS protocol in the diagram, and its grid of lists, locks and acks by phases.
 
 use super::messages::{Message, Payload};
-use super::process::{Bug, DlsProcess, ROUNDS_PER_PHASE, coordinator, max_faults, phase_of_round};
-use crate::shared::picture::{decision_label, proposed};
+use super::process::{Bug, DlsProcess, ROUNDS_PER_PHASE, coordinator, phase_of_round};
+use crate::shared::consensus::max_faults;
+use crate::shared::picture::{decision_label, proposal_label, proposed};
 use crate::shared::rounds::{
     Decision, Rounds, coordinator_remark, proposal_remark, text_cell, value_cell,
 };
@@ -40,26 +41,17 @@ pub fn labels(step: &Step<'_, DlsProcess>, language: Language) -> Vec<EventLabel
         _ => None,
     });
     let request = match (sent(step), &step.trigger) {
-        (Some((_, Payload::Lock(value))), _) => Some(
-            EventLabel::start(say!(language, "proposes {value}", "提议 {value}"))
-                .with_mark(value.0),
-        ),
-        (
-            _,
-            Trigger::Message(
-                _,
-                Message::Round(_, Payload::Acceptable(_) | Payload::Lock(_) | Payload::Ack, _),
-            ),
-        ) if step.is_ignored => {
+        (Some((_, Payload::Lock(value))), _) => Some(proposal_label(*value, language)),
+        (_, Trigger::Message(_, Message::Round(_, payload, _)))
+            if step.is_ignored && !matches!(payload, Payload::Locks(_)) =>
+        {
             Some(EventLabel::new(say!(language, "ignored", "忽略")).repeating())
         }
         _ => None,
     };
     let is_learned = matches!(step.trigger, Trigger::Message(_, Message::Decided(_)));
-    [start, lock, request, decision_label(step, is_learned, language)]
-        .into_iter()
-        .flatten()
-        .collect()
+    let decision = decision_label(step, is_learned, language);
+    [start, lock, request, decision].into_iter().flatten().collect()
 }
 
 pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {
@@ -112,11 +104,8 @@ pub fn grid<'a>(
                 ConsensusEvent::Voted { ballot, value } => {
                     locks.insert(p, (ballot.round, value));
                     let about = say!(language, "{p} locks {value}", "{p} 锁定 {value}");
-                    rounds.fill(
-                        (ballot.round, LOCK, p),
-                        number,
-                        value_cell(CellForm::Badge, value, about),
-                    );
+                    let cell = value_cell(CellForm::Badge, value, about);
+                    rounds.fill((ballot.round, LOCK, p), number, cell);
                 }
                 ConsensusEvent::Decided { value, ballot, voters } if ballot.round > 0 => {
                     let place = (ballot.round, ACK, p);
@@ -124,13 +113,8 @@ pub fn grid<'a>(
                     if voters.contains(p) {
                         rounds.fill(place, number, ack_cell(p, value, language));
                     }
-                    rounds.decide(Decision {
-                        place,
-                        step: number,
-                        value,
-                        voters,
-                        needed: max_faults(n) + 1,
-                    });
+                    let needed = max_faults(n) + 1;
+                    rounds.decide(Decision { place, step: number, value, voters, needed });
                 }
                 ConsensusEvent::Decided { .. } => {}
             }

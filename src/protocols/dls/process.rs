@@ -1,6 +1,7 @@
 //! A process of the DLS protocol, and the analysis of whether it can still decide.
 
 use super::messages::{Disk, Input, Message, Payload, Reason, RoundTimer};
+use crate::shared::consensus::max_faults;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -82,11 +83,6 @@ pub fn coordinator(round: u32, n: u32) -> ProcessId {
     ProcessId((phase_of_round(round) - 1) % n)
 }
 
-/// Returns t, the number of faults tolerated among `n` processes: fewer than half.
-pub fn max_faults(n: u32) -> u32 {
-    n.saturating_sub(1) / 2
-}
-
 impl DlsProcess {
     pub fn new(config: Config) -> Self {
         Self { config, state: Disk::default() }
@@ -152,11 +148,8 @@ impl DlsProcess {
     /// At the coordinator: decides once enough processes have locked the chosen value.
     fn try_decide(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Disk { round, received, chosen: Some(value), .. } = &self.state else { return };
-        let voters: ProcessSet = received
-            .iter()
-            .filter(|(_, payload)| **payload == Payload::Ack)
-            .map(|(p, _)| *p)
-            .collect();
+        let acks = received.iter().filter(|(_, payload)| **payload == Payload::Ack);
+        let voters: ProcessSet = acks.map(|(p, _)| *p).collect();
         let need = self.config.acks_needed(cx.processes);
         if voters.len() >= need {
             let ballot = Ballot::new(phase_of_round(*round), cx.me);
@@ -182,14 +175,7 @@ impl DlsProcess {
         let phase = phase_of_round(state.round);
         match round_kind(state.round) {
             RoundKind::List => {
-                let lists: Vec<&BTreeSet<Value>> = state
-                    .received
-                    .values()
-                    .filter_map(|payload| match payload {
-                        Payload::Acceptable(values) => Some(values),
-                        _ => None,
-                    })
-                    .collect();
+                let lists: Vec<_> = state.received.values().filter_map(Payload::list).collect();
                 let need = self.config.lists_needed(cx.processes);
                 let listed = |value: &Value| lists.iter().filter(|it| it.contains(value)).count();
                 let is_acceptable = |value: &&Value| listed(value) as u32 >= need;
@@ -205,14 +191,12 @@ impl DlsProcess {
                 }
             }
             RoundKind::Release if self.config.bug != Bug::KeepsLocks => {
-                let known_locks = state.received.values().flat_map(|payload| match payload {
-                    Payload::Locks(locks) => {
-                        locks.iter().map(|(value, since)| (*value, *since)).collect()
+                let mut known_locks = Vec::from_iter(state.locks.clone());
+                for payload in state.received.values() {
+                    if let Payload::Locks(locks) = payload {
+                        known_locks.extend(locks.clone());
                     }
-                    _ => Vec::new(),
-                });
-                let known_locks: Vec<(Value, u32)> =
-                    known_locks.chain(state.locks.clone()).collect();
+                }
                 state.locks.retain(|value, since| {
                     !known_locks.iter().any(|(other, later)| other != value && later >= since)
                 });

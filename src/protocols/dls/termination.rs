@@ -1,9 +1,8 @@
 //! Termination of DLS: whether a process can still decide, and what it waits for.
 
-use super::messages::{Disk, Message, Payload};
+use super::messages::{Disk, Message};
 use super::process::{
-    Bug, DlsProcess, ROUNDS_PER_PHASE, RoundKind, coordinator, max_faults, phase_of_round,
-    round_kind,
+    Bug, DlsProcess, ROUNDS_PER_PHASE, RoundKind, coordinator, phase_of_round, round_kind,
 };
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, ProgressObstacle, Value,
@@ -68,13 +67,8 @@ fn can_choose(
         }
         _ => None,
     });
-    let lists: Vec<(ProcessId, &BTreeSet<Value>)> = heard
-        .chain(coming)
-        .filter_map(|(q, payload)| match payload {
-            Payload::Acceptable(values) => Some((q, values)),
-            _ => None,
-        })
-        .collect();
+    let lists: Vec<(ProcessId, &BTreeSet<Value>)> =
+        heard.chain(coming).filter_map(|(q, payload)| Some((q, payload.list()?))).collect();
     let is_enough = |value: Value| {
         // In the first round, each process knows only its own proposal.
         let can_list = |q: &ProcessId| {
@@ -154,10 +148,6 @@ impl Consensus for DlsProcess {
 
     fn retries_by_itself(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {
         true
-    }
-
-    fn quorum_size(configuration: &dyn GlobalState<Self>) -> u32 {
-        configuration.processes() - max_faults(configuration.processes())
     }
 
     /// Returns whether a decision is still possible: always if enough processes survive, and

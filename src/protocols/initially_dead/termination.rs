@@ -14,6 +14,11 @@ fn state_of(configuration: &dyn GlobalState<InitiallyDeadProcess>, p: ProcessId)
     configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
+/// Returns the number of others that each process waits for in stage 1.
+fn stage_one_quorum(configuration: &dyn GlobalState<InitiallyDeadProcess>) -> u32 {
+    configuration.state_of(ProcessId(0)).process.stage_one_quorum(configuration.processes())
+}
+
 /// Returns the processes for which `p` can still get the reports of all ancestors. A survivor can
 /// resend its report, while that of a crashed process must have arrived or be in flight. A process
 /// that is still in stage 1, or that restarts with a `wiped` disk, can choose whom it hears from.
@@ -39,8 +44,7 @@ fn resolvable(
             }
             let heard = known(*q).map_or_default(|it| it.heard);
             let signs = signs[q.0 as usize].intersection(all);
-            let need =
-                configuration.state_of(*q).process.stage_one_quorum(configuration.processes());
+            let need = stage_one_quorum(configuration);
             let can_choose =
                 || heard.union(signs).without([*q].into_iter().collect()).len() >= need;
             let has_told = known(*q).is_some_and(|it| it.reports.contains_key(q));
@@ -68,10 +72,9 @@ fn may_decide(
     p: ProcessId,
     wiped: ProcessSet,
 ) -> bool {
-    let InitiallyDeadProcess { config, .. } = &configuration.state_of(p).process;
-    let need = configuration.state_of(p).process.stage_one_quorum(configuration.processes());
+    let config = configuration.state_of(p).process.config;
     let helpful = resolvable(configuration, p, wiped);
-    let is_sure = helpful.contains(p) && helpful.len() > need;
+    let is_sure = helpful.contains(p) && helpful.len() > stage_one_quorum(configuration);
     is_sure || config.bug == Bug::DecidesEarly && may_decide_early(configuration, p, wiped)
 }
 
@@ -86,11 +89,7 @@ fn may_decide_early(
     let named = |q: ProcessId| {
         let is_told = configuration.surviving().contains(q) || coming.contains(q);
         let reports = state_of(configuration, p).reports.get(&q).map(|it| it.heard);
-        reports.unwrap_or(if is_told {
-            state_of(configuration, q).heard
-        } else {
-            ProcessSet::default()
-        })
+        reports.or(is_told.then(|| state_of(configuration, q).heard)).unwrap_or_default()
     };
     let asked = ancestors(p, named);
     let has_told = |q: ProcessId| state_of(configuration, q).reports.contains_key(&q);
@@ -101,7 +100,7 @@ fn may_decide_early(
     let given: ProcessSet = configuration.surviving().iter().filter(gives).collect();
     let reports: ProcessSet = state_of(configuration, p).reports.keys().copied().collect();
     let all = given.union(reports).union(coming);
-    all.len() > configuration.state_of(p).process.stage_one_quorum(configuration.processes())
+    all.len() > stage_one_quorum(configuration)
 }
 
 impl Consensus for InitiallyDeadProcess {
@@ -124,8 +123,7 @@ impl Consensus for InitiallyDeadProcess {
         let others = configuration.surviving().without([p].into_iter().collect());
         let (kind, need, from) = match reports.contains_key(&p) {
             false => {
-                let need =
-                    member.stage_one_quorum(configuration.processes()).saturating_sub(heard.len());
+                let need = stage_one_quorum(configuration).saturating_sub(heard.len());
                 (phrase!("alive message", "个存活信号"), need, others.union(coming).without(*heard))
             }
             true => {
@@ -136,10 +134,7 @@ impl Consensus for InitiallyDeadProcess {
                 };
                 let from = ancestors(p, named).without(reports.keys().copied().collect());
                 let need = match member.config.bug {
-                    Bug::DecidesEarly => {
-                        member.stage_one_quorum(configuration.processes()) + 1
-                            - reports.len() as u32
-                    }
+                    Bug::DecidesEarly => stage_one_quorum(configuration) + 1 - reports.len() as u32,
                     _ => from.len(),
                 };
                 (phrase!("report", "份名单"), need, from)

@@ -23,6 +23,7 @@ pub fn find(run: &Trace<Server>, language: Language) -> Option<Cause> {
         all.any(|other| other.content != own.content)
     };
     let (processes, restarts) = (run.processes, &run.restarts);
+    let quorums = PhaseQuorums::majorities(processes);
     let cause_in = |slot| {
         let name = &|digest| {
             let stored =
@@ -34,15 +35,8 @@ pub fn find(run: &Trace<Server>, language: Language) -> Option<Cause> {
             let content = stored.chain(proposed).find(|content| digest_of(content) == digest);
             content.map_or_default(|it| Server::describe_value(it, language))
         };
-        Instance {
-            facts: slot_facts(run, slot),
-            processes,
-            quorums: PhaseQuorums::majorities(processes),
-            restarts,
-            name,
-            language,
-        }
-        .find_cause()
+        let facts = slot_facts(run, slot);
+        Instance { facts, processes, quorums, restarts, name, language }.find_cause()
     };
     if let Some(slot) = (1..=last.disk.log.length()).find(is_disputed) {
         return cause_in(slot);

@@ -39,11 +39,10 @@ pub fn labels<'a>(
         Message::Promise { ballot, .. } => {
             Some(EventLabel::new(say!(language, "promise", "承诺")).with_term(ballot).repeating())
         }
-        Message::Accepted { ballot, index } => Some(
-            EventLabel::new(say!(language, "slot {index}", "槽位 {index}"))
-                .with_term(ballot)
-                .repeating(),
-        ),
+        Message::Accepted { ballot, index } => {
+            let slot = say!(language, "slot {index}", "槽位 {index}");
+            Some(EventLabel::new(slot).with_term(ballot).repeating())
+        }
         _ => None,
     });
     // A server that is alone commits without a reply.

@@ -3,11 +3,11 @@
 use super::messages::{
     Ballot, Disk, Entry, Input, Message, Reason, ServerOutput, SlotValue, Timer, ballot_above,
 };
-use crate::shared::access::{Output, Workload};
+use crate::shared::access::Workload;
 use crate::shared::backoff::backoff_factor;
 use crate::shared::service::{Client, ClientHost, ClientIgnoreReason, Request, StateMachine};
 use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey, Value, majority};
-use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, StateSize, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -235,11 +235,8 @@ impl Server {
     ) {
         let is_oldest = self.has_bug(Bug::PicksOldestValue);
         let Role::Preparing { ballot, promises, adopted, .. } = &mut self.role else {
-            return fx.ignored(if self.ballot() == Some(of) {
-                Reason::QuorumReached
-            } else {
-                Reason::Stale(of)
-            });
+            let is_own = self.ballot() == Some(of);
+            return fx.ignored(if is_own { Reason::QuorumReached } else { Reason::Stale(of) });
         };
         if *ballot != of {
             return fx.ignored(Reason::Stale(of));
@@ -263,9 +260,7 @@ impl Server {
     /// Starts phase 2: re-proposes the adopted entries, fills gaps with no-ops, and proposes new
     /// commands.
     fn become_leader(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Role::Preparing { ballot, after, adopted, .. } = &mut self.role else { return };
-        let ballot = *ballot;
-        let after = *after;
+        let Role::Preparing { ballot, after, ref mut adopted, .. } = self.role else { return };
         let adopted = std::mem::take(adopted);
         let has_backed_off = self.timeout_factor(cx) > 1;
         self.role = Role::Leading { ballot, votes: BTreeMap::new() };
@@ -374,17 +369,15 @@ impl Server {
 
     /// Retransmits to the servers that have not replied, and sends heartbeats.
     fn on_heartbeat_timer(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        match &self.role {
+        match self.role {
             Role::Follower => return,
             Role::Preparing { ballot, after, promises, .. } => {
                 let silent = cx.others().filter(|p| !promises.contains(*p));
-                fx.send_all(silent, &Message::Prepare { ballot: *ballot, after: *after });
+                fx.send_all(silent, &Message::Prepare { ballot, after });
             }
-            Role::Leading { ballot, votes } => {
-                for (index, voters) in votes {
-                    let Some(Entry { content, .. }) = self.disk.log.get(*index) else { continue };
-                    let ballot = *ballot;
-                    let index = *index;
+            Role::Leading { ballot, ref votes } => {
+                for (&index, voters) in votes {
+                    let Some(Entry { content, .. }) = self.disk.log.get(index) else { continue };
                     let chosen = self.applied;
                     let silent = cx.others().filter(|p| !voters.contains(*p));
                     fx.send_all(silent, &Message::Accept { ballot, index, content, chosen });
@@ -503,14 +496,10 @@ impl Server {
     }
 
     fn on_client_request(&mut self, cx: Context, request: Request, fx: &mut Effects<Self>) {
-        match self.is_leader() {
-            true => self.propose_next(cx, SlotValue::Request(request), fx),
-            false => {
-                let number = request.number;
-                let leader = self.leader;
-                fx.send(request.client, Message::NotLeader { number, leader });
-            }
+        if self.is_leader() {
+            return self.propose_next(cx, SlotValue::Request(request), fx);
         }
+        fx.send(request.client, Message::NotLeader { number: request.number, leader: self.leader });
     }
 }
 
@@ -522,12 +511,9 @@ impl Process for Server {
     type Output = ServerOutput;
     type Reason = Reason;
 
-    fn size(&self) -> bivalent_engine::sim::StateSize {
+    fn size(&self) -> StateSize {
         const ENTRY_BYTES: u64 = 32;
-        bivalent_engine::sim::StateSize {
-            log: ENTRY_BYTES * u64::from(self.disk.log.length()),
-            variables: 0,
-        }
+        StateSize { log: ENTRY_BYTES * u64::from(self.disk.log.length()), variables: 0 }
     }
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
@@ -624,10 +610,6 @@ impl ClientHost for Server {
 
     fn request_message(request: Request) -> Message {
         Message::ClientRequest(request)
-    }
-
-    fn client_output(output: Output) -> ServerOutput {
-        ServerOutput::Client(output)
     }
 
     fn ignore_reason(why: ClientIgnoreReason) -> Reason {

@@ -44,11 +44,9 @@ fn ballots(log: &Log) -> String {
 }
 
 fn disk_fields(disk: &Disk) -> Vec<StateEntry> {
+    let promised = (disk.promised > 0).then_some(disk.promised);
     vec![
-        StateEntry::new(
-            phrase!("promised", "已承诺"),
-            or_dash((disk.promised > 0).then_some(disk.promised)),
-        ),
+        StateEntry::new(phrase!("promised", "已承诺"), or_dash(promised)),
         StateEntry::new(phrase!("log (ballots)", "日志（轮次）"), ballots(&disk.log))
             .with_name(phrase!("ballots in the log", "日志中的轮次")),
     ]
@@ -102,16 +100,14 @@ fn what_could_change(all: &dyn GlobalState<Server>, language: Language) -> logs:
     let cluster = ClusterLogs::new(all);
     let length = cluster.max_length();
     let shown = length.saturating_sub(logs::MAX_SHOWN_ENTRIES) + 1..=length;
-    let durabilities = shown.flat_map(|index| {
-        let contents = cluster.distinct_entries(index).into_iter();
-        contents.map(|it| (index, it, cluster.durability(index, it.content))).collect::<Vec<_>>()
-    });
-    let durabilities: Vec<_> = durabilities.collect();
+    let mut durabilities = Vec::new();
+    for index in shown {
+        for entry in cluster.distinct_entries(index) {
+            durabilities.push((index, entry, cluster.durability(index, entry.content)));
+        }
+    }
     // The chosen prefix of the log shares one line.
-    let firm = durabilities
-        .iter()
-        .take_while(|(.., durability)| *durability == Durability::Chosen)
-        .count();
+    let firm = durabilities.iter().take_while(|(.., it)| *it == Durability::Chosen).count();
     let line = |text| SummaryLineView { who: None, text, mark: None };
     let one = |(index, entry, durability): &(u32, super::messages::Entry, Durability)| {
         let what = describe_value(entry.content, language);
@@ -162,11 +158,8 @@ fn what_could_change(all: &dyn GlobalState<Server>, language: Language) -> logs:
         .iter()
         .filter(|(.., it)| matches!(it, Durability::CanChange(_) | Durability::Undetermined));
     let open = open.map(|(index, ..)| say!(language, "slot {index}", "槽位 {index}")).collect();
-    (
-        title,
-        logs::short_answer(open, language),
-        first.into_iter().chain(durabilities[firm..].iter().map(one)).collect(),
-    )
+    let lines = first.into_iter().chain(durabilities[firm..].iter().map(one));
+    (title, logs::short_answer(open, language), lines.collect())
 }
 
 impl ProtocolText for MultiPaxos {
@@ -178,11 +171,9 @@ impl ProtocolText for MultiPaxos {
         language: Language,
     ) -> ProcessSummary {
         let now = StateEntry::new(phrase!("role", "角色"), describe_role(server, language));
-        let standing = match server.ballot() {
-            Some(ballot) => ballot.to_string(),
-            None => or_dash((server.disk.promised > 0).then_some(server.disk.promised)),
-        };
-        let standing = StateEntry::new(phrase!("ballot", "轮次"), standing);
+        let promised = (server.disk.promised > 0).then_some(server.disk.promised);
+        let standing =
+            StateEntry::new(phrase!("ballot", "轮次"), or_dash(server.ballot().or(promised)));
         let log = StateEntry::new(phrase!("log", "日志"), ballots(&server.disk.log));
         let applied = StateEntry::new(phrase!("last applied", "已应用到"), server.applied)
             .with_name(phrase!("applied to", "已执行到"));
@@ -202,13 +193,8 @@ impl ProtocolText for MultiPaxos {
             }
             Role::Leading { votes, .. } => votes.first_key_value().map(|(index, voters)| {
                 let mark = server.disk.log.get(*index).and_then(|entry| entry.content.command());
-                run::quorum_progress(
-                    phrase!("accepted by", "已接受的服务器"),
-                    voters.iter(),
-                    need,
-                    mark,
-                    language,
-                )
+                let title = phrase!("accepted by", "已接受的服务器");
+                run::quorum_progress(title, voters.iter(), need, mark, language)
             }),
         };
         ProcessSummary {
@@ -418,11 +404,8 @@ impl ProtocolText for MultiPaxos {
     }
 
     fn warnings(&self, settings: &ProtocolSettings, n: u32, language: Language) -> Vec<String> {
-        Vec::from_iter(initial_logs::extra_logs_warning(
-            &initial_logs::parse_or_empty(settings.text_value(&INITIAL_LOGS)),
-            n,
-            language,
-        ))
+        let logs = initial_logs::parse_or_empty(settings.text_value(&INITIAL_LOGS));
+        Vec::from_iter(initial_logs::extra_logs_warning(&logs, n, language))
     }
 
     fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {

@@ -47,13 +47,7 @@ pub fn find(run: &Trace<<Paxos as Protocol>::Process>, language: Language) -> Op
     }
     let name = &|value| Value(value as u32).to_string();
     let (.., process) = run.states.first()?;
-    Instance {
-        facts,
-        quorums: process.config.quorums,
-        processes: run.processes,
-        restarts: &run.restarts,
-        name,
-        language,
-    }
-    .find_cause()
+    let (processes, restarts) = (run.processes, &run.restarts);
+    let quorums = process.config.quorums;
+    Instance { facts, quorums, processes, restarts, name, language }.find_cause()
 }

@@ -1,24 +1,25 @@
 //! The labels of Paxos in the diagram, and the sentences that they add to the event lines.
 
 use super::messages::{Message, Timer, Vote};
-use super::process::PaxosProcess;
+use super::process::{PaxosProcess, quorums};
 use crate::shared::phase_quorums::PhaseQuorums;
+use crate::shared::picture::consensus_label;
 use bivalent_engine::check::{ConsensusEvent, Value};
 use bivalent_engine::run::{Step, Trigger};
-use bivalent_engine::sim::ProcessSet;
+use bivalent_engine::sim::{GlobalState, ProcessSet};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ArrowLabel, EventLabel, say};
 
 /// The number of earlier steps that are searched for the promises and votes of a ballot.
 const SEARCHED_STEPS: usize = 512;
 
-pub fn of_step<'a>(
+pub fn labels<'a>(
     step: &Step<'a, PaxosProcess>,
     earlier: impl Iterator<Item = Step<'a, PaxosProcess>>,
-    quorums: PhaseQuorums,
+    all: &dyn GlobalState<PaxosProcess>,
     language: Language,
 ) -> Vec<EventLabel> {
-    let p = step.process;
+    let (p, quorums) = (step.process, quorums(all));
     let mut earlier = earlier.take(SEARCHED_STEPS);
     let chosen = completed_choice(step, &mut earlier, quorums);
     let output = |output: &&ConsensusEvent| match **output {
@@ -31,9 +32,7 @@ pub fn of_step<'a>(
             let text = say!(language, "vote {value} in {ballot}", "第 {ballot} 轮投 {value}");
             EventLabel { sentence, ..EventLabel::new(text) }.with_mark(value.0)
         }
-        ConsensusEvent::Decided { value, .. } => {
-            EventLabel::result(say!(language, "decides {value}", "决定 {value}")).with_mark(value.0)
-        }
+        ConsensusEvent::Decided { .. } => consensus_label(output, language),
     };
     let begun = step.messages().find_map(|message| match message {
         Message::Prepare(ballot) => Some(ballot),

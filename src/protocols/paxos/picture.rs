@@ -11,6 +11,9 @@ use bivalent_wire::{
 };
 use std::collections::BTreeMap;
 
+// The hooks of `ProtocolText` look for the labels here.
+pub use super::labels::{arrow_label, labels};
+
 const PROMISE: u32 = 0;
 const VOTE: u32 = 1;
 
@@ -111,12 +114,12 @@ fn attempts(steps: &[Step<'_, PaxosProcess>], all: &dyn GlobalState<PaxosProcess
     attempts
 }
 
-pub fn grid(
-    steps: &[Step<'_, PaxosProcess>],
+pub fn grid<'a>(
+    steps: impl FnOnce() -> Vec<Step<'a, PaxosProcess>>,
     all: &dyn GlobalState<PaxosProcess>,
     language: Language,
 ) -> GridView {
-    let attempts = attempts(steps, all);
+    let attempts = attempts(&steps(), all);
     let sizes = quorums(all);
     let (needed, quorum) = (sizes.votes as usize, sizes.noun(all.processes()).say(language));
     let chosen = attempts.iter().filter(|attempt| attempt.votes.len() >= needed);
@@ -215,19 +218,14 @@ fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, languag
         let text = say!(language, "nothing to propose", "没有值可提议");
         return group.footer.push(GridRemark::new(text, None));
     };
+    let mut reports = attempt.counted.iter().filter_map(|(_, vote)| *vote);
+    let is_reported = reports.any(|vote| vote.value == value);
     let (text, tone) = match attempt.highest_report() {
         None => (say!(language, "proposes", "提议"), LabelTone::Plain),
         Some(vote) if vote.value == value => {
             (say!(language, "must propose", "必须提议"), LabelTone::Start)
         }
-        Some(_)
-            if attempt
-                .counted
-                .iter()
-                .all(|(_, vote)| vote.is_none_or(|vote| vote.value != value)) =>
-        {
-            (say!(language, "insists on", "仍然提议"), LabelTone::Fault)
-        }
+        Some(_) if !is_reported => (say!(language, "insists on", "仍然提议"), LabelTone::Fault),
         Some(_) => (say!(language, "adopts", "错选了"), LabelTone::Fault),
     };
     group.footer.push(GridRemark::new(text, Some(value.0)).with_tone(tone));
@@ -306,10 +304,7 @@ fn links(attempts: &[Attempt], id: u32) -> impl Iterator<Item = GridLink> {
             highest if highest.value != vote.value => LabelTone::Fault,
             _ => return None,
         };
-        (source < id).then_some(GridLink {
-            from: (source, VOTE, p.0),
-            to: (id, PROMISE, p.0),
-            tone,
-        })
+        let link = GridLink { from: (source, VOTE, p.0), to: (id, PROMISE, p.0), tone };
+        (source < id).then_some(link)
     })
 }

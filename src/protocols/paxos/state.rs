@@ -24,10 +24,8 @@ pub fn summary(process: &PaxosProcess, stable: &Disk, language: Language) -> Pro
         describe_ballot(&process.proposer, |it| it.to_string(), |it| it.to_string(), language);
     state.push(StateEntry::new(BALLOT, ballot));
     if let Some(leader) = process.leader {
-        state.push(
-            StateEntry::new(phrase!("distinguished proposer", "主提案者"), leader)
-                .with_name(phrase!("distinguished", "主提案者")),
-        );
+        let entry = StateEntry::new(phrase!("distinguished proposer", "主提案者"), leader);
+        state.push(entry.with_name(phrase!("distinguished", "主提案者")));
     }
     ProcessSummary {
         highlights: highlight(process, stable, language).into_iter().collect(),
@@ -93,24 +91,18 @@ fn describe_ballot(
 }
 
 fn quorum_progress(process: &PaxosProcess, language: Language) -> Option<QuorumProgress> {
-    let progress = |title, have: ProcessSet, need, mark| {
-        run::quorum_progress(title, have.iter(), need, mark, language)
+    let quorums = process.config.quorums;
+    let (title, have, need, mark) = match process.proposer {
+        ProposerState::Idle => return None,
+        ProposerState::Preparing { promises, highest_vote, .. } => {
+            let adopted = highest_vote.map(|vote| vote.value);
+            (phrase!("promises", "承诺"), promises, quorums.promises, adopted)
+        }
+        ProposerState::Proposing { votes, value, .. } => {
+            (phrase!("votes", "得票"), votes, quorums.votes, Some(value))
+        }
     };
-    match process.proposer {
-        ProposerState::Idle => None,
-        ProposerState::Preparing { promises, highest_vote, .. } => Some(progress(
-            phrase!("promises", "承诺"),
-            promises,
-            process.config.quorums.promises,
-            highest_vote.map(|vote| vote.value),
-        )),
-        ProposerState::Proposing { votes, value, .. } => Some(progress(
-            phrase!("votes", "得票"),
-            votes,
-            process.config.quorums.votes,
-            Some(value),
-        )),
-    }
+    Some(run::quorum_progress(title, have.iter(), need, mark, language))
 }
 
 /// Returns the state in the notation of published scripts, where a ballot is `round.process`, a

@@ -3,6 +3,7 @@
 use super::bugs::BugSelection;
 use super::messages::{Message, Timer};
 use super::process::{PaxosProcess, ProposerState, quorums};
+use crate::shared::consensus::is_decision_in_flight;
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, Value, WaitingFor,
     link_works, senders_in_transit,
@@ -52,10 +53,9 @@ impl PossibleReplies {
             if is_answer && envelope.to == p {
                 sent.insert(envelope.id.from);
             }
-            let may = local_state.process.disk.promised < Some(of)
-                || for_votes
-                    && (local_state.process.disk.promised == Some(of)
-                        || !local_state.process.config.bug.keeps_promise());
+            let PaxosProcess { disk, config, .. } = local_state.process;
+            let may = disk.promised < Some(of)
+                || for_votes && (disk.promised == Some(of) || !config.bug.keeps_promise());
             if !is_answer && may && local_state.status != ProcessStatus::Stopped {
                 asked.insert(envelope.to);
             }
@@ -79,14 +79,9 @@ impl PossibleReplies {
 /// True if a process has a value to propose. For a process that is down, this refers to its state
 /// after recovery.
 fn has_value(local_state: LocalState<'_, PaxosProcess>) -> bool {
-    match local_state.status.is_down() {
-        true => {
-            local_state.process.config.proposal.is_some() || local_state.stable.accepted.is_some()
-        }
-        false => {
-            local_state.process.own_value.is_some() || local_state.process.disk.accepted.is_some()
-        }
-    }
+    let LocalState { process, status, .. } = local_state;
+    let own_value = if status.is_down() { process.config.proposal } else { process.own_value };
+    own_value.is_some() || local_state.persistent_state(|it| &it.disk).accepted.is_some()
 }
 
 /// True if `p` is up and will start a ballot on its own.
@@ -124,10 +119,8 @@ fn may_succeed(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> b
         PossibleReplies::of(configuration, p).filter(|_| is_voting || left.len() >= need);
     let in_ballot = of_ballot.is_some_and(|replies| replies.all().len() >= replies.need);
     // With an injected bug, votes from other ballots count too.
-    let voters = process
-        .tally
-        .iter()
-        .map(|(_, it)| it.union(votes_in_flight(configuration, p)).union(left).len());
+    let to_come = || votes_in_flight(configuration, p).union(left);
+    let voters = process.tally.iter().map(|(_, it)| it.union(to_come()).len());
     in_ballot || may_count_duplicates(configuration, p) || voters.max() >= Some(need)
 }
 
@@ -185,14 +178,13 @@ impl Consensus for PaxosProcess {
                 return WaitingFor::Messages(MessageWait { sent: replies.in_flight, ..wait });
             }
         }
+        let others = || configuration.ids().filter(|q| *q != p);
         if !can_begin {
             if may_count_duplicates(configuration, p) && will_begin(configuration, p) {
                 return WaitingFor::Retry;
             }
-            let others = configuration.ids().filter(|q| *q != p);
-            return WaitingFor::Decision(
-                others.filter(|q| may_succeed(configuration, *q)).collect(),
-            );
+            let hopeful = others().filter(|q| may_succeed(configuration, *q));
+            return WaitingFor::Decision(hopeful.collect());
         }
         if will_begin(configuration, p) {
             return WaitingFor::Retry;
@@ -208,7 +200,6 @@ impl Consensus for PaxosProcess {
             let tries = process.config.learn || process.config.proposal.is_some();
             status == ProcessStatus::Crashed && stable.outcome.is_none() && tries
         };
-        let others = || configuration.ids().filter(|q| *q != p);
         let at_it: ProcessSet = others().filter(|q| is_at_it(*q)).collect();
         let later: ProcessSet = others().filter(|q| comes_back(*q)).collect();
         match (at_it.is_empty(), later.is_empty()) {
@@ -238,9 +229,7 @@ impl Consensus for PaxosProcess {
         if left.len() >= need {
             return true;
         }
-        let mut messages = configuration.messages().map(|(_, envelope)| envelope);
-        let is_told =
-            messages.any(|one| one.to == p && Self::announced_decision(one.message).is_some());
+        let is_told = is_decision_in_flight(configuration, p);
         // If duplicates count, any process that is asked to start a ballot may decide it.
         let can_count = |q| configuration.state_of(q).process.config.bug.counts_duplicates();
         if is_told || left.iter().any(|q| can_count(q) || may_succeed(configuration, q)) {

@@ -1,12 +1,13 @@
 //! The display text of Paxos's processes, messages and outputs.
 
 use super::messages::{Disk, Input, Message, Reason, Timer, Vote};
-use super::process::{self, PaxosProcess};
+use super::process::PaxosProcess;
 use super::settings::{PROPOSALS, PROPOSERS, VALUES};
 use super::{
-    Paxos, causes, explanation, labels, moments, outcome, outlook, picture, rules, state,
-    termination, values,
+    Paxos, causes, explanation, moments, outcome, outlook, picture, rules, state, termination,
+    values,
 };
+use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{Consensus, ConsensusEvent, Value};
 use bivalent_engine::run::{
     Cause, Explanation, Goal, GoalText, LazyTrace, Moment, ProcessSummary, ProtocolText, Purpose,
@@ -14,7 +15,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Clause, Language, Phrase};
-use bivalent_wire::{ArrowLabel, EventLabel, GridView, MessageLabel, SummaryView};
+use bivalent_wire::{MessageLabel, SummaryView};
 use bivalent_wire::{phrase, say};
 
 impl ProtocolText for Paxos {
@@ -63,28 +64,7 @@ impl ProtocolText for Paxos {
         }
     }
 
-    fn labels_in_run<'a>(
-        &self,
-        step: &Step<'a, PaxosProcess>,
-        earlier: impl Iterator<Item = Step<'a, PaxosProcess>>,
-        all: &dyn GlobalState<PaxosProcess>,
-        language: Language,
-    ) -> Vec<EventLabel> {
-        labels::of_step(step, earlier, process::quorums(all), language)
-    }
-
-    fn arrow_label(&self, message: &Message, language: Language) -> ArrowLabel {
-        labels::arrow_label(message, language)
-    }
-
-    fn grid<'a>(
-        &self,
-        steps: impl FnOnce() -> Vec<Step<'a, PaxosProcess>>,
-        all: &dyn GlobalState<PaxosProcess>,
-        language: Language,
-    ) -> Option<GridView> {
-        Some(picture::grid(&steps(), all, language))
-    }
+    picture_hooks!(labels_in_run, arrow_label, grid);
 
     fn rules(&self, step: &Step<'_, PaxosProcess>, _: &PaxosProcess) -> Vec<&'static str> {
         rules::of_step(step)
@@ -174,19 +154,14 @@ impl ProtocolText for Paxos {
     }
 
     fn describe_output(&self, event: &ConsensusEvent, language: Language) -> Option<String> {
-        let (ConsensusEvent::Proposed(value)
-        | ConsensusEvent::Voted { value, .. }
-        | ConsensusEvent::Decided { value, .. }) = *event;
         Some(match event {
-            ConsensusEvent::Proposed(_) => say!(language, "wants {value}", "想提议 {value}"),
-            ConsensusEvent::Voted { ballot, .. } => {
-                say!(
-                    language,
-                    "votes for {value} in ballot {ballot}",
-                    "在第 {ballot} 轮投票给 {value}"
-                )
-            }
-            ConsensusEvent::Decided { .. } => say!(language, "decides {value}", "决定 {value}"),
+            ConsensusEvent::Proposed(value) => say!(language, "wants {value}", "想提议 {value}"),
+            ConsensusEvent::Voted { ballot, value } => say!(
+                language,
+                "votes for {value} in ballot {ballot}",
+                "在第 {ballot} 轮投票给 {value}"
+            ),
+            ConsensusEvent::Decided { .. } => event.describe(language),
         })
     }
 

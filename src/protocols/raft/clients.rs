@@ -6,7 +6,7 @@
 
 use super::messages::{EntryPayload, Message, Reason, ServerOutput, Timer};
 use super::process::Server;
-use crate::shared::access::{Output, Workload};
+use crate::shared::access::Workload;
 use crate::shared::service::{Client, ClientHost, ClientIgnoreReason, Request};
 use bivalent_engine::check::{RegisterEvent, RegisterProtocol, StoreKey};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
@@ -82,10 +82,6 @@ impl ClientHost for Server {
 
     fn request_message(request: Request) -> Message {
         Message::ClientRequest(request)
-    }
-
-    fn client_output(output: Output) -> ServerOutput {
-        ServerOutput::Client(output)
     }
 
     fn ignore_reason(why: ClientIgnoreReason) -> Reason {

@@ -69,9 +69,8 @@ fn of_message(
         }
         Message::AppendEntries { prev_log, entries, leader_commit, .. } => {
             let log = append(transition, *prev_log, entries);
-            Explanation::because(
-                [log].into_iter().chain(learned_commit(transition, *leader_commit)),
-            )
+            let commit = learned_commit(transition, *leader_commit);
+            Explanation::because([log].into_iter().chain(commit))
         }
         Message::AppendEntriesReply { result: AppendResult::Success(_), .. } => {
             count_copies(transition, from).unwrap_or_default()
@@ -177,8 +176,7 @@ fn vote(
     Explanation {
         actions: vec![say!(language, "votes for {candidate}", "投票给 {candidate}")],
         covers_messages: true,
-        keeps_message: false,
-        reasons: vec![reason],
+        ..Explanation::because([reason])
     }
 }
 
@@ -406,11 +404,10 @@ fn go_back(transition: &Transition<'_, Server>, follower: ProcessId) -> Option<E
     Some(Explanation {
         actions: vec![moves, say!(language, "sends {entries}", "发送{entries}")],
         covers_messages: true,
-        keeps_message: false,
-        reasons: vec![say!(
+        ..Explanation::because([say!(
             language,
             "It is looking for the last entry on which their logs agree.",
             "它在寻找双方日志一致的最后一个条目。"
-        )],
+        )])
     })
 }

@@ -1,5 +1,6 @@
 //! Monitors the assumptions of lease reads: bounded clock drift, punctual timers and intact disks.
 
+use super::messages::ServerOutput;
 use super::process::{Role, Server};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
@@ -55,11 +56,7 @@ impl Monitor<Server> for LeaseAssumptions {
         Some(matches!(self.violation, Some((_, Some(_)))))
     }
 
-    fn input_digest(
-        &self,
-        _: &[super::messages::ServerOutput],
-        _: LocalState<'_, Server>,
-    ) -> Option<u128> {
+    fn input_digest(&self, _: &[ServerOutput], _: LocalState<'_, Server>) -> Option<u128> {
         None
     }
 

@@ -6,7 +6,7 @@
 //! first (C_old,new), decisions need a majority of the old *and* of the new servers. From the
 //! second (C_new), the new servers decide alone.
 
-use super::messages::{Entry, EntryPayload, Reason, ServerOutput};
+use super::messages::{EntryPayload, Reason, ServerOutput};
 use super::process::Server;
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet};
 
@@ -71,11 +71,8 @@ impl Server {
 
     /// Returns the configuration in effect at a log index.
     pub fn members_at(&self, n: u32, index: u32) -> Membership {
-        let first = self
-            .disk
-            .snapshot
-            .members
-            .unwrap_or(Membership::initial(self.config.initial_members.min(n)));
+        let initial = Membership::initial(self.config.initial_members.min(n));
+        let first = self.disk.snapshot.members.unwrap_or(initial);
         let changes = self.disk.log.membership_changes().iter().filter(|(at, _)| *at <= index);
         changes.fold(first, |members, (_, change)| members.with_change(*change))
     }
@@ -94,13 +91,12 @@ impl Server {
     /// True if the server may start an election: it is a member, or the latest membership change,
     /// which may be its removal, is not yet committed.
     pub fn may_start_election(&self, cx: Context) -> bool {
-        let is_settled = self
-            .disk
-            .log
-            .membership_changes()
-            .last()
-            .is_none_or(|(at, _)| *at <= self.commit_index);
-        self.members(cx.processes).voters().contains(cx.me) || !is_settled
+        self.members(cx.processes).voters().contains(cx.me) || self.has_uncommitted_change()
+    }
+
+    /// True if the latest membership change in the log is not committed yet.
+    fn has_uncommitted_change(&self) -> bool {
+        self.disk.log.membership_changes().last().is_some_and(|(at, _)| *at > self.commit_index)
     }
 
     /// Appends a membership change to the leader's log, if the change is valid and no other is in
@@ -123,42 +119,30 @@ impl Server {
         if !is_change {
             return fx.ignored(Reason::NoChange);
         }
-        let is_pending = self.config.bug.changes_members_on_append()
-            && self
-                .disk
-                .log
-                .membership_changes()
-                .last()
-                .is_some_and(|(at, _)| *at > self.commit_index);
+        let is_pending =
+            self.config.bug.changes_members_on_append() && self.has_uncommitted_change();
         let has_own =
             self.has_committed_in_term() || !self.config.bug.commits_before_membership_changes();
         if is_pending || members.old.is_some() || !has_own {
             return fx.ignored(Reason::ChangeNotAllowedYet);
         }
-        self.disk
-            .log
-            .push(Entry { term: self.disk.current_term, content: EntryPayload::Change(change) });
-        self.replicate_to_followers(cx, fx);
+        self.append_and_replicate(cx, EntryPayload::Change(change), fx);
     }
 
     /// At the leader, once the last change is committed: leaves joint consensus, or steps down if
     /// it is no longer a member.
     pub fn finish_membership_change(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let last = self.disk.log.membership_changes().last().copied();
-        if last.is_some_and(|(at, _)| at > self.commit_index) || !self.is_leader() {
+        if self.has_uncommitted_change() || !self.is_leader() {
             return;
         }
         // The change itself may be in the snapshot.
         let members = self.members(cx.processes);
         if members.old.is_some() {
+            let last = self.disk.log.membership_changes().last();
             if !matches!(last, Some((_, MembershipChange::Replace(..)))) {
                 fx.output(ServerOutput::Corrected);
             }
-            self.disk.log.push(Entry {
-                term: self.disk.current_term,
-                content: EntryPayload::Change(MembershipChange::LeaveJoint),
-            });
-            self.replicate_to_followers(cx, fx);
+            self.append_and_replicate(cx, EntryPayload::Change(MembershipChange::LeaveJoint), fx);
         } else if !members.voters().contains(cx.me) {
             self.step_down_after_removal(fx);
         }

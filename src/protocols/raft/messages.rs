@@ -177,6 +177,11 @@ impl Message {
             | Self::NotLeader { .. } => None,
         }
     }
+
+    /// True for the messages with which a leader replicates its log.
+    pub fn carries_log(&self) -> bool {
+        matches!(self, Self::AppendEntries { .. } | Self::InstallSnapshot { .. })
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

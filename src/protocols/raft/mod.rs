@@ -73,7 +73,7 @@ use crate::shared::{access, content};
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{Epoch, LogEnd, Role, Standing};
 use bivalent_engine::run::{
-    Guarantee, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter, Protocol, ProtocolInfo,
+    Guarantee, InputError, InputSpec, Milestone, Parameter, Protocol, ProtocolInfo,
     ProtocolSettings, Scenario, ScenarioSpec,
 };
 use bivalent_engine::sim::ProcessId;
@@ -96,8 +96,7 @@ use settings::{
 pub struct Raft;
 
 const fn server_input(name: &'static str, title: Phrase) -> InputSpec {
-    let number = Some(phrase!("server", "服务器"));
-    InputSpec { name, title, number, high: MAX_PROCESSES - 1, is_process: true }
+    InputSpec::new(name, title).with_process(phrase!("server", "服务器"))
 }
 
 /// The inputs of a server, followed by those of its client, if there are clients.

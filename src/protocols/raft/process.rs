@@ -7,7 +7,9 @@ use super::membership::MembershipChange;
 use super::messages::{Disk, EntryPayload, Input, Message, Reason, ServerOutput, Timer};
 use crate::shared::access::Workload;
 use crate::shared::service::{Client, ClientHost, StateMachine};
-use bivalent_engine::sim::{Context, Digest, Effects, GlobalState, Process, ProcessId, ProcessSet};
+use bivalent_engine::sim::{
+    Context, Digest, Effects, GlobalState, Process, ProcessId, ProcessSet, StateSize,
+};
 use std::hash::Hash;
 use std::mem::discriminant;
 
@@ -72,13 +74,10 @@ impl Process for Server {
     type Output = ServerOutput;
     type Reason = Reason;
 
-    fn size(&self) -> bivalent_engine::sim::StateSize {
+    fn size(&self) -> StateSize {
         const ENTRY_BYTES: u64 = 24;
-        bivalent_engine::sim::StateSize {
-            log: ENTRY_BYTES
-                * u64::from(self.disk.log.length() - self.disk.log.snapshot_position().index),
-            variables: 0,
-        }
+        let entries = self.disk.log.length() - self.disk.log.snapshot_position().index;
+        StateSize { log: ENTRY_BYTES * u64::from(entries), variables: 0 }
     }
 
     fn digest_message(message: &Message, digest: &mut Digest) {
@@ -143,12 +142,8 @@ impl Process for Server {
             Input::Add(p) => it.propose_membership_change(cx, MembershipChange::Add(p), fx),
             Input::Remove(p) => it.propose_membership_change(cx, MembershipChange::Remove(p), fx),
             Input::Replace(p) => {
-                let unused = it.first_non_member(cx);
-                it.propose_membership_change(
-                    cx,
-                    MembershipChange::Replace(unused.unwrap_or(p), p),
-                    fx,
-                );
+                let new = it.first_non_member(cx).unwrap_or(p);
+                it.propose_membership_change(cx, MembershipChange::Replace(new, p), fx);
             }
             Input::Client(_) => {}
         });

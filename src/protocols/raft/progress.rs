@@ -6,6 +6,7 @@ use super::membership::Membership;
 use super::messages::{AppendResult, Message};
 use super::process::{Role, Server};
 use crate::shared::progress::{LogReplica, ReplicationState};
+use bivalent_engine::check::senders_in_transit;
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 
 impl LogReplica for Server {
@@ -13,16 +14,14 @@ impl LogReplica for Server {
         let server = state.process;
         let last = server.disk.log.last();
         let leader = server.leader.filter(|_| server.is_leader());
+        let voters = server.members(ProcessSet::CAPACITY).voters();
         ReplicationState {
             commit_index: server.commit_index,
             uncommitted: (server.commit_index != last.index).then_some(last.term),
             leads: server.is_leader().then_some(server.disk.current_term),
             leaders_append: server.config.no_op || server.config.commands > 0,
             // A leader that removes itself remains a member until the removal is committed.
-            members: server
-                .members(ProcessSet::CAPACITY)
-                .voters()
-                .union(leader.into_iter().collect()),
+            members: voters.union(leader.into_iter().collect()),
             recency: (last.term, last.index, server.is_leader()),
         }
     }
@@ -69,8 +68,7 @@ impl LogReplica for Server {
         let is_powerless = |p: ProcessId| {
             let server = all.state_of(p).process;
             let members = server.members(all.processes());
-            let to_it = all.messages().filter(|(_, it)| it.to == p && is_supporting(it.message));
-            let supporters = left.union(to_it.map(|(_, it)| it.id.from).collect());
+            let supporters = left.union(senders_in_transit(all, p, is_supporting));
             let is_quorum = |others: ProcessSet| members.is_quorum(others.union(supporters));
             match &server.role {
                 _ if !server.has_bug(Bug::None) => false,
@@ -136,11 +134,7 @@ fn may_have_quorum(all: &dyn GlobalState<Server>, left: ProcessSet) -> bool {
     left.iter().any(is_quorum_for)
         || initial.is_quorum(left) && all.any_may_lose_storage()
         || all.messages().any(|(_, one)| {
-            let carries_log = matches!(
-                one.message,
-                Message::AppendEntries { .. } | Message::InstallSnapshot { .. }
-            );
-            carries_log && left.contains(one.to) && is_quorum_for(one.id.from)
+            one.message.carries_log() && left.contains(one.to) && is_quorum_for(one.id.from)
         })
 }
 
@@ -151,8 +145,7 @@ fn may_finish(all: &dyn GlobalState<Server>, p: ProcessId) -> bool {
     let members = server.members(all.processes());
     let is_done = server.commit_index > 0 && server.commit_index == log.length();
     let senders = |counts: &dyn Fn(&Message) -> bool| {
-        let coming = all.messages().filter(|(_, one)| one.to == p && counts(one.message));
-        coming.map(|(_, one)| one.id.from).collect::<ProcessSet>().union(all.surviving())
+        senders_in_transit(all, p, counts).union(all.surviving())
     };
     match &server.role {
         // Votes from servers that have since crashed can elect it, but cannot commit anything that

@@ -15,13 +15,6 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// Returns a digest of the state that the properties depend on: leadership, term, log and commit
-/// index.
-fn safety_digest(state: LocalState<'_, Server>) -> u128 {
-    let Server { disk, commit_index, .. } = state.process;
-    digest_of(&(state.process.is_leader(), disk.current_term, &disk.log, commit_index))
-}
-
 impl AtomicBroadcast for Server {
     type Entry = Entry;
 
@@ -70,8 +63,10 @@ impl AtomicBroadcast for Server {
         self.members(MAX_PROCESSES).voters().contains(p)
     }
 
+    /// Covers all that the properties depend on: leadership, term, log and commit index.
     fn order_digest(state: LocalState<'_, Self>) -> u128 {
-        safety_digest(state)
+        let Server { disk, commit_index, .. } = state.process;
+        digest_of(&(state.process.is_leader(), disk.current_term, &disk.log, commit_index))
     }
 }
 
@@ -165,7 +160,7 @@ impl Invariant<Server> for LeaderAppendOnly {
     }
 
     fn input_digest(state: LocalState<'_, Server>) -> u128 {
-        safety_digest(state)
+        Server::order_digest(state)
     }
 
     fn fingerprint(&self) -> u128 {
@@ -353,7 +348,7 @@ impl Invariant<Server> for LeaderCompleteness {
     }
 
     fn input_digest(state: LocalState<'_, Server>) -> u128 {
-        safety_digest(state)
+        Server::order_digest(state)
     }
 
     fn fingerprint(&self) -> u128 {

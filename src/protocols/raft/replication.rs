@@ -400,10 +400,8 @@ impl Server {
                 let prev_index = self.config.bug.heartbeat_prev_index(next_index, log.length());
                 let prev_log = log.position_at(prev_index);
                 let entries = Arc::default();
-                fx.send(
-                    follower,
-                    Message::AppendEntries { term, prev_log, entries, leader_commit },
-                );
+                let heartbeat = Message::AppendEntries { term, prev_log, entries, leader_commit };
+                fx.send(follower, heartbeat);
             }
         }
         self.schedule_heartbeat(fx);

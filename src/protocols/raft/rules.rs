@@ -40,10 +40,7 @@ pub fn of_step(step: &Step<'_, Server>, server: &Server) -> Vec<&'static str> {
 
 /// True if a candidate becomes a follower, because it hears from the leader of its own term.
 pub(super) fn concedes(step: &Step<'_, Server>) -> bool {
-    let is_from_leader = matches!(
-        step.trigger,
-        Trigger::Message(_, Message::AppendEntries { .. } | Message::InstallSnapshot { .. })
-    );
+    let is_from_leader = matches!(step.trigger, Trigger::Message(_, it) if it.carries_log());
     let Some(change) = step.change.filter(|_| is_from_leader) else { return false };
 
     let roles = [change.before, change.after].map(|it| it.role.map(|role| role.kind));

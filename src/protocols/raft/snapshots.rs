@@ -64,12 +64,7 @@ impl Server {
             self.disk.snapshot = snapshot.clone();
             self.restore_snapshot();
         }
-        fx.send(
-            from,
-            Message::AppendEntriesReply {
-                term: own,
-                result: AppendResult::Success(last_included.index),
-            },
-        );
+        let result = AppendResult::Success(last_included.index);
+        fx.send(from, Message::AppendEntriesReply { term: own, result });
     }
 }

@@ -21,7 +21,7 @@ use crate::shared::labels;
 use crate::shared::logs::{self, LogCell, LogRow};
 use crate::shared::picture::picture_hooks;
 use crate::shared::service;
-use bivalent_engine::check::Value;
+use bivalent_engine::check::{Value, majority};
 use bivalent_engine::run::{
     self, Goal, LazyTrace, Moment, ProcessSummary, ProtocolSettings, ProtocolText, Purpose,
     Scenario, StateEntry, Transition, Voice,
@@ -39,13 +39,16 @@ fn terms(log: &log::Log) -> String {
     })
 }
 
+/// Names the role of a server, with its term.
 fn describe_role(server: &Server, language: Language) -> String {
-    match server.role {
+    let role = match server.role {
         Role::Follower => say!(language, "follower", "跟随者"),
         Role::PreCandidate { .. } => say!(language, "pre-candidate", "预投票"),
         Role::Candidate { .. } => say!(language, "candidate", "候选人"),
         Role::Leader { .. } => say!(language, "leader", "领导者"),
-    }
+    };
+    let term = server.disk.current_term;
+    say!(language, "{role}, term {term}", "{role}，任期 {term}")
 }
 
 fn disk_fields(disk: &Disk) -> Vec<StateEntry> {
@@ -192,8 +195,7 @@ fn what_could_be_lost(all: &dyn GlobalState<Server>, language: Language) -> logs
         "Which entries can still be lost, assuming no bugs and no disk loss?",
         "如果没有缺陷且磁盘完好，哪些条目还会丢失？"
     );
-    let ranges: Vec<EntryRange> =
-        durability_ranges(all, logs::MAX_SHOWN_ENTRIES).into_iter().flatten().collect();
+    let ranges = durability_ranges(all, logs::MAX_SHOWN_ENTRIES).unwrap_or_default();
     let at_risk = ranges.iter().filter(|range| !matches!(range.durability, Durability::Safe));
     let at_risk = at_risk.map(|EntryRange { first, last, term, .. }| {
         let indexes = if first == last { last.to_string() } else { format!("{first}–{last}") };
@@ -219,9 +221,7 @@ impl ProtocolText for Raft {
         language: Language,
     ) -> ProcessSummary {
         let term = server.disk.current_term;
-        let part = describe_role(server, language);
-        let now = say!(language, "{part}, term {term}", "{part}，任期 {term}");
-        let now = StateEntry::new(phrase!("role", "角色"), now);
+        let now = StateEntry::new(phrase!("role", "角色"), describe_role(server, language));
         // Only candidates are labelled: the diagram already marks the leader, and the rest are
         // followers.
         let standing = match server.role {
@@ -242,36 +242,26 @@ impl ProtocolText for Raft {
             let by_follower = |indexes: &[u32]| {
                 join_or_dash(followers().map(|p| format!("{p}: {}", indexes[p.0 as usize])), ", ")
             };
-            state.push(StateEntry::new(
-                phrase!("nextIndex", "下一个索引 nextIndex"),
-                by_follower(next_index),
-            ));
-            state.push(StateEntry::new(
-                phrase!("matchIndex", "已匹配索引 matchIndex"),
-                by_follower(match_index),
-            ));
+            let (next, matched) = (by_follower(next_index), by_follower(match_index));
+            state.push(StateEntry::new(phrase!("nextIndex", "下一个索引 nextIndex"), next));
+            state.push(StateEntry::new(phrase!("matchIndex", "已匹配索引 matchIndex"), matched));
         }
         if server.config.read_mode.is_some() {
             state.extend(server.client.state_entries(&server.store, language));
         }
-        let votes = match &server.role {
-            Role::Candidate { votes, .. } | Role::PreCandidate { votes } => Some(*votes),
+        let quorum = match &server.role {
+            Role::Candidate { votes, .. } | Role::PreCandidate { votes } => {
+                let title = phrase!("votes", "得票");
+                let need = majority(server.members(n).current.len());
+                Some(run::quorum_progress(title, votes.iter(), need, None, language))
+            }
             _ => None,
         };
-        let title = phrase!("votes", "得票");
         ProcessSummary {
             highlights: vec![standing, log, commit],
             state,
             stable: disk_fields(stable),
-            quorum: votes.map(|votes| {
-                run::quorum_progress(
-                    title,
-                    votes.iter(),
-                    server.members(n).current.len() / 2 + 1,
-                    None,
-                    language,
-                )
-            }),
+            quorum,
             decided: None,
         }
     }
@@ -335,7 +325,7 @@ impl ProtocolText for Raft {
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
-            Message::RequestVote { .. } => 0,
+            Message::RequestVote { .. } | Message::RequestTransferVote { .. } => 0,
             Message::RequestVoteReply { .. } => 1,
             Message::AppendEntries { entries, .. } if !entries.is_empty() => 2,
             Message::AppendEntries { .. } => 3,
@@ -343,7 +333,6 @@ impl ProtocolText for Raft {
             Message::PreVote { .. } => 5,
             Message::PreVoteReply { .. } => 6,
             Message::TimeoutNow { .. } => 7,
-            Message::RequestTransferVote { .. } => 0,
             Message::ConfirmLeader { .. } => 8,
             Message::ConfirmLeaderReply { .. } => 9,
             Message::InstallSnapshot { .. } => 10,
@@ -367,9 +356,6 @@ impl ProtocolText for Raft {
             }
             Message::RequestVoteReply { granted: true, .. } => {
                 say!(language, "granted, term {term}", "同意，任期 {term}")
-            }
-            Message::RequestVoteReply { .. } => {
-                say!(language, "denied, term {term}", "拒绝，任期 {term}")
             }
             Message::AppendEntries { prev_log, entries, .. } => {
                 describe_append(term, *prev_log, entries, language)
@@ -395,7 +381,7 @@ impl ProtocolText for Raft {
             Message::PreVoteReply { term, granted: true } => {
                 say!(language, "granted for term {term}", "同意，针对任期 {term}")
             }
-            Message::PreVoteReply { .. } => {
+            Message::RequestVoteReply { .. } | Message::PreVoteReply { .. } => {
                 say!(language, "denied, term {term}", "拒绝，任期 {term}")
             }
             Message::TimeoutNow { .. } => {
@@ -517,18 +503,14 @@ impl ProtocolText for Raft {
             let is_member = leader.members(all.processes()).voters().contains(p);
             is_member.then(|| (next_index[p.0 as usize], match_index[p.0 as usize]))
         };
-        let logs = servers.iter().map(|(p, server)| {
-            let part = describe_role(server, language);
-            let term = server.disk.current_term;
-            LogRow {
-                p: *p,
-                role: say!(language, "{part}, term {term}", "{part}，任期 {term}"),
-                is_leader: server.is_leader(),
-                length: server.disk.log.length(),
-                commit_index: server.commit_index,
-                progress: progress(*p),
-                cell: Box::new(|index| cell(server, index)),
-            }
+        let logs = servers.iter().map(|(p, server)| LogRow {
+            p: *p,
+            role: describe_role(server, language),
+            is_leader: server.is_leader(),
+            length: server.disk.log.length(),
+            commit_index: server.commit_index,
+            progress: progress(*p),
+            cell: Box::new(|index| cell(server, index)),
         });
         let words = [
             phrase!("term", "任期"),

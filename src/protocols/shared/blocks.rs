@@ -27,11 +27,10 @@ impl<T: Clone + Eq> BlockList<T> {
     }
 
     pub fn get(&self, index: usize) -> Option<&T> {
-        let block = self
-            .full
-            .get(index / BLOCK_SIZE)
-            .or((index / BLOCK_SIZE == self.full.len()).then_some(&self.last));
-        block?.get(index % BLOCK_SIZE)
+        match index.checked_sub(self.full.len() * BLOCK_SIZE) {
+            Some(offset) => self.last.get(offset),
+            None => self.full[index / BLOCK_SIZE].get(index % BLOCK_SIZE),
+        }
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &T> {

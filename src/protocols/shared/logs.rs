@@ -43,14 +43,12 @@ pub fn short_answer(mut items: Vec<String>, language: Language) -> String {
 /// this step. Omits questions without answers.
 pub fn analysis_view(questions: [Question; 2], language: Language) -> SummaryView {
     let say = |title: Phrase| title.say(language).to_owned();
-    let answered = questions.into_iter().filter(|(.., lines)| !lines.is_empty());
-    let parts = answered
-        .map(|(title, answer, lines)| SummarySectionView {
-            title: say(title),
-            answer: Some(answer),
-            lines,
-        })
-        .collect();
+    let mut parts = Vec::new();
+    for (title, answer, lines) in questions {
+        if !lines.is_empty() {
+            parts.push(SummarySectionView { title: say(title), answer: Some(answer), lines });
+        }
+    }
     SummaryView {
         title: say(phrase!("What could happen now?", "现在可能发生什么？")), parts
     }

@@ -8,6 +8,7 @@ pub mod broadcast;
 pub mod challenge;
 pub(crate) mod chosen;
 pub(crate) mod common_order;
+pub(crate) mod consensus;
 pub(crate) mod consensus_text;
 pub mod content;
 pub mod events;

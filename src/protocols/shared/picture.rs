@@ -58,9 +58,7 @@ pub(crate) use picture_hooks;
 /// Labels a proposal, a vote or a decision.
 pub fn consensus_label(event: &ConsensusEvent, language: Language) -> EventLabel {
     match *event {
-        ConsensusEvent::Proposed(value) => {
-            EventLabel::start(say!(language, "proposes {value}", "提议 {value}")).with_mark(value.0)
-        }
+        ConsensusEvent::Proposed(value) => proposal_label(value, language),
         ConsensusEvent::Voted { value, .. } => {
             EventLabel::new(say!(language, "votes {value}", "投给 {value}")).with_mark(value.0)
         }
@@ -68,6 +66,10 @@ pub fn consensus_label(event: &ConsensusEvent, language: Language) -> EventLabel
             EventLabel::result(say!(language, "decides {value}", "决定 {value}")).with_mark(value.0)
         }
     }
+}
+
+pub fn proposal_label(value: Value, language: Language) -> EventLabel {
+    EventLabel::start(say!(language, "proposes {value}", "提议 {value}")).with_mark(value.0)
 }
 
 /// Returns the value that the process decided in this step.
@@ -139,9 +141,8 @@ pub fn server_label(
                 None => say!(language, "entry {index}", "条目 {index}"),
             };
             if !commits {
-                return Some(
-                    EventLabel::result(say!(language, "apply {entry}", "执行{entry}")).minor(),
-                );
+                let text = say!(language, "apply {entry}", "执行{entry}");
+                return Some(EventLabel::result(text).minor());
             }
             EventLabel::result(say!(language, "commit {entry}", "提交{entry}")).with_milestone(
                 say!(language, "{p} commits index {index}", "{p} 提交到索引 {index}"),

@@ -51,10 +51,8 @@ pub trait LogReplica: Process {
 
 /// Returns the monitor that checks that every member eventually commits its whole log.
 pub fn progress_monitor<P: LogReplica>() -> Box<dyn Monitor<P>> {
-    Box::new(Progress {
-        servers: Vec::new(),
-        keeps_superseded_entries: P::KEEPS_SUPERSEDED_ENTRIES,
-    })
+    let keeps_superseded_entries = P::KEEPS_SUPERSEDED_ENTRIES;
+    Box::new(Progress { servers: Vec::new(), keeps_superseded_entries })
 }
 
 /// The observed state of a server that has not crashed permanently.

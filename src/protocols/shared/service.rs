@@ -146,7 +146,7 @@ pub enum ClientIgnoreReason {
 }
 
 /// A server with a co-located client. The provided methods implement the client.
-pub trait ClientHost: Process {
+pub trait ClientHost: Process<Output = ServerOutput> {
     /// The timer that starts the client's next operation.
     const NEXT_OPERATION_TIMER: Self::Timer;
     /// The timer that makes the client retry its request.
@@ -164,8 +164,6 @@ pub trait ClientHost: Process {
     fn client_timeout(&self) -> Option<Time>;
 
     fn request_message(request: Request) -> Self::Message;
-
-    fn client_output(output: Output) -> Self::Output;
 
     fn ignore_reason(why: ClientIgnoreReason) -> Self::Reason;
 
@@ -193,15 +191,15 @@ pub trait ClientHost: Process {
         client.operation = Some(writes);
         let to = leader.or(client.target).unwrap_or(cx.me);
         let moment = writes.map_or(ReadWriteEvent::InvokeRead, ReadWriteEvent::InvokeWrite);
-        fx.output(Self::client_output(Output(OptionalKey(None), moment)));
+        fx.output(ServerOutput::Client(Output(OptionalKey(None), moment)));
         self.send_request(cx, to, fx);
     }
 
     fn send_request(&mut self, cx: Context, to: ProcessId, fx: &mut Effects<Self>) {
-        let client = *self.client();
         let timeout = self.client_timeout().unwrap_or_default();
+        let client = self.client();
         let Some(writes) = client.operation else { return };
-        (self.client().target, self.client().is_refused) = (Some(to), false);
+        (client.target, client.is_refused) = (Some(to), false);
         fx.send(to, Self::request_message(Request { client: cx.me, number: client.begun, writes }));
         fx.set_timer(Self::RETRY_TIMER, timeout, timeout);
     }
@@ -239,7 +237,7 @@ pub trait ClientHost: Process {
         client.operation = None;
         let moment =
             writes.map_or(ReadWriteEvent::ReadReturned(value), ReadWriteEvent::WriteReturned);
-        fx.output(Self::client_output(Output(OptionalKey(None), moment)));
+        fx.output(ServerOutput::Client(Output(OptionalKey(None), moment)));
         fx.cancel_timer(Self::RETRY_TIMER);
         self.schedule_next_operation(fx);
     }

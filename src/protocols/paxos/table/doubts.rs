@@ -75,11 +75,8 @@ fn acceptor_or_heading(labels: &[&Doubt<'_>], which: &str, language: Language) -
         ),
     };
 
-    let kinds = agreeing(
-        labels.len() as u32,
-        "an idle acceptor or a heading",
-        "idle acceptors or headings",
-    );
+    let count = labels.len() as u32;
+    let kinds = agreeing(count, "an idle acceptor or a heading", "idle acceptors or headings");
     say!(
         language,
         "{which} may be {kinds}. For an acceptor, {advice}. For a heading, begin the line with `#`",

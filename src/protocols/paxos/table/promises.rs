@@ -48,11 +48,8 @@ pub fn infer(table: Table) -> Result<Table, SyntaxError> {
         entries.extend(open.map(|ballot| promise(ballot, last)));
     }
     if entries.len() > MAX_ENTRIES {
-        return Err(SyntaxError {
-            line: last.line,
-            expected: FEWER_BALLOTS,
-            found: last.text.clone(),
-        });
+        let found = last.text.clone();
+        return Err(SyntaxError { line: last.line, expected: FEWER_BALLOTS, found });
     }
     Ok(Table { entries, has_inferred_promises: true, ..table })
 }

@@ -93,10 +93,8 @@ impl Rules<'_> {
     }
 
     fn choices(&self, ballot: Ballot) -> String {
-        one_of(
-            self.language,
-            self.replay.choices(ballot).into_keys().rev().map(|it| self.value(it)),
-        )
+        let values = self.replay.choices(ballot).into_keys().rev();
+        one_of(self.language, values.map(|it| self.value(it)))
     }
 
     /// Returns the rule that an entry breaks, whatever else happens first.

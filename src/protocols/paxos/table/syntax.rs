@@ -302,15 +302,8 @@ pub fn parse(text: &str) -> Result<Table, TableError> {
                     && rejection(&mut scanner);
             let Scanner { line, column, .. } = start;
             let remark = skip_remarks(&mut scanner).or(leading_remark.take());
-            table.entries.push(Entry {
-                acceptor: ProcessId(p),
-                event,
-                is_rejected,
-                text,
-                remark,
-                line,
-                column,
-            });
+            let acceptor = ProcessId(p);
+            table.entries.push(Entry { acceptor, event, is_rejected, text, remark, line, column });
         }
     }
     table.has_pairs = has_pairs == Some(true);
