@@ -10,6 +10,7 @@ use super::messages::{Checkpoint, Message, Phase, PreparedClaim, Reply, ReplyRes
 use super::process::PbftProcess;
 use super::replica::ReplicaStep;
 use super::state::ServiceState;
+use bivalent_engine::run::EnumOption;
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed, Time};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -47,23 +48,41 @@ pub enum Behaviour {
     Exclude,
 }
 
-/// The names of the Byzantine behaviours in scenario URLs, in the order of the variants of
-/// [`Behaviour`].
-pub const BEHAVIOUR_NAMES: &[&str] = &[
-    "hand",
-    "silent",
-    "equivocate",
-    "starve",
-    "slow",
-    "digest",
-    "lie",
-    "checkpoint",
-    "reply",
-    "replay",
-    "collude",
-    "unreadable",
-    "exclude",
+/// The behaviours in the order of their variants, with their names in scenario URLs and titles.
+pub(super) const BEHAVIOURS: [EnumOption<Behaviour>; 13] = [
+    (Behaviour::Manual, "hand", phrase!("forged by hand", "由你手动篡改")),
+    (Behaviour::Silent, "silent", phrase!("silent", "沉默")),
+    (Behaviour::Equivocate, "equivocate", phrase!("equivocates", "发送相互矛盾的消息")),
+    (Behaviour::Starve, "starve", phrase!("starves the first client", "使第一个客户端陷入饥饿")),
+    (Behaviour::Slow, "slow", phrase!("stays just below the timeout", "刚好不超时")),
+    (Behaviour::WrongDigest, "digest", phrase!("wrong digests", "错误的摘要")),
+    (Behaviour::FalseViewChange, "lie", phrase!("forges view changes", "伪造视图切换消息")),
+    (Behaviour::WrongCheckpoint, "checkpoint", phrase!("corrupt checkpoints", "损坏的检查点")),
+    (Behaviour::WrongReply, "reply", phrase!("wrong replies", "错误的应答")),
+    (Behaviour::Replay, "replay", phrase!("replays old messages", "重放旧消息")),
+    (Behaviour::Collude, "collude", phrase!("colludes", "合谋")),
+    (
+        Behaviour::InvalidMacs,
+        "unreadable",
+        phrase!("MACs that backups cannot check", "备份节点无法验证的 MAC"),
+    ),
+    (
+        Behaviour::Exclude,
+        "exclude",
+        phrase!("ignores a replica and all clients", "无视一个副本和所有客户端"),
+    ),
 ];
+
+/// The names of the behaviours, in the same order.
+pub const BEHAVIOUR_NAMES: &[&str] = &{
+    let mut names = [""; BEHAVIOURS.len()];
+    let mut index = 0;
+    while index < names.len() {
+        names[index] = BEHAVIOURS[index].1;
+        index += 1;
+    }
+    names
+};
 
 /// A one-line explanation of each behaviour, the most instructive first.
 pub const EXPLANATIONS: &[(&str, Phrase)] = &[
@@ -115,37 +134,18 @@ pub const EXPLANATIONS: &[(&str, Phrase)] = &[
     ),
 ];
 
-const ALL: [Behaviour; 13] = [
-    Behaviour::Manual,
-    Behaviour::Silent,
-    Behaviour::Equivocate,
-    Behaviour::Starve,
-    Behaviour::Slow,
-    Behaviour::WrongDigest,
-    Behaviour::FalseViewChange,
-    Behaviour::WrongCheckpoint,
-    Behaviour::WrongReply,
-    Behaviour::Replay,
-    Behaviour::Collude,
-    Behaviour::InvalidMacs,
-    Behaviour::Exclude,
-];
-
 /// The maximum number of messages stored for replay.
 const REPLAY_BUFFER_SIZE: usize = 24;
 
 impl Behaviour {
     /// Returns the behaviour at this index of [`BEHAVIOUR_NAMES`].
     pub fn from_index(index: u8) -> Option<Self> {
-        ALL.get(usize::from(index)).copied()
+        BEHAVIOURS.get(usize::from(index)).map(|(behaviour, ..)| *behaviour)
     }
 
     /// True if a client can have this behaviour.
     pub fn applies_to_clients(self) -> bool {
-        matches!(
-            self,
-            Behaviour::Manual | Behaviour::Silent | Behaviour::Equivocate | Behaviour::InvalidMacs
-        )
+        matches!(self, Self::Manual | Self::Silent | Self::Equivocate | Self::InvalidMacs)
     }
 }
 

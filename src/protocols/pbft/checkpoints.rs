@@ -95,7 +95,7 @@ impl ReplicaStep<'_> {
         Arc::make_mut(&mut replica.checkpoints).retain(|other, _| *other >= sequence);
         replica.fetch_target.take_if(|target| target.sequence <= sequence);
         self.discard_unneeded_requests();
-        self.emit_output(Output::CheckpointStable(sequence));
+        self.fx.output(Output::CheckpointStable(sequence));
 
         // Proposals that were above the old high water mark can now go ahead.
         self.log_new_view_pre_prepares();

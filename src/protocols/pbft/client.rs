@@ -13,7 +13,7 @@ use super::messages::{
 };
 use super::monitors::{ReplicationEvent, RequestId, RequestedOperation};
 use super::process::{Disk, PbftProcess};
-use super::replica::insert_by_signer;
+use super::replica::{insert_by_signer, signers};
 use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, StoreKey};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
@@ -60,9 +60,14 @@ pub struct ClientState {
 impl ClientState {
     /// Returns the ID of the outstanding request, if any.
     pub fn pending_id(&self) -> Option<RequestId> {
-        let request = &self.pending.as_ref()?.request;
-        Some(RequestId { client: request.signer(), timestamp: request.timestamp })
+        Some(RequestId::of(&self.pending.as_ref()?.request))
     }
+}
+
+/// Returns the output with which a client reports a request that it sends.
+fn issued(request: &SignedRequest) -> Output {
+    let (operation, read) = (RequestedOperation(request.operation), request.read_only);
+    Output::Event(ReplicationEvent::Issued { request: RequestId::of(request), operation, read })
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -110,12 +115,7 @@ impl Client {
         let request = self.sign(cx, operation, read, full);
         self.state.pending =
             Some(PendingRequest { request: Arc::clone(&request), replies: Vec::new(), retries: 0 });
-        let id = RequestId { client: cx.me, timestamp };
-        fx.output(Output::Event(ReplicationEvent::Issued {
-            request: id,
-            operation: RequestedOperation(operation),
-            read,
-        }));
+        fx.output(issued(&request));
         let primary = self.config.primary(self.state.view);
         match read {
             true => fx.send_all(self.config.replica_ids(), &Message::Request(request)),
@@ -140,13 +140,8 @@ impl Client {
             _ => ProcessSet::default(),
         };
         let timestamp = self.state.timestamp;
-        Arc::new(cx.sign(Request {
-            timestamp,
-            operation,
-            read_only,
-            designated_replier,
-            invalid_macs,
-        }))
+        let request = Request { timestamp, operation, read_only, designated_replier, invalid_macs };
+        Arc::new(cx.sign(request))
     }
 
     /// Equivocates: sends the backups a different request with the same timestamp.
@@ -163,11 +158,8 @@ impl Client {
 
     fn start_retry_timer(&self, fx: &mut Effects<PbftProcess>) {
         let tries = self.state.pending.as_ref().map_or(0, |pending| pending.retries);
-        fx.set_timer(
-            Timer::Retry,
-            self.config.client_timeout(tries),
-            self.config.client_timeout(tries),
-        );
+        let timeout = self.config.client_timeout(tries);
+        fx.set_timer(Timer::Retry, timeout, timeout);
     }
 
     /// Handles a timeout: resends the request to all replicas and asks each for the full result. A
@@ -181,13 +173,7 @@ impl Client {
         }
         let operation = pending.request.operation;
         let request = self.sign(cx, operation, false, None);
-        let timestamp = self.state.timestamp;
-        let id = RequestId { client: cx.me, timestamp };
-        fx.output(Output::Event(ReplicationEvent::Issued {
-            request: id,
-            operation: RequestedOperation(operation),
-            read: false,
-        }));
+        fx.output(issued(&request));
         pending.request = Arc::clone(&request);
         pending.retries += 1;
         self.state.pending = Some(pending);
@@ -230,10 +216,7 @@ impl Client {
     fn agreed_result(&self) -> Option<(u32, View)> {
         let pending = self.state.pending.as_ref()?;
         let replies = &pending.replies;
-        let results = replies.iter().filter_map(|reply| match reply.outcome {
-            ReplyResult::Full(result) => Some(result),
-            ReplyResult::Digest(_) => None,
-        });
+        let mut results = replies.iter().filter_map(|reply| reply.outcome.full());
         let matching = |result: u32| {
             let digest = Digest::of_result(result);
             replies.iter().filter(move |reply| match reply.outcome {
@@ -251,24 +234,19 @@ impl Client {
                 || matching(*result).any(completes_quorum)
                 || !self.config.bug.waits_for_matching_replies()
         };
-        let result = results.into_iter().find(is_believed)?;
+        let result = results.find(is_believed)?;
         let view = matching(result).map(|reply| reply.view).min();
         Some((result, view.unwrap_or_default()))
     }
 
     fn accept(&mut self, cx: Context, result: u32, view: View, fx: &mut Effects<PbftProcess>) {
         let Some(pending) = self.state.pending.take() else { return };
-        let Request { timestamp, operation, read_only, .. } = **pending.request;
+        let Request { timestamp, operation, read_only: read, .. } = **pending.request;
         let request = RequestId { client: cx.me, timestamp };
         self.state.view = self.state.view.max(view);
         self.state.accepted = Some((request, result));
         fx.cancel_timer(Timer::Retry);
-        fx.output(Output::Event(ReplicationEvent::Accepted {
-            request,
-            operation,
-            read: read_only,
-            result,
-        }));
+        fx.output(Output::Event(ReplicationEvent::Accepted { request, operation, read, result }));
         self.issue_next(cx, fx);
     }
 
@@ -276,7 +254,7 @@ impl Client {
     /// `None` if no request is outstanding.
     pub fn missing_replies(&self) -> Option<(u32, ProcessSet)> {
         let pending = self.state.pending.as_ref()?;
-        let answered: ProcessSet = pending.replies.iter().map(Signed::signer).collect();
+        let answered = signers(&pending.replies);
         let need = if pending.request.read_only || self.config.tentative {
             self.config.quorum
         } else {

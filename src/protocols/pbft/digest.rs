@@ -3,7 +3,7 @@
 use super::messages::Request;
 use super::monitors::RequestId;
 use super::state::ServiceState;
-use bivalent_engine::check::{KeyValueOperation, Value};
+use bivalent_engine::check::{KeyValueOperation, StoreKey, Value};
 use bivalent_engine::sim::{ProcessId, Signed};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
@@ -33,7 +33,7 @@ impl Digest {
     /// Returns the digest of a request's client, timestamp, operation and read-only flag. It
     /// excludes the designated replier, so it does not change on retransmission.
     pub fn of_request(request: &Signed<Request>) -> Self {
-        let id = RequestId { client: request.signer(), timestamp: request.timestamp };
+        let id = RequestId::of(request);
         Self::of_operation(id, request.operation, request.read_only)
     }
 
@@ -43,11 +43,7 @@ impl Digest {
         operation: KeyValueOperation,
         read_only: bool,
     ) -> Self {
-        let (kind, key, value) = match operation {
-            KeyValueOperation::Put(key, value) => (0, key, value),
-            KeyValueOperation::Add(key, value) => (1, key, value),
-            KeyValueOperation::Get(key) => (2, key, 0),
-        };
+        let (kind, key, value) = encode_operation(operation);
         let mut bytes = [0; 15];
         bytes[0..4].copy_from_slice(&id.client.0.to_le_bytes());
         bytes[4..8].copy_from_slice(&id.timestamp.to_le_bytes());
@@ -92,6 +88,15 @@ impl fmt::Display for Digest {
             Self::NULL => f.write_str("null"),
             Self([a, b, ..]) => write!(f, "{a:02x}{b:02x}"),
         }
+    }
+}
+
+/// Returns the kind of an operation (0 for put, 1 for add, 2 for get), its key and its value.
+pub(super) fn encode_operation(operation: KeyValueOperation) -> (u8, StoreKey, u32) {
+    match operation {
+        KeyValueOperation::Put(key, value) => (0, key, value),
+        KeyValueOperation::Add(key, value) => (1, key, value),
+        KeyValueOperation::Get(key) => (2, key, 0),
     }
 }
 

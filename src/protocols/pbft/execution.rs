@@ -31,15 +31,13 @@ impl ReplicaStep<'_> {
     fn execute_committed(&mut self, sequence: SequenceNumber, digest: Digest) {
         let request = self.state.bodies.get(&digest).cloned();
         let before = Arc::clone(&self.state.service);
-        let tentative = self.state.tentative.as_ref();
-        let tentative = tentative
-            .filter(|tentative| tentative.digest == digest)
-            .map(|tentative| tentative.state.clone());
+        let tentative = self.state.tentative.as_ref().filter(|it| it.digest == digest);
+        let tentative = tentative.map(|it| it.state.clone());
         let is_answered = tentative.is_some();
         let after = tentative.unwrap_or_else(|| self.state_after(&before, request.as_ref()));
         let state = Digest::of_state(&after).prefix_u64();
         if self.state.tentative.is_some() && !is_answered {
-            self.emit_output(Output::RolledBack(sequence));
+            self.fx.output(Output::RolledBack(sequence));
         }
         let replica = self.state_mut();
         replica.service = after;
@@ -51,7 +49,7 @@ impl ReplicaStep<'_> {
         if !self.config.bug.keeps_timing_first_request() {
             self.state_mut().timed_request = None;
         }
-        let id = request.as_ref().map(|r| RequestId { client: r.signer(), timestamp: r.timestamp });
+        let id = request.as_deref().map(RequestId::of);
         let is_new =
             id.is_some_and(|id| self.last_reply(&before, id.client).timestamp < id.timestamp);
         let operation = request.as_ref().filter(|_| is_new).map(|request| request.operation);
@@ -103,7 +101,7 @@ impl ReplicaStep<'_> {
         let request = self.state.bodies.get(&digest).cloned();
         let state = self.state_after(&self.state.service, request.as_ref());
         self.state_mut().tentative = Some(TentativeState { digest, state });
-        self.emit_output(Output::Tentative(sequence));
+        self.fx.output(Output::Tentative(sequence));
         if let Some(request) = request {
             let last = self.last_reply_including_tentative(request.signer());
             if last.timestamp == request.timestamp {
@@ -116,7 +114,7 @@ impl ReplicaStep<'_> {
     /// survive the view change (section 5.1).
     pub fn roll_back_tentative_execution(&mut self) {
         if self.state_mut().tentative.take().is_some() {
-            self.emit_output(Output::RolledBack(self.state.last_executed + 1));
+            self.fx.output(Output::RolledBack(self.state.last_executed + 1));
         }
     }
 

@@ -2,7 +2,7 @@
 //! changed.
 
 use super::byzantine::corrupt_state;
-use super::digest::Digest;
+use super::digest::{Digest, encode_operation};
 use super::messages::{
     Checkpoint, FetchTarget, Message, NewView, Phase, PreparedClaim, ReplyResult, Request,
     SignedRequest, ViewChange, Vote,
@@ -35,32 +35,26 @@ pub fn editable_fields(sender: ProcessId, message: &Message) -> Vec<MessageField
     let choice = |name, sealed| MessageField { name, value: None, signer: sealed };
     match message {
         Message::Request(request) | Message::Body(request) => {
-            let (key, value) = match request.operation {
-                KeyValueOperation::Put(key, value) | KeyValueOperation::Add(key, value) => {
-                    (key, value)
-                }
-                KeyValueOperation::Get(key) => (key, 0),
-            };
+            let (kind, key, value) = encode_operation(request.operation);
             vec![
                 part("timestamp", request.timestamp),
-                part("operation", kind(request.operation)),
+                part("operation", kind.into()),
                 part("key", key.0.into()),
                 part("value", value),
                 part("read", request.read_only.into()),
             ]
         }
-        Message::PrePrepare(vote, body) => vec![
-            part("view", vote.view),
-            part("place", vote.sequence),
-            choice("digest", sealed),
-            MessageField {
-                name: "request",
-                value: body.as_ref().map(|r| r.signer().0),
-                signer: sealed,
-            },
-            // The request is piggybacked outside the signed part.
-            MessageField { name: "body", value: body.as_ref().map(|r| r.signer().0), signer: None },
-        ],
+        Message::PrePrepare(vote, body) => {
+            let client = body.as_ref().map(|request| request.signer().0);
+            vec![
+                part("view", vote.view),
+                part("place", vote.sequence),
+                choice("digest", sealed),
+                MessageField { name: "request", value: client, signer: sealed },
+                // The request is piggybacked outside the signed part.
+                MessageField { name: "body", value: client, signer: None },
+            ]
+        }
         Message::Vote(vote) => {
             let phase = u32::from(vote.phase == Phase::Commit);
             vec![
@@ -70,30 +64,21 @@ pub fn editable_fields(sender: ProcessId, message: &Message) -> Vec<MessageField
                 part("phase", phase),
             ]
         }
-        Message::Reply(reply) => {
-            let result = match reply.outcome {
-                ReplyResult::Full(result) => Some(result),
-                ReplyResult::Digest(_) => None,
-            };
-            vec![
-                part("view", reply.view),
-                part("timestamp", reply.timestamp),
-                MessageField { name: "result", value: result, signer: sealed },
-                part("tentative", reply.tentative.into()),
-            ]
-        }
+        Message::Reply(reply) => vec![
+            part("view", reply.view),
+            part("timestamp", reply.timestamp),
+            MessageField { name: "result", value: reply.outcome.full(), signer: sealed },
+            part("tentative", reply.tentative.into()),
+        ],
         Message::Checkpoint(vote) => vec![part("place", vote.sequence), choice("digest", sealed)],
         Message::ViewChange(change) => {
             let proof = change.prepared.iter().find_map(|one| one.proof.as_ref());
             let certified = proof.map(|proof| proof.pre_prepare.signer());
-            let stable = change.proof.iter().map(Signed::signer).find(|signer| *signer != sender);
+            let witness = change.proof.iter().map(Signed::signer).find(|signer| *signer != sender);
+            let stable = part("stable", change.stable);
             let mut parts = vec![
                 part("view", change.view),
-                MessageField {
-                    name: "stable",
-                    value: Some(change.stable),
-                    signer: sealed.or(stable),
-                },
+                MessageField { signer: sealed.or(witness), ..stable },
                 choice("omit", sealed),
                 choice("claim", sealed.or(certified)),
             ];
@@ -116,13 +101,11 @@ pub fn editable_fields(sender: ProcessId, message: &Message) -> Vec<MessageField
                 choice("changes", sealed.or(others)),
             ]
         }
-        Message::Status(status) => {
-            vec![
-                part("view", status.view),
-                part("place", status.executed),
-                part("stable", status.stable),
-            ]
-        }
+        Message::Status(status) => vec![
+            part("view", status.view),
+            part("place", status.executed),
+            part("stable", status.stable),
+        ],
         Message::Fetch(missing) => match **missing {
             FetchTarget::Request(_) => vec![choice("digest", sealed)],
             FetchTarget::State(sequence) => vec![part("place", sequence)],
@@ -230,37 +213,23 @@ fn forge_vote(cx: Context, vote: &Vote, field: &str, value: u32) -> Signed<Vote>
     cx.sign(forged)
 }
 
-fn key_of(value: u32) -> StoreKey {
-    StoreKey((value as usize % KEY_COUNT) as u8)
-}
-
 fn forge_request(request: &Request, field: &str, value: u32) -> Request {
-    let operation = match (request.operation, field) {
-        (KeyValueOperation::Put(_, of), "key") => KeyValueOperation::Put(key_of(value), of),
-        (KeyValueOperation::Add(_, of), "key") => KeyValueOperation::Add(key_of(value), of),
-        (KeyValueOperation::Get(_), "key") => KeyValueOperation::Get(key_of(value)),
-        (KeyValueOperation::Put(key, _), "value") => KeyValueOperation::Put(key, value),
-        (KeyValueOperation::Add(key, _), "value") => KeyValueOperation::Add(key, value),
-        (KeyValueOperation::Put(key, of) | KeyValueOperation::Add(key, of), "operation") => {
-            operation_of_kind(value, key, of)
+    let (kind, key, operand) = encode_operation(request.operation);
+    let mut forged = *request;
+    match field {
+        "timestamp" => forged.timestamp = value,
+        "read" => forged.read_only = value != 0,
+        "operation" => forged.operation = operation_of_kind(value, key, operand),
+        "key" => {
+            let key = StoreKey((value as usize % KEY_COUNT) as u8);
+            forged.operation = operation_of_kind(kind.into(), key, operand);
         }
-        (KeyValueOperation::Get(key), "operation") => operation_of_kind(value, key, 0),
-        (operation, _) => operation,
-    };
-    let timestamp = if field == "timestamp" { value } else { request.timestamp };
-    let read_only = if field == "read" { value != 0 } else { request.read_only };
-    Request { operation, timestamp, read_only, ..*request }
-}
-
-/// Returns the number that encodes the kind of operation: 0 for put, 1 for add, 2 for get.
-fn kind(operation: KeyValueOperation) -> u32 {
-    match operation {
-        KeyValueOperation::Put(..) => 0,
-        KeyValueOperation::Add(..) => 1,
-        KeyValueOperation::Get(_) => 2,
+        _ => forged.operation = operation_of_kind(kind.into(), key, value),
     }
+    forged
 }
 
+/// Returns the operation that has these parts, as [`encode_operation`] gives them.
 fn operation_of_kind(kind: u32, key: StoreKey, value: u32) -> KeyValueOperation {
     match kind {
         0 => KeyValueOperation::Put(key, value),

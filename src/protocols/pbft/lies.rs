@@ -34,10 +34,7 @@ pub(super) fn claim(message: &Message, language: Language) -> Option<String> {
             2 => say!(language, "second", "在后"),
             sequence => say!(language, "at {sequence}", "排第 {sequence}"),
         }),
-        Message::Reply(reply) => match reply.outcome {
-            ReplyResult::Full(result) => Some(result.to_string()),
-            ReplyResult::Digest(_) => None,
-        },
+        Message::Reply(reply) => reply.outcome.full().map(|result| result.to_string()),
         _ => None,
     }
 }

@@ -61,6 +61,20 @@ pub enum ReplyResult {
     Digest(Digest),
 }
 
+impl ReplyResult {
+    /// Returns the result, if it was sent in full.
+    pub fn full(self) -> Option<u32> {
+        if let Self::Full(result) = self { Some(result) } else { None }
+    }
+
+    pub fn digest(self) -> Digest {
+        match self {
+            Self::Full(result) => Digest::of_result(result),
+            Self::Digest(digest) => digest,
+        }
+    }
+}
+
 /// A replica's reply to a client's request. The replica is the signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Reply {

@@ -123,6 +123,7 @@ mod tests;
 mod text;
 mod timers;
 mod totality;
+mod transition;
 pub mod view_change;
 mod views;
 

@@ -6,10 +6,11 @@ use super::messages::{Message, NewView, Output, Timer, View, Vote};
 use super::monitors::SequenceNumber;
 use super::picture::{name_of, slot, view_change};
 use super::process::PbftProcess;
-use super::replica::Replica;
+use super::state::ReplicaState;
 use super::text::request_name;
+use super::transition::ReplicaTransition;
 use bivalent_engine::run::{Moment, MomentKind, Step, Transition, Trigger};
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, agreeing, capitalize, list, spell_count};
 use std::collections::BTreeMap;
@@ -33,15 +34,15 @@ const MAX_NAMED: u32 = 3;
 /// Returns the moments of a step.
 pub fn of_step(transition: &Transition<'_, PbftProcess>) -> Vec<Moment> {
     let Transition { step, before, all, language, .. } = *transition;
-    let state = all.state_of(step.process);
-    match (before, state.process) {
+    match before {
         // What a Byzantine process does for itself says nothing about the protocol.
-        _ if state.is_byzantine => equivocation(step, language).into_iter().collect(),
-        (PbftProcess::Replica(before), PbftProcess::Replica(after)) => {
-            ReplicaTransition { step, before, after, all, language }.moments()
+        _ if all.state_of(step.process).is_byzantine => {
+            equivocation(step, language).into_iter().collect()
         }
-        (PbftProcess::Client(before), _) => resending(step, before, language).into_iter().collect(),
-        (PbftProcess::Replica(_), PbftProcess::Client(_)) => Vec::new(),
+        PbftProcess::Replica(_) => {
+            ReplicaTransition::new(transition).map_or_default(|it| it.moments())
+        }
+        PbftProcess::Client(before) => resending(step, before, language).into_iter().collect(),
     }
 }
 
@@ -117,15 +118,7 @@ fn resending(step: &Step<'_, PbftProcess>, before: &Client, language: Language) 
     Some(moment.with_subject(subject).in_attempt(name_of(request, language)))
 }
 
-/// A step of a correct replica, with the states around it.
-struct ReplicaTransition<'a> {
-    step: &'a Step<'a, PbftProcess>,
-    before: &'a Replica,
-    after: &'a Replica,
-    all: &'a dyn GlobalState<PbftProcess>,
-    language: Language,
-}
-
+/// The moments of a correct replica.
 impl ReplicaTransition<'_> {
     fn moments(&self) -> Vec<Moment> {
         let mut moments = Vec::new();
@@ -133,14 +126,13 @@ impl ReplicaTransition<'_> {
             moments.push(self.restart());
         }
 
-        let enters_view = self.step.outputs.iter().any(|it| matches!(it, Output::EnteredView(_)));
         moments.extend(self.step.outputs.iter().rev().find_map(|output| match output {
             Output::StartedViewChange(view) => Some(self.suspicion(*view)),
             _ => None,
         }));
         // A replica also repeats its NEW-VIEW for one that is behind.
         moments.extend(self.step.messages().find_map(|message| match message {
-            Message::NewView(new_view) if enters_view => Some(self.takeover(new_view)),
+            Message::NewView(new_view) if self.enters_view() => Some(self.takeover(new_view)),
             _ => None,
         }));
 
@@ -153,7 +145,7 @@ impl ReplicaTransition<'_> {
     }
 
     fn restart(&self) -> Moment {
-        let (language, state) = (self.language, &self.after.state);
+        let (language, state) = (self.language, self.after);
         let view = state.view;
         let reason = match state.last_executed {
             0 => say!(
@@ -171,7 +163,7 @@ impl ReplicaTransition<'_> {
     }
 
     fn suspicion(&self, view: View) -> Moment {
-        let (language, state) = (self.language, &self.before.state);
+        let (language, state) = (self.language, self.before);
         let timed = state.waiting.iter().find(|(id, _)| Some(*id) == state.timed_request);
         let unnamed = say!(language, "A request has waited too long.", "某个请求超时未执行。");
         let cause = match (&self.step.trigger, timed) {
@@ -270,15 +262,14 @@ impl ReplicaTransition<'_> {
     /// about to receive, different Pre-prepares.
     fn first_contested_number(&self, view: View) -> Option<SequenceNumber> {
         let all = self.all;
-        if !all.state_of(self.after.config.primary(view)).is_byzantine {
+        if !all.state_of(self.config.primary(view)).is_byzantine {
             return None;
         }
 
         let correct = all.ids().map(|p| all.state_of(p)).filter(|state| !state.is_byzantine);
         let logs = correct.filter_map(|state| state.process.as_replica()).map(|it| &it.state.log);
         let accepted = logs.flat_map(|log| log.values()).filter_map(|entry| entry.pre_prepare);
-        let envelopes = (0..all.key_bound()).filter_map(|key| all.message(key));
-        let in_flight = envelopes.filter_map(|envelope| match envelope.message {
+        let in_flight = all.messages().filter_map(|(_, envelope)| match envelope.message {
             Message::PrePrepare(vote, _) => Some(*vote),
             _ => None,
         });
@@ -296,7 +287,7 @@ impl ReplicaTransition<'_> {
             _ => None,
         })?;
 
-        let (language, config) = (self.language, &self.after.config);
+        let (language, config) = (self.language, self.config);
         let (name, primary) = (request_name(digest), config.primary(view));
         let [quorum, n] = [config.quorum, config.replicas].map(|it| spell_count(it, language));
         let [one, several] = ["is", "are"].map(|is| {
@@ -314,9 +305,9 @@ impl ReplicaTransition<'_> {
 
     /// Tells of the step in which too many backups have named other requests than this replica's.
     fn dead_end(&self, &Vote { view, sequence, .. }: &Vote) -> Option<Moment> {
-        let (language, config) = (self.language, &self.after.config);
-        let opposition = |replica: &Replica| {
-            let entry = replica.state.log.get(&sequence)?;
+        let (language, config) = (self.language, self.config);
+        let opposition = |state: &ReplicaState| {
+            let entry = state.log.get(&sequence)?;
             let own = entry.pre_prepare.filter(|own| own.view == view)?.digest;
             let others: Vec<_> =
                 entry.prepares.iter().filter(|it| it.digest != own).copied().collect();
@@ -343,9 +334,7 @@ impl ReplicaTransition<'_> {
 
         let name = request_name(own);
         let predicate = say!(language, "cannot prepare {name}", "无法为 {name} 凑够票数");
-        Some(
-            Moment::new(&CANNOT_PREPARE, predicate, reason)
-                .in_attempt(slot(view, sequence, language)),
-        )
+        let moment = Moment::new(&CANNOT_PREPARE, predicate, reason);
+        Some(moment.in_attempt(slot(view, sequence, language)))
     }
 }

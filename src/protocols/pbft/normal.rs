@@ -301,7 +301,7 @@ impl ReplicaStep<'_> {
             self.mark_committed(view, sequence, digest);
         }
 
-        self.emit_output(Output::Prepared(view, sequence, digest));
+        self.fx.output(Output::Prepared(view, sequence, digest));
         self.send_to_others(&Message::Vote(commit));
 
         // The other COMMITs may have arrived already. If not, the request may still be executed
@@ -380,7 +380,7 @@ impl ReplicaStep<'_> {
             Arc::make_mut(&mut self.state_mut().bodies).insert(digest, Arc::clone(request));
         }
 
-        let id = RequestId { client: request.signer(), timestamp: request.timestamp };
+        let id = RequestId::of(request);
         let is_executed = id.timestamp <= self.last_reply(&self.state.service, id.client).timestamp;
         let is_queued = self.state.waiting.iter().any(|(queued, _)| *queued == id);
         if !is_executed && !is_queued {

@@ -56,6 +56,11 @@ impl PbftProcess {
     }
 }
 
+/// Returns the configuration that all processes of a run share.
+pub(super) fn run_config(all: &dyn GlobalState<PbftProcess>) -> &Config {
+    all.state_of(ProcessId(0)).process.config()
+}
+
 impl Client {
     /// Runs a client's event handler and persists any changes.
     fn step(
@@ -293,17 +298,14 @@ impl RegisterProtocol for PbftProcess {
     }
 
     fn register_event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
-        match output {
-            Output::Event(ReplicationEvent::Issued {
-                request,
-                operation: RequestedOperation(operation),
-                ..
-            }) => Some((
-                operation.key(),
-                RegisterEvent::InvokeNumbered(request.timestamp, operation.to_invocation()),
-            )),
-            Output::Event(ReplicationEvent::Accepted { operation, result, .. }) => {
-                Some((operation.key(), operation.to_response(*result)))
+        match output.event()? {
+            ReplicationEvent::Issued { request, operation, .. } => {
+                let RequestedOperation(operation) = operation;
+                let action = operation.to_invocation();
+                Some((operation.key(), RegisterEvent::InvokeNumbered(request.timestamp, action)))
+            }
+            ReplicationEvent::Accepted { operation, result, .. } => {
+                Some((operation.key(), operation.to_response(result)))
             }
             _ => None,
         }

@@ -54,7 +54,9 @@ impl Replica {
     /// finish its view change.
     pub(super) fn awaited_messages(&self, me: ProcessId) -> Option<MessageWait> {
         let state = &self.state;
-        let all = ProcessSet::from_count(self.config.replicas);
+        let Config { replicas, quorum, .. } = self.config;
+        let all = ProcessSet::from_count(replicas);
+        let primary = ProcessSet::from_iter([self.config.primary(state.view)]);
         let wait = |kind, have: ProcessSet, need: u32, sequence| {
             let need = need.saturating_sub(have.len()).max(1);
             MessageWait {
@@ -64,19 +66,13 @@ impl Replica {
             }
         };
         if !state.active {
-            let changes = state.view_changes.iter().filter(|(_, change)| change.view == state.view);
-            let have: ProcessSet = changes.map(|(p, _)| *p).collect();
-            let primary: ProcessSet = [self.config.primary(state.view)].into_iter().collect();
-            return Some(match have.len() < self.config.quorum {
-                true => {
-                    let kind = phrase!("view-change", "条视图切换消息");
-                    wait(kind, have, self.config.quorum, None)
-                }
+            let have = state.view_change_senders(state.view);
+            return Some(match have.len() < quorum {
+                true => wait(phrase!("view-change", "条视图切换消息"), have, quorum, None),
                 false => wait(phrase!("new-view", "条新视图消息"), all.without(primary), 0, None),
             });
         }
         let sequence = state.last_executed + 1;
-        let primary: ProcessSet = [self.config.primary(state.view)].into_iter().collect();
         let entry = state.log.get(&sequence);
         let Some((entry, proposal)) = entry.and_then(|entry| Some((entry, entry.pre_prepare?)))
         else {
@@ -84,32 +80,14 @@ impl Replica {
             let is_waiting = !state.waiting.is_empty() && !primary.contains(me);
             return is_waiting.then(|| wait(kind, all.without(primary), 0, Some(sequence)));
         };
-        let have = |votes: &[Signed<Vote>]| -> ProcessSet {
-            votes
-                .iter()
-                .filter(|vote| matches_proposal(vote, &proposal))
-                .map(Signed::signer)
-                .collect()
-        };
-        let is_prepared = entry.is_prepared_in(state.view);
-        Some(match is_prepared {
-            false => {
-                let mut wait = wait(
-                    phrase!("prepare", "条准备消息"),
-                    have(&entry.prepares),
-                    self.config.quorum - 1,
-                    Some(sequence),
-                );
-                wait.from = wait.from.without(primary);
-                wait
-            }
-            true => wait(
-                phrase!("commit", "条提交消息"),
-                have(&entry.commits),
-                self.config.quorum,
-                Some(sequence),
-            ),
-        })
+        if entry.is_prepared_in(state.view) {
+            let have = supporters(&entry.commits, &proposal);
+            return Some(wait(phrase!("commit", "条提交消息"), have, quorum, Some(sequence)));
+        }
+
+        let have = supporters(&entry.prepares, &proposal);
+        let wait = wait(phrase!("prepare", "条准备消息"), have, quorum - 1, Some(sequence));
+        Some(MessageWait { from: wait.from.without(primary), ..wait })
     }
 }
 
@@ -131,10 +109,6 @@ impl ReplicaStep<'_> {
 
     pub fn send_to_others(&mut self, message: &Message) {
         self.fx.send_all(self.config.other_replicas(self.cx.me), message);
-    }
-
-    pub fn emit_output(&mut self, output: Output) {
-        self.fx.output(output);
     }
 
     pub fn emit_event(&mut self, event: ReplicationEvent) {
@@ -162,6 +136,11 @@ impl ReplicaStep<'_> {
 /// True if a vote matches the view and digest of a PRE-PREPARE.
 pub(super) fn matches_proposal(vote: &Signed<Vote>, proposal: &Signed<Vote>) -> bool {
     vote.view == proposal.view && vote.digest == proposal.digest
+}
+
+/// Returns the signers of the votes that match a PRE-PREPARE.
+pub(super) fn supporters(votes: &[Signed<Vote>], proposal: &Signed<Vote>) -> ProcessSet {
+    votes.iter().filter(|vote| matches_proposal(vote, proposal)).map(Signed::signer).collect()
 }
 
 /// Inserts a signed message into a list sorted by signer, so that the state does not depend on the

@@ -5,7 +5,7 @@ use super::digest::Digest;
 use super::messages::{Checkpoint, NewView, PreparedClaim, SignedRequest, View, ViewChange, Vote};
 use super::monitors::{RequestId, SequenceNumber};
 use bivalent_engine::check::KeyValueStore;
-use bivalent_engine::sim::{ProcessId, Signed};
+use bivalent_engine::sim::{ProcessId, ProcessSet, Signed};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ pub struct LastReply {
 
 /// The replicated service state: the store, and the last reply to each client, which ensures
 /// exactly-once execution.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ServiceState {
     pub store: KeyValueStore,
     /// The last reply to each client, indexed from the first client.
@@ -54,6 +54,11 @@ impl LogEntry {
     pub(super) fn is_prepared_in(&self, view: View) -> bool {
         self.prepared.as_ref().is_some_and(|prepared| prepared.view == view)
     }
+
+    /// Returns the request that has committed here, or else the one that is proposed.
+    pub(super) fn digest(&self) -> Option<Digest> {
+        self.committed.or(self.pre_prepare.map(|vote| vote.digest))
+    }
 }
 
 /// The result of tentatively executing the request prepared at the next sequence number.
@@ -68,7 +73,7 @@ pub struct TentativeState {
 /// a crash makes a replica slow but never Byzantine.
 ///
 /// Every step that changes it makes a copy, so the collections that few steps change are shared.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ReplicaState {
     /// The current view, or the one requested during a view change.
     pub view: View,
@@ -128,33 +133,8 @@ impl ReplicaState {
         let replies = vec![LastReply::default(); config.clients as usize];
         let service = Arc::new(ServiceState { store: KeyValueStore::default(), replies });
         let first = (Digest::of_state(&service), Arc::clone(&service));
-        Self {
-            view: 0,
-            active: true,
-            last_active: 0,
-            low_water_mark: 0,
-            view_start: 0,
-            proof: Vec::new(),
-            log: BTreeMap::new(),
-            last_assigned: 0,
-            last_executed: 0,
-            service,
-            tentative: None,
-            checkpoints: Arc::new(BTreeMap::from([(0, first)])),
-            checkpoint_votes: Arc::default(),
-            fetch_target: None,
-            bodies: Arc::default(),
-            waiting: Vec::new(),
-            reads: Vec::new(),
-            view_changes: BTreeMap::new(),
-            new_view: None,
-            view_change_attempts: 0,
-            status_attempts: 0,
-            timed_request: None,
-            is_view_change_timer_set: false,
-            is_status_timer_set: false,
-            future_votes: Vec::new(),
-        }
+        let checkpoints = Arc::new(BTreeMap::from([(0, first)]));
+        Self { active: true, service, checkpoints, ..Self::default() }
     }
 
     /// Returns the sequence number above which votes are accepted: the low water mark, or the start
@@ -173,6 +153,11 @@ impl ReplicaState {
     /// True if the replica has neither entered `view` nor moved beyond it.
     pub(super) fn is_future_view(&self, view: View) -> bool {
         view > self.view || (view == self.view && !self.active)
+    }
+
+    /// Returns the replicas whose last VIEW-CHANGE asks for `view`.
+    pub(super) fn view_change_senders(&self, view: View) -> ProcessSet {
+        self.view_changes.iter().filter(|(_, it)| it.view == view).map(|(p, _)| *p).collect()
     }
 
     /// Returns the logged CHECKPOINT messages for a sequence number.

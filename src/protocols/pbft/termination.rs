@@ -9,14 +9,13 @@ use super::monitors::{RequestId, SequenceNumber};
 use super::process::{Disk, PbftProcess};
 use super::replica::signers;
 use super::state::{ReplicaState, ServiceState};
-use bivalent_engine::check::MessageWait;
+use bivalent_engine::check::{MessageWait, senders_in_transit};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Signed};
 use bivalent_wire::phrase;
 
 /// Returns the replicas that have not crashed permanently.
 fn surviving_replicas(configuration: &dyn GlobalState<PbftProcess>, config: &Config) -> ProcessSet {
-    let stays = |p: &ProcessId| configuration.state_of(*p).status != ProcessStatus::Stopped;
-    config.replica_ids().filter(stays).collect()
+    configuration.surviving().intersection(ProcessSet::from_count(config.replicas))
 }
 
 /// Returns the persistent state of `p`, if it is a replica.
@@ -139,10 +138,7 @@ pub fn can_complete_request(
         |replica: &ReplicaState| replica.checkpoints.values().any(|(_, it)| has_result(it));
     // A state that one survivor holds can be fetched by the others.
     let is_shared = left.iter().filter_map(replica).any(is_kept)
-        || messages().any(|envelope| match &envelope.message {
-            Message::State(_, state) => has_result(state),
-            _ => false,
-        });
+        || messages().any(|it| matches!(it.message, Message::State(_, state) if has_result(state)));
     let is_asked_again = messages().any(|envelope| match &envelope.message {
         Message::Request(old) => {
             let is_old = old.signer() == request.client && old.timestamp < request.timestamp;
@@ -209,7 +205,7 @@ fn may_commit(
 /// proposed there.
 fn may_occupy(replica: &ReplicaState, sequence: SequenceNumber, request: RequestId) -> bool {
     let entry = replica.log.get(&sequence);
-    let digest = entry.and_then(|it| it.committed.or(it.pre_prepare.map(|vote| vote.digest)));
+    let digest = entry.and_then(|it| it.digest());
     let known = digest.and_then(|digest| replica.bodies.get(&digest));
     known.is_none_or(|it| it.signer() == request.client && it.timestamp >= request.timestamp)
 }
@@ -228,11 +224,8 @@ pub fn wait_chain(
     configuration: &dyn GlobalState<PbftProcess>,
     request: RequestId,
 ) -> Vec<MessageWait> {
-    let Some(PbftProcess::Client(client)) =
-        configuration.get(request.client).map(|local_state| local_state.process)
-    else {
-        return Vec::new();
-    };
+    let process = configuration.get(request.client).map(|local_state| local_state.process);
+    let Some(PbftProcess::Client(client)) = process else { return Vec::new() };
     let Some((need, from)) = client.missing_replies() else { return Vec::new() };
     let kind = phrase!("matching reply", "个一致的应答");
     let wait = MessageWait::new(request.client, kind, need, from);
@@ -245,12 +238,8 @@ pub fn wait_chain(
     });
     // From a permanently crashed replica, only in-flight messages can still arrive.
     let left = surviving_replicas(configuration, &client.config);
-    let sent = |to: ProcessId| -> ProcessSet {
-        let under_way = configuration.messages().filter(|(_, sent)| sent.to == to);
-        under_way.map(|(_, sent)| sent.id.from).collect()
-    };
     let can_come = |wait: MessageWait| {
-        let sent = sent(wait.who).intersection(wait.from);
+        let sent = senders_in_transit(configuration, wait.who, |_| true).intersection(wait.from);
         MessageWait { from: wait.from.intersection(left).union(sent), sent, ..wait }
     };
     let waits = [wait].into_iter().chain(behind).map(can_come);

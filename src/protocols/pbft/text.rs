@@ -1,6 +1,7 @@
 //! The display texts for PBFT's processes, messages and outputs.
 
 use super::Pbft;
+use super::byzantine::BEHAVIOURS;
 use super::client::Client;
 use super::digest::{Digest, REQUEST_MARK, display_value};
 use super::explanation;
@@ -12,8 +13,8 @@ use super::messages::{
 use super::moments;
 use super::monitors::{ReplicationEvent, RequestId, RequestedOperation};
 use super::picture;
-use super::process::{Disk, PbftProcess};
-use super::replica::Replica;
+use super::process::{Disk, PbftProcess, run_config};
+use super::replica::{Replica, supporters};
 use super::rules;
 use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
@@ -25,7 +26,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::run::{Cause, Explanation, Moment};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
+use bivalent_engine::sim::{GlobalState, ProcessId, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{QuorumProgress, ReplicatedLogView};
 use bivalent_wire::{phrase, say};
@@ -56,18 +57,14 @@ fn describe_entry(
         Some(stage) => PHASE_LABELS[stage as usize],
         None => phrase!("unknown", "未知"),
     };
-    let proposal = entry.pre_prepare.map(|vote| vote.digest);
-    let digest = entry.committed.or(proposal);
-    let what = digest.map_or_else(|| "?".to_owned(), request_name);
+    let what = entry.digest().map_or_else(|| "?".to_owned(), request_name);
     format!("{sequence}: {what} {}", word.say(language))
 }
 
 fn describe_log(replica_state: &ReplicaState, language: Language) -> String {
     let places = replica_state.log.iter();
-    join_or_dash(
-        places.map(|(sequence, entry)| describe_entry(replica_state, *sequence, entry, language)),
-        "; ",
-    )
+    let entries = places.map(|(at, entry)| describe_entry(replica_state, *at, entry, language));
+    join_or_dash(entries, "; ")
 }
 
 /// Returns the progress toward the next quorum that the replica needs: for its view change, or for
@@ -76,24 +73,17 @@ fn quorum_progress(replica: &Replica, language: Language) -> Option<QuorumProgre
     let replica_state = &replica.state;
     let need = replica.config.quorum;
     if !replica_state.active {
-        let changes = replica_state
-            .view_changes
-            .iter()
-            .filter(|(_, change)| change.view == replica_state.view);
-        let have = changes.map(|(p, _)| *p);
+        let have = replica_state.view_change_senders(replica_state.view).iter();
         let title = phrase!("view-changes", "视图切换");
         return Some(run::quorum_progress(title, have, need, None, language));
     }
     let entry = replica_state.log.get(&(replica_state.last_executed + 1))?;
     let proposal = entry.pre_prepare?;
-    let agree = |votes: &[Signed<Vote>]| -> ProcessSet {
-        votes.iter().filter(|vote| vote.digest == proposal.digest).map(Signed::signer).collect()
-    };
-    let is_prepared = entry.prepared.as_ref().is_some_and(|one| one.view == replica_state.view);
-    let (title, have) = match is_prepared {
-        true => (phrase!("commits", "提交"), agree(&entry.commits)),
+
+    let (title, have) = match entry.is_prepared_in(replica_state.view) {
+        true => (phrase!("commits", "提交"), supporters(&entry.commits, &proposal)),
         false => {
-            let mut have = agree(&entry.prepares);
+            let mut have = supporters(&entry.prepares, &proposal);
             have.insert(proposal.signer());
             (phrase!("prepares", "准备"), have)
         }
@@ -104,11 +94,7 @@ fn quorum_progress(replica: &Replica, language: Language) -> Option<QuorumProgre
 /// Returns the display entry for the sequence number in progress, or for the last one executed.
 fn current_entry(replica_state: &ReplicaState, language: Language) -> StateEntry {
     let sequence = replica_state.last_executed + 1;
-    let digest = replica_state
-        .log
-        .get(&sequence)
-        .and_then(|entry| entry.committed.or(entry.pre_prepare.map(|vote| vote.digest)));
-    let Some(digest) = digest else {
+    let Some(digest) = replica_state.log.get(&sequence).and_then(|entry| entry.digest()) else {
         return StateEntry::new(phrase!("executed", "执行到"), replica_state.last_executed);
     };
     let stage = views::completed_phases(replica_state, sequence).checked_sub(1);
@@ -147,16 +133,11 @@ fn replica_summary(replica: &Replica, language: Language) -> ProcessSummary {
     let waiting = join_or_dash(waiting, " ");
     let state =
         replica_state.tentative.as_ref().map_or(&replica_state.service, |ahead| &ahead.state);
-    let asked: Vec<String> = replica_state
-        .view_changes
-        .iter()
-        .map(|(p, change)| format!("{p}: {}", change.view))
-        .collect();
-    let held: Vec<String> = replica_state
-        .checkpoints
-        .iter()
-        .map(|(sequence, (digest, _))| format!("{sequence}: {digest}"))
-        .collect();
+    let ReplicaState { view_changes, checkpoints, .. } = &**replica_state;
+    let asked: Vec<String> =
+        view_changes.iter().map(|(p, change)| format!("{p}: {}", change.view)).collect();
+    let held: Vec<String> =
+        checkpoints.iter().map(|(sequence, (digest, _))| format!("{sequence}: {digest}")).collect();
     let mut entries = vec![
         StateEntry::new(phrase!("view", "视图"), role(replica, language)),
         StateEntry::new(phrase!("executed", "已执行到"), replica_state.last_executed),
@@ -205,11 +186,8 @@ fn client_summary(client: &Client, language: Language) -> ProcessSummary {
         pending.replies.iter().map(one).collect::<Vec<_>>().join(" ")
     }));
     let quorum = pending.map(|pending| {
-        let need = if pending.request.read_only {
-            client.config.quorum
-        } else {
-            client.config.reply_quorum()
-        };
+        let config = &client.config;
+        let need = if pending.request.read_only { config.quorum } else { config.reply_quorum() };
         let have = pending.replies.iter().map(Signed::signer);
         let mark = display_value(Digest::of_request(&pending.request));
         run::quorum_progress(phrase!("replies", "应答"), have, need, mark, language)
@@ -333,7 +311,7 @@ impl ProtocolText for Pbft {
     }
 
     fn rules_note(&self, all: &dyn GlobalState<PbftProcess>, language: Language) -> Option<String> {
-        Some(rules::note(all.state_of(ProcessId(0)).process.config(), language))
+        Some(rules::note(run_config(all), language))
     }
 
     fn explains_steps(&self) -> bool {
@@ -341,10 +319,7 @@ impl ProtocolText for Pbft {
     }
 
     fn explain_step(&self, transition: &Transition<'_, PbftProcess>) -> Explanation {
-        Explanation {
-            keeps_message: explanation::keeps_vote(transition.before, transition.after),
-            ..Explanation::because(explanation::of_step(transition))
-        }
+        explanation::of_step(transition)
     }
 
     fn has_moments(&self) -> bool {
@@ -506,7 +481,7 @@ impl ProtocolText for Pbft {
         &self,
         configuration: &dyn GlobalState<PbftProcess>,
     ) -> Option<MessageComplexity> {
-        let n = views::replicas(configuration).first()?.1.config.replicas;
+        let n = run_config(configuration).replicas;
         let price = |kind, formula, count| MessageCount { kind, formula, count };
         Some(MessageComplexity {
             counts: vec![
@@ -525,28 +500,11 @@ impl ProtocolText for Pbft {
     }
 
     fn tolerated_faults(&self, configuration: &dyn GlobalState<PbftProcess>) -> Option<u32> {
-        views::replicas(configuration).first().map(|(_, replica)| replica.config.faults)
+        Some(run_config(configuration).faults)
     }
 
     fn behaviour_title(&self, name: &str) -> Option<Phrase> {
-        Some(match name {
-            "hand" => phrase!("forged by hand", "由你手动篡改"),
-            "silent" => phrase!("silent", "沉默"),
-            "equivocate" => {
-                phrase!("equivocates", "发送相互矛盾的消息")
-            }
-            "starve" => phrase!("starves the first client", "使第一个客户端陷入饥饿"),
-            "slow" => phrase!("stays just below the timeout", "刚好不超时"),
-            "digest" => phrase!("wrong digests", "错误的摘要"),
-            "lie" => phrase!("forges view changes", "伪造视图切换消息"),
-            "checkpoint" => phrase!("corrupt checkpoints", "损坏的检查点"),
-            "reply" => phrase!("wrong replies", "错误的应答"),
-            "replay" => phrase!("replays old messages", "重放旧消息"),
-            "collude" => phrase!("colludes", "合谋"),
-            "unreadable" => phrase!("MACs that backups cannot check", "备份节点无法验证的 MAC"),
-            "exclude" => phrase!("ignores a replica and all clients", "无视一个副本和所有客户端"),
-            _ => return None,
-        })
+        BEHAVIOURS.iter().find(|(_, known, _)| *known == name).map(|(.., title)| *title)
     }
 
     fn field_title(&self, name: &str) -> Option<Phrase> {

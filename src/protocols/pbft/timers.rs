@@ -56,9 +56,8 @@ impl ReplicaStep<'_> {
     }
 
     pub fn set_status_timer(&mut self) {
-        let interval = self
-            .config
-            .status_interval(self.state.status_attempts, self.state.view_change_attempts);
+        let (sent, view_changes) = (self.state.status_attempts, self.state.view_change_attempts);
+        let interval = self.config.status_interval(sent, view_changes);
         self.fx.set_timer(Timer::Status, interval, interval);
     }
 

@@ -2,10 +2,11 @@
 //! eventually does. Atomic broadcast calls this agreement, but here that name is used for agreement
 //! on each sequence number.
 
+use super::config::Config;
 use super::messages::{Message, Output};
 use super::monitors::SequenceNumber;
 use super::monitors::executions::{self, Executions};
-use super::process::PbftProcess;
+use super::process::{PbftProcess, run_config};
 use super::state::ReplicaState;
 use super::termination::{can_execute_up_to, is_left_alone, persisted_state};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
@@ -154,13 +155,9 @@ impl Monitor<PbftProcess> for Totality {
             VerdictStatus::Impossible => {
                 let stuck = late.iter().filter(|p| !can_execute_up_to(all, *p, most));
                 let stuck = list(language, stuck);
-                let config = all.state_of(ProcessId(0)).process.config();
-                let gone = config
-                    .replica_ids()
-                    .filter(|p| all.state_of(*p).status == ProcessStatus::Stopped);
-                let gone = list(language, gone);
-                let quorum = config.quorum;
-                let replicas = config.replicas;
+                let Config { replicas, quorum, .. } = *run_config(all);
+                let gone = ProcessSet::from_count(replicas).without(all.surviving());
+                let gone = list(language, gone.iter());
                 say!(
                     language,
                     "Sequence number {most} was executed, but {stuck} can never execute it: {gone} crashed permanently, and a quorum is {quorum} of {replicas} replicas.",

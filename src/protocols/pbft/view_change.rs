@@ -61,7 +61,7 @@ impl ReplicaStep<'_> {
         let change = Arc::new(self.cx.sign(self.build_view_change()));
         self.send_to_others(&Message::ViewChange(Arc::clone(&change)));
         self.state_mut().view_changes.insert(me, change);
-        self.emit_output(Output::StartedViewChange(view));
+        self.fx.output(Output::StartedViewChange(view));
         self.check_view_change_quorum();
     }
 
@@ -284,7 +284,7 @@ impl ReplicaStep<'_> {
 
         // A backup that has sent no VIEW-CHANGE leaves its old view only now.
         self.roll_back_tentative_execution();
-        self.emit_output(Output::EnteredView(view));
+        self.fx.output(Output::EnteredView(view));
 
         // The replica continues from min-s, and the requests in O go through the three phases
         // again. Those that it has already executed are not executed twice.

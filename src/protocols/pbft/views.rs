@@ -30,10 +30,7 @@ pub fn completed_phases(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
         4
     } else if has(|entry| entry.committed.is_some()) {
         3
-    } else if has(|entry| {
-        entry.prepared.as_ref().map(|one| one.view) == entry.pre_prepare.map(|vote| vote.view)
-            && entry.prepared.is_some()
-    }) {
+    } else if has(|entry| entry.pre_prepare.is_some_and(|vote| entry.is_prepared_in(vote.view))) {
         2
     } else {
         u32::from(has(|entry| entry.pre_prepare.is_some()))
@@ -41,13 +38,9 @@ pub fn completed_phases(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
 }
 
 /// Returns the processes that are replicas, leaving out the clients.
-pub(super) fn replicas(configuration: &dyn GlobalState<PbftProcess>) -> Vec<(ProcessId, &Replica)> {
+fn replicas(configuration: &dyn GlobalState<PbftProcess>) -> Vec<(ProcessId, &Replica)> {
     let all = configuration.ids();
     all.filter_map(|p| Some((p, configuration.state_of(p).process.as_replica()?))).collect()
-}
-
-fn is_down(configuration: &dyn GlobalState<PbftProcess>, p: ProcessId) -> bool {
-    configuration.state_of(p).status.is_down()
 }
 
 /// Returns the name that the pictures give a request.
@@ -75,6 +68,8 @@ pub fn log_table(
     let focus = (first..=last).find(started).or((last >= first).then_some(last));
     let from = first.max(focus.unwrap_or(last).saturating_sub(MAX_ROWS / 2));
     let to = last.min(from + MAX_ROWS - 1);
+    let header =
+        |(p, replica): &(ProcessId, &Replica)| replica_header(configuration, *p, replica, language);
     let row = |sequence| LogRowView {
         index: sequence,
         cells: all.iter().map(|(_, replica)| log_cell(replica, sequence, language)).collect(),
@@ -82,10 +77,7 @@ pub fn log_table(
     Some(ReplicatedLogView {
         title: phrase!("Log", "日志").say(language).to_owned(),
         stages: PHASE_LABELS.iter().map(|stage| stage.say(language).to_owned()).collect(),
-        holders: all
-            .iter()
-            .map(|(p, replica)| replica_header(configuration, *p, replica, language))
-            .collect(),
+        holders: all.iter().map(header).collect(),
         rows: (from..=to).map(row).collect(),
         focus,
         index_title: say!(language, "seq. number", "序号"),
@@ -106,7 +98,7 @@ fn replica_header(
     let view = state.view;
     let leads = rules.primary(view) == process;
     let part = match (state.active, leads) {
-        _ if is_down(configuration, process) => say!(language, "down", "已崩溃"),
+        _ if configuration.state_of(process).status.is_down() => say!(language, "down", "已崩溃"),
         (true, true) => say!(language, "view {view}, primary", "视图 {view}，主节点"),
         (true, false) => say!(language, "view {view}", "视图 {view}"),
         (false, _) => say!(language, "changing to view {view}", "正在切换到视图 {view}"),
@@ -133,11 +125,8 @@ fn log_cell(replica: &Replica, sequence: SequenceNumber, language: Language) -> 
         return LogEntryView { stage, note: Some(note), ..LogEntryView::default() };
     }
     let Some(entry) = state.log.get(&sequence) else {
-        return LogEntryView {
-            stage,
-            note: checkpoint_note(state, sequence, language),
-            ..LogEntryView::default()
-        };
+        let note = checkpoint_note(state, sequence, language);
+        return LogEntryView { stage, note, ..LogEntryView::default() };
     };
     let proposed = entry.pre_prepare.map(|vote| vote.digest);
     let pending = proposed.or(entry.prepared.as_ref().map(|one| one.digest));
@@ -181,7 +170,7 @@ fn checkpoint_note(
     language: Language,
 ) -> Option<String> {
     let (digest, _) = state.checkpoints.get(&sequence)?;
-    let votes = state.checkpoint_votes.get(&sequence).map_or(&[][..], Vec::as_slice);
+    let votes = state.checkpoint_votes_at(sequence);
     let count = votes.iter().filter(|vote| vote.digest == *digest).count();
     Some(say!(
         language,

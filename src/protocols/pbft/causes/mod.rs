@@ -194,7 +194,7 @@ impl<'a> Conflict<'a> {
         let operation = |commit: Commit| self.request(commit.digest).map(|it| it.operation);
         if operation(self.old) == operation(self.new) {
             // Only their IDs tell the two requests apart.
-            let id = RequestId { client: request.signer(), timestamp: request.timestamp };
+            let id = RequestId::of(request);
             return quoted(&format!("{id} {}", request.operation));
         }
         quoted(&request.operation.to_string())

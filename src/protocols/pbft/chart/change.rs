@@ -77,6 +77,7 @@ impl Record {
             }
             _ => None,
         };
+        let omitted = owed.filter(|_| note == Some(MarkNote::Omits));
         ChartMark {
             phase: ChartPhase::Report,
             process: p.0,
@@ -85,9 +86,7 @@ impl Record {
             voters: Vec::new(),
             prepared_in: claim.map(|(view, _)| view),
             note,
-            other: owed
-                .filter(|_| note == Some(MarkNote::Omits))
-                .map(|(_, digest)| identifier(digest)),
+            other: omitted.map(|(_, digest)| identifier(digest)),
         }
     }
 
@@ -101,11 +100,10 @@ impl Record {
         // A replica may make up claims for numbers that nobody has used yet.
         let mut earlier = self.slots_of(sequence).filter(|(other, _)| *other < view);
         let was_proposed = earlier.any(|(_, rows)| !proposals(rows).is_empty());
+        let is_wrong =
+            |new_view: &NewView| self.decision(sequence, new_view, &reports).0.is_wrong();
         was_proposed && reports.iter().any(is_false)
-            || change
-                .begun
-                .as_ref()
-                .is_some_and(|(it, _)| self.decision(sequence, it, &reports).0.is_wrong())
+            || change.begun.as_ref().is_some_and(|(it, _)| is_wrong(it))
     }
 
     /// Judges the primary's proposal by the reports in its NEW-VIEW. Also returns the prepared request
@@ -134,10 +132,8 @@ impl Record {
         let newest = truthful().max_by_key(|it| it.prepared_in).and_then(|it| it.request);
         if newest.is_some() && chosen == newest {
             let is_contested = truthful().any(|it| it.request != newest);
-            return (
-                if is_contested { NewViewChoice::KeepsNewer } else { NewViewChoice::Keeps },
-                None,
-            );
+            let kept = if is_contested { NewViewChoice::KeepsNewer } else { NewViewChoice::Keeps };
+            return (kept, None);
         }
 
         // With MACs, the rules may pass over a claim that too few replicas share.

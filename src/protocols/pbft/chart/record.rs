@@ -4,7 +4,7 @@ use crate::pbft::Pbft;
 use crate::pbft::config::Config;
 use crate::pbft::digest::Digest;
 use crate::pbft::messages::{
-    Message, NewView, Output, Phase, Reason, ReplyResult, Timer, View, ViewChange, Vote,
+    Message, NewView, Output, Phase, Reason, Timer, View, ViewChange, Vote,
 };
 use crate::pbft::monitors::{ReplicationEvent, RequestId, SequenceNumber};
 use crate::pbft::text::MESSAGE_KINDS;
@@ -293,15 +293,12 @@ impl Record {
             Message::Reply(reply) => {
                 let key = RequestId { client: to, timestamp: reply.timestamp };
                 let Some(exchange) = self.exchanges.get_mut(&key) else { return };
-                let digest = match reply.outcome {
-                    ReplyResult::Digest(digest) => digest,
-                    ReplyResult::Full(result) => {
-                        if !exchange.results.contains(&result) {
-                            exchange.results.push(result);
-                        }
-                        Digest::of_result(result)
-                    }
-                };
+                if let Some(result) = reply.outcome.full()
+                    && !exchange.results.contains(&result)
+                {
+                    exchange.results.push(result);
+                }
+                let digest = reply.outcome.digest();
                 change(&mut exchange.mail, mail(ChartPhase::Reply, reply.signer(), digest));
             }
             _ => {}
@@ -332,11 +329,8 @@ impl Record {
                 }
             }
             Message::NewView(it) if it.signer() == self.config.primary(it.view) => {
-                self.changes
-                    .entry(it.view)
-                    .or_default()
-                    .begun
-                    .get_or_insert((Arc::clone(it), step));
+                let change = self.changes.entry(it.view).or_default();
+                change.begun.get_or_insert((Arc::clone(it), step));
             }
             _ => {}
         }

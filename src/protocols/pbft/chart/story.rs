@@ -194,11 +194,8 @@ impl Record {
 
     /// Returns the views in which the row of a correct replica passes a test, in ascending order.
     fn views_with(&self, sequence: SequenceNumber, test: fn(&Row) -> bool) -> Vec<View> {
-        let passes = |rows: &[Row]| {
-            self.config
-                .replica_ids()
-                .any(|p| !self.byzantine.contains(p) && test(&rows[p.0 as usize]))
-        };
+        let correct = || self.config.replica_ids().filter(|p| !self.byzantine.contains(*p));
+        let passes = |rows: &[Row]| correct().any(|p| test(&rows[p.0 as usize]));
         self.slots_of(sequence).filter(|(_, rows)| passes(rows)).map(|(view, _)| view).collect()
     }
 

@@ -1,8 +1,7 @@
 //! Explains the steps of a client.
 
 use crate::pbft::client::Client;
-use crate::pbft::digest::Digest;
-use crate::pbft::messages::{Message, Output, Reply, ReplyResult};
+use crate::pbft::messages::{Message, Output, Reply};
 use crate::pbft::monitors::ReplicationEvent;
 use crate::pbft::process::PbftProcess;
 use crate::shared::tally::tally;
@@ -30,13 +29,6 @@ pub fn of_step(
     }
 }
 
-fn digest_of(reply: &Reply) -> Digest {
-    match reply.outcome {
-        ReplyResult::Full(result) => Digest::of_result(result),
-        ReplyResult::Digest(digest) => digest,
-    }
-}
-
 fn count_replies(
     step: &Step<'_, PbftProcess>,
     client: &Client,
@@ -55,7 +47,7 @@ fn count_replies(
     let need = if reply.tentative { client.config.quorum } else { client.config.reply_quorum() };
     let mut senders = ProcessSet::from_iter([reply.signer()]);
     for other in &pending.replies {
-        if digest_of(other) == digest_of(reply) && counts(other) {
+        if other.outcome.digest() == reply.outcome.digest() && counts(other) {
             senders.insert(other.signer());
         }
     }

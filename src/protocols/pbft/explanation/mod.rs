@@ -4,58 +4,25 @@ mod client;
 mod normal;
 mod view_change;
 
-use super::config::Config;
-use super::messages::{Checkpoint, Message, Output, Timer};
+use super::messages::{Checkpoint, Message, Timer};
 use super::process::PbftProcess;
-use super::state::ReplicaState;
+use super::transition::ReplicaTransition;
 use crate::shared::tally::tally;
-use bivalent_engine::run::{Step, Transition, Trigger};
+use bivalent_engine::run::{Explanation, Transition, Trigger};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_wire::words::Language;
 use bivalent_wire::{phrase, say};
 
-pub fn of_step(transition: &Transition<'_, PbftProcess>) -> Vec<String> {
+pub fn of_step(transition: &Transition<'_, PbftProcess>) -> Explanation {
     let Transition { step, before, all, language, .. } = *transition;
-    let after = all.state_of(step.process);
-
-    // What a Byzantine process sends need not follow from its state.
-    if after.is_byzantine && !step.sent.is_empty() {
-        return Vec::new();
-    }
-
-    match (before, after.process) {
-        (PbftProcess::Replica(old), PbftProcess::Replica(new)) => {
-            let transition = ReplicaTransition {
-                step,
-                config: &new.config,
-                before: &old.state,
-                after: &new.state,
-                is_byzantine: after.is_byzantine,
-                language,
-            };
-            transition.explain()
-        }
-        (PbftProcess::Client(client), _) => Vec::from_iter(client::of_step(step, client, language)),
-        _ => Vec::new(),
-    }
-}
-
-/// True if a replica has stored a vote for a view that it has not entered yet.
-pub fn keeps_vote(before: &PbftProcess, after: &PbftProcess) -> bool {
-    let (PbftProcess::Replica(old), PbftProcess::Replica(new)) = (before, after) else {
-        return false;
+    let replica = ReplicaTransition::new(transition);
+    let keeps_message = replica.as_ref().is_some_and(ReplicaTransition::keeps_vote);
+    let reasons = match before {
+        // What a Byzantine process sends need not follow from its state.
+        _ if all.state_of(step.process).is_byzantine && !step.sent.is_empty() => Vec::new(),
+        PbftProcess::Replica(_) => replica.map_or_default(|it| it.explain()),
+        PbftProcess::Client(client) => Vec::from_iter(client::of_step(step, client, language)),
     };
-    new.state.future_votes.len() > old.state.future_votes.len()
-}
-
-/// A step with the replica's states around it.
-struct ReplicaTransition<'a> {
-    step: &'a Step<'a, PbftProcess>,
-    config: &'a Config,
-    before: &'a ReplicaState,
-    after: &'a ReplicaState,
-    is_byzantine: bool,
-    language: Language,
+    Explanation { keeps_message, ..Explanation::because(reasons) }
 }
 
 impl ReplicaTransition<'_> {
@@ -77,10 +44,10 @@ impl ReplicaTransition<'_> {
         };
 
         // A replica that enters a view may also ignore some of the votes that it had kept for it.
-        if self.step.outputs.iter().any(|output| matches!(output, Output::EnteredView(_))) {
+        if self.enters_view() {
             return self.entered_view();
         }
-        if self.after.future_votes.len() > self.before.future_votes.len() {
+        if self.keeps_vote() {
             return vec![say!(
                 language,
                 "It has not entered that view yet.",
@@ -124,7 +91,7 @@ impl ReplicaTransition<'_> {
         }
 
         // A Byzantine replica may withhold what it has.
-        (!self.is_byzantine).then(|| {
+        (!self.is_byzantine()).then(|| {
             say!(
                 self.language,
                 "It has nothing to resend to {from}.",

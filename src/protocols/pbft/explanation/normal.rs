@@ -3,18 +3,13 @@
 use super::ReplicaTransition;
 use crate::pbft::digest::Digest;
 use crate::pbft::messages::{Message, Phase, SignedRequest, Vote};
-use crate::pbft::replica::matches_proposal;
+use crate::pbft::replica::supporters;
 use crate::pbft::state::LogEntry;
 use crate::pbft::text::request_name;
 use crate::shared::tally::tally;
-use bivalent_engine::sim::{ProcessSet, Signed};
+use bivalent_engine::sim::Signed;
 use bivalent_wire::words::list;
 use bivalent_wire::{phrase, say};
-
-/// Returns the signers of the votes that match a pre-prepare.
-fn supporters(votes: &[Signed<Vote>], proposal: &Signed<Vote>) -> ProcessSet {
-    votes.iter().filter(|vote| matches_proposal(vote, proposal)).map(Signed::signer).collect()
-}
 
 impl ReplicaTransition<'_> {
     pub(super) fn request(&self, request: &SignedRequest) -> Option<String> {
@@ -56,7 +51,7 @@ impl ReplicaTransition<'_> {
                 "它先保留 {name}，等视图切换结束。"
             ),
             // A Byzantine primary may have assigned the number just now, in silence.
-            (None, Some(_)) if self.is_byzantine => return None,
+            (None, Some(_)) if self.is_byzantine() => return None,
             (None, Some(sequence)) => say!(
                 language,
                 "{name} already has the sequence number {sequence}.",
@@ -75,7 +70,7 @@ impl ReplicaTransition<'_> {
         let mut reasons = Vec::new();
         if let Some(attached) = request.map(|it| Digest::of_request(it))
             && attached != vote.digest
-            && !self.is_byzantine
+            && !self.is_byzantine()
         {
             reasons.push(say!(
                 self.language,

@@ -41,8 +41,7 @@ impl ReplicaTransition<'_> {
             return self.join_or_stay(sender);
         }
 
-        let changes = self.after.view_changes.iter().filter(|(_, change)| change.view == view);
-        let senders: ProcessSet = changes.map(|(p, _)| *p).collect();
+        let senders = self.after.view_change_senders(view);
         if primary == self.step.process && senders.len() < config.quorum {
             let what = phrase!("view-changes", "条视图切换消息");
             return tally((senders.len(), config.quorum), what, senders, language);

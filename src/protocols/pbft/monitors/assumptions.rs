@@ -1,7 +1,9 @@
 //! Monitors the assumptions of Byzantine replication: n, f, the number of faulty replicas, and
 //! synchrony.
 
-use super::{FaultTolerance, Output, PbftProcess, ReplicationEvent, tolerance};
+use super::{Output, PbftProcess, ReplicationEvent};
+use crate::pbft::config::Config;
+use crate::pbft::process::run_config;
 use crate::pbft::termination::pending_request;
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
@@ -111,8 +113,8 @@ impl AssumptionMonitor {
 
     /// Updates the faulty replicas. The links are examined only after a change.
     fn update_faulty(&mut self, engine: &dyn GlobalState<PbftProcess>) {
-        let tolerance = tolerance(engine);
-        let replicas = ProcessSet::from_count(tolerance.replicas);
+        let config = run_config(engine);
+        let replicas = ProcessSet::from_count(config.replicas);
         let untrusted = self.byzantine.union(self.lost_storage).intersection(replicas);
         let others = replicas.without(untrusted);
         let life = |p: &ProcessId| engine.state_of(*p).status;
@@ -125,8 +127,8 @@ impl AssumptionMonitor {
         let sound = others.without(stopped).without(unavailable);
         let now = Some((engine.intervention_count(), sound));
         if self.cache_key != now || engine.has_rescheduled() {
-            let late =
-                engine.untimely_links(Time(tolerance.suspicion_timeout.0 / DELAYS_PER_TIMEOUT));
+            let timeout = Time::millis(config.timeout.into());
+            let late = engine.untimely_links(Time(timeout.0 / DELAYS_PER_TIMEOUT));
             self.faulty.isolated = vertex_cover(sound, &late);
             self.faulty.late = Arc::new(late);
             self.cache_key = now;
@@ -137,13 +139,13 @@ impl AssumptionMonitor {
 
     /// True if enough replicas would take part with longer timeouts.
     fn is_only_slow(&self, engine: &dyn GlobalState<PbftProcess>) -> bool {
-        let FaultTolerance { replicas, faults, matching_replies, .. } = tolerance(engine);
+        let config @ &Config { replicas, faults, .. } = run_config(engine);
         let failed = self.faulty.failed();
         let sound = ProcessSet::from_count(replicas).without(failed);
         let unreachable = vertex_cover(sound, &engine.untimely_links(Time::NEVER));
 
         // Clients that need more than f + 1 replies may have to hear from every replica.
-        let tolerated = if matching_replies > faults + 1 { 0 } else { faults };
+        let tolerated = if config.reply_quorum() > faults + 1 { 0 } else { faults };
         failed.union(unreachable).len() <= tolerated
     }
 
@@ -153,8 +155,7 @@ impl AssumptionMonitor {
         engine: &dyn GlobalState<PbftProcess>,
     ) -> Option<AssumptionViolation> {
         let faulty = &self.faulty;
-        let tolerance = tolerance(engine);
-        let FaultTolerance { replicas, faults, matching_replies, .. } = tolerance;
+        let config @ &Config { replicas, faults, .. } = run_config(engine);
         if replicas <= 3 * faults {
             return Some(AssumptionViolation::TooFewReplicas);
         }
@@ -165,7 +166,7 @@ impl AssumptionMonitor {
             return Some(AssumptionViolation::TooManyStopped);
         }
         // f + 1 correct replicas are sure to execute a request soon.
-        let is_greedy = matching_replies > faults + 1;
+        let is_greedy = config.reply_quorum() > faults + 1;
         if is_greedy && !faulty.permanent().is_empty() {
             return Some(AssumptionViolation::TooManyRepliesNeeded);
         }
@@ -257,7 +258,7 @@ impl Monitor<PbftProcess> for AssumptionMonitor {
         engine: &dyn GlobalState<PbftProcess>,
         language: Language,
     ) -> PropertyVerdict {
-        let FaultTolerance { replicas: n, faults: f, .. } = tolerance(engine);
+        let Config { replicas: n, faults: f, .. } = *run_config(engine);
         let faulty = &self.faulty;
         let named = |set: ProcessSet| match set.is_empty() {
             true => String::new(),
@@ -290,16 +291,13 @@ impl Monitor<PbftProcess> for AssumptionMonitor {
         let consequence = match self.worst_violation(engine) {
             None => timeliness(engine, faulty, language),
             Some(AssumptionViolation::Unavailable(_)) if self.is_only_slow(engine) => {
-                consequence(AssumptionViolation::Slow, tolerance(engine), self.has_bug, language)
+                consequence(AssumptionViolation::Slow, f, self.has_bug, language)
             }
-            Some(violation) => consequence(violation, tolerance(engine), self.has_bug, language),
+            Some(violation) => consequence(violation, f, self.has_bug, language),
         };
         let why = say!(language, "{figures}{consequence}.", "{figures}{consequence}。");
-        let about = describe_scope(
-            ProcessSet::from_count(n).without(faulty.untrusted),
-            faulty.untrusted,
-            language,
-        );
+        let correct = ProcessSet::from_count(n).without(faulty.untrusted);
+        let about = describe_scope(correct, faulty.untrusted, language);
         let status = self.status(engine);
         PropertyVerdict { status, why: why + &about, witness: self.steps.clone() }
     }
@@ -309,7 +307,7 @@ impl Monitor<PbftProcess> for AssumptionMonitor {
         engine: &dyn GlobalState<PbftProcess>,
         language: Language,
     ) -> Option<Clause> {
-        let FaultTolerance { replicas, faults, .. } = tolerance(engine);
+        let Config { replicas, faults, .. } = *run_config(engine);
         let [n, f] = [replicas, faults].map(|count| spell_count(count, language));
         if replicas <= 3 * faults {
             let needed = spell_count(3 * faults + 1, language);
@@ -368,11 +366,10 @@ fn timeliness(
 /// Describes which guarantees still hold.
 fn consequence(
     violation: AssumptionViolation,
-    tolerance: FaultTolerance,
+    f: u32,
     has_bug: bool,
     language: Language,
 ) -> String {
-    let FaultTolerance { faults: f, .. } = tolerance;
     let needed = 3 * f + 1;
     let safety = match has_bug {
         true => say!(

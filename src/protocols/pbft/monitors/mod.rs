@@ -24,11 +24,13 @@ pub use termination::RequestTermination;
 pub use total_order::TotalOrder;
 pub use validity::RequestValidity;
 
+use super::messages::Request;
+use super::process::run_config;
 use crate::pbft::config::Config;
 use crate::pbft::messages::Output;
 use crate::pbft::process::PbftProcess;
 use bivalent_engine::check::{KeyValueOperation, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time, digest_of};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed, digest_of};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 use std::fmt;
@@ -40,6 +42,12 @@ pub struct RequestId {
     pub client: ProcessId,
     /// The timestamp, which increases with each request of the client.
     pub timestamp: u32,
+}
+
+impl RequestId {
+    pub fn of(request: &Signed<Request>) -> Self {
+        Self { client: request.signer(), timestamp: request.timestamp }
+    }
 }
 
 impl fmt::Display for RequestId {
@@ -108,30 +116,6 @@ pub enum ReplicationEvent {
     LostStorage,
 }
 
-/// The fault tolerance of a configuration.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct FaultTolerance {
-    /// The number of replicas, n. They are numbered from 0.
-    pub replicas: u32,
-    /// f, the number of Byzantine replicas that are tolerated.
-    pub faults: u32,
-    /// The quorum size.
-    pub quorum: u32,
-    /// The number of matching replies that a client waits for.
-    pub matching_replies: u32,
-    /// The timeout after which a replica suspects the primary.
-    pub suspicion_timeout: Time,
-}
-
-/// The tolerance that the processes of a run are configured for.
-fn tolerance(engine: &dyn GlobalState<PbftProcess>) -> FaultTolerance {
-    let config = engine.state_of(ProcessId(0)).process.config();
-    let Config { replicas, faults, quorum, timeout, .. } = *config;
-    let matching_replies = config.reply_quorum();
-    let suspicion_timeout = Time::millis(timeout.into());
-    FaultTolerance { replicas, faults, quorum, matching_replies, suspicion_timeout }
-}
-
 /// Describes the replicas that were Byzantine or had lost their storage by `step`, and notes if
 /// they exceed the tolerated number. Also returns the steps at which they became faulty. `None` if
 /// there are none.
@@ -140,7 +124,7 @@ pub fn describe_faulty_replicas(
     step: u32,
     language: Language,
 ) -> Option<(String, Vec<u32>)> {
-    let FaultTolerance { replicas, faults, .. } = tolerance(engine);
+    let Config { replicas, faults, .. } = *run_config(engine);
     let is_meant = |(since, p): &&(u32, ProcessId)| *since <= step && p.0 < replicas;
     let lied = || engine.byzantine_onsets().iter().filter(is_meant);
     let forgot = || engine.storage_losses().iter().filter(is_meant);

@@ -204,11 +204,8 @@ impl Monitor<PbftProcess> for ReplyConsistency {
                     "{client} 接受了 {request}（{operation}）的结果 {result}，但自客户端此前得知的那些结果以来，存储中从未出现过这个值。",
                 ),
             };
-            return with_faulty_replicas(
-                engine,
-                PropertyVerdict { status, why, witness: vec![step] },
-                language,
-            );
+            let verdict = PropertyVerdict { status, why, witness: vec![step] };
+            return with_faulty_replicas(engine, verdict, language);
         }
         if let Some(AcceptedResult { step, request, result, .. }) = self.unchecked.first() {
             let client = request.client;
@@ -238,13 +235,7 @@ impl Monitor<PbftProcess> for ReplyConsistency {
     fn fingerprint(&self) -> u128 {
         let executed = (&self.ahead, &self.stores, &self.results);
         let accepted = (self.accepted, &self.sequences, &self.latest);
-        digest_of(&(
-            self.faulty,
-            executed,
-            accepted,
-            &self.reads,
-            &self.unchecked,
-            self.wrong.is_some(),
-        ))
+        let is_violated = self.wrong.is_some();
+        digest_of(&(self.faulty, executed, accepted, &self.reads, &self.unchecked, is_violated))
     }
 }

@@ -1,6 +1,8 @@
 //! Termination: every request is answered eventually.
 
-use super::{FaultTolerance, Output, PbftProcess, ReplicationEvent, RequestId, tolerance};
+use super::{Output, PbftProcess, ReplicationEvent, RequestId};
+use crate::pbft::config::Config;
+use crate::pbft::process::run_config;
 use crate::pbft::termination::{can_complete_request, pending_request, wait_chain};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use bivalent_engine::sim::{
@@ -42,7 +44,7 @@ impl RequestTermination {
         engine: &dyn GlobalState<PbftProcess>,
         language: Language,
     ) -> (String, Vec<u32>) {
-        let FaultTolerance { replicas, quorum, .. } = tolerance(engine);
+        let Config { replicas, quorum, .. } = *run_config(engine);
         let of_replica = |(p, _): &(&ProcessId, &u32)| p.0 < replicas;
         let gone: Vec<(&ProcessId, &u32)> = self.stopped.iter().filter(of_replica).collect();
         let who = list(language, gone.iter().map(|(p, _)| p));

@@ -67,11 +67,8 @@ impl Monitor<PbftProcess> for TotalOrder {
                 "{p} executed sequence number {sequence} after {last}.",
                 "{p} 在序号 {last} 之后执行了序号 {sequence}。",
             );
-            return with_faulty_replicas(
-                engine,
-                PropertyVerdict { status, why, witness: vec![step] },
-                language,
-            );
+            let verdict = PropertyVerdict { status, why, witness: vec![step] };
+            return with_faulty_replicas(engine, verdict, language);
         }
         let null = || say!(language, "the null request", "空请求");
         let why = match self.states.divergence() {
@@ -100,15 +97,8 @@ impl Monitor<PbftProcess> for TotalOrder {
                 None => say!(language, "Nothing has been executed yet.", "还没有执行任何请求。"),
             },
         };
-        with_faulty_replicas(
-            engine,
-            PropertyVerdict {
-                status,
-                why,
-                witness: self.states.divergence().map_or_default(Divergence::steps),
-            },
-            language,
-        )
+        let witness = self.states.divergence().map_or_default(Divergence::steps);
+        with_faulty_replicas(engine, PropertyVerdict { status, why, witness }, language)
     }
 
     fn fingerprint(&self) -> u128 {
