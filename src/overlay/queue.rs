@@ -16,10 +16,10 @@ pub const NODE_BYTES: u64 = 10;
 
 /// A message whose traffic can be counted.
 pub trait Payload {
-    /// The names of the kinds, in the order of [`Payload::kind`].
-    const KINDS: &'static [&'static str];
+    /// The number of kinds.
+    const KINDS: usize;
 
-    /// Returns the index in [`Payload::KINDS`].
+    /// Returns the kind, which is less than [`Payload::KINDS`].
     fn kind(&self) -> usize;
 
     /// Returns the size on the wire.
@@ -33,8 +33,9 @@ pub struct Traffic {
     pub bytes: u64,
 }
 
+/// An entry of the queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Arrival<M> {
+pub enum Arrival<M, T> {
     Message {
         from: Node,
         to: Node,
@@ -48,32 +49,25 @@ pub enum Arrival<M> {
     },
     Timer {
         at: Node,
-        message: M,
+        timer: T,
     },
 }
 
-/// An entry of the queue.
 #[derive(Clone, Debug)]
-enum Pending<M> {
-    Message { from: Node, to: Node, sent: Time, message: M },
-    Unanswered { from: Node, to: Node, message: M },
-    Timer { at: Node, message: M },
-}
-
-#[derive(Clone, Debug)]
-pub struct MessageQueue<M> {
+pub struct MessageQueue<M, T> {
     now: Time,
     timeout: Time,
     sequence: u64,
     heap: BinaryHeap<Reverse<(Time, u64, u32)>>,
-    /// The entries, by the last field of the heap's keys. `free` lists the unused slots.
-    slots: Vec<Option<Pending<M>>>,
+    /// The entries with the times of their insertion, by the last field of the heap's keys. `free`
+    /// lists the unused slots.
+    slots: Vec<Option<(Time, Arrival<M, T>)>>,
     free: Vec<u32>,
     traffic: Vec<Traffic>,
     events: u64,
 }
 
-impl<M: Payload> MessageQueue<M> {
+impl<M: Payload, T> MessageQueue<M, T> {
     /// Creates an empty queue. `timeout` counts from the sending of a message.
     pub fn new(timeout: Time) -> Self {
         Self {
@@ -83,7 +77,7 @@ impl<M: Payload> MessageQueue<M> {
             heap: BinaryHeap::new(),
             slots: Vec::new(),
             free: Vec::new(),
-            traffic: vec![Traffic::default(); M::KINDS.len()],
+            traffic: vec![Traffic::default(); M::KINDS],
             events: 0,
         }
     }
@@ -126,54 +120,50 @@ impl<M: Payload> MessageQueue<M> {
         let traffic = &mut self.traffic[message.kind()];
         traffic.messages += 1;
         traffic.bytes += message.bytes();
-        let sent = self.now;
-        self.push(sent + latency, Pending::Message { from, to, sent, message });
+        self.push(self.now + latency, Arrival::Message { from, to, message });
     }
 
     /// Sets a timer.
-    pub fn after(&mut self, at: Node, delay: Time, message: M) {
-        self.push(self.now + delay, Pending::Timer { at, message });
+    pub fn after(&mut self, at: Node, delay: Time, timer: T) {
+        self.push(self.now + delay, Arrival::Timer { at, timer });
     }
 
     /// Returns a delivered message to its sender as unanswered, after `delay`.
     pub fn time_out(&mut self, from: Node, to: Node, delay: Time, message: M) {
-        self.push(self.now + delay, Pending::Unanswered { from, to, message });
+        self.push(self.now + delay, Arrival::Unanswered { from, to, message });
     }
 
-    fn push(&mut self, due: Time, pending: Pending<M>) {
+    fn push(&mut self, due: Time, arrival: Arrival<M, T>) {
         let slot = self.free.pop().unwrap_or_else(|| {
             self.slots.push(None);
             (self.slots.len() - 1) as u32
         });
-        self.slots[slot as usize] = Some(pending);
+        self.slots[slot as usize] = Some((self.now, arrival));
         self.heap.push(Reverse((due, self.sequence, slot)));
         self.sequence += 1;
     }
 
     /// Removes and returns the next event at a node that is up, if one is due by `until`.
-    pub fn next_until(&mut self, until: Time, is_up: impl Fn(Node) -> bool) -> Option<Arrival<M>> {
+    pub fn next_until(
+        &mut self,
+        until: Time,
+        is_up: impl Fn(Node) -> bool,
+    ) -> Option<Arrival<M, T>> {
         loop {
             self.due().filter(|due| *due <= until)?;
             let Reverse((due, _, slot)) = self.heap.pop()?;
             self.now = self.now.max(due);
             self.free.push(slot);
             self.events += 1;
-            match self.slots[slot as usize].take()? {
-                Pending::Message { from, to, sent, message } if !is_up(to) => {
+            let (sent, arrival) = self.slots[slot as usize].take()?;
+            match arrival {
+                Arrival::Message { from, to, message } if !is_up(to) => {
                     let due = self.now.max(sent + self.timeout);
-                    self.push(due, Pending::Unanswered { from, to, message });
-                }
-                Pending::Message { from, to, message, .. } => {
-                    return Some(Arrival::Message { from, to, message });
-                }
-                Pending::Unanswered { from, to, message } if is_up(from) => {
-                    return Some(Arrival::Unanswered { from, to, message });
-                }
-                Pending::Timer { at, message } if is_up(at) => {
-                    return Some(Arrival::Timer { at, message });
+                    self.push(due, Arrival::Unanswered { from, to, message });
                 }
                 // The node has crashed meanwhile.
-                Pending::Unanswered { .. } | Pending::Timer { .. } => {}
+                Arrival::Unanswered { from: at, .. } | Arrival::Timer { at, .. } if !is_up(at) => {}
+                _ => return Some(arrival),
             }
         }
     }
@@ -184,7 +174,7 @@ mod tests {
     use super::*;
 
     impl Payload for &'static str {
-        const KINDS: &'static [&'static str] = &["word"];
+        const KINDS: usize = 1;
         fn kind(&self) -> usize {
             0
         }
@@ -210,7 +200,7 @@ mod tests {
             [
                 (10, Arrival::Message { from: 0, to: 2, message: "near" }),
                 (30, Arrival::Message { from: 0, to: 1, message: "far" }),
-                (30, Arrival::Timer { at: 1, message: "tick" }),
+                (30, Arrival::Timer { at: 1, timer: "tick" }),
                 (100, Arrival::Unanswered { from: 0, to: 9, message: "hello?" }),
             ]
         );

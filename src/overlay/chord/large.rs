@@ -29,7 +29,8 @@ pub fn config(list: u32) -> Config {
 }
 
 impl Payload for Message {
-    const KINDS: &'static [&'static str] = &["lookup", "join", "fingers", "stabilize", "notify"];
+    /// Lookups, joins, finger refreshes, stabilization, and notifications.
+    const KINDS: usize = 5;
 
     fn kind(&self) -> usize {
         match (self, self.lookup().map(|lookup| lookup.purpose)) {

@@ -22,7 +22,8 @@ pub struct Counts {
 }
 
 impl Payload for Message {
-    const KINDS: &'static [&'static str] = &["lookup", "refresh", "store", "ping"];
+    /// Lookups, refreshes, stores and pings.
+    const KINDS: usize = 4;
 
     fn kind(&self) -> usize {
         match self {

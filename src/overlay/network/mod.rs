@@ -43,38 +43,32 @@ pub struct NetworkSettings {
     pub reports_all_losses: bool,
 }
 
-/// An entry of the message queue.
+/// A message in the queue.
 #[derive(Clone, Debug)]
-enum Item<P: Peer> {
-    OneWay(P::Message),
+enum Item<M> {
+    OneWay(M),
     /// A request, with the incarnation of its sender.
-    Request(u32, P::Message),
+    Request(u32, M),
     /// A reply, with the incarnation of its receiver.
-    Reply(u32, P::Message),
-    /// A timer, with its serial number.
-    Timer(u64, P::Timer),
+    Reply(u32, M),
 }
 
-impl<P: Peer> Item<P> {
-    fn message(&self) -> Option<&P::Message> {
-        match self {
-            Item::OneWay(message) | Item::Request(_, message) | Item::Reply(_, message) => {
-                Some(message)
-            }
-            Item::Timer(..) => None,
-        }
+impl<M> Item<M> {
+    fn message(&self) -> &M {
+        let (Item::OneWay(message) | Item::Request(_, message) | Item::Reply(_, message)) = self;
+        message
     }
 }
 
-impl<P: Peer<Message: Payload>> Payload for Item<P> {
-    const KINDS: &'static [&'static str] = P::Message::KINDS;
+impl<M: Payload> Payload for Item<M> {
+    const KINDS: usize = M::KINDS;
 
     fn kind(&self) -> usize {
-        self.message().map_or(0, Payload::kind)
+        self.message().kind()
     }
 
     fn bytes(&self) -> u64 {
-        self.message().map_or(0, Payload::bytes)
+        self.message().bytes()
     }
 }
 
@@ -90,7 +84,7 @@ pub struct Network<P: Peer> {
     incarnations: Vec<u32>,
     up: NodeSet,
     members: NodeSet,
-    queue: MessageQueue<Item<P>>,
+    queue: MessageQueue<Item<P::Message>, (u64, P::Timer)>,
     /// The pending timers, each with the serial number of its entry in the queue.
     timers: BTreeMap<Node, Vec<(P::Timer, u64)>>,
     next_serial: u64,
@@ -201,7 +195,7 @@ impl<P: Peer<Message: Payload>> Network<P> {
         self.queue.pending() as u64
     }
 
-    /// Returns the traffic for each of [`Payload::KINDS`].
+    /// Returns the traffic for each [`Payload::kind`].
     pub fn traffic(&self) -> &[Traffic] {
         self.queue.traffic()
     }
@@ -355,7 +349,7 @@ impl<P: Peer<Message: Payload>> Network<P> {
         Time(self.population.distance(from, to) / self.settings.speed)
     }
 
-    fn send(&mut self, from: Node, to: Node, item: Item<P>) {
+    fn send(&mut self, from: Node, to: Node, item: Item<P::Message>) {
         self.queue.send(from, to, self.latency(from, to), item);
     }
 
@@ -363,7 +357,7 @@ impl<P: Peer<Message: Payload>> Network<P> {
         self.remove_timer(node, |(other, _)| *other == timer);
         self.next_serial += 1;
         self.timers.entry(node).or_default().push((timer, self.next_serial));
-        self.queue.after(node, delay, Item::Timer(self.next_serial, timer));
+        self.queue.after(node, delay, (self.next_serial, timer));
     }
 
     /// Removes a pending timer, and returns true if there was one. Its queue entry remains, and has no
@@ -397,10 +391,8 @@ impl<P: Peer<Message: Payload>> Network<P> {
         match arrival {
             Arrival::Message { from, to, message } => self.deliver(from, to, message),
             Arrival::Unanswered { from, to, message } => self.time_out(from, to, message),
-            Arrival::Timer { at, message } => {
-                if let Item::Timer(serial, timer) = message
-                    && self.remove_timer(at, |(_, other)| *other == serial)
-                {
+            Arrival::Timer { at, timer: (serial, timer) } => {
+                if self.remove_timer(at, |(_, other)| *other == serial) {
                     self.handle(at, Event::Timer(timer));
                 }
             }
@@ -413,12 +405,11 @@ impl<P: Peer<Message: Payload>> Network<P> {
         self.queue.wait_until(until);
     }
 
-    fn deliver(&mut self, from: Node, to: Node, item: Item<P>) {
+    fn deliver(&mut self, from: Node, to: Node, item: Item<P::Message>) {
         let (message, request) = match item {
             Item::Request(incarnation, message) => (message.clone(), Some((incarnation, message))),
             Item::Reply(incarnation, _) if incarnation != self.incarnations[to as usize] => return,
             Item::OneWay(message) | Item::Reply(_, message) => (message, None),
-            Item::Timer(..) => return,
         };
         let origin = (from, request.as_ref().map(|(incarnation, _)| *incarnation));
         let event = Event::Message(from, message);
@@ -429,7 +420,7 @@ impl<P: Peer<Message: Payload>> Network<P> {
         }
     }
 
-    fn time_out(&mut self, from: Node, to: Node, item: Item<P>) {
+    fn time_out(&mut self, from: Node, to: Node, item: Item<P::Message>) {
         let message = match item {
             Item::Request(sender, message) if sender == self.incarnations[from as usize] => message,
             Item::OneWay(message) | Item::Reply(_, message) if self.settings.reports_all_losses => {

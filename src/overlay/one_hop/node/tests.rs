@@ -9,7 +9,7 @@ use crate::queue::Payload;
 use bivalent_engine::sim::Time;
 
 impl Payload for Message {
-    const KINDS: &'static [&'static str] = &["message"];
+    const KINDS: usize = 1;
 
     fn kind(&self) -> usize {
         0

@@ -133,7 +133,8 @@ impl JoinRequest {
         Self { joiner, attempt, hop, is_rejoin: false, avoided: Vec::new() }
     }
 
-    pub(super) fn of(message: &Message) -> Option<Self> {
+    /// Returns the contents of a message, if it is a join request.
+    pub fn of(message: &Message) -> Option<Self> {
         match message {
             Message::Join { joiner, attempt, hop } => Some(Self::new(*joiner, *attempt, *hop)),
             Message::Rejoin(request) => Some(request.clone()),
@@ -150,7 +151,7 @@ impl JoinRequest {
     }
 }
 
-/// Indices into [`Message::KINDS`].
+/// Values of [`Message::kind`].
 pub mod kind {
     /// The requests of a join.
     pub const JOIN: [usize; 3] = [0, 2, 4];
@@ -165,27 +166,7 @@ pub mod kind {
 }
 
 impl Payload for Message {
-    const KINDS: &'static [&'static str] = &[
-        "join",
-        "join-state",
-        "state-request",
-        "state-reply",
-        "announce",
-        "welcome",
-        "leaf-set-request",
-        "leaf-set-reply",
-        "entry-request",
-        "entry-reply",
-        "neighbours-request",
-        "neighbours-reply",
-        "leaf-ping",
-        "entry-ping",
-        "neighbour-ping",
-        "keep-alive",
-        "pong",
-        "further-entry-request",
-        "other",
-    ];
+    const KINDS: usize = 19;
 
     fn kind(&self) -> usize {
         match self {
