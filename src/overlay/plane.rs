@@ -1,7 +1,7 @@
 //! Positions in the plane, which determine latency, and nearest-neighbour search.
 
 use super::{NO_NODE, Node};
-use bivalent_engine::sim::{KeyedRng, Time};
+use bivalent_engine::sim::KeyedRng;
 
 /// A point in a square of 1000 by 1000 units, in thousandths of a unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -27,11 +27,6 @@ impl Position {
     /// Returns the Euclidean distance, rounded down, in thousandths of a unit.
     pub const fn distance(self, other: Position) -> u64 {
         self.square(other).isqrt()
-    }
-
-    /// Returns the latency of a message: one millisecond per unit.
-    pub const fn latency(self, other: Position) -> Time {
-        Time(self.distance(other))
     }
 }
 

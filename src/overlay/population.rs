@@ -147,8 +147,13 @@ impl NodeSet {
 
     /// Creates the set of all `count` nodes.
     pub fn full(count: u32) -> Self {
+        Self::filtered(count, |_| true)
+    }
+
+    /// Creates the set of the nodes that `is_member` selects, testing them in ascending order.
+    pub fn filtered(count: u32, mut is_member: impl FnMut(Node) -> bool) -> Self {
         let mut set = Self::empty(count);
-        (0..count).for_each(|node| set.insert(node));
+        (0..count).filter(|node| is_member(*node)).for_each(|node| set.insert(node));
         set
     }
 

@@ -7,11 +7,11 @@ use crate::dht::{End, Lookup};
 use crate::id::Id;
 use crate::open::dht::{DhtView, Hop, traced_route};
 use crate::open::link::OverlayLink;
-use crate::open::names::entry;
+use crate::open::names::{row, table};
 use crate::open::overlay::TableCell;
 use crate::open::simulation::SECOND;
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlays::overlay::{PaperFigureView, TableRowView, TableView};
+use bivalent_wire::overlays::overlay::{PaperFigureView, TableView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
@@ -58,13 +58,8 @@ impl DhtView for ChordNode {
         traced_route(dht, from, key, rule)
     }
 
-    fn explain(
-        _: &Chord,
-        rule: &str,
-        (from, to): (Node, Node),
-        _: Id,
-        language: Language,
-    ) -> String {
+    fn explain(_: &Chord, hop: &Hop, _: Id, language: Language) -> String {
+        let Hop { from, to, reason: (rule, _), .. } = *hop;
         match rule {
             "successor" => say!(
                 language,
@@ -86,43 +81,31 @@ impl DhtView for ChordNode {
 
     fn tables(chord: &Chord, node: Node, language: Language) -> Vec<TableView> {
         let (peer, population) = (chord.network.peer(node), chord.population());
-        let row = |title: String, nodes: &[Node]| TableRowView {
-            title,
-            entries: nodes.iter().map(|it| entry(*it, chord.network.up().contains(*it))).collect(),
-        };
+        let up = chord.network.up();
         let finger_row = |finger: &Node| {
             // A finger that is the node itself lies a whole turn ahead.
             let distance = population.id(node).clockwise(population.id(*finger));
             let halvings = if distance == 0 { 0 } else { distance.leading_zeros().min(126) };
-            row(format!("+1/{}", 2_u128 << halvings), &[*finger])
+            row(format!("+1/{}", 2_u128 << halvings), &[*finger], up)
         };
-        let table = |name: &str, title: Phrase, about: Phrase, rows| TableView {
-            name: name.to_owned(),
-            title: title.say(language).to_owned(),
-            about: about.say(language).to_owned(),
-            columns: Vec::new(),
-            rows,
-        };
-        vec![
-            table(
-                "fingers",
-                phrase!("finger table", "指针表"),
-                phrase!(
-                    "The first node at least 1/2, 1/4, 1/8, ... of the ring ahead. A node that is the finger for several of these distances is listed once, under the largest.",
-                    "环上前方至少 1/2、1/4、1/8… 圈处的第一个节点。同一节点对应多个距离时，只列在最大的距离下。"
-                ),
-                peer.fingers().iter().map(finger_row).collect(),
-            ),
-            table(
-                "successors",
-                phrase!("successor list", "后继列表"),
-                phrase!(
-                    "The next nodes on the ring: if one fails, the next replaces it.",
-                    "环上紧随其后的节点：一个失效，就由下一个接替。"
-                ),
-                vec![row(String::new(), peer.successors())],
-            ),
-        ]
+
+        let title = say!(language, "finger table", "指针表");
+        let about = say!(
+            language,
+            "The first node at least 1/2, 1/4, 1/8, ... of the ring ahead. A node that is the finger for several of these distances is listed once, under the largest.",
+            "环上前方至少 1/2、1/4、1/8… 圈处的第一个节点。同一节点对应多个距离时，只列在最大的距离下。"
+        );
+        let rows = peer.fingers().iter().map(finger_row).collect();
+        let fingers = table("fingers", title, about, rows);
+
+        let title = say!(language, "successor list", "后继列表");
+        let about = say!(
+            language,
+            "The next nodes on the ring: if one fails, the next replaces it.",
+            "环上紧随其后的节点：一个失效，就由下一个接替。"
+        );
+        let rows = vec![row(String::new(), peer.successors(), up)];
+        vec![fingers, table("successors", title, about, rows)]
     }
 
     fn gap_width(config: &Config) -> u32 {

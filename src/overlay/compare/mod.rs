@@ -34,6 +34,12 @@ pub struct Summary {
     pub lookups: u64,
 }
 
+impl Summary {
+    fn new(name: &'static str) -> Self {
+        Self { name, ..Self::default() }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ChurnPlan {
     /// The mean time that a node is up, and also that it is down.

@@ -38,14 +38,10 @@ impl WithChurn {
     pub(super) fn new(plan: Plan, churn_plan: ChurnPlan) -> Self {
         let overlays = all(plan.nodes, churn_plan.session, plan.seed);
         let pool = half(plan.nodes.max(1) * 2, plan.seed);
-        let mut up = NodeSet::empty(pool.len() as u32);
-        (0..).zip(&pool).filter(|(_, up)| **up).for_each(|(node, _)| up.insert(node));
+        let up = NodeSet::filtered(pool.len() as u32, |node| pool[node as usize]);
         let first = plan.lookups.div_ceil(3).max(1);
         Self {
-            summaries: overlays
-                .iter()
-                .map(|overlay| Summary { name: overlay.name(), ..Summary::default() })
-                .collect(),
+            summaries: overlays.iter().map(|overlay| Summary::new(overlay.name())).collect(),
             churn: Churn::new(plan.seed, &pool, churn_plan.session, churn_plan.session),
             steps: first + plan.lookups,
             overlays,
@@ -118,9 +114,8 @@ impl WithChurn {
             (summary.upkeep, summary.lookups) = (rate(upkeep), rate(lookups));
             if is_over {
                 summary.found = overlay.lookup_stats().clone();
-                let members = self.up.iter().filter(|node| overlay.is_member(*node));
-                let mut joined = NodeSet::empty(2 * self.plan.nodes.max(1));
-                members.for_each(|node| joined.insert(node));
+                let has_joined = |node| self.up.contains(node) && overlay.is_member(node);
+                let joined = NodeSet::filtered(2 * self.plan.nodes.max(1), has_joined);
                 summary.state = table_sizes(&joined, SAMPLE, |node| overlay.known(node));
             }
         }

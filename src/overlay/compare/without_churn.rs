@@ -25,29 +25,17 @@ pub(super) struct WithoutChurn {
 
 impl WithoutChurn {
     pub(super) fn new(plan: Plan) -> Self {
-        let population = Population::random(plan.nodes, plan.seed);
+        let Plan { nodes, seed, .. } = plan;
+        let population = Population::random(nodes, seed);
         let ids = population.ids().to_vec();
         let overlays: Vec<Box<dyn Converged>> = vec![
-            Box::new(Pastry::new(
-                population.clone(),
-                Default::default(),
-                Workload::NONE,
-                plan.seed,
-            )),
+            Box::new(Pastry::new(population.clone(), Default::default(), Workload::NONE, seed)),
             Box::new(ConvergedOneHop::new(ids)),
-            Box::new(Chord::new(population.clone(), chord::config(16), Workload::NONE, plan.seed)),
-            Box::new(Kademlia::new(
-                population.clone(),
-                Default::default(),
-                Workload::NONE,
-                plan.seed,
-            )),
+            Box::new(Chord::new(population.clone(), chord::config(16), Workload::NONE, seed)),
+            Box::new(Kademlia::new(population.clone(), Default::default(), Workload::NONE, seed)),
         ];
         Self {
-            summaries: overlays
-                .iter()
-                .map(|overlay| Summary { name: overlay.name(), ..Summary::default() })
-                .collect(),
+            summaries: overlays.iter().map(|overlay| Summary::new(overlay.name())).collect(),
             live: survivors(&plan, population.len()),
             population,
             overlays,
@@ -86,9 +74,7 @@ impl Comparison for WithoutChurn {
 /// Chooses the nodes that do not crash, out of `count`.
 fn survivors(plan: &Plan, count: u32) -> NodeSet {
     let mut rng = KeyedRng::keyed(plan.seed, RngStream::Workload, count, 61);
-    let mut live = NodeSet::empty(count);
-    (0..count).filter(|_| !rng.chance(plan.dead)).for_each(|node| live.insert(node));
-    live
+    NodeSet::filtered(count, |_| !rng.chance(plan.dead))
 }
 
 impl Work for WithoutChurn {

@@ -8,11 +8,11 @@ use crate::kademlia::{Kademlia, parameters};
 use crate::open::dht::{DhtView, Hop, traced_route};
 use crate::open::digits::digits;
 use crate::open::link::OverlayLink;
-use crate::open::names::entry;
+use crate::open::names::{row, table};
 use crate::open::overlay::TableCell;
 use crate::open::simulation::SECOND;
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlays::overlay::{TableRowView, TableView};
+use bivalent_wire::overlays::overlay::TableView;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
@@ -59,8 +59,8 @@ impl DhtView for KademliaNode {
         traced_route(dht, from, key, rule)
     }
 
-    fn explain(dht: &Kademlia, _: &str, hop: (Node, Node), key: Id, language: Language) -> String {
-        let (from, to) = hop;
+    fn explain(dht: &Kademlia, hop: &Hop, key: Id, language: Language) -> String {
+        let Hop { from, to, .. } = *hop;
         let shared = dht.population().id(to).shared(key, 1);
         let plural = if shared == 1 { "" } else { "s" };
         say!(
@@ -71,21 +71,16 @@ impl DhtView for KademliaNode {
     }
 
     fn tables(dht: &Kademlia, node: Node, language: Language) -> Vec<TableView> {
-        let rows = buckets(dht, node).map(|(level, contacts)| TableRowView {
-            title: digits(dht.population().id(contacts[0]), 0, level + 1, 1) + "…",
-            entries: contacts.iter().map(|it| entry(*it, dht.network.up().contains(*it))).collect(),
+        let rows = buckets(dht, node).map(|(level, contacts)| {
+            let prefix = digits(dht.population().id(contacts[0]), 0, level + 1, 1);
+            row(prefix + "…", contacts, dht.network.up())
         });
-        vec![TableView {
-            name: "buckets".to_owned(),
-            title: phrase!("k-buckets", "k 桶").say(language).to_owned(),
-            about: say!(
-                language,
-                "Each bucket holds up to k nodes with the given prefix, least recently seen first. The farthest bucket is at the top.",
-                "每个桶最多容纳 k 个具有所示前缀的节点，最久未联系的在前。最远的桶在最上面。"
-            ),
-            columns: Vec::new(),
-            rows: rows.collect(),
-        }]
+        let about = say!(
+            language,
+            "Each bucket holds up to k nodes with the given prefix, least recently seen first. The farthest bucket is at the top.",
+            "每个桶最多容纳 k 个具有所示前缀的节点，最久未联系的在前。最远的桶在最上面。"
+        );
+        vec![table("buckets", say!(language, "k-buckets", "k 桶"), about, rows.collect())]
     }
 
     fn digit_bits(_: &Config) -> Option<u32> {

@@ -43,6 +43,7 @@ impl Lookups {
 }
 
 /// A lookup in progress.
+#[derive(Default)]
 struct ActiveLookup {
     at: u32,
     spent: Time,
@@ -104,14 +105,7 @@ impl OneHop {
     pub fn trace(&mut self, from: u32, key: Id) -> Option<Trace> {
         let owner = self.owner(key)?;
         self.lookups.asked += 1;
-        let mut lookup = ActiveLookup {
-            at: from,
-            spent: Time(0),
-            hops: 0,
-            travelled: 0,
-            clean: true,
-            requests: Vec::new(),
-        };
+        let mut lookup = ActiveLookup { at: from, clean: true, ..ActiveLookup::default() };
         let found = match self.first_hop(&mut lookup, key) {
             true => self.find(&mut lookup, key),
             false => None,
@@ -135,7 +129,7 @@ impl OneHop {
     pub fn failed_entries_before(&self, from: u32, key: Id) -> u32 {
         let at = self.nodes.partition_point(|node| node.id < key) as u32;
         let believed = (at..self.pool()).chain(0..at).filter(|node| self.believes(from, *node));
-        believed.take_while(|node| !self.is_live(*node)).count() as u32
+        believed.take_while(|node| !self.is_up(*node)).count() as u32
     }
 
     /// Returns the number of timeouts after which a lookup is abandoned.
@@ -169,7 +163,7 @@ impl OneHop {
 
     /// False if `node` has itself detected the failure of the representative `name`.
     fn is_unsuspected(&self, node: u32, name: u32) -> bool {
-        self.is_live(name) || !self.learned.contains(&(node, self.history.last(name)))
+        self.is_up(name) || !self.learned.contains(&(node, self.history.last(name)))
     }
 
     /// Continues a lookup until a node claims the key. A receiver redirects to any closer node in
@@ -207,7 +201,7 @@ impl OneHop {
     /// delivered it.
     fn send_request(&mut self, lookup: &mut ActiveLookup, next: u32, reason: Reason) -> bool {
         let origin = lookup.at;
-        let answered = self.is_live(next);
+        let answered = self.is_up(next);
         lookup.requests.push(LookupRequest { from: origin, to: next, reason, answered });
         let span = self.send(Kind::Lookup, origin, next, 0);
         if !answered {

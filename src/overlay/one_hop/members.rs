@@ -43,7 +43,7 @@ impl OneHop {
     }
 
     /// Returns the number of entries that a joining node receives.
-    fn table_size(&self) -> u32 {
+    pub(super) fn table_size(&self) -> u32 {
         match self.settings.representatives {
             None => self.live,
             Some(some) => self.live / self.layout.slices() + some * self.layout.slices(),
@@ -104,9 +104,7 @@ impl OneHop {
             return;
         }
         if current_leader != NONE {
-            let state = &self.slices[slice as usize];
-            let pending =
-                state.entries(state.flushed, state.end()).map(|entry| entry.to - entry.from).sum();
+            let pending = self.slices[slice as usize].unflushed();
             self.send(Kind::Table, current_leader, node, pending);
         }
         self.update_leaders(slice, |model| model.slices[slice as usize].current_leader = node);
@@ -148,7 +146,7 @@ impl OneHop {
         let dead = self.history.event(event).node;
         let Some(noticer) = self.before(dead) else { return };
         let at = self.detection_time(noticer, self.now);
-        self.plan(at, Task::Detect { event, noticer });
+        self.agenda.plan(at, Task::Detect { event, noticer });
     }
 
     pub(super) fn detect(&mut self, event: u32, noticer: u32) {
@@ -156,7 +154,7 @@ impl OneHop {
         if self.history.last(dead) != event {
             return; // The node has rejoined.
         }
-        if !self.is_live(noticer) {
+        if !self.is_up(noticer) {
             self.schedule_detection(event);
             return;
         }
@@ -169,7 +167,7 @@ impl OneHop {
 
     /// Reports an event to the slice leader.
     pub(super) fn report(&mut self, event: u32, reporter: u32) {
-        if !self.is_live(reporter) {
+        if !self.is_up(reporter) {
             if self.history.event(event).noticer == reporter {
                 self.schedule_detection(event);
             }
@@ -220,7 +218,7 @@ impl OneHop {
         }
         loop {
             let node = self.rng.below(self.pool());
-            if self.is_live(node) {
+            if self.is_up(node) {
                 return Some(node);
             }
         }

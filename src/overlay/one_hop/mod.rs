@@ -329,10 +329,10 @@ impl OneHop {
             self.update_representatives(slice, NONE);
             let latest = self.notification_interval().0.saturating_sub(1);
             let mut rng = KeyedRng::keyed(self.settings.seed, RngStream::Timer, slice, 0);
-            self.plan(Time(rng.between(0, latest)), Task::NotifyNextSlice(slice));
+            self.agenda.plan(Time(rng.between(0, latest)), Task::NotifyNextSlice(slice));
         }
         if self.settings.lookups > 0 {
-            self.plan(Time(0), Task::Lookup);
+            self.agenda.plan(Time(0), Task::Lookup);
         }
     }
 
@@ -378,7 +378,7 @@ impl OneHop {
 
     /// Schedules a join or a crash.
     pub fn ask(&mut self, at: Time, node: u32, up: bool) {
-        self.plan(at.max(self.now), Task::Change(node, up));
+        self.agenda.plan(at.max(self.now), Task::Change(node, up));
     }
 
     /// Resets the statistics, to exclude a warm-up.
@@ -389,12 +389,8 @@ impl OneHop {
         self.spread = DisseminationStats::default();
     }
 
-    fn plan(&mut self, at: Time, task: Task) {
-        self.agenda.plan(at, task);
-    }
-
     fn plan_in(&mut self, span: Time, task: Task) {
-        self.plan(self.now + span, task);
+        self.agenda.plan(self.now + span, task);
     }
 
     /// Returns the latency between two nodes: 0.1 ms per unit of distance.
@@ -422,10 +418,6 @@ impl OneHop {
     /// Returns the distance between two nodes, in thousandths of a unit.
     fn distance(&self, a: u32, b: u32) -> u64 {
         self.nodes[a as usize].place.distance(self.nodes[b as usize].place)
-    }
-
-    fn is_live(&self, node: u32) -> bool {
-        node != NONE && self.nodes[node as usize].live
     }
 
     fn role(&self, node: u32) -> Role {
@@ -520,7 +512,7 @@ impl OneHop {
 
     /// True if the node is up and has joined.
     pub fn is_up(&self, node: u32) -> bool {
-        self.is_live(node)
+        node != NONE && self.nodes[node as usize].live
     }
 
     pub fn id(&self, node: u32) -> Id {
@@ -567,14 +559,7 @@ impl OneHop {
 
     /// Returns the number of entries that separate tables would have.
     pub fn table_entries(&self) -> u64 {
-        let all = u64::from(self.live);
-        match self.settings.representatives {
-            None => all * all,
-            Some(some) => {
-                let slices = u64::from(self.layout.slices());
-                all * (all / slices + u64::from(some) * slices)
-            }
-        }
+        u64::from(self.live) * u64::from(self.table_size())
     }
 }
 

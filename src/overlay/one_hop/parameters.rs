@@ -1,7 +1,7 @@
 //! One-Hop's parameters in links.
 
-use crate::open::parameters::MAX_NODES;
-use bivalent_engine::run::Parameter;
+use crate::open::parameters::{self, MAX_NODES};
+use bivalent_engine::run::{Parameter, ParameterKind};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 
@@ -113,17 +113,8 @@ pub const SESSION: Parameter = Parameter::new_number(
 )
 .in_group(ParameterGroup::Churn);
 
-pub const RATE: Parameter = Parameter::new_number(
-    "rate",
-    phrase!("lookups per second", "每秒查找数"),
-    phrase!(
-        "The total number of lookups started per second of virtual time.",
-        "所有节点每秒（虚拟时间）共发起多少次查找。"
-    ),
-    (0, 10_000),
-    10,
-)
-.in_group(ParameterGroup::Churn);
+pub const RATE: Parameter =
+    Parameter { kind: ParameterKind::Number { low: 0, high: 10_000 }, ..parameters::RATE };
 
 pub const REPAIR: Parameter = Parameter::new_choice(
     "repair",

@@ -31,7 +31,7 @@ pub(super) struct Totals {
 }
 
 /// The dissemination state of a slice.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Slice {
     /// The current leader. [`NONE`] between a leader's failure and the takeover.
     pub(super) current_leader: u32,
@@ -66,18 +66,10 @@ impl Slice {
     pub(super) fn new(slices: u32) -> Self {
         Self {
             current_leader: NONE,
-            own: Vec::new(),
             crossing: vec![0],
             received: vec![0; slices as usize],
             shared: vec![0; slices as usize],
-            log: VecDeque::new(),
-            first: 0,
-            sum: Totals::default(),
-            flushed: 0,
-            is_flush_scheduled: false,
-            turn: 0,
-            lost: Vec::new(),
-            representatives: Vec::new(),
+            ..Self::default()
         }
     }
 
@@ -90,6 +82,11 @@ impl Slice {
     pub(super) fn entries(&self, from: u32, to: u32) -> impl Iterator<Item = &Entry> {
         let place = |number: u32| (number.saturating_sub(self.first) as usize).min(self.log.len());
         self.log.range(place(from)..place(to).max(place(from)))
+    }
+
+    /// Returns the number of events that have not been sent to the units.
+    pub(super) fn unflushed(&self) -> u32 {
+        self.entries(self.flushed, self.end()).map(|entry| entry.to - entry.from).sum()
     }
 
     /// Returns the totals of the entries before `number`.
@@ -250,12 +247,11 @@ impl OneHop {
         if sender == current_leader {
             return LeaderContact::At(current_leader, Time(0));
         }
-        if !self.is_live(believed) {
-            self.send(kind, sender, believed, events);
+        let first = self.send(kind, sender, believed, events);
+        if !self.is_up(believed) {
             self.remove_failed(sender, believed);
             return LeaderContact::Unreachable;
         }
-        let first = self.send(kind, sender, believed, events);
         if current_leader == NONE {
             return LeaderContact::Unreachable;
         }
@@ -330,7 +326,7 @@ impl OneHop {
     pub(super) fn plan_take_over(&mut self, slice: u32) {
         let next = self.live_leader(slice);
         if next != NONE {
-            self.plan(self.detection_time(next, self.now), Task::TakeOver(slice));
+            self.agenda.plan(self.detection_time(next, self.now), Task::TakeOver(slice));
         }
     }
 
@@ -350,12 +346,10 @@ impl OneHop {
     /// leader.
     fn count_recovery(&mut self, slice: u32, leader: u32) {
         let slices = self.layout.slices();
-        let others =
+        let mut others =
             (1..slices).map(|step| self.slices[((slice + step) % slices) as usize].current_leader);
-        let Some(other) = others.into_iter().find(|&other| other != NONE) else { return };
-        let state = &self.slices[slice as usize];
-        let pending =
-            state.entries(state.flushed, state.end()).map(|entry| entry.to - entry.from).sum();
+        let Some(other) = others.find(|&other| other != NONE) else { return };
+        let pending = self.slices[slice as usize].unflushed();
         self.send(Kind::Table, leader, other, 0);
         self.send(Kind::Table, other, leader, pending);
     }
@@ -384,8 +378,8 @@ impl OneHop {
     pub(super) fn unit_notified(&mut self, unit: u32, leader: u32, sender: u32, upto: u32) {
         let from = self.units[unit as usize].told;
         self.units[unit as usize].is_notifying = false;
-        if !self.is_live(leader) {
-            if self.is_live(sender) {
+        if !self.is_up(leader) {
+            if self.is_up(sender) {
                 self.remove_failed(sender, leader);
             }
             self.plan_in(RETRY, Task::NotifyUnit(unit));

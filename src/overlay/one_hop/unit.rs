@@ -144,7 +144,7 @@ impl OneHop {
     fn walk(&self, unit: u32, wave: &mut Wave, direction: Direction, from: u32, at: Time) {
         let (mut from, mut at) = (from, at);
         while let Some(next) = self.next_live(unit, direction, from) {
-            at = self.keep_alive_time(unit, direction, from, next, at) + self.latency(from, next);
+            at = self.keep_alive_time(unit, from, next, at) + self.latency(from, next);
             let after = at.since(wave.start).0.min(u64::from(u32::MAX) - 1) as u32;
             wave.paths[direction as usize].push(Delivery { node: next, from, after });
             from = next;
@@ -167,23 +167,13 @@ impl OneHop {
 
     /// Returns the time of the first keep-alive from `from` to `next` at or after `at`. Keep-alives
     /// go to a failed node between them until its failure is detected.
-    fn keep_alive_time(
-        &self,
-        unit: u32,
-        direction: Direction,
-        from: u32,
-        next: u32,
-        at: Time,
-    ) -> Time {
+    fn keep_alive_time(&self, unit: u32, from: u32, next: u32, at: Time) -> Time {
         let mut next_keep_alive = self.next_keep_alive(from, at);
         let longest = Time(self.settings.t_small.0 * u64::from(self.settings.attempts));
         if self.units[unit as usize].last_failure + longest < next_keep_alive {
             return next_keep_alive;
         }
-        let between = match direction {
-            Direction::Clockwise => from + 1..next,
-            Direction::CounterClockwise => next + 1..from,
-        };
+        let between = from.min(next) + 1..from.max(next);
         for dead in between {
             let died = self.nodes[dead as usize].died_at;
             if died > Time(0) && died + longest >= next_keep_alive {
@@ -230,8 +220,8 @@ impl OneHop {
         let was_acknowledged =
             dead == wave.leader || wave.start + Time(u64::from(path[nth].after)) <= self.now;
         let beyond = path.split_off(nth);
-        let before = path.iter().rev().map(|reached| reached.node);
-        let before = before.into_iter().find(|&node| self.is_live(node)).unwrap_or(wave.leader);
+        let mut earlier = path.iter().rev().map(|reached| reached.node);
+        let before = earlier.find(|&node| self.is_up(node)).unwrap_or(wave.leader);
         let lost = was_acknowledged && !self.settings.catch_up;
         if lost || beyond.iter().any(|reached| reached.after == Delivery::NEVER) {
             let never = |reached: Delivery| Delivery { after: Delivery::NEVER, ..reached };
@@ -239,7 +229,7 @@ impl OneHop {
             return;
         }
         let Some(next) = self.next_live(unit, direction, dead) else { return };
-        let sender = if before == dead || !self.is_live(before) { wave.sender } else { before };
+        let sender = if before == dead || !self.is_up(before) { wave.sender } else { before };
         let found = self.detection_time(if was_acknowledged { next } else { sender }, self.now);
         let at = found + self.latency(sender, next);
         let after = at.since(wave.start).0.min(u64::from(u32::MAX) - 1) as u32;
@@ -307,7 +297,7 @@ impl OneHop {
     }
 
     fn miss(&mut self, node: u32, events: &[u32]) {
-        if self.is_live(node) {
+        if self.is_up(node) {
             self.spread.lost += events.len() as u64;
             self.missed.extend(events.iter().map(|&event| (node, event)));
         }

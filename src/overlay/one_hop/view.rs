@@ -72,7 +72,7 @@ impl OneHop {
         while event != NONE && self.history.event(event).alive {
             event = self.history.event(event).before;
         }
-        if event != NONE && !self.is_live(other) {
+        if event != NONE && !self.is_up(other) {
             self.learned.insert((node, event));
         }
     }

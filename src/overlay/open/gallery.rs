@@ -85,17 +85,14 @@ fn scenario(kind: OverlayKind, built_in: &ScenarioSpec, language: Language) -> S
 pub fn describe(link: &OverlayLink, language: Language) -> (String, String) {
     let name = link.name.as_deref();
     let built_in = specs(link.kind).iter().find(|it| Some(it.name) == name);
+    if let Some(built_in) = built_in
+        && let Some(original) = link_of(link.kind, built_in).filter(|original| original != link)
+    {
+        return title_with_changes(built_in.title, &changes(&original, link, language), language);
+    }
+
     let (title, about) = match built_in {
-        Some(built_in) => match link_of(link.kind, built_in).filter(|original| original != link) {
-            Some(original) => {
-                return title_with_changes(
-                    built_in.title,
-                    &changes(&original, link, language),
-                    language,
-                );
-            }
-            None => (built_in.title, built_in.about),
-        },
+        Some(built_in) => (built_in.title, built_in.about),
         None => (link.kind.title(), link.kind.about()),
     };
     (title.say(language).to_owned(), about.say(language).to_owned())
@@ -107,19 +104,17 @@ fn changes(original: &OverlayLink, now: &OverlayLink, language: Language) -> Vec
     let same = original.actions.iter().zip(&now.actions).take_while(|(before, now)| before == now);
     let same = same.count();
     let (undone, done) = (original.actions.len() - same, now.actions.len() - same);
-    let count = |count: usize, words: String| (count > 0).then_some(words);
-    let undone = count(
-        undone,
-        say!(
+
+    let mut changes = describe_changed_parameters(&before, &after, language);
+    if undone > 0 {
+        changes.push(say!(
             language,
             "without {undone} of the original operations",
             "去掉了原有的 {undone} 项操作"
-        ),
-    );
-    let done = count(done, say!(language, "operations added: {done}", "新增 {done} 项操作"));
-    describe_changed_parameters(&before, &after, language)
-        .into_iter()
-        .chain(undone)
-        .chain(done)
-        .collect()
+        ));
+    }
+    if done > 0 {
+        changes.push(say!(language, "operations added: {done}", "新增 {done} 项操作"));
+    }
+    changes
 }

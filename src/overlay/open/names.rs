@@ -6,8 +6,9 @@
 use crate::Node;
 use crate::id::Id;
 use crate::open::action::write_key;
+use crate::population::NodeSet;
 use bivalent_wire::overlays::node_names::NodeNames;
-use bivalent_wire::overlays::overlay::{EntryView, NodeView, OverlayView};
+use bivalent_wire::overlays::overlay::{EntryView, NodeView, OverlayView, TableRowView, TableView};
 
 /// Returns a key in the form that texts use.
 pub fn key_ref(key: Id) -> String {
@@ -17,6 +18,17 @@ pub fn key_ref(key: Id) -> String {
 /// Returns a table entry, whose digits [`rename_tables`] fills in.
 pub fn entry(node: Node, up: bool) -> EntryView {
     EntryView { node: Some(node), up, ..EntryView::default() }
+}
+
+/// Returns a row with an [`entry`] for each of `nodes`.
+pub fn row(title: String, nodes: &[Node], up: &NodeSet) -> TableRowView {
+    let entries = nodes.iter().map(|node| entry(*node, up.contains(*node))).collect();
+    TableRowView { title, entries }
+}
+
+/// Returns a table without column headings.
+pub fn table(name: &str, title: String, about: String, rows: Vec<TableRowView>) -> TableView {
+    TableView { name: name.to_owned(), title, about, columns: Vec::new(), rows }
 }
 
 /// Replaces the references to nodes and keys in a text.

@@ -75,21 +75,15 @@ pub trait Overlay: DynClone {
         false
     }
 
-    // Virtual time, if it passes.
+    // Virtual time.
 
-    fn now(&self) -> Time {
-        Time(0)
-    }
+    fn now(&self) -> Time;
 
     /// Handles the next event that is due by `until`. Returns whether there was one.
-    fn run_until(&mut self, _until: Time) -> bool {
-        false
-    }
+    fn run_until(&mut self, until: Time) -> bool;
 
     /// The measurements since the last sample.
-    fn sample(&mut self) -> Sample {
-        Sample::default()
-    }
+    fn sample(&mut self) -> Sample;
 
     // Properties.
 

@@ -28,6 +28,17 @@ impl Sample {
             ..later
         }
     }
+
+    /// Returns the measurements between `earlier` totals and these.
+    pub fn since(self, earlier: Sample) -> Sample {
+        Sample {
+            lookups: self.lookups - earlier.lookups,
+            failed: self.failed - earlier.failed,
+            hops: self.hops - earlier.hops,
+            bytes: self.bytes - earlier.bytes,
+            ..self
+        }
+    }
 }
 
 /// Samples of equal length. Only the last one may be shorter.

@@ -107,15 +107,16 @@ impl OverlaySession {
     ) -> Result<OverlayAnswer, String> {
         match command {
             OverlayCommand::Advance { budget } => {
-                if let Some(answer) = self.advance_comparison(budget.into(), language) {
-                    return Ok(answer);
+                if let Some(job) = self.comparing() {
+                    job.advance(u64::from(budget).clamp(1, MAX_STEPS));
+                    return Ok(job.answer(language));
                 }
                 self.advance(budget.into());
             }
             OverlayCommand::Cancel => {
                 if let Some(job) = self.comparing() {
                     job.stop();
-                    return Ok(self.comparison_answer(language));
+                    return Ok(job.answer(language));
                 }
                 self.cancel();
             }
@@ -124,8 +125,8 @@ impl OverlaySession {
             }
             OverlayCommand::Look { node } => return self.look(node, language),
             OverlayCommand::Compare { dead, lookups, session, time } => {
-                self.compare((dead, lookups), (session, time));
-                return Ok(self.comparison_answer(language));
+                let job = self.compare((dead, lookups), (session, time));
+                return Ok(job.answer(language));
             }
         }
         Ok(OverlayAnswer::View(Box::new(self.view(language))))
@@ -283,7 +284,7 @@ impl OverlaySession {
     }
 
     /// Continues the comparison if it has the same plan, or starts a new one.
-    fn compare(&mut self, workload: (u16, u32), churn: (u32, u32)) {
+    fn compare(&mut self, workload: (u16, u32), churn: (u32, u32)) -> &ComparisonJob {
         let nodes = parameters::total_nodes(&self.link);
         let plan = comparison::plan(self.link.seed, nodes, workload, churn);
         let mut job = match self.comparison.take() {
@@ -291,25 +292,13 @@ impl OverlaySession {
             _ => ComparisonJob::new(plan),
         };
         job.advance(IMMEDIATE_COMPARISON_STEPS);
-        self.comparison = Some(job);
+        self.comparison.insert(job)
     }
 
     /// Returns the comparison if it is running. The open overlay's own actions take priority.
     fn comparing(&mut self) -> Option<&mut ComparisonJob> {
         let is_idle = self.is_idle();
         self.comparison.as_mut().filter(|job| is_idle && job.is_running())
-    }
-
-    fn advance_comparison(&mut self, budget: u64, language: Language) -> Option<OverlayAnswer> {
-        self.comparing()?.advance(budget.clamp(1, MAX_STEPS));
-        Some(self.comparison_answer(language))
-    }
-
-    fn comparison_answer(&self, language: Language) -> OverlayAnswer {
-        match &self.comparison {
-            Some(job) => job.answer(language),
-            None => OverlayAnswer::View(Box::new(self.view(language))),
-        }
     }
 
     /// Returns the 32 highest bits of all identifiers.

@@ -45,7 +45,7 @@ struct Entry {
     announced: u32,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct OneHopNode {
     is_member: bool,
     table: Vec<Entry>,
@@ -248,15 +248,7 @@ impl Peer for OneHopNode {
     type Output = Output;
 
     fn new(cx: Cx<'_>) -> Self {
-        let table = vec![Entry::default(); cx.ids.len()];
-        Self {
-            is_member: false,
-            table,
-            channels: Vec::new(),
-            timers: Vec::new(),
-            silent: Vec::new(),
-            redirection: None,
-        }
+        Self { table: vec![Entry::default(); cx.ids.len()], ..Self::default() }
     }
 
     fn converged(cx: Cx<'_>, members: &[Node]) -> Self {

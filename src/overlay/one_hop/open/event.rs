@@ -43,7 +43,7 @@ pub fn describe(system: &OneHop, view: &mut OverlayView) {
     });
 
     if path.len() > MAX_MESSAGES {
-        let slice = |node| layout.slice_of_unit(layout.unit_of(node));
+        let slice = |node| layout.slice_of(node);
         path.retain(|step| {
             matches!(step.kind, Kind::Report | Kind::ToSlice) || slice(step.to) == slice(event.node)
         });

@@ -66,9 +66,7 @@ impl OneHopOverlay {
     }
 
     fn update_up(&mut self) {
-        let count = self.population.len();
-        self.up = NodeSet::empty(count);
-        (0..count).filter(|node| self.system.is_up(*node)).for_each(|node| self.up.insert(node));
+        self.up = NodeSet::filtered(self.population.len(), |node| self.system.is_up(node));
     }
 
     fn trace(&mut self, from: Node, key: Id) -> Option<Trace> {
@@ -149,15 +147,8 @@ impl Overlay for OneHopOverlay {
     fn sample(&mut self) -> Sample {
         self.system.settle();
         self.update_up();
-        let (now, before) = (self.counted(), self.sampled);
-        self.sampled = now;
-        Sample {
-            lookups: now.lookups - before.lookups,
-            failed: now.failed - before.failed,
-            hops: now.hops - before.hops,
-            bytes: now.bytes - before.bytes,
-            ..now
-        }
+        let totals = self.counted();
+        totals.since(std::mem::replace(&mut self.sampled, totals))
     }
 
     fn properties(&self, language: Language) -> Vec<OverlayPropertyStatus> {
@@ -196,7 +187,7 @@ impl Overlay for OneHopOverlay {
 
     fn roles(&self, node: Node) -> Vec<Phrase> {
         vec![match self.up.contains(node) {
-            true => view::role_words(tables::role(&self.system, node)),
+            true => view::role_words(self.system.role(node)),
             false => phrase!("unresponsive", "没有响应"),
         }]
     }

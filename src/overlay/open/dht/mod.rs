@@ -62,8 +62,8 @@ pub trait DhtView: DhtPeer {
         view::outcome(lookup, language)
     }
 
-    /// Describes the choice of a hop by a rule.
-    fn explain(dht: &Dht<Self>, rule: &str, hop: (Node, Node), key: Id, _: Language) -> String;
+    /// Describes the choice of a hop by its rule.
+    fn explain(dht: &Dht<Self>, hop: &Hop, key: Id, language: Language) -> String;
 
     fn tables(dht: &Dht<Self>, node: Node, language: Language) -> Vec<TableView>;
 
@@ -297,13 +297,8 @@ impl<P: DhtView> Overlay for DhtOverlay<P> {
     fn sample(&mut self) -> Sample {
         let totals = self.totals();
         let before = self.second.take().unwrap_or(totals);
-        Sample {
-            lookups: totals.lookups - before.lookups,
-            failed: totals.failed - before.failed,
-            hops: totals.hops - before.hops,
-            bytes: totals.bytes - std::mem::replace(&mut self.sampled_bytes, totals.bytes),
-            ..totals
-        }
+        let bytes = std::mem::replace(&mut self.sampled_bytes, totals.bytes);
+        totals.since(Sample { bytes, ..before })
     }
 
     fn properties(&self, language: Language) -> Vec<OverlayPropertyStatus> {

@@ -61,15 +61,11 @@ impl<P: DhtView> DhtOverlay<P> {
     ) -> RouteView {
         let Lookup { source, key, at, owner, result, .. } = *lookup;
         let (population, bits) = (self.dht.population(), P::digit_bits(self.dht.network.config()));
-        let hop = |&Hop { from, to, reason: (rule, used), timeouts }: &Hop| HopView {
+        let hop = |hop @ &Hop { from, to, reason: (rule, used), timeouts }: &Hop| HopView {
             from,
             to,
             rule: rule.to_owned(),
-            why: with_timeouts(
-                timeouts,
-                P::explain(&self.dht, rule, (from, to), key, language),
-                language,
-            ),
+            why: with_timeouts(timeouts, P::explain(&self.dht, hop, key, language), language),
             shared: population.id(to).shared(key, bits.unwrap_or(1)),
             used,
             distance: population.distance(from, to),
@@ -119,8 +115,7 @@ impl<P: DhtView> DhtOverlay<P> {
             timeouts: *timeouts,
             state: table_sizes(self.dht.members(), 64, |node| self.dht.known(node)).mean(),
             traffic: self.traffic(language),
-            rates: Vec::new(),
-            event_rate: None,
+            ..LookupStatsView::default()
         }
     }
 }

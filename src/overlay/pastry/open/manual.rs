@@ -11,7 +11,7 @@ use bivalent_wire::overlays::overlay::{HopView, ManualLookupView, RouteView};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct ManualLookup {
     source: Node,
     key: Id,
@@ -43,18 +43,8 @@ struct ManualHop {
 impl ManualLookup {
     pub fn new(pastry: &Pastry, source: Node, key: Id) -> Self {
         let bits = pastry.settings().bits;
-        Self {
-            source,
-            key,
-            bits,
-            at: source,
-            shared: pastry.population().id(source).shared(key, bits),
-            can_forward: true,
-            is_over: false,
-            hops: Vec::new(),
-            ahead: Vec::new(),
-            best_length: 0,
-        }
+        let shared = pastry.population().id(source).shared(key, bits);
+        Self { source, key, bits, at: source, shared, can_forward: true, ..Self::default() }
     }
 
     /// Computes how Pastry would continue.

@@ -60,14 +60,8 @@ impl DhtView for PastryNode {
         view::outcome(lookup, pastry.network.up().contains(lookup.at), language)
     }
 
-    fn explain(
-        pastry: &Pastry,
-        rule: &str,
-        hop: (Node, Node),
-        key: Id,
-        language: Language,
-    ) -> String {
-        view::explain(pastry, rule, hop, key, language)
+    fn explain(pastry: &Pastry, hop: &Hop, key: Id, language: Language) -> String {
+        view::explain(pastry, hop, key, language)
     }
 
     fn tables(pastry: &Pastry, node: Node, language: Language) -> Vec<TableView> {

@@ -1,8 +1,8 @@
 //! The texts of Pastry's routes and measurements.
 
-use crate::Node;
 use crate::dht::{End, Lookup};
 use crate::id::Id;
+use crate::open::dht::Hop;
 use crate::open::digits::{digit, digits};
 use crate::pastry::{Pastry, Rule};
 use bivalent_wire::words::{Language, Phrase};
@@ -57,13 +57,8 @@ pub fn rule_name(rule: Rule) -> &'static str {
     }
 }
 
-pub fn explain(
-    pastry: &Pastry,
-    rule: &str,
-    (from, to): (Node, Node),
-    key: Id,
-    language: Language,
-) -> String {
+pub fn explain(pastry: &Pastry, hop: &Hop, key: Id, language: Language) -> String {
+    let Hop { from, to, reason: (rule, _), .. } = *hop;
     let (bits, (row, column)) = (pastry.settings().bits, pastry.cell_of(from, key));
     let (prefix, next) = (digits(key, 0, row, bits), digit(column, bits));
     match rule {
