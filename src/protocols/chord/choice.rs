@@ -1,28 +1,20 @@
 //! Explains why a lookup went to a node: by a finger, or to a successor.
 
-use super::Cx;
-use crate::peers::{OverlayRouting, OverlayTables, World, name};
+use crate::peers::{OverlayRouting, OverlayTables, Scene, name};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{ChordNode, Purpose};
 use bivalent_overlay::id::Id;
 use bivalent_wire::overlays::identifiers::PeerTable;
 use bivalent_wire::overlays::routing::{RoutingChoice, excerpt_range};
 use bivalent_wire::say;
-use bivalent_wire::words::Language;
 
 /// The number of rows that are shown of a finger table.
 const SHOWN_FINGERS: u32 = 6;
 
 impl OverlayRouting for ChordNode {
     /// Explains the request that the node has just sent, unless no table leads to its receiver.
-    fn explain_hop(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice> {
+    fn explain_hop(&self, scene: &Scene<'_, Self>, key: Id, to: Node) -> Option<RoutingChoice> {
+        let Scene { cx, world, language } = *scene;
         let sender = cx.me;
         let process = |node: Node| world.state.state_of(name(node)).process;
         let lookup = process(sender).pending().find_map(|(receiver, request)| {
@@ -34,7 +26,7 @@ impl OverlayRouting for ChordNode {
         let router = lookup.and_then(|lookup| lookup.path.last().copied()).unwrap_or(sender);
         let (node, cx) = (process(router).peer()?, process(router).context());
         let [mut fingers, mut neighbours]: [PeerTable; 2] =
-            node.view(cx, world, None, language).tables.try_into().ok()?;
+            node.view(&Scene { cx, world, language }, None).tables.try_into().ok()?;
 
         let (me, next) = (name(router), name(to));
         let is_owner = (1..=cx.my_id().clockwise(cx.id(to))).contains(&cx.my_id().clockwise(key));
@@ -102,12 +94,7 @@ impl OverlayRouting for ChordNode {
             neighbours.rows[0].iter_mut().rfind(|cell| cell.node == Some(to))?.is_used = true;
             neighbours
         };
-        Some(RoutingChoice {
-            rule,
-            why,
-            table,
-            range: None,
-            referrer: (router != sender).then_some(router),
-        })
+        let referrer = (router != sender).then_some(router);
+        Some(RoutingChoice { rule, why, table, range: None, referrer })
     }
 }

@@ -1,9 +1,7 @@
 //! Says why a Chord node acted as it did in a step. The hops of a user's lookup are explained in
 //! `choice.rs`.
 
-use super::Cx;
-use crate::peers::{OverlaySteps, PeerProcess, name, steps};
-use bivalent_engine::run::Step;
+use crate::peers::{OverlaySteps, PeerTransition, name, steps};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{ChordNode, Message, Purpose};
 use bivalent_overlay::peer::NextHop;
@@ -11,18 +9,13 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
 impl OverlaySteps for ChordNode {
-    fn explain_step(
-        step: &Step<'_, PeerProcess<Self>>,
-        before: &Self,
-        after: &Self,
-        _: Cx<'_>,
-        language: Language,
-    ) -> Vec<String> {
+    fn explain_step(transition: &PeerTransition<'_, Self>) -> Vec<String> {
+        let PeerTransition { step, before, after, language, .. } = *transition;
         let arrived = steps::arrived(step).map(|(_, message)| message);
         let mut reasons =
             Vec::from_iter(arrived.and_then(|message| found_finger(message, language)));
         if after.successor() != before.successor() {
-            reasons.extend(new_successor(step, before, after, language));
+            reasons.extend(new_successor(transition));
         }
         if let Some(node) =
             after.predecessor().filter(|it| Some(*it) != before.predecessor()).map(name)
@@ -58,12 +51,8 @@ fn found_finger(message: &Message, language: Language) -> Option<String> {
     Some(say!(language, "So its finger {number} is {owner}.", "所以它的指针 {number} 是 {owner}。"))
 }
 
-fn new_successor(
-    step: &Step<'_, PeerProcess<ChordNode>>,
-    before: &ChordNode,
-    after: &ChordNode,
-    language: Language,
-) -> Option<String> {
+fn new_successor(transition: &PeerTransition<'_, ChordNode>) -> Option<String> {
+    let PeerTransition { step, before, after, language, .. } = *transition;
     let node = name(after.successor()?);
     Some(match (steps::arrived(step), before.successor().map(name)) {
         (Some((_, Message::Successors(_))), Some(old)) => say!(

@@ -8,7 +8,7 @@
 //! stabilization repairs them. They only explain why the ring is not yet ideal.
 
 use super::Cx;
-use crate::peers::monitors::{Departure, Evidence, Facts, Property};
+use crate::peers::monitors::{Departure, Evidence, Facts, Kind, Property};
 use crate::peers::{PeerProcess, correct_delivery, name, names, retrievable, to_id};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -84,17 +84,17 @@ pub fn monitors() -> Vec<Box<dyn Monitor<PeerProcess<ChordNode>>>> {
         Pointers { predecessor: node.predecessor(), ..lists(node, cx) }
     }
     vec![
-        AT_LEAST_ONE_RING.invariant(lists, no_ring),
-        AT_MOST_ONE_RING.invariant(lists, two_rings),
-        ORDERED_RING.invariant(lists, disordered_ring),
-        CONNECTED_APPENDAGES.invariant(lists, lost_appendage),
-        IDEAL_RING.convergence(all, wrong_pointer, broken_ring),
+        AT_LEAST_ONE_RING.monitor(lists, Kind::Invariant(no_ring)),
+        AT_MOST_ONE_RING.monitor(lists, Kind::Invariant(two_rings)),
+        ORDERED_RING.monitor(lists, Kind::Invariant(disordered_ring)),
+        CONNECTED_APPENDAGES.monitor(lists, Kind::Invariant(lost_appendage)),
+        IDEAL_RING.monitor(all, Kind::Convergence(wrong_pointer, broken_ring)),
         correct_delivery(phrase!(
             "The paper does not promise this during a join or after a failure, until stabilization has corrected the successors.",
             "在节点加入或发生故障之后、稳定化修正后继之前，论文并不保证这一点。"
         )),
         retrievable(),
-        ASSUMED.crash_assumption(lists, broken_assumption),
+        ASSUMED.monitor(lists, Kind::CrashAssumption(broken_assumption)),
     ]
 }
 

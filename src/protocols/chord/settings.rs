@@ -5,7 +5,8 @@ use crate::peers::{
     self, ATTEMPTS, BASE, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, PERIOD, PUT, ROUND, TIMEOUT, UPKEEP,
 };
 use bivalent_engine::run::{
-    EnumOption, IdSpace, InputSpec, Parameter, ProtocolInfo, ProtocolSettings, option_names,
+    EnumOption, IdSpace, InputSpec, Parameter, ParameterKind, ProtocolInfo, ProtocolSettings,
+    option_names,
 };
 use bivalent_overlay::chord::node::Bug;
 use bivalent_wire::property::{AT_LEAST_ONE_RING, CORRECT_DELIVERY, RETRIEVABLE};
@@ -46,13 +47,11 @@ pub const BUGS: [EnumOption<Bug>; 6] = [
 
 pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-pub const LIST: Parameter = Parameter::new_number(
-    "list",
-    phrase!("successors", "后继数"),
-    phrase!("The length of each node's successor list.", "每个节点的后继列表的长度。"),
-    (1, 8),
-    2,
-);
+pub const LIST: Parameter = Parameter {
+    kind: ParameterKind::Number { low: 1, high: 8 },
+    default: 2,
+    ..bivalent_overlay::chord::parameters::LIST
+};
 
 pub const FALLBACK: Parameter = Parameter::new_flag(
     "fallback",

@@ -3,7 +3,7 @@
 mod guards;
 
 use super::Chord;
-use crate::peers::{Output, OverlayTables, PeerProcess, World, name, to_id};
+use crate::peers::{Output, OverlayTables, PeerProcess, Scene, World, name, to_id};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{LoggedEffect, Protocol, Scenario, TimeMachine};
 use bivalent_overlay::Node;
@@ -66,7 +66,8 @@ fn finger_table(run: &Run, node: Node, key: Option<u32>) -> PeerTable {
     let (process, world) = (process(run, node), World::new(run.engine()));
     let key = key.map(|key| to_id(&process.setup.space, key));
     let peer = process.peer().expect("it has joined");
-    peer.view(process.context(), &world, key, English).tables.remove(0)
+    let scene = Scene { cx: process.context(), world: &world, language: English };
+    peer.view(&scene, key).tables.remove(0)
 }
 
 fn fingers(run: &Run, node: Node) -> Vec<u32> {

@@ -5,7 +5,7 @@ use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{ChordNode, Message, Purpose};
 use bivalent_overlay::peer::NextHop;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MessageLabel, phrase, say};
+use bivalent_wire::{phrase, say};
 
 pub const KINDS: &[(&str, Phrase)] = &[
     ("lookup", phrase!("lookup", "查找")),
@@ -87,21 +87,16 @@ impl OverlayText for ChordNode {
         }
     }
 
-    fn message_label(message: &Message, language: Language) -> MessageLabel {
-        MessageLabel { detail: message_detail(message, language), ..MessageLabel::default() }
+    fn message_detail(message: &Message, language: Language) -> Option<String> {
+        Some(match message {
+            Message::Find(lookup) | Message::Confirm(lookup) => key_ref(lookup.key).to_string(),
+            Message::Referral(_, NextHop::Owner(node) | NextHop::Forward(node))
+            | Message::Found(_, Some(node)) => name(*node).to_string(),
+            Message::Neighbours(Some(node), _) => {
+                let node = name(*node);
+                say!(language, "predecessor {node}", "前驱 {node}")
+            }
+            _ => return None,
+        })
     }
-}
-
-/// Returns the most important field of a message.
-fn message_detail(message: &Message, language: Language) -> Option<String> {
-    Some(match message {
-        Message::Find(lookup) | Message::Confirm(lookup) => key_ref(lookup.key).to_string(),
-        Message::Referral(_, NextHop::Owner(node) | NextHop::Forward(node))
-        | Message::Found(_, Some(node)) => name(*node).to_string(),
-        Message::Neighbours(Some(node), _) => {
-            let node = name(*node);
-            say!(language, "predecessor {node}", "前驱 {node}")
-        }
-        _ => return None,
-    })
 }

@@ -1,7 +1,7 @@
 //! The tables and pointers of Chord's nodes.
 
 use super::Cx;
-use crate::peers::{OverlayTables, World, name, names, to_number};
+use crate::peers::{OverlayTables, Scene, entry_cell, name, names, to_number};
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{ChordNode, finger_start};
@@ -51,13 +51,8 @@ impl OverlayTables for ChordNode {
         lines
     }
 
-    fn view(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView {
+    fn view(&self, scene: &Scene<'_, Self>, key: Option<Id>) -> PeerView {
+        let Scene { cx, world, language } = *scene;
         let space = &world.setup.space;
         let number = |id: Id| to_number(space, id);
         let is_member = world.is_member(cx.me);
@@ -76,11 +71,12 @@ impl OverlayTables for ChordNode {
             let start = number(finger_start(cx, index));
             let [start, end] =
                 [start, space.format.after(start, 1 << index)].map(|id| space.format.write(id));
+            let is_used = used_finger == Some(index);
             vec![
                 PeerCell::text(index + 1),
                 PeerCell::text(&start),
                 PeerCell::text(format!("[{start}, {end})")),
-                entry(self.finger(cx, index), ideal.finger(cx, index), used_finger == Some(index)),
+                entry_cell(self.finger(cx, index), ideal.finger(cx, index), is_used),
             ]
         };
         let fingers = PeerTable {
@@ -95,16 +91,13 @@ impl OverlayTables for ChordNode {
         };
 
         let mut columns = vec![PREDECESSOR.say(language).to_owned()];
-        let mut row = vec![entry(self.predecessor(), ideal.predecessor(), false)];
+        let mut row = vec![entry_cell(self.predecessor(), ideal.predecessor(), false)];
         for index in 0..self.successors().len().max(ideal.successors().len()) {
             let [actual, correct] = [self, ideal].map(|it| it.successors().get(index).copied());
             let rank = index + 1;
             columns.push(say!(language, "successor {rank}", "后继 {rank}"));
-            row.push(entry(
-                actual,
-                correct,
-                used_finger.is_none() && next.is_some() && actual == next,
-            ));
+            let is_used = used_finger.is_none() && next.is_some() && actual == next;
+            row.push(entry_cell(actual, correct, is_used));
         }
         let neighbours =
             PeerTable { title: say!(language, "Neighbours", "邻居"), columns, rows: vec![row] };
@@ -121,10 +114,4 @@ impl OverlayTables for ChordNode {
             ..PeerView::default()
         }
     }
-}
-
-/// Creates the cell of an entry, with a correction if it is not the `correct` one.
-fn entry(actual: Option<Node>, correct: Option<Node>, is_used: bool) -> PeerCell {
-    let cell = actual.map_or_else(|| PeerCell::text(names(None)), PeerCell::node);
-    PeerCell { is_used, correction: (actual != correct).then(|| names(correct)), ..cell }
 }

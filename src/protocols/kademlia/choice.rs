@@ -1,26 +1,20 @@
 //! Explains why a lookup asked a node: its XOR distance from the key, and who named it.
 
-use crate::peers::{OverlayRouting, World, name, to_number};
+use crate::peers::{OverlayRouting, Scene, name, to_number};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
-use bivalent_overlay::kademlia::node::{Context, KademliaNode};
+use bivalent_overlay::kademlia::node::KademliaNode;
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::overlays::routing::{RoutingChoice, excerpt_range};
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, group_digits};
+use bivalent_wire::words::group_digits;
 
 /// The number of a lookup's candidates that are shown.
 const SHOWN_CANDIDATES: u32 = 5;
 
 impl OverlayRouting for KademliaNode {
-    fn explain_hop(
-        &self,
-        cx: Context<'_>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice> {
+    fn explain_hop(&self, scene: &Scene<'_, Self>, key: Id, to: Node) -> Option<RoutingChoice> {
+        let Scene { cx, world, language } = *scene;
         let space = &world.setup.space;
         let lookup = self.lookups().iter().find(|lookup| {
             lookup.query.key == key

@@ -424,7 +424,7 @@ impl Monitor<Process> for Assumptions {
 
     fn on_step_end(&mut self, state: &dyn GlobalState<Process>) {
         if let Some((node, suspect)) = self.timeout.take() {
-            self.all_suspicions.record(node, suspect, state);
+            self.all_suspicions.record(node, suspect, state.network());
         }
     }
 
@@ -458,39 +458,35 @@ impl Monitor<Process> for Assumptions {
         if self.hold() { VerdictStatus::Holds } else { VerdictStatus::Impossible }
     }
 
-    fn verdict(&self, _: &dyn GlobalState<Process>, language: Language) -> PropertyVerdict {
+    fn verdict(&self, state: &dyn GlobalState<Process>, language: Language) -> PropertyVerdict {
         let k = self.k;
-        if let Some((step, nodes)) = self.exceeded {
-            if nodes.len() < k {
-                let why = say!(
-                    language,
-                    "By step {step}, every initial member had crashed, left or become Byzantine. They were too few for k = {k} replicas, so a value may now be lost.",
-                    "到第 {step} 步，初始成员都已崩溃、离开或成为拜占庭节点。它们不足以存放 k = {k} 个副本，所以此后值可能丢失。"
-                );
-                return PropertyVerdict::new(VerdictStatus::Impossible, why, &[step]);
-            }
-            let nodes = names(nodes.iter().map(|node| node.0));
-            let why = say!(
+        let why = match (self.exceeded, self.suspicion) {
+            (Some((step, nodes)), _) if nodes.len() < k => say!(
                 language,
-                "By step {step}, the number of nodes that had crashed, left, joined or become Byzantine reached k = {k}: {nodes}. A value may now be lost or missed.",
-                "到第 {step} 步，已有至少 k = {k} 个节点崩溃、离开、加入或成为拜占庭节点：{nodes}。此后值可能丢失或读不到。"
-            );
-            return PropertyVerdict::new(VerdictStatus::Impossible, why, &[step]);
-        }
-        if let Some((step, node, suspect)) = self.suspicion {
-            let why = say!(
+                "By step {step}, every initial member had crashed, left or become Byzantine. They were too few for k = {k} replicas, so a value may now be lost.",
+                "到第 {step} 步，初始成员都已崩溃、离开或成为拜占庭节点。它们不足以存放 k = {k} 个副本，所以此后值可能丢失。"
+            ),
+            (Some((step, nodes)), _) => {
+                let nodes = names(nodes.iter().map(|node| node.0));
+                say!(
+                    language,
+                    "By step {step}, the number of nodes that had crashed, left, joined or become Byzantine reached k = {k}: {nodes}. A value may now be lost or missed.",
+                    "到第 {step} 步，已有至少 k = {k} 个节点崩溃、离开、加入或成为拜占庭节点：{nodes}。此后值可能丢失或读不到。"
+                )
+            }
+            (None, Some((step, node, suspect))) => say!(
                 language,
                 "At step {step}, a request from {node} to {suspect} timed out, although {suspect} had not crashed.",
                 "在第 {step} 步，{node} 发给 {suspect} 的请求超时，但 {suspect} 并未崩溃。"
-            );
-            return PropertyVerdict::new(VerdictStatus::Impossible, why, &[step]);
-        }
-        let why = say!(
-            language,
-            "The number of nodes that have crashed, left, joined or become Byzantine is below k = {k}, and no request to another node has timed out.",
-            "崩溃、离开、加入或成为拜占庭节点的少于 k = {k} 个，发给其他节点的请求也没有超时。"
-        );
-        PropertyVerdict::new(VerdictStatus::Holds, why, &[])
+            ),
+            (None, None) => say!(
+                language,
+                "The number of nodes that have crashed, left, joined or become Byzantine is below k = {k}, and no request to another node has timed out.",
+                "崩溃、离开、加入或成为拜占庭节点的少于 k = {k} 个，发给其他节点的请求也没有超时。"
+            ),
+        };
+        let step = self.exceeded.map(|(step, _)| step).or(self.suspicion.map(|(step, ..)| step));
+        PropertyVerdict::new(self.status(state), why, step.as_slice())
     }
 
     /// Leaves out the limit on changes, which concerns only stored values.

@@ -3,7 +3,7 @@
 mod guards;
 
 use super::Kademlia;
-use crate::peers::{OverlayTables, World};
+use crate::peers::{OverlayTables, Scene, World};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Pending, Violated};
 use bivalent_engine::run::{Protocol, TimeMachine};
 use bivalent_engine::sim::{GlobalState, ProcessId};
@@ -47,7 +47,8 @@ fn buckets_of_0101_match_the_course_question() {
     let machine = run(&[("n", "16"), ("bits", "4"), ("k", "2")], "");
     let process = GlobalState::state_of(machine.engine(), ProcessId(5)).process;
     let world = World::new(machine.engine());
-    let view = peer(&machine, 5).view(process.context(), &world, None, Language::English);
+    let scene = Scene { cx: process.context(), world: &world, language: Language::English };
+    let view = peer(&machine, 5).view(&scene, None);
     let rows = &view.tables[0].rows;
     let ranges: Vec<&str> = rows.iter().map(|row| row[2].text.as_str()).collect();
     assert_eq!(ranges, ["1xxx", "00xx", "011x", "0100"]);

@@ -1,7 +1,7 @@
 //! The tables and texts of a Kademlia node.
 
 use crate::peers::{
-    OverlaySteps, OverlayTables, OverlayText, World, key_list, key_ref, name, names,
+    OverlaySteps, OverlayTables, OverlayText, Scene, key_list, key_ref, name, names,
 };
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
@@ -31,13 +31,8 @@ impl OverlayTables for KademliaNode {
         }
     }
 
-    fn view(
-        &self,
-        cx: Context<'_>,
-        _: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView {
+    fn view(&self, scene: &Scene<'_, Self>, key: Option<Id>) -> PeerView {
+        let Scene { cx, language, .. } = *scene;
         let closest = key.map_or_default(|key| self.buckets().closest(cx, key, |_| true));
         let cell = |it: &Node| PeerCell { is_used: closest.contains(it), ..PeerCell::node(*it) };
         let bucket = |level| self.buckets().bucket(cx, level);

@@ -1,27 +1,19 @@
 //! Explains why a node sent a lookup to another: its membership table names that node as the owner.
 
-use super::Cx;
-use crate::peers::{OverlayRouting, World, name, to_number};
+use crate::peers::{OverlayRouting, Scene, name, to_number};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::one_hop::node::OneHopNode;
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::overlays::routing::{RoutingChoice, excerpt_range};
 use bivalent_wire::say;
-use bivalent_wire::words::Language;
 
 /// The number of members that are shown of a table.
 const SHOWN_MEMBERS: u32 = 4;
 
 impl OverlayRouting for OneHopNode {
-    fn explain_hop(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice> {
+    fn explain_hop(&self, scene: &Scene<'_, Self>, key: Id, to: Node) -> Option<RoutingChoice> {
+        let Scene { cx, world, language } = *scene;
         let space = &world.setup.space;
         let members: Vec<Node> =
             world.setup.ring.iter().copied().filter(|other| self.believes(*other)).collect();

@@ -2,8 +2,7 @@
 //! lookups are explained in `choice.rs`.
 
 use super::Cx;
-use crate::peers::{OverlaySteps, PeerProcess, name, steps};
-use bivalent_engine::run::Step;
+use crate::peers::{OverlaySteps, PeerTransition, name, steps};
 use bivalent_engine::sim::ProcessId;
 use bivalent_overlay::Node;
 use bivalent_overlay::one_hop::node::{Change, Message, OneHopNode, Route};
@@ -11,13 +10,9 @@ use bivalent_overlay::peer::Peer;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
-fn of_step(
-    step: &Step<'_, PeerProcess<OneHopNode>>,
-    before: &OneHopNode,
-    after: &OneHopNode,
-    cx: Cx<'_>,
-    language: Language,
-) -> Option<String> {
+fn of_step(transition: &PeerTransition<'_, OneHopNode>) -> Option<String> {
+    let PeerTransition { step, before, after, cx, language } = *transition;
+
     // One reason is enough for a step that sends many messages.
     let mut sent = steps::sent(step).into_iter();
     if let Some(reason) = sent.find_map(|(to, message)| why_sent(to, message, language)) {
@@ -48,14 +43,8 @@ fn of_step(
 }
 
 impl OverlaySteps for OneHopNode {
-    fn explain_step(
-        step: &Step<'_, PeerProcess<Self>>,
-        before: &Self,
-        after: &Self,
-        cx: Cx<'_>,
-        language: Language,
-    ) -> Vec<String> {
-        Vec::from_iter(of_step(step, before, after, cx, language))
+    fn explain_step(transition: &PeerTransition<'_, Self>) -> Vec<String> {
+        Vec::from_iter(of_step(transition))
     }
 
     /// Returns a title for a message that carries news between the levels of the hierarchy.

@@ -1,7 +1,7 @@
 //! One-Hop's properties: dissemination, one leader per slice, and complete membership tables.
 
 use super::Cx;
-use crate::peers::monitors::{Evidence, Facts, Property};
+use crate::peers::monitors::{Evidence, Facts, Kind, Property};
 use crate::peers::{PeerProcess, correct_delivery, name, retrievable};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::sim::GlobalState;
@@ -199,16 +199,17 @@ fn overlapping_join(facts: &Tables) -> Option<Evidence> {
 }
 
 pub fn monitors() -> Vec<Box<dyn Monitor<PeerProcess<OneHopNode>>>> {
+    let leader = |node: &OneHopNode, _: Cx<'_>| node.partner(Route::Leader);
     vec![
-        DISSEMINATION.invariant(knowledge, lost_event),
-        ONE_LEADER.invariant(|node: &OneHopNode, _| node.partner(Route::Leader), leader_conflict),
-        COMPLETE_TABLES.convergence(knowledge, stale_entry, obstacle),
+        DISSEMINATION.monitor(knowledge, Kind::Invariant(lost_event)),
+        ONE_LEADER.monitor(leader, Kind::Invariant(leader_conflict)),
+        COMPLETE_TABLES.monitor(knowledge, Kind::Convergence(stale_entry, obstacle)),
         correct_delivery(phrase!(
             "The paper does not promise this while a membership event spreads, or if a live node is suspected.",
             "成员变更事件还在传播，或在线节点被误判时，论文并不保证这一点。"
         )),
         retrievable(),
-        SEPARATE_JOINS.assumption(knowledge, |facts, _| overlapping_join(facts)),
-        NO_FALSE_SUSPICION.assumption(|_: &OneHopNode, _| (), |_, _| None),
+        SEPARATE_JOINS.monitor(knowledge, Kind::Assumption(|facts, _| overlapping_join(facts))),
+        NO_FALSE_SUSPICION.monitor(|_: &OneHopNode, _| (), Kind::Assumption(|_, _| None)),
     ]
 }

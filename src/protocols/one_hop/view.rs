@@ -2,7 +2,7 @@
 
 use super::Cx;
 use super::text::describe_change;
-use crate::peers::{EntryName, OverlayTables, Setup, World, changed_set, name, names, to_number};
+use crate::peers::{EntryName, OverlayTables, Scene, Setup, changed_set, name, names, to_number};
 use bivalent_engine::run::Role;
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
@@ -54,13 +54,8 @@ impl OverlayTables for OneHopNode {
         changed_set(before, self, cx, entry, language)
     }
 
-    fn view(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView {
+    fn view(&self, scene: &Scene<'_, Self>, key: Option<Id>) -> PeerView {
+        let Scene { cx, world, language } = *scene;
         let space = &world.setup.space;
         let number = |it: Node| to_number(space, cx.id(it));
         let is_member = world.is_member(cx.me);
@@ -69,7 +64,7 @@ impl OverlayTables for OneHopNode {
         let successor = self.partner(Route::Successor);
         let mut nodes = 0..world.setup.count();
         let unheard = nodes.find(|it| self.believes(*it) != world.is_member(*it)).map(name);
-        let mut tables = vec![membership(self, cx, world, key, language)];
+        let mut tables = vec![membership(self, scene, key)];
         tables.extend(queued_events(self, language));
         PeerView {
             pointers: Vec::from_iter(successor.map(|to| PeerPointer {
@@ -93,13 +88,8 @@ impl OverlayTables for OneHopNode {
 }
 
 /// Returns the membership table. It includes the members that the node has not heard of.
-fn membership(
-    node: &OneHopNode,
-    cx: Cx<'_>,
-    world: &World<'_, OneHopNode>,
-    key: Option<Id>,
-    language: Language,
-) -> PeerTable {
+fn membership(node: &OneHopNode, scene: &Scene<'_, OneHopNode>, key: Option<Id>) -> PeerTable {
+    let Scene { cx, world, language } = *scene;
     let owner = key.and_then(|key| cx.config.from_key(cx.ids, key).find(|it| node.believes(*it)));
     let status = |is_up| match is_up {
         true => say!(language, "up", "在线"),

@@ -1,7 +1,7 @@
 //! Explains why a node forwarded a lookup to another.
 
 use super::view::routing_table;
-use crate::peers::{OverlayRouting, World, name, to_number};
+use crate::peers::{OverlayRouting, Scene, name, to_number};
 use bivalent_engine::run::IdSpace;
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
@@ -31,14 +31,8 @@ pub fn rule(node: &PastryNode, cx: Cx<'_>, key: Id, to: Node) -> Option<Rule> {
 
 impl OverlayRouting for PastryNode {
     /// Explains the hop to `to`, unless the node's tables no longer lead there.
-    fn explain_hop(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice> {
+    fn explain_hop(&self, scene: &Scene<'_, Self>, key: Id, to: Node) -> Option<RoutingChoice> {
+        let Scene { cx, world, language } = *scene;
         let rule = rule(self, cx, key, to)?;
         if rule == Rule::LeafSet {
             return Some(by_leaf_set(self, cx, &world.setup.space, (key, to), language));

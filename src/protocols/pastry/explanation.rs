@@ -1,23 +1,18 @@
 //! Says why a Pastry node acted as it did in a step, and what it still waits for. The hops of
 //! lookups are explained in `choice.rs`.
 
-use crate::peers::{Output, OverlaySteps, PeerProcess, Timer, name, steps};
-use bivalent_engine::run::{Step, Trigger};
+use crate::peers::{Output, OverlaySteps, PeerTransition, Timer, name, steps};
+use bivalent_engine::run::Trigger;
 use bivalent_engine::sim::ProcessId;
 use bivalent_overlay::Node;
-use bivalent_overlay::pastry::node::{Cx, Message, PastryNode, Purpose, Stage};
+use bivalent_overlay::pastry::node::{Message, PastryNode, Purpose, Stage};
 use bivalent_overlay::peer::Peer;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
 impl OverlaySteps for PastryNode {
-    fn explain_step(
-        step: &Step<'_, PeerProcess<Self>>,
-        before: &Self,
-        after: &Self,
-        cx: Cx<'_>,
-        language: Language,
-    ) -> Vec<String> {
+    fn explain_step(transition: &PeerTransition<'_, Self>) -> Vec<String> {
+        let PeerTransition { step, before, after, cx, language } = *transition;
         let mut reasons = Vec::new();
         if matches!(step.trigger, Trigger::Timer(Timer::Peer(_))) && !step.sent.is_empty() {
             reasons.push(say!(

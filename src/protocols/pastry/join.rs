@@ -3,7 +3,9 @@
 use super::view::routing_table;
 use crate::peers::{PeerProcess, World, name, names};
 use bivalent_engine::run::Step;
-use bivalent_overlay::pastry::node::{Cx, Message, PastryNode, Side, Stage, State, Tables};
+use bivalent_overlay::pastry::node::{
+    Cx, JoinRequest, Message, PastryNode, Side, Stage, State, Tables,
+};
 use bivalent_overlay::{NO_NODE, Node};
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::overlays::routing::{JoinSupplier, JoinView};
@@ -61,11 +63,8 @@ impl Supply<'_> {
 
 /// Returns the states that answer the request of the first step, in the order of the route.
 fn supplies<'a>(steps: &[PastryStep<'a>], cx: Cx<'_>) -> Vec<Supply<'a>> {
-    let current = steps[0].messages().find_map(|message| match message.payload()? {
-        Message::Join { attempt, .. } => Some(*attempt),
-        Message::Rejoin(request) => Some(request.attempt),
-        _ => None,
-    });
+    let request = steps[0].messages().find_map(|message| JoinRequest::of(message.payload()?));
+    let current = request.map(|request| request.attempt);
     let mut supplies: Vec<Supply<'a>> = Vec::new();
     for message in steps.iter().filter_map(|step| step.received()?.1.payload()) {
         if let Message::JoinState { state, attempt, hop, is_last } = message
@@ -186,15 +185,8 @@ pub fn view(
             }
         }
     }
+    let suppliers = supplies.iter().map(|supply| supply.supplier(&supplies, language)).collect();
     let new = NewTables { cx, tables, supplies, language };
-    Some(JoinView {
-        node: joiner.0,
-        route: Vec::new(),
-        suppliers: new
-            .supplies
-            .iter()
-            .map(|supply| supply.supplier(&new.supplies, language))
-            .collect(),
-        tables: vec![new.routing_table(), new.leaf_set()],
-    })
+    let tables = vec![new.routing_table(), new.leaf_set()];
+    Some(JoinView { node: joiner.0, route: Vec::new(), suppliers, tables })
 }

@@ -2,7 +2,7 @@
 
 use super::claims::{KeyRange, claims};
 use super::convergence::{obstacle, wrong_leaves};
-use crate::peers::monitors::{Evidence, Facts, Property};
+use crate::peers::monitors::{Evidence, Facts, Kind, Property};
 use crate::peers::{PeerProcess, Setup, key_ref, name, names, retrievable, to_id, to_number};
 use bivalent_engine::check::Monitor;
 use bivalent_overlay::Node;
@@ -44,10 +44,10 @@ pub type Leaves = [Box<[Node]>; 2];
 
 pub fn monitors() -> Vec<Box<dyn Monitor<PeerProcess<PastryNode>>>> {
     vec![
-        CORRECT_DELIVERY.invariant(claims, misdelivery),
-        LEAF_SETS.convergence(leaves, wrong_leaves, obstacle),
+        CORRECT_DELIVERY.monitor(claims, Kind::Invariant(misdelivery)),
+        LEAF_SETS.monitor(leaves, Kind::Convergence(wrong_leaves, obstacle)),
         retrievable(),
-        ASSUMED.crash_assumption(leaves, crashed_side),
+        ASSUMED.monitor(leaves, Kind::CrashAssumption(crashed_side)),
     ]
 }
 

@@ -13,7 +13,7 @@ use bivalent_engine::run::{
 use bivalent_engine::sim::{CrashModel, SystemModel, Time, TimerRole};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
-use bivalent_overlay::pastry::node::{Cx, JoinTimer, Message, PastryNode, Task};
+use bivalent_overlay::pastry::node::{Cx, JoinRequest, JoinTimer, Message, PastryNode, Task};
 use bivalent_overlay::pastry::{JoinMode, Settings};
 use bivalent_wire::overlays::routing::JoinView;
 use bivalent_wire::phrase;
@@ -138,11 +138,7 @@ impl Overlay for PastryNode {
     }
 
     fn joiner(message: &Message) -> Option<Node> {
-        match message {
-            Message::Join { joiner, .. } => Some(*joiner),
-            Message::Rejoin(request) => Some(request.joiner),
-            _ => None,
-        }
+        JoinRequest::of(message).map(|request| request.joiner)
     }
 
     fn routed_join<'a>(

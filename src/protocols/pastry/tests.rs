@@ -4,7 +4,7 @@ mod guards;
 
 use super::Pastry;
 use super::claims::claims;
-use crate::peers::{Output, OverlayTables, PeerProcess, World, name, to_id};
+use crate::peers::{Output, OverlayTables, PeerProcess, Scene, World, name, to_id};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Violated};
 use bivalent_engine::run::{LoggedEffect, Protocol, Scenario, TimeMachine};
 use bivalent_engine::sim::{KeyedRng, RngStream};
@@ -53,7 +53,8 @@ fn tables(run: &Run, node: Node) -> Vec<String> {
     let (process, world) = (process(run, node), World::new(run.engine()));
     let peer = process.peer().expect("it has joined");
     let text = |cell: &PeerCell| cell.node.map_or_else(|| cell.text.clone(), |it| id(run, it));
-    let tables = peer.view(process.context(), &world, None, English).tables;
+    let scene = Scene { cx: process.context(), world: &world, language: English };
+    let tables = peer.view(&scene, None).tables;
     let rows = tables.iter().flat_map(|table| &table.rows);
     let lines = rows.map(|row| row[1..].iter().map(text).collect::<Vec<_>>().join(" "));
     lines.map(|line| line.replace(&crate::peers::names(None), "-")).collect()

@@ -7,7 +7,7 @@ use bivalent_overlay::pastry::node::{
 };
 use bivalent_overlay::{NO_NODE, Node};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MessageLabel, phrase, say};
+use bivalent_wire::{phrase, say};
 
 pub const KINDS: &[(&str, Phrase)] = &[
     ("lookup", phrase!("lookup", "查找")),
@@ -66,7 +66,7 @@ impl OverlayText for PastryNode {
     }
 
     fn describe_message(message: &Message, language: Language) -> String {
-        let detail = detail(message, language).unwrap_or_default();
+        let detail = Self::message_detail(message, language).unwrap_or_default();
         match message {
             Message::Lookup(_) => say!(language, "key {detail}", "键 {detail}"),
             Message::Join { .. } => say!(language, "for {detail}", "为 {detail}"),
@@ -125,27 +125,22 @@ impl OverlayText for PastryNode {
         }
     }
 
-    fn message_label(message: &Message, language: Language) -> MessageLabel {
-        MessageLabel { detail: detail(message, language), ..MessageLabel::default() }
+    fn message_detail(message: &Message, language: Language) -> Option<String> {
+        Some(match message {
+            Message::Lookup(trace) => key_ref(trace.key).to_string(),
+            Message::Join { joiner, .. } | Message::Rejoin(JoinRequest { joiner, .. }) => {
+                name(*joiner).to_string()
+            }
+            Message::JoinState { hop, .. } => say!(language, "row {hop}", "第 {hop} 行"),
+            Message::LeaseReply { is_granted: true, .. } => say!(language, "granted", "同意"),
+            Message::LeaseReply { is_granted: false, .. } => say!(language, "refused", "拒绝"),
+            _ => return None,
+        })
     }
 
     fn timer_title(_: JoinTimer) -> Phrase {
         phrase!("join timeout", "加入超时")
     }
-}
-
-/// Returns the most important field of a message.
-fn detail(message: &Message, language: Language) -> Option<String> {
-    Some(match message {
-        Message::Lookup(trace) => key_ref(trace.key).to_string(),
-        Message::Join { joiner, .. } | Message::Rejoin(JoinRequest { joiner, .. }) => {
-            name(*joiner).to_string()
-        }
-        Message::JoinState { hop, .. } => say!(language, "row {hop}", "第 {hop} 行"),
-        Message::LeaseReply { is_granted: true, .. } => say!(language, "granted", "同意"),
-        Message::LeaseReply { is_granted: false, .. } => say!(language, "refused", "拒绝"),
-        _ => return None,
-    })
 }
 
 /// Lists nodes without repetitions or empty entries.

@@ -2,7 +2,9 @@
 
 use super::claims::{arc_around, claims};
 use super::properties::side_name;
-use crate::peers::{EntryName, OverlayTables, World, changed_set, name, names, to_number};
+use crate::peers::{
+    EntryName, OverlayTables, Scene, changed_set, entry_cell, name, names, to_number,
+};
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
@@ -52,13 +54,8 @@ impl OverlayTables for PastryNode {
         changed_set(before, self, cx, entry, language)
     }
 
-    fn view(
-        &self,
-        cx: Cx<'_>,
-        world: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView {
+    fn view(&self, scene: &Scene<'_, Self>, key: Option<Id>) -> PeerView {
+        let Scene { cx, world, language } = *scene;
         let (space, tables, is_member) =
             (&world.setup.space, self.tables(), world.is_member(cx.me));
         // A joining node is not a stale entry, but neither is it missing from other tables yet.
@@ -138,11 +135,9 @@ impl Comparison<'_> {
     /// Creates the cell of an entry in a table that the given rules read.
     fn cell(&self, entry: impl Fn(&Tables) -> Option<Node>, rules: &[Rule]) -> PeerCell {
         let (actual, correct) = (entry(self.actual), entry(self.ideal));
-        PeerCell {
-            is_used: self.hop.is_some_and(|(to, rule)| actual == Some(to) && rules.contains(&rule)),
-            correction: (actual != correct).then(|| names(correct)),
-            ..actual.map_or_else(|| PeerCell::text(names(None)), PeerCell::node)
-        }
+        let is_used =
+            self.hop.is_some_and(|(to, rule)| actual == Some(to) && rules.contains(&rule));
+        entry_cell(actual, correct, is_used)
     }
 
     fn leaf_set(&self) -> PeerTable {

@@ -50,7 +50,9 @@ mod world;
 pub use delivery::correct_delivery;
 pub use entries::{EntryName, changed_set};
 pub use messages::{Argument, Body, Input, Message, Output, Reason, Timer};
-pub use presentation::{OverlayRouting, OverlaySteps, OverlayTables, OverlayText};
+pub use presentation::{
+    OverlayRouting, OverlaySteps, OverlayTables, OverlayText, PeerTransition, Scene, entry_cell,
+};
 pub use process::PeerProcess;
 pub use protocol::OverlayProtocol;
 pub use settings::{ATTEMPTS, BASE, PERIOD, Setup, TIMEOUT, UPKEEP};

@@ -5,7 +5,9 @@
 
 use super::{Output, Overlay, PeerProcess, Setup, Timer, name, to_number};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{GlobalState, LocalState, Process, ProcessId, ProcessSet, digest_of};
+use bivalent_engine::sim::{
+    GlobalState, LocalState, Network, Process, ProcessId, ProcessSet, digest_of,
+};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Data};
@@ -13,6 +15,8 @@ use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, Phrase};
 use std::sync::Arc;
+
+type State<'a, P> = &'a dyn GlobalState<PeerProcess<P>>;
 
 /// An explanation of why a condition is false. Its text is only written when it is shown.
 #[derive(Clone)]
@@ -163,7 +167,7 @@ pub type Extract<P, F> = fn(&P, Context<'_, P>) -> F;
 pub type Check<P, F> = fn(&Facts<P, F>) -> Option<Evidence>;
 
 /// Returns evidence if maintenance cannot reach a goal while the membership stays as it is.
-pub type Obstacle<P, F> = fn(&Facts<P, F>, &dyn GlobalState<PeerProcess<P>>) -> Option<Evidence>;
+pub type Obstacle<P, F> = fn(&Facts<P, F>, State<'_, P>) -> Option<Evidence>;
 
 /// Checks an assumption against the facts and the messages in transit, each with its receiver.
 pub type Assume<P, F> =
@@ -180,47 +184,8 @@ pub struct Property {
 }
 
 impl Property {
-    /// Monitors an invariant. Its first violation stays on record.
-    pub fn invariant<P: Overlay, F: Data>(
-        self,
-        extract: Extract<P, F>,
-        check: Check<P, F>,
-    ) -> Box<dyn Monitor<PeerProcess<P>>> {
-        self.monitor(extract, Kind::Invariant(check))
-    }
-
-    /// Monitors a goal that must be reached again after every change, such as an ideal ring.
-    pub fn convergence<P: Overlay, F: Data>(
-        self,
-        extract: Extract<P, F>,
-        check: Check<P, F>,
-        obstacle: Obstacle<P, F>,
-    ) -> Box<dyn Monitor<PeerProcess<P>>> {
-        self.monitor(extract, Kind::Convergence(check, obstacle))
-    }
-
-    /// Monitors an assumption about every state. A search avoids the states that violate it. A run
-    /// records its first violation as *impossible*. The property named [`ASSUMPTIONS`] also records
-    /// the first false suspicion.
-    pub fn assumption<P: Overlay, F: Data>(
-        self,
-        extract: Extract<P, F>,
-        check: Assume<P, F>,
-    ) -> Box<dyn Monitor<PeerProcess<P>>> {
-        self.monitor(extract, Kind::Assumption { check, is_about_crashes: false })
-    }
-
-    /// Like [`Self::assumption`], but checks only the states directly after a crash, a leave, or
-    /// the end of a handover. If the overlay's own rules make the condition false, the assumption still holds.
-    pub fn crash_assumption<P: Overlay, F: Data>(
-        self,
-        extract: Extract<P, F>,
-        check: Assume<P, F>,
-    ) -> Box<dyn Monitor<PeerProcess<P>>> {
-        self.monitor(extract, Kind::Assumption { check, is_about_crashes: true })
-    }
-
-    fn monitor<P: Overlay, F: Data>(
+    /// Creates the monitor that checks the property on the facts that `extract` returns.
+    pub fn monitor<P: Overlay, F: Data>(
         self,
         extract: Extract<P, F>,
         kind: Kind<P, F>,
@@ -238,11 +203,20 @@ impl Property {
     }
 }
 
+/// The way in which a property is checked.
 #[derive(Clone)]
-enum Kind<P: Overlay, F> {
+pub enum Kind<P: Overlay, F> {
+    /// An invariant. Its first violation stays on record.
     Invariant(Check<P, F>),
+    /// A goal that must be reached again after every change, such as an ideal ring.
     Convergence(Check<P, F>, Obstacle<P, F>),
-    Assumption { check: Assume<P, F>, is_about_crashes: bool },
+    /// An assumption about every state. A search avoids the states that violate it. A run records
+    /// its first violation as *impossible*. The property named [`ASSUMPTIONS`] also records the
+    /// first false suspicion.
+    Assumption(Assume<P, F>),
+    /// An assumption about only the states directly after a crash, a leave, or the end of a
+    /// handover. If the overlay's own rules make the condition false, the assumption still holds.
+    CrashAssumption(Assume<P, F>),
 }
 
 #[derive(Clone)]
@@ -278,7 +252,7 @@ impl Suspicions {
     fn end_step<P: Overlay, F>(
         &mut self,
         facts: &Facts<P, F>,
-        state: &dyn GlobalState<PeerProcess<P>>,
+        state: State<'_, P>,
     ) -> Option<Evidence> {
         let answers =
             |node| facts.is_member(node) || P::ANSWERS_WHILE_JOINING && facts.get(node).is_some();
@@ -290,7 +264,7 @@ impl Suspicions {
             is_wrong.then_some((name(node), name(suspect), is_early))
         });
         if let Some((node, suspect, _)) = mistake {
-            self.wrong.record(node, suspect, state);
+            self.wrong.record(node, suspect, state.network());
         }
 
         let present: ProcessSet = state.ids().filter(|p| answers(p.0)).collect();
@@ -329,13 +303,7 @@ pub struct FalseSuspicions {
 }
 
 impl FalseSuspicions {
-    pub fn record<P: Overlay>(
-        &mut self,
-        node: ProcessId,
-        suspect: ProcessId,
-        state: &dyn GlobalState<PeerProcess<P>>,
-    ) {
-        let network = state.network();
+    pub fn record(&mut self, node: ProcessId, suspect: ProcessId, network: &Network) {
         self.senders.insert(node);
         self.suspects.insert(suspect);
         self.has_connected_pair |= !network.is_cut(node, suspect) && !network.is_cut(suspect, node);
@@ -343,11 +311,7 @@ impl FalseSuspicions {
 
     /// Says that live nodes have not answered in time. Of several nodes it names none, since any of
     /// them may be the one that matters.
-    pub fn describe<P: Overlay>(
-        &self,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        language: Language,
-    ) -> Option<Clause> {
+    pub fn describe<P: Overlay>(&self, state: State<'_, P>, language: Language) -> Option<Clause> {
         let (node, suspect) = (self.senders.iter().next()?, self.suspects.iter().next()?);
         let is_partitioned = !self.has_connected_pair && !state.network().cuts.is_empty();
 
@@ -393,7 +357,7 @@ impl<P: Overlay, F: Data> FactMonitor<P, F> {
         let facts = self.facts.as_ref()?;
         match self.kind {
             Kind::Invariant(check) | Kind::Convergence(check, _) => check(facts),
-            Kind::Assumption { check, .. } => {
+            Kind::Assumption(check) | Kind::CrashAssumption(check) => {
                 let payloads = in_transit.iter().filter_map(|(to, it)| Some((to.0, it.payload()?)));
                 check(facts, &payloads.collect::<Vec<_>>())
             }
@@ -401,11 +365,11 @@ impl<P: Overlay, F: Data> FactMonitor<P, F> {
     }
 
     fn is_assumption(&self) -> bool {
-        matches!(self.kind, Kind::Assumption { .. })
+        matches!(self.kind, Kind::Assumption(_) | Kind::CrashAssumption(_))
     }
 
     /// Finds the handovers in transit. Returns true if one has arrived or was lost in this step.
-    fn update_handovers(&mut self, state: &dyn GlobalState<PeerProcess<P>>) -> bool {
+    fn update_handovers(&mut self, state: State<'_, P>) -> bool {
         let Some(facts) = &mut self.facts else { return false };
         let before = facts.handovers.len();
         let has_left = |it: &Departure| !it.is_crash && it.step == state.step_count();
@@ -420,11 +384,7 @@ impl<P: Overlay, F: Data> FactMonitor<P, F> {
     }
 
     /// Checks an assumption at the end of a step.
-    fn check_assumption(
-        &mut self,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        has_handed_over: bool,
-    ) -> Option<Evidence> {
+    fn check_assumption(&mut self, state: State<'_, P>, has_handed_over: bool) -> Option<Evidence> {
         let facts = self.facts.as_ref()?;
         // Removing a member from the tables can do as much harm as its crash.
         self.has_lost_node |=
@@ -442,10 +402,7 @@ impl<P: Overlay, F: Data> FactMonitor<P, F> {
     }
 
     /// Returns the status, with the step of a violation and the evidence.
-    fn judge(
-        &self,
-        state: &dyn GlobalState<PeerProcess<P>>,
-    ) -> (VerdictStatus, Option<u32>, Option<Evidence>) {
+    fn judge(&self, state: State<'_, P>) -> (VerdictStatus, Option<u32>, Option<Evidence>) {
         if let Some((step, evidence)) = &self.violation {
             let status = match self.is_assumption() {
                 true => VerdictStatus::Impossible,
@@ -467,7 +424,7 @@ impl<P: Overlay, F: Data> FactMonitor<P, F> {
 }
 
 /// True if a node is joining, or will join or crash without a further action of the user.
-fn is_membership_changing<P: Overlay>(state: &dyn GlobalState<PeerProcess<P>>) -> bool {
+fn is_membership_changing<P: Overlay>(state: State<'_, P>) -> bool {
     state.ids().filter(|p| !state.state_of(*p).status.is_down()).any(|p| {
         state.state_of(p).process.peer().is_some_and(|peer| !peer.is_member())
             || state.is_timer_set(p, Timer::Join)
@@ -513,12 +470,12 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
         facts.nodes[index] = fact;
     }
 
-    fn on_step_end(&mut self, state: &dyn GlobalState<PeerProcess<P>>) {
+    fn on_step_end(&mut self, state: State<'_, P>) {
         if self.violation.is_none() {
             let has_handed_over = self.update_handovers(state);
             let evidence = match self.kind {
                 Kind::Invariant(_) if self.has_changed || has_handed_over => self.check(&[]),
-                Kind::Assumption { .. } => self.check_assumption(state, has_handed_over),
+                _ if self.is_assumption() => self.check_assumption(state, has_handed_over),
                 _ => None,
             };
             self.violation = evidence.map(|evidence| (state.step_count(), evidence));
@@ -549,10 +506,10 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
     }
 
     fn constrains_only_crashes(&self) -> bool {
-        matches!(self.kind, Kind::Assumption { is_about_crashes: true, .. })
+        matches!(self.kind, Kind::CrashAssumption(_))
     }
 
-    fn demonstration(&self, _: &dyn GlobalState<PeerProcess<P>>) -> Option<(ProcessId, String)> {
+    fn demonstration(&self, _: State<'_, P>) -> Option<(ProcessId, String)> {
         let (origin, key) = self.violation.as_ref()?.1.lookup?;
         let space = &self.facts.as_ref()?.setup.space;
         Some((name(origin), format!("lookup.{}", space.format.write(to_number(space, key)))))
@@ -562,15 +519,11 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
         !self.is_assumption()
     }
 
-    fn status(&self, state: &dyn GlobalState<PeerProcess<P>>) -> VerdictStatus {
+    fn status(&self, state: State<'_, P>) -> VerdictStatus {
         self.judge(state).0
     }
 
-    fn verdict(
-        &self,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        language: Language,
-    ) -> PropertyVerdict {
+    fn verdict(&self, state: State<'_, P>, language: Language) -> PropertyVerdict {
         let (status, step, evidence) = self.judge(state);
         let Some(evidence) = evidence else {
             let why = self.property.holds.say(language).to_owned();
@@ -590,11 +543,7 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
         PropertyVerdict::new(status, why, &[&evidence.steps[..], step.as_slice()].concat())
     }
 
-    fn broken_assumption(
-        &self,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        language: Language,
-    ) -> Option<Clause> {
+    fn broken_assumption(&self, state: State<'_, P>, language: Language) -> Option<Clause> {
         let (_, evidence) = self.violation.as_ref()?;
         match evidence.assumption? {
             BrokenAssumption::Suspicion => self.suspicions.wrong.describe(state, language),

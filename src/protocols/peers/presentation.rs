@@ -1,15 +1,31 @@
 //! The traits through which an overlay is drawn and put into words.
 
-use super::{Overlay, PeerProcess, Setup, World};
+use super::{Overlay, PeerProcess, Setup, World, names};
 use bivalent_engine::run::{ProcessSummary, Step};
 use bivalent_engine::sim::ProcessId;
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::Context;
-use bivalent_wire::overlays::identifiers::PeerView;
+use bivalent_wire::overlays::identifiers::{PeerCell, PeerView};
 use bivalent_wire::overlays::routing::RoutingChoice;
+use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MessageLabel, phrase};
+
+/// The surroundings in which a node's tables are described.
+pub struct Scene<'a, P: Overlay> {
+    pub cx: Context<'a, P>,
+    pub world: &'a World<'a, P>,
+    pub language: Language,
+}
+
+/// A step of a node with its states around it, and the language in which to tell of it.
+pub struct PeerTransition<'a, P: Overlay> {
+    pub step: &'a Step<'a, PeerProcess<P>>,
+    pub before: &'a P,
+    pub after: &'a P,
+    pub cx: Context<'a, P>,
+    pub language: Language,
+}
 
 /// The views of a node's state.
 pub trait OverlayTables: Overlay {
@@ -17,13 +33,7 @@ pub trait OverlayTables: Overlay {
     fn summary(&self, cx: Context<'_, Self>, language: Language) -> ProcessSummary;
 
     /// Returns the node's pointers, claim, mark and tables. `key` is that of the latest lookup.
-    fn view(
-        &self,
-        cx: Context<'_, Self>,
-        world: &World<'_, Self>,
-        key: Option<Id>,
-        language: Language,
-    ) -> PeerView;
+    fn view(&self, scene: &Scene<'_, Self>, key: Option<Id>) -> PeerView;
 
     /// Names each entry among the [neighbours](Overlay::neighbours) that has changed since `before`,
     /// and its new value.
@@ -40,27 +50,14 @@ pub trait OverlayTables: Overlay {
 /// The reasons for the hops of lookups.
 pub trait OverlayRouting: Overlay {
     /// Explains why the node has just sent a request for `key` to `to`.
-    fn explain_hop(
-        &self,
-        cx: Context<'_, Self>,
-        world: &World<'_, Self>,
-        key: Id,
-        to: Node,
-        language: Language,
-    ) -> Option<RoutingChoice>;
+    fn explain_hop(&self, scene: &Scene<'_, Self>, key: Id, to: Node) -> Option<RoutingChoice>;
 }
 
 /// The reasons for all other steps.
 pub trait OverlaySteps: Overlay {
-    /// Says why a node acted as it did, given its states around the step. The hops of lookups are
-    /// left to [`OverlayRouting::explain_hop`].
-    fn explain_step(
-        _: &Step<'_, PeerProcess<Self>>,
-        _before: &Self,
-        _after: &Self,
-        _: Context<'_, Self>,
-        _: Language,
-    ) -> Vec<String> {
+    /// Says why a node acted as it did. The hops of lookups are left to
+    /// [`OverlayRouting::explain_hop`].
+    fn explain_step(_: &PeerTransition<'_, Self>) -> Vec<String> {
         Vec::new()
     }
 
@@ -83,8 +80,9 @@ pub trait OverlayText: OverlayTables + OverlayRouting + OverlaySteps {
     /// Describes a message's content in a few words.
     fn describe_message(message: &Self::Message, language: Language) -> String;
 
-    fn message_label(_: &Self::Message, _: Language) -> MessageLabel {
-        MessageLabel::default()
+    /// Returns the most important field of a message, for its label.
+    fn message_detail(_: &Self::Message, _: Language) -> Option<String> {
+        None
     }
 
     fn timer_title(_: Self::Timer) -> Phrase {
@@ -95,4 +93,10 @@ pub trait OverlayText: OverlayTables + OverlayRouting + OverlaySteps {
     fn describe_output(_: &Self::Output, _: Language) -> Option<String> {
         None
     }
+}
+
+/// Creates the cell of a table entry, with a correction if it is not the `correct` one.
+pub fn entry_cell(actual: Option<Node>, correct: Option<Node>, is_used: bool) -> PeerCell {
+    let cell = actual.map_or_else(|| PeerCell::text(names(None)), PeerCell::node);
+    PeerCell { is_used, correction: (actual != correct).then(|| names(correct)), ..cell }
 }

@@ -1,8 +1,8 @@
 //! Answers the session's questions about the tables, lookups and joins of any small overlay.
 
 use super::{
-    Message, Output, OverlayProtocol, OverlayText, PeerProcess, World, key_ref, name, storage,
-    to_id,
+    Message, Output, OverlayProtocol, OverlayText, PeerProcess, Scene, World, key_ref, name,
+    storage, to_id,
 };
 use bivalent_engine::run::{IdSpace, KeyRef, LookupResult, OverlayEvent, OverlayQueries, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -10,11 +10,13 @@ use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerView};
 use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::words::Language;
 
+type State<'a, P> = &'a dyn GlobalState<PeerProcess<P>>;
+
 impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
     fn view(
         &self,
         space: &IdSpace,
-        state: &dyn GlobalState<PeerProcess<P>>,
+        state: State<'_, P>,
         key: Option<u32>,
         language: Language,
     ) -> IdSpaceView {
@@ -22,8 +24,8 @@ impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
         let key = key.map(|number| to_id(space, number));
         let node = |p: ProcessId| {
             let process = state.state_of(p).process;
-            let view =
-                process.peer().map(|peer| peer.view(process.context(), &world, key, language));
+            let scene = Scene { cx: process.context(), world: &world, language };
+            let view = process.peer().map(|peer| peer.view(&scene, key));
             PeerView { is_member: process.is_member(), ..view.unwrap_or_default() }
         };
         IdSpaceView {
@@ -38,14 +40,15 @@ impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
 
     fn explain_hop(
         &self,
-        state: &dyn GlobalState<PeerProcess<P>>,
+        state: State<'_, P>,
         (from, to): (ProcessId, ProcessId),
         key: u32,
         language: Language,
     ) -> Option<RoutingChoice> {
         let process = state.state_of(from).process;
         let key = to_id(&process.setup.space, key);
-        process.peer()?.explain_hop(process.context(), &World::new(state), key, to.0, language)
+        let scene = Scene { cx: process.context(), world: &World::new(state), language };
+        process.peer()?.explain_hop(&scene, key, to.0)
     }
 
     fn joiner(&self, message: &Message<P::Message>) -> Option<ProcessId> {
@@ -55,7 +58,7 @@ impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
     fn routed_join(
         &self,
         steps: Vec<Step<'_, PeerProcess<P>>>,
-        state: &dyn GlobalState<PeerProcess<P>>,
+        state: State<'_, P>,
         language: Language,
     ) -> Option<JoinView> {
         P::routed_join(|| steps, &World::new(state), language)
@@ -64,7 +67,7 @@ impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
     fn spread<'a>(
         &self,
         steps: &dyn Fn() -> Vec<Step<'a, PeerProcess<P>>>,
-        state: &dyn GlobalState<PeerProcess<P>>,
+        state: State<'_, P>,
         language: Language,
     ) -> Option<SpreadView> {
         P::spread(steps, &World::new(state), language)
@@ -117,12 +120,7 @@ impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
         })
     }
 
-    fn is_lookup_active(
-        &self,
-        space: &IdSpace,
-        state: &dyn GlobalState<PeerProcess<P>>,
-        key: u32,
-    ) -> bool {
+    fn is_lookup_active(&self, space: &IdSpace, state: State<'_, P>, key: u32) -> bool {
         let (world, key) = (World::new(state), to_id(space, key));
         let mut peers = state.ids().filter_map(|p| world.peer(p.0));
         world.sought_keys().contains(&key) || peers.any(|peer| peer.defers_lookup(key))
@@ -136,8 +134,8 @@ impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
     fn changed_entries(
         &self,
         p: ProcessId,
-        before: &dyn GlobalState<PeerProcess<P>>,
-        now: &dyn GlobalState<PeerProcess<P>>,
+        before: State<'_, P>,
+        now: State<'_, P>,
         language: Language,
     ) -> Vec<String> {
         let (before, now) = (before.state_of(p), now.state_of(p));

@@ -2,7 +2,8 @@
 
 use super::{
     ACK, Argument, Body, GET, Input, Message, Output, Overlay, OverlayProtocol, OverlayText, PUT,
-    PeerProcess, ROUND, Reason, Timer, World, key_list, key_ref, name, steps,
+    PeerProcess, PeerTransition, ROUND, Reason, Scene, Timer, World, key_list, key_ref, name,
+    steps,
 };
 use bivalent_engine::run::{
     Cause, Explanation, Goal, LazyTrace, OverlayQueries, ProcessSummary, ProtocolSettings,
@@ -91,7 +92,10 @@ impl<P: OverlayText> ProtocolText for OverlayProtocol<P> {
             Some(Body::Peer(body)) => match P::ABOUT.kinds[P::kind_of(body)].0 {
                 "ping" | "keep-alive" | "events" => MessageLabel::default().routine(),
                 "pong" => MessageLabel::acknowledgement(),
-                _ => P::message_label(body, language),
+                _ => MessageLabel {
+                    detail: P::message_detail(body, language),
+                    ..MessageLabel::default()
+                },
             },
             Some(Body::Storage(it)) => {
                 MessageLabel { detail: Some(it.detail()), ..MessageLabel::default() }
@@ -149,12 +153,13 @@ impl<P: OverlayText> ProtocolText for OverlayProtocol<P> {
         let mut reasons =
             Vec::from_iter(steps::sent(step).into_iter().find_map(|(to, message)| {
                 let key = P::lookup_key(message)?;
-                Some(after.explain_hop(cx, &World::new(all), key, to, language)?.why)
+                let scene = Scene { cx, world: &World::new(all), language };
+                Some(after.explain_hop(&scene, key, to)?.why)
             }));
 
         // A node that has just entered the overlay has no earlier state.
         let before = before.peer().unwrap_or(after);
-        reasons.extend(P::explain_step(step, before, after, cx, language));
+        reasons.extend(P::explain_step(&PeerTransition { step, before, after, cx, language }));
         Explanation::because(reasons)
     }
 
