@@ -18,8 +18,6 @@ pub(super) use process::{Inline, PROTOCOL_MISMATCH, define_any_process, erased_e
 pub(super) use protocol::define_any_protocol;
 
 use bivalent_engine::sim::{Effects, Process};
-use std::fmt;
-use std::hash::{Hash, Hasher};
 
 /// A process of one protocol, with an effects buffer that is reused at every step.
 pub struct BufferedProcess<P: Process> {
@@ -46,15 +44,3 @@ impl<P: Process> PartialEq for BufferedProcess<P> {
 }
 
 impl<P: Process> Eq for BufferedProcess<P> {}
-
-impl<P: Process> Hash for BufferedProcess<P> {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.process.hash(hasher);
-    }
-}
-
-impl<P: Process> fmt::Debug for BufferedProcess<P> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.process.fmt(f)
-    }
-}

@@ -80,13 +80,13 @@ macro_rules! define_any_process {
 
         impl Hash for AnyProcess {
             fn hash<H: Hasher>(&self, hasher: &mut H) {
-                match self { $(Self::$Protocol(it) => linked!($module, it).hash(hasher),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.hash(hasher),)* }
             }
         }
 
         impl fmt::Debug for AnyProcess {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                match self { $(Self::$Protocol(it) => linked!($module, it).fmt(f),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.fmt(f),)* }
             }
         }
 

@@ -179,33 +179,28 @@ impl NaiveProcess {
     fn on_value(&mut self, cx: Context, from: ProcessId, value: Value, fx: &mut Effects<Self>) {
         match self.config.rule {
             Strategy::Own | Strategy::Constant => {}
-            Strategy::First => self.decide(value, ProcessSet::default(), fx),
-            Strategy::Appointed => self.appoint(cx, value, fx),
-            Strategy::All | Strategy::AllButOne => self.collect(cx, from, value, fx),
             Strategy::VoteOnce | Strategy::VoteAgain => self.accept(cx, value, fx),
             Strategy::TwoPhase | Strategy::TwoPhaseMajority => self.vote(cx, fx),
+
+            // A process that has decided still votes, but has no other use for a value.
+            _ if let Some(decided) = self.state.decided => {
+                fx.ignored(Reason::AlreadyDecided(decided))
+            }
+            Strategy::First => self.decide(value, ProcessSet::default(), fx),
+            // The appointed process decides the first value that reaches it.
+            Strategy::Appointed => self.announce(cx, value, ProcessSet::default(), fx),
+            Strategy::All | Strategy::AllButOne => self.collect(cx, from, value, fx),
             Strategy::GiveWay => self.give_way(cx, from, value, fx),
         }
     }
 
     fn give_way(&mut self, cx: Context, from: ProcessId, value: Value, fx: &mut Effects<Self>) {
-        if let Some(decided) = self.state.decided {
-            return fx.ignored(Reason::AlreadyDecided(decided));
-        }
         if self.state.accepted == Some(value) {
             return self.announce(cx, value, ProcessSet::default(), fx);
         }
         self.state.accepted = Some(value);
         fx.persist(self.state.clone());
         fx.send(from, Message::Value(value));
-    }
-
-    /// The appointed process decides the first value that reaches it.
-    fn appoint(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
-        if let Some(decided) = self.state.decided {
-            return fx.ignored(Reason::AlreadyDecided(decided));
-        }
-        self.announce(cx, value, ProcessSet::default(), fx);
     }
 
     /// Votes in two-phase commit. A repeated request gets the same vote. A participant that votes
@@ -225,9 +220,6 @@ impl NaiveProcess {
     }
 
     fn collect(&mut self, cx: Context, from: ProcessId, value: Value, fx: &mut Effects<Self>) {
-        if let Some(decided) = self.state.decided {
-            return fx.ignored(Reason::AlreadyDecided(decided));
-        }
         if self.state.received.contains_key(&from) {
             return fx.ignored(Reason::AlreadyReceived(from));
         }

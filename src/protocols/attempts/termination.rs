@@ -241,13 +241,8 @@ impl Consensus for NaiveProcess {
             }
             Strategy::Appointed if p == APPOINTED => {
                 let sent = outlook.in_flight(p, value);
-                (
-                    phrase!("value", "个提议"),
-                    1,
-                    outlook.possible_senders(p),
-                    sent,
-                    ProcessSet::default(),
-                )
+                let from = outlook.possible_senders(p);
+                (phrase!("value", "个提议"), 1, from, sent, ProcessSet::default())
             }
             rule if rule.is_two_phase_commit() && p == APPOINTED => {
                 let votes = outlook.state(p).votes.get(&COMMIT).copied().unwrap_or_default();
@@ -283,13 +278,8 @@ impl Consensus for NaiveProcess {
             Strategy::VoteOnce | Strategy::VoteAgain => {
                 let (counted, may) = outlook.leading_votes(p).unwrap_or_default();
                 let need = majority(n).saturating_sub(counted.len());
-                (
-                    phrase!("vote", "张赞成票"),
-                    need,
-                    may.without(counted),
-                    outlook.in_flight(p, vote),
-                    busy,
-                )
+                let sent = outlook.in_flight(p, vote);
+                (phrase!("vote", "张赞成票"), need, may.without(counted), sent, busy)
             }
         };
         // A second proposal is ignored, except for an abort that is still possible.
@@ -337,7 +327,7 @@ impl Consensus for NaiveProcess {
         let rule = outlook.rule(p);
         let gone = ProcessSet::from_count(n).without(outlook.possible_senders(p));
         let who = list(language, gone.iter());
-        let (why, gone) = match rule {
+        let why = match rule {
             Strategy::VoteOnce | Strategy::VoteAgain => return outlook.no_majority(p, language),
             Strategy::Appointed | Strategy::TwoPhase | Strategy::TwoPhaseMajority => {
                 let why = say!(
@@ -345,32 +335,25 @@ impl Consensus for NaiveProcess {
                     "only {APPOINTED} may choose, it crashed permanently, and no decision is in flight to this process",
                     "只有 {APPOINTED} 可以选择，它已永久崩溃，也没有发往该进程的在途决定",
                 );
-                (why, ProcessSet::from_iter([APPOINTED]))
+                return ProgressObstacle::from_crashes(why, ProcessSet::from_iter([APPOINTED]));
             }
-            Strategy::GiveWay => {
-                let why = say!(
-                    language,
-                    "no remaining process can send it a value equal to its own",
-                    "已没有进程能发来与它相同的值",
-                );
-                (why, gone)
-            }
-            _ if n == 1 => {
-                let why = say!(
-                    language,
-                    "there is no other process to send it a value",
-                    "没有别的进程能向它发送值",
-                );
-                (why, gone)
-            }
+            Strategy::GiveWay => say!(
+                language,
+                "no remaining process can send it a value equal to its own",
+                "已没有进程能发来与它相同的值",
+            ),
+            _ if n == 1 => say!(
+                language,
+                "there is no other process to send it a value",
+                "没有别的进程能向它发送值",
+            ),
             _ => {
                 let need = rule.values_needed(n).unwrap_or(1);
-                let why = say!(
+                say!(
                     language,
                     "a decision needs {need} of {n} values, and none will come from {who}",
                     "做出决定需要 {n} 个提议中的 {need} 个，而 {who} 的提议不会再来",
-                );
-                (why, gone)
+                )
             }
         };
         ProgressObstacle::from_crashes(why, gone)

@@ -31,9 +31,10 @@ pub enum BalanceEvent {
 }
 
 /// The stages through which a fault propagates (Laprie; Avižienis et al. 2004).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum FaultStage {
     /// The cause: a flipped bit.
+    #[default]
     Fault,
     /// An incorrect state.
     Error,
@@ -53,7 +54,7 @@ struct WrongBalance {
 
 /// The monitor that detects one of fault (a flipped bit), error (a wrong balance) and failure (a
 /// wrong balance passed on).
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct DependabilityMonitor {
     stage: FaultStage,
     /// The correct balance by the number of deposits.
@@ -70,15 +71,7 @@ pub struct DependabilityMonitor {
 /// Creates the monitors that detect a fault, an error and a failure, in that order.
 pub fn dependability_monitors() -> Vec<Box<dyn Monitor<BalanceReplica>>> {
     let monitor = |stage| -> Box<dyn Monitor<BalanceReplica>> {
-        Box::new(DependabilityMonitor {
-            stage,
-            right: vec![INITIAL_BALANCE],
-            fault: None,
-            faults: 0,
-            repaired: 0,
-            error: None,
-            failure: None,
-        })
+        Box::new(DependabilityMonitor { stage, right: vec![INITIAL_BALANCE], ..Default::default() })
     };
     [FaultStage::Fault, FaultStage::Error, FaultStage::Failure].map(monitor).into()
 }

@@ -41,16 +41,13 @@ impl BalanceReplica {
 
     /// Reads the balance, and writes it back if the read corrected a flipped bit.
     fn read(&mut self, fx: &mut Effects<Self>) -> Option<Message> {
-        let StoredBalance { deposits, .. } = self.stored?;
-        match self.decode_balance()? {
-            ReadResult::Intact(balance) => Some(Message { deposits, balance }),
-            ReadResult::Corrected(balance) => {
-                fx.output(Output(BalanceEvent::Repaired));
-                self.write(Message { deposits, balance }, fx);
-                Some(Message { deposits, balance })
-            }
-            ReadResult::Unreadable => None,
+        let result = self.decode_balance()?;
+        let message = Message { deposits: self.stored?.deposits, balance: result.value()? };
+        if matches!(result, ReadResult::Corrected(_)) {
+            fx.output(Output(BalanceEvent::Repaired));
+            self.write(message, fx);
         }
+        Some(message)
     }
 
     fn write(&mut self, Message { deposits, balance }: Message, fx: &mut Effects<Self>) {

@@ -35,7 +35,7 @@ use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
-use messages::{ClockAdjusted, Input, Message, NotBehind, SyncTimer};
+use messages::{ClockAdjusted, Message, NotBehind, SyncTimer};
 use process::{Bug, Node, SyncConfig, is_neighbour};
 use properties::{BoundedSkew, MonotonicClocks};
 use std::collections::BTreeMap;
@@ -205,10 +205,6 @@ impl ProtocolText for PhysicalClocks {
 
     fn timer_title(&self, _: SyncTimer) -> Phrase {
         phrase!("clock sync", "时钟同步")
-    }
-
-    fn describe_input(&self, _: ProcessId, ask: &Input, _: Language) -> String {
-        match *ask {}
     }
 
     fn describe_output(&self, set: &ClockAdjusted, language: Language) -> Option<String> {

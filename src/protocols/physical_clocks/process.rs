@@ -110,10 +110,6 @@ impl Process for Node {
         true
     }
 
-    fn input(&mut self, _: Context, ask: &Input, _: &mut Effects<Self>) {
-        match *ask {}
-    }
-
     fn rebooted(&self) -> Self {
         Self::new(self.config)
     }

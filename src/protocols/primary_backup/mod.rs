@@ -206,7 +206,7 @@ impl ProtocolText for PrimaryBackup {
         match message {
             Message::Request(_, one) => format_operation(one),
             Message::Reply(_, value) => value.to_string(),
-            Message::Replicate(VersionedStore { values: [a, b], .. }) => format!("a={a} b={b}"),
+            Message::Replicate(store) => picture::format_store(*store),
             Message::Ack(number) => number.to_string(),
         }
     }

@@ -39,7 +39,7 @@ fn stored(step: &Step<'_, PrimaryBackupProcess>) -> Option<VersionedStore> {
     })
 }
 
-fn format_store(VersionedStore { values: [a, b], .. }: VersionedStore) -> String {
+pub fn format_store(VersionedStore { values: [a, b], .. }: VersionedStore) -> String {
     format!("a={a} b={b}")
 }
 

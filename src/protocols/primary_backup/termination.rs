@@ -9,6 +9,8 @@ use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Proce
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 
+type State<'a> = &'a dyn GlobalState<PrimaryBackupProcess>;
+
 impl SharedRegister for PrimaryBackupProcess {
     fn has_operations_left(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
         // An operation interrupted by a crash is not resumed.
@@ -17,15 +19,11 @@ impl SharedRegister for PrimaryBackupProcess {
             && (is_at_one || !process.config.workload.remaining(process.begun).is_empty())
     }
 
-    fn will_start_operation(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
+    fn will_start_operation(configuration: State<'_>, p: ProcessId) -> bool {
         configuration.is_timer_set(p, Timer::NextOperation)
     }
 
-    fn can_never_finish(
-        configuration: &dyn GlobalState<Self>,
-        _: ProcessSet,
-        p: ProcessId,
-    ) -> bool {
+    fn can_never_finish(configuration: State<'_>, _: ProcessSet, p: ProcessId) -> bool {
         let LocalState { process, status, .. } = configuration.state_of(p);
         let is_stuck = process.pending.filter(|_| !status.is_down()).is_some_and(|operation| {
             let is_answer =
@@ -41,7 +39,7 @@ impl SharedRegister for PrimaryBackupProcess {
     }
 
     fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
+        configuration: State<'_>,
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
@@ -65,7 +63,7 @@ impl SharedRegister for PrimaryBackupProcess {
         ProgressObstacle::from_crashes(why, gone)
     }
 
-    fn wait_chain(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<MessageWait> {
+    fn wait_chain(configuration: State<'_>, p: ProcessId) -> Vec<MessageWait> {
         let process = &configuration.state_of(p).process;
         if process.pending.is_none() {
             return Vec::new();
@@ -95,7 +93,7 @@ impl SharedRegister for PrimaryBackupProcess {
 
 /// True if an operation invoked from now on can complete.
 fn can_complete_new(
-    configuration: &dyn GlobalState<PrimaryBackupProcess>,
+    configuration: State<'_>,
     process: &PrimaryBackupProcess,
     writes: bool,
 ) -> bool {
@@ -110,7 +108,7 @@ fn can_complete_new(
 /// True if the pending operation of `p` can complete. Crashed backups may have acknowledged its
 /// write before they crashed.
 fn can_complete_pending(
-    configuration: &dyn GlobalState<PrimaryBackupProcess>,
+    configuration: State<'_>,
     process: &PrimaryBackupProcess,
     p: ProcessId,
     writes: bool,
@@ -135,7 +133,7 @@ fn can_complete_pending(
 
 /// Names the primary or the backups without which the waiting operations cannot return.
 pub(super) fn explain_blocking(
-    all: &dyn GlobalState<PrimaryBackupProcess>,
+    all: State<'_>,
     waiting: ProcessSet,
     language: Language,
 ) -> Option<String> {

@@ -92,11 +92,8 @@ impl AbdProcess {
             writes.map_or(ReadWriteEvent::InvokeRead, ReadWriteEvent::InvokeWrite),
         ));
         if writes.is_none() && self.config.bug == Bug::LocalReads && self.is_replica(cx.me) {
-            return self.complete(
-                key,
-                ReadWriteEvent::ReadReturned(self.local_version(key).value()),
-                fx,
-            );
+            let found = self.local_version(key).value();
+            return self.complete(key, ReadWriteEvent::ReadReturned(found), fx);
         }
         let phase = Phase::Query;
         let replied = ProcessSet::default();
@@ -131,25 +128,18 @@ impl AbdProcess {
         if operation.replied.len() < majority {
             return;
         }
-        let of = operation.key;
-        match (operation.phase, operation.writes) {
-            (Phase::Query, None) if self.config.bug == Bug::NoWriteBack => {
-                let found = operation.version.value();
-                self.complete(of, ReadWriteEvent::ReadReturned(found), fx);
+        let PendingOperation { key, phase, writes, version, .. } = *operation;
+        let skips_write_back = writes.is_none() && self.config.bug == Bug::NoWriteBack;
+        if phase == Phase::Query && !skips_write_back {
+            if let Some(value) = writes {
+                self.assign_version(cx, value, fx);
             }
-            (Phase::Query, writes) => {
-                if let Some(value) = writes {
-                    self.assign_version(cx, value, fx);
-                }
-                self.start_update(cx, fx);
-            }
-            (Phase::Update, None) => {
-                let found = operation.version.value();
-                self.complete(of, ReadWriteEvent::ReadReturned(found), fx);
-            }
-            (Phase::Update, Some(value)) => {
-                self.complete(of, ReadWriteEvent::WriteReturned(value), fx)
-            }
+            return self.start_update(cx, fx);
+        }
+
+        match writes {
+            Some(value) => self.complete(key, ReadWriteEvent::WriteReturned(value), fx),
+            None => self.complete(key, ReadWriteEvent::ReadReturned(version.value()), fx),
         }
     }
 
@@ -255,6 +245,7 @@ impl Process for AbdProcess {
 
     fn receive(&mut self, cx: Context, from: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         let Message { key, operation, body } = *message;
+        let reply = |body| Message { key, operation, body };
         let is_due = |phase| {
             operation == self.begun
                 && self
@@ -262,13 +253,10 @@ impl Process for AbdProcess {
                     .is_some_and(|one| one.phase == phase && !one.replied.contains(from))
         };
         match body {
-            Body::Query => fx.send(
-                from,
-                Message { key, operation, body: Body::QueryReply(self.local_version(key)) },
-            ),
+            Body::Query => fx.send(from, reply(Body::QueryReply(self.local_version(key)))),
             Body::Update(version) => {
                 self.store_if_newer(key, version, fx);
-                fx.send(from, Message { key, operation, body: Body::UpdateAck });
+                fx.send(from, reply(Body::UpdateAck));
             }
             Body::QueryReply(version) if is_due(Phase::Query) => {
                 self.on_reply(cx, from, version, fx)

@@ -7,6 +7,8 @@ use bivalent_engine::sim::{
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
+type State<'a> = &'a dyn GlobalState<RingProcess>;
+
 /// A deliberate bug that can be enabled in the ring election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
@@ -130,7 +132,7 @@ impl Process for RingProcess {
 
 /// Returns the reason why `p` can never learn the leader, or `None` if it still can. A new election
 /// needs the whole ring, so after a permanent crash only in-flight messages can help.
-pub fn termination_obstacle(all: &dyn GlobalState<RingProcess>, p: ProcessId) -> Option<Phrase> {
+pub fn termination_obstacle(all: State<'_>, p: ProcessId) -> Option<Phrase> {
     let n = all.processes();
     let is_whole = all.surviving().len() == n;
     // With duplicate numbers, a new initiator may be mistaken for another process.
@@ -149,11 +151,7 @@ pub fn termination_obstacle(all: &dyn GlobalState<RingProcess>, p: ProcessId) ->
 }
 
 /// Describes what the processes that do not know the leader are waiting for.
-pub fn describe_missing_message(
-    all: &dyn GlobalState<RingProcess>,
-    waiting: ProcessSet,
-    language: Language,
-) -> String {
+pub fn describe_missing_message(all: State<'_>, waiting: ProcessSet, language: Language) -> String {
     let helps = |to, message: &Message| waiting.iter().any(|p| informs(all, to, *message, p));
     let helpful = all.messages().filter(|(_, it)| helps(it.to, it.message));
     let clause = match helpful.map(|(_, it)| matches!(it.message, Message::Elected(_))).max() {
@@ -182,11 +180,7 @@ pub fn describe_missing_message(
 }
 
 /// Says where the ring is broken, once no message is left.
-pub fn explain_blocking(
-    all: &dyn GlobalState<RingProcess>,
-    waiting: ProcessSet,
-    language: Language,
-) -> Option<String> {
+pub fn explain_blocking(all: State<'_>, waiting: ProcessSet, language: Language) -> Option<String> {
     if !all.is_quiescent() {
         return None;
     }
@@ -230,12 +224,7 @@ pub fn explain_blocking(
 }
 
 /// True if a message to `first`, or the announcement that it leads to, informs `p` of the leader.
-fn informs(
-    all: &dyn GlobalState<RingProcess>,
-    first: ProcessId,
-    message: Message,
-    p: ProcessId,
-) -> bool {
+fn informs(all: State<'_>, first: ProcessId, message: Message, p: ProcessId) -> bool {
     let n = all.processes();
     let mut at = first;
     let mut message = message;

@@ -168,14 +168,12 @@ impl Protocol for TotalOrder {
         let call = match verb {
             "called" => Some(PhoneCall { timestamp: None }),
             "told" => Some(PhoneCall { timestamp: Some(number) }),
-            _ => {
-                return Ok(ClientInput {
-                    operation: access::parse_input(&INPUTS, text)?,
-                    call: None,
-                });
-            }
+            _ => None,
         };
-        Ok(ClientInput { operation: access::parse_input(&INPUTS, "write")?, call })
+
+        // A phone call always leads to a write.
+        let operation = access::parse_input(&INPUTS, if call.is_some() { "write" } else { text })?;
+        Ok(ClientInput { operation, call })
     }
 }
 
@@ -271,11 +269,8 @@ impl ProtocolText for TotalOrder {
     }
 
     fn final_value(&self, notice: &ReplicaOutput) -> Option<Value> {
-        if let ReplicaOutput::Client(output) = notice {
-            output.value_read().and_then(colour_value)
-        } else {
-            None
-        }
+        let ReplicaOutput::Client(output) = notice else { return None };
+        output.value_read().and_then(colour_value)
     }
 
     fn timestamp(&self, notice: &ReplicaOutput) -> Option<u64> {
@@ -317,12 +312,9 @@ impl ProtocolText for TotalOrder {
             holders: replicas.iter().map(holder).collect(),
             rows: (last.saturating_sub(MAX_ROWS)..last).map(row).collect(),
             focus: (last > 0).then_some(last as u32),
-            parts: false,
-            number: String::new(),
             index_title: say!(language, "order", "顺序"),
-            is_list: false,
             commit_title: say!(language, "last executed", "已执行到"),
-            overwritten: None,
+            ..ReplicatedLogView::default()
         })
     }
 

@@ -198,10 +198,7 @@ impl FifoProcess for Replica {
 
 impl RegisterProtocol for Replica {
     fn register_event(notice: &ReplicaOutput) -> Option<(StoreKey, RegisterEvent)> {
-        if let ReplicaOutput::Client(output) = notice {
-            Some(output.to_register_event())
-        } else {
-            None
-        }
+        let ReplicaOutput::Client(output) = notice else { return None };
+        Some(output.to_register_event())
     }
 }
