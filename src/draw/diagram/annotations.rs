@@ -129,20 +129,13 @@ impl<'a> Annotations<'a> {
         area
     }
 
-    /// Reserves the first free one of `areas` for the label of a program's arrow.
+    /// Reserves the first free one of `areas` for the text of a program's arrow or band.
     pub fn reserve_first(
         &mut self,
         text: &TokenText,
         areas: impl IntoIterator<Item = Rect>,
     ) -> Option<Rect> {
         let area = areas.into_iter().find_map(|area| self.reserve(&mut std::iter::once(area)));
-        self.dropped.extend(area.is_none().then(|| text.plain()));
-        area
-    }
-
-    /// Reserves the area of a band's text, if it has one and that is free.
-    pub fn reserve_band(&mut self, text: &TokenText, area: Option<Rect>) -> Option<Rect> {
-        let area = self.reserve(&mut area.into_iter());
         self.dropped.extend(area.is_none().then(|| text.plain()));
         area
     }
@@ -215,16 +208,17 @@ impl<'a> Annotations<'a> {
 
     fn plot(&self) -> Rect {
         let camera = self.layout.camera;
-        let max = Point::new(camera.size.width, camera.size.height - camera.margins.below);
-        turned_area(camera.time, Rect { min: Point::new(camera.margins.names, 0.0), max })
+        let (Size { width, height }, margins) = (camera.size, camera.margins);
+        let plot = Rect::from_edges(margins.names, 0.0, width, height - margins.below);
+        turned_area(camera.time, plot)
     }
 
     pub fn is_free(&self, area: &Rect) -> bool {
-        Self::has_room(self.layout) && !self.taken.iter().any(|it| it.intersects(area))
+        Self::has_room(self.layout) && !area.intersects_any(&self.taken)
     }
 
     fn covers_cross(&self, area: &Rect) -> bool {
-        self.crosses.iter().any(|cross| cross.intersects(area))
+        area.intersects_any(&self.crosses)
     }
 
     /// Reserves the free one of `areas` that the fewest arrows cross, the first among equals.
@@ -256,7 +250,7 @@ impl<'a> Annotations<'a> {
         if text != label.text {
             words = Words::line(text, words.size, true);
         }
-        let area = Rect::from_centre(at, half.width, half.height);
+        let area = Rect::around(at, half);
         let look = self.layout.look(label.mark);
         let roles = label_roles(label.tone, look);
         // Without a plan, nothing keeps a label away from the edges.
@@ -294,12 +288,8 @@ impl<'a> Annotations<'a> {
                 }
             };
         if label.tone == LabelTone::Final && label.mark.is_some() {
-            self.add(
-                1,
-                ShapeRole::Ring,
-                tone,
-                rounded_box(area.grown_by(0.8), half.height.min(16.0) + 0.8),
-            );
+            let ring = rounded_box(area.grown_by(0.8), half.height.min(16.0) + 0.8);
+            self.add(1, ShapeRole::Ring, tone, ring);
         }
         self.add_box(form, (&words, centre), roles, tone);
         Some(half)
@@ -335,10 +325,8 @@ impl<'a> Annotations<'a> {
         let around = |words: &Words, further: f64| {
             let half = words.half.width + 2.0;
             let inside = |x: f64| x.min(plot.max.x - half - 1.0).max(plot.min.x + half + 1.0);
-            let (side, down) = (
-                clearance.width + half + 4.0,
-                clearance.height + words.half.height + 4.0 + further,
-            );
+            let side = clearance.width + half + 4.0;
+            let down = clearance.height + words.half.height + 4.0 + further;
             let shifts = [0.0, half - 6.0, 6.0 - half, half + 4.0, -4.0 - half];
             let stacked = shifts.map(|dx| {
                 [Point::new(inside(x + dx), y + down), Point::new(inside(x + dx), y - down)]
@@ -425,12 +413,8 @@ impl<'a> Annotations<'a> {
         let role =
             if stop.kind == StopKind::Cause { ShapeRole::Warning } else { ShapeRole::CursorLabel };
         let letter = Words::line(&letter.to_string(), SMALL_FONT_SIZE, true);
-        self.add_box(
-            Primitive::Circle(at, STOP_RADIUS),
-            (&letter, at),
-            (role, ShapeRole::CursorLabelText),
-            tone,
-        );
+        let disc = Primitive::Circle(at, STOP_RADIUS);
+        self.add_box(disc, (&letter, at), (role, ShapeRole::CursorLabelText), tone);
         Some(at)
     }
 
@@ -468,13 +452,8 @@ impl<'a> Annotations<'a> {
             }
         }
         if bar.tone == BarTone::Operation {
-            self.remark(
-                area.centre(),
-                Size::new(width / 2.0, height / 2.0 - 2.0),
-                Remark::Words(last),
-                ShapeRole::Label,
-                tone,
-            );
+            let clearance = Size::new(width / 2.0, height / 2.0 - 2.0);
+            self.remark(area.centre(), clearance, Remark::Words(last), ShapeRole::Label, tone);
         }
     }
 

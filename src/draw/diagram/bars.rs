@@ -54,13 +54,9 @@ pub fn words(text: &str, time: TimeDirection, row_height: f64) -> Words {
         return Words::line(text, 12.0, true);
     }
     let width = 2.0 * half_thickness(BarTone::Operation, true, time, row_height) - 10.0;
+    let size = if width < 50.0 { SMALL_FONT_SIZE } else { 12.0 };
     // An arrow stays on the line of its result.
-    Words::new(
-        &text.replace("→ ", "→"),
-        if width < 50.0 { SMALL_FONT_SIZE } else { 12.0 },
-        true,
-        width,
-    )
+    Words::new(&text.replace("→ ", "→"), size, true, width)
 }
 
 /// Returns the length that a text needs on a bar.
@@ -109,7 +105,7 @@ impl Bar {
     pub fn outline(&self, area: Rect) -> Primitive {
         let Size { width: length, height: thickness } = area.size();
         match self.tone {
-            BarTone::Value => Primitive::Box(area.min, area.size()),
+            BarTone::Value => Primitive::rectangle(area),
             _ => rounded_box(area, (length.min(thickness) / 2.0).min(5.0)),
         }
     }
@@ -161,10 +157,9 @@ fn bars_of_events(layout: DiagramLayout<'_>, end: f64) -> Vec<Bar> {
             bars.push(Bar { step, span: (x, end), ..bars[index].clone() });
         }
 
-        let changes = event
-            .labels
-            .iter()
-            .filter_map(|it| Some((it.process, it.bar.as_ref()?, layout.look(it.mark))));
+        let labels = event.labels.iter();
+        let changes =
+            labels.filter_map(|it| Some((it.process, it.bar.as_ref()?, layout.look(it.mark))));
         for (process, change, mark) in changes.chain(crash.map(|it| (it, &BarChange::Close, None)))
         {
             let line = (process, matches!(change, BarChange::Open(BarTone::Value, _)));

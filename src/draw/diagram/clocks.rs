@@ -80,13 +80,8 @@ impl Timestamps {
             clocks.hybrid.then(|| "100+1".to_owned()),
         ];
         let sample: Vec<String> = sample.into_iter().flatten().collect();
-        Self {
-            clocks,
-            uncounted,
-            vectors,
-            hybrids,
-            width: max_text_width(&sample.join(SEPARATOR), SMALL_FONT_SIZE),
-        }
+        let width = max_text_width(&sample.join(SEPARATOR), SMALL_FONT_SIZE);
+        Self { clocks, uncounted, vectors, hybrids, width }
     }
 
     /// Returns the distance between steps, in pixels, at which most timestamp labels fit without
@@ -158,11 +153,8 @@ impl Timestamps {
             let own = format_vector(&own.unwrap_or_else(|| vec![0; carried.len()]));
             let mut unit = vec![0; carried.len()];
             *unit.get_mut(event.process? as usize)? = 1;
-            return Some(format!(
-                "max({own}, {}) + {}",
-                format_vector(carried),
-                format_vector(&unit)
-            ));
+            let (carried, unit) = (format_vector(carried), format_vector(&unit));
+            return Some(format!("max({own}, {carried}) + {unit}"));
         }
         let (own, carried) = (previous.map_or(0, |it| it.lamport), sent.lamport);
         let is_shown = self.clocks.lamport || !self.clocks.any();
@@ -214,11 +206,8 @@ impl Timestamps {
         });
         let hybrid = |event: &EventView| self.hybrids.get(event.step as usize);
         let hybrids = hybrid(first).zip(hybrid(second)).map(|(a, b)| {
-            explain_scalar_order(
-                HYBRID,
-                [a.min(b), a.max(b)].map(HybridTimestamp::to_string),
-                language,
-            )
+            let stamps = [a.min(b), a.max(b)].map(HybridTimestamp::to_string);
+            explain_scalar_order(HYBRID, stamps, language)
         });
         lamport.into_iter().chain(vectors).chain(hybrids).collect()
     }

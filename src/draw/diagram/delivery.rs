@@ -99,9 +99,7 @@ impl MovableDelivery {
     /// are considered, because moving the message changes the later ones.
     fn receiver_is_paused(&self, run: DiagramInput<'_>, step: u32) -> bool {
         let fixed_until = step.min(self.arrival.unwrap_or(step));
-        let turns = run.events.chunks().flat_map(|(_, chunk)| &chunk.status_steps);
-        let events =
-            turns.take_while(|turn| **turn < fixed_until).filter_map(|turn| run.events.get(turn));
+        let events = run.events.status_events().take_while(|event| event.step < fixed_until);
         let own = events.filter(|event| event.process == Some(self.to) && event.turn.is_some());
         own.last().is_some_and(|event| event.turn == Some(StatusChange::Pause))
     }

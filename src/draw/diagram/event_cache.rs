@@ -183,6 +183,12 @@ impl EventCache {
         numbered.filter_map(|(number, chunk)| Some((number, &**chunk.as_ref()?)))
     }
 
+    /// Returns the events that change a process's status, make it Byzantine or change a partition.
+    pub(crate) fn status_events(&self) -> impl Iterator<Item = &EventView> {
+        let steps = self.chunks().flat_map(|(_, chunk)| &chunk.status_steps);
+        steps.filter_map(|step| self.get(step)).map(|event| &**event)
+    }
+
     /// Returns the first and last step in `from..=to` that is not loaded, if any.
     pub fn missing_range(&self, from: u32, to: u32) -> Option<(u32, u32)> {
         let mut lacking = (from..=to).filter(|step| !self.contains_step(step));

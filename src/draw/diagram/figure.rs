@@ -43,8 +43,7 @@ pub fn render_run_svg(
 ) -> String {
     // Later steps may be known, but they are not part of the link.
     view.steps = view.step;
-    let mut story = EventCache::default();
-    story.extend(events);
+    let story = EventCache::from_iter(events);
     view.clocks = if figure.clocks.any() { figure.clocks } else { view.clocks };
     view.clocks.hidden |= figure.clocks.hidden;
     // Labels fit neither a thumbnail nor a long run.

@@ -2,8 +2,9 @@
 
 use super::camera::Camera;
 use super::layout::{ArrowEnd, DiagramInput, DiagramLayout};
-use crate::scene::geometry::{Point, distance_to_segment, point_before_end, vector_length};
+use crate::scene::geometry::{Point, distance, distance_to_segment, point_before_end};
 use bivalent_wire::{EventKind, EventView};
+use std::rc::Rc;
 
 /// The element of the diagram under the pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,26 +48,23 @@ pub fn hit_test(
 }
 
 fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
-    let mut nearest: Option<(u32, f64)> = None;
     if layout.plan().is_some() {
         let distances = layout
             .visible_nodes()
             .map(|(node, centre)| (node.step, node.area(centre).grown_by(-4.5).distance_to(at)));
         return distances.min_by(|a, b| a.1.total_cmp(&b.1));
     }
-    for event in layout.visible_events().filter(|event| event.kind != EventKind::Idle) {
-        let Point { x, y } = layout.event_point(event);
-        let y = if event.kind == EventKind::Start {
-            layout.camera.row_to_y(layout.camera.row_at(at.y))
-        } else {
-            y
-        };
-        let off = vector_length(Point::new(x - at.x, y - at.y));
-        if nearest.is_none_or(|(_, nearest)| off < nearest) {
-            nearest = Some((event.step, off));
+
+    let measure = |event: &EventView| {
+        let mut point = layout.event_point(event);
+        // The start is drawn on every line.
+        if event.kind == EventKind::Start {
+            point.y = layout.camera.row_to_y(layout.camera.row_at(at.y));
         }
-    }
-    nearest
+        (event.step, distance(point, at))
+    };
+    let drawn = layout.visible_events().filter(|event| event.kind != EventKind::Idle);
+    drawn.map(measure).min_by(|a, b| a.1.total_cmp(&b.1))
 }
 
 fn nearest_arrow(layout: &DiagramLayout<'_>, at: Point, reach: f64) -> Option<(DiagramHit, f64)> {
@@ -76,10 +74,7 @@ fn nearest_arrow(layout: &DiagramLayout<'_>, at: Point, reach: f64) -> Option<(D
         let at_tip = distance_to_segment(at, tip, way.to);
         let at_way =
             way.pieces().map(|(a, b)| distance_to_segment(at, a, b)).fold(f64::MAX, f64::min);
-        let can_move = matches!(
-            way.end,
-            ArrowEnd::Arrives | ArrowEnd::LostAtReceiver | ArrowEnd::InTransit(_)
-        );
+        let can_move = way.end != ArrowEnd::LostInTransit;
         let found = if can_move && at_tip <= reach.max(8.0) * 0.75 {
             (DiagramHit::Tip(way.id.to_owned()), at_tip)
         } else if at_way <= ARROW_TOLERANCE {
@@ -120,18 +115,13 @@ pub fn find_neighbour_event(
 ) -> Option<u32> {
     let event = run.events.get(&step);
     let row = event.and_then(|event| event.process).and_then(|process| run.row(process));
-    let is_at = |row: usize| move |event: &&EventView| is_drawn_in(run, camera, event, row);
+    let is_in = |row: usize| move |it: &(u32, &Rc<EventView>)| is_drawn_in(run, camera, it.1, row);
     match (direction, row) {
-        (NavigationDirection::Back, Some(row)) => run
-            .events
-            .range(..step)
-            .rev()
-            .map(|(_, event)| &**event)
-            .find(is_at(row))
-            .map(|e| e.step),
+        (NavigationDirection::Back, Some(row)) => {
+            run.events.range(..step).rfind(is_in(row)).map(|(step, _)| step)
+        }
         (NavigationDirection::Forward, Some(row)) => {
-            let later = run.events.range(step + 1..);
-            later.map(|(_, event)| &**event).find(is_at(row)).map(|event| event.step)
+            run.events.range(step + 1..).find(is_in(row)).map(|(step, _)| step)
         }
         // From an event of no process, move to the adjacent step of any process.
         (NavigationDirection::Back, None) => {

@@ -46,14 +46,12 @@ pub struct LayoutCache {
 impl LayoutCache {
     pub fn new(view: &RunView, events: &EventCache) -> Self {
         let most = view.processes.iter().map(|process| process.id as usize + 1).max();
-        let mut rows = vec![None; most.unwrap_or(0)];
+        let rows = vec![None; most.unwrap_or(0)];
         let order = match id_space_of(view).filter(|space| space.nodes.len() == rows.len()) {
             Some(space) => space.order(),
             None => view.processes.iter().map(|process| process.id).collect(),
         };
-        for (row, process) in order.iter().enumerate() {
-            rows[*process as usize] = Some(row);
-        }
+
         let known = events.chunks().map(|(_, chunk)| (chunk.lamport_range.1, chunk.time_range.1));
         let (lamport, time) =
             known.fold((1, 1), |(l, t), (lamport, time)| (l.max(lamport), t.max(time)));
@@ -61,17 +59,19 @@ impl LayoutCache {
         let steps = view.steps.max(view.step);
         let in_transit = undelivered_messages(view, events);
         let last_planned = view.value_bands.as_ref().map_or(steps, |bands| bands.last.min(steps));
-        Self {
+        let mut cache = Self {
             rows,
-            order,
-            hidden: Vec::new(),
             in_transit,
             planned_steps: DiagramPlan::window(view.step, last_planned),
+            order: Vec::new(),
+            hidden: Vec::new(),
             plan: DiagramPlan::default(),
             steps,
             lamport,
             time,
-        }
+        };
+        cache.set_order(order);
+        cache
     }
 
     /// Leaves out kinds of message and processes, such as `p4`, unless no process would remain.
@@ -152,10 +152,8 @@ impl LayoutCache {
             order[..=first].rotate_right(1);
             self.set_order(order);
         }
-        self.plan = DiagramPlan::new(
-            DiagramInput { view, events, cache: &self, reordering: None },
-            options,
-        );
+        let run = DiagramInput { view, events, cache: &self, reordering: None };
+        self.plan = DiagramPlan::new(run, options);
         self
     }
 }
@@ -315,8 +313,9 @@ impl<'a> DiagramInput<'a> {
 }
 
 /// The way in which a message's arrow ends.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ArrowEnd {
+    #[default]
     Arrives,
     /// The message finds its receiver crashed.
     LostAtReceiver,
@@ -344,7 +343,7 @@ impl ArrowEnd {
 }
 
 /// The arrow of a message in the diagram.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct MessageArrow<'a> {
     pub id: &'a str,
     /// The identifier of the message's kind.
@@ -465,11 +464,15 @@ impl<'a> DiagramLayout<'a> {
         })
     }
 
+    /// Returns the area of a step's visible event, preferably of one with a label.
+    pub(super) fn area_of_step(&self, step: u32) -> Option<Rect> {
+        let nodes = self.visible_nodes().filter(|(node, _)| node.step == step);
+        nodes.min_by_key(|(node, _)| node.label.is_none()).map(|(node, at)| node.area(at))
+    }
+
     pub(super) fn node_point(&self, node: &PlanNode) -> Point {
-        Point::new(
-            self.camera.axis_to_x(node.position),
-            self.process_y(node.process).unwrap_or_default(),
-        )
+        let y = self.process_y(node.process).unwrap_or_default();
+        Point::new(self.camera.axis_to_x(node.position), y)
     }
 
     /// Returns the arrow of a message in the plan. It begins and ends at the edges of labels.
@@ -502,8 +505,7 @@ impl<'a> DiagramLayout<'a> {
                     let area = node.area(path[0]);
                     leave(&mut path, area);
                 }
-                let Point { x, y } = unit_direction(path[1], path[0]);
-                path[0] = Point::new(path[0].x + x * overshoot, path[0].y + y * overshoot);
+                path[0] = path[0] + unit_direction(path[1], path[0]) * overshoot;
             }
             path.reverse();
         }
@@ -672,19 +674,16 @@ impl<'a> DiagramLayout<'a> {
             kind: &message.kind,
             from,
             to,
-            via: Vec::new(),
             sender: message.from,
             text: message.label.text.as_deref(),
             is_timestamp: message.label.is_timestamp,
             is_reply: message.label.is_reply,
-            is_focused: false,
             sent: message.sent_step,
             ended,
             mark: message.mark,
             end,
             forged: message.forged,
-            value_label: None,
-            colour: None,
+            ..MessageArrow::default()
         }
     }
 
@@ -703,19 +702,13 @@ impl<'a> DiagramLayout<'a> {
                 kind: &message.kind,
                 from,
                 to: lerp(from, goal, 0.8),
-                via: Vec::new(),
                 sender: message.from,
-                text: None,
-                is_timestamp: false,
-                is_reply: false,
-                is_focused: false,
                 sent: message.sent_step,
                 ended: view.step,
                 mark: message.mark,
                 end: ArrowEnd::InTransit(message.held),
                 forged: message.forged,
-                value_label: None,
-                colour: None,
+                ..MessageArrow::default()
             })
         })
     }

@@ -18,8 +18,7 @@ const MARGIN: Size = Size::new(24.0, 18.0);
 
 /// Renders the diagram of a run up to its current step as SVG, without names, labels or key.
 pub fn render_sketch_svg(view: &RunView, events: Vec<EventView>, theme: ColourTheme) -> String {
-    let mut cache = EventCache::default();
-    cache.extend(events);
+    let cache = EventCache::from_iter(events);
     let figure = Figure { time: Some(TimeDirection::Across), ..Figure::of_link(&view.link) };
     let options = PictureOptions::new(&figure, LAYOUT_WIDTH, Language::English);
     let options = PictureOptions { is_wordless: true, ..options };
@@ -64,7 +63,7 @@ fn points(form: &Primitive) -> Vec<Point> {
         Primitive::Circle(Point { x, y }, radius) => {
             vec![Point::new(x - radius, y - radius), Point::new(x + radius, y + radius)]
         }
-        Primitive::Box(at, size) => vec![at, Point::new(at.x + size.width, at.y + size.height)],
+        Primitive::Box(at, size) => vec![at, at + Point::new(size.width, size.height)],
         Primitive::Text { .. } => Vec::new(),
     }
 }
@@ -72,17 +71,12 @@ fn points(form: &Primitive) -> Vec<Point> {
 /// Returns a shape as it is at the last step, relative to `origin`, unless it is a text.
 fn without_words(shape: &Shape, origin: Point) -> Option<Shape> {
     let tone = match shape.tone {
+        _ if matches!(shape.form, Primitive::Text { .. }) => return None,
         ShapeTone::During(..) => return None,
         ShapeTone::OfStep(_) => ShapeTone::Plain,
         tone => tone,
     };
-    let moved = |at: &Point| Point::new(at.x - origin.x, at.y - origin.y);
-    let form = match &shape.form {
-        Primitive::Line(from, to) => Primitive::Line(moved(from), moved(to)),
-        Primitive::Polygon(corners) => Primitive::Polygon(corners.iter().map(moved).collect()),
-        Primitive::Circle(centre, radius) => Primitive::Circle(moved(centre), *radius),
-        Primitive::Box(at, size) => Primitive::Box(moved(at), *size),
-        Primitive::Text { .. } => return None,
-    };
+    let mut form = shape.form.clone();
+    form.translate(Point::ZERO - origin);
     Some(Shape { role: shape.role, tone, form })
 }

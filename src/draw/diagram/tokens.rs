@@ -79,13 +79,8 @@ pub fn surface(form: &Primitive, colour: Option<u32>) -> [Part; 2] {
 /// Returns the box of a cell or of an arrow's label.
 pub fn outlined_box(area: Rect, radius: f64, colour: Option<u32>) -> Vec<Part> {
     let form = rounded_box(area, radius);
-    match colour {
-        Some(value) => surface(&form, colour)
-            .into_iter()
-            .chain([(ShapeRole::ValueEdge(value), form)])
-            .collect(),
-        None => vec![(ShapeRole::NameBox, form)],
-    }
+    let Some(value) = colour else { return vec![(ShapeRole::NameBox, form)] };
+    surface(&form, colour).into_iter().chain([(ShapeRole::ValueEdge(value), form)]).collect()
 }
 
 impl TokenText {

@@ -50,7 +50,7 @@ pub struct GraphPicture {
 impl GraphPicture {
     /// Returns the element, scaled down and centred if it is larger than `room`.
     pub fn fitted(self, room: Size) -> SvgElement {
-        let scale = (room.width / self.size.width).min(room.height / self.size.height).min(1.0);
+        let scale = self.size.zoom_into(room).min(1.0);
         let scale = (scale * 1000.0).floor() / 1000.0;
         let left = round_to_tenths((room.width - scale * self.size.width) / 2.0);
         self.element.with_attribute("transform", format!("translate({left} 0) scale({scale})"))
@@ -250,10 +250,7 @@ impl<'a> Layout<'a> {
         let mut all = Vec::new();
         for value in self.graph.values.iter().take(2) {
             let (x, name) = (self.x_of(Valency::Univalent(*value)), name(value));
-            let area = Rect {
-                min: Point::new(x - self.lane / 2.0, 0.0),
-                max: Point::new(x + self.lane / 2.0, bottom),
-            };
+            let area = Rect::from_edges(x - self.lane / 2.0, 0.0, x + self.lane / 2.0, bottom);
             all.push(
                 rect_element("graph-lane", area, 12.0)
                     .with_class(&mark_class(self.options.values, Some(*value))),
@@ -334,28 +331,18 @@ impl<'a> Layout<'a> {
     fn current(&self, node: &GraphNode, at: Point) -> SvgElement {
         let language = self.options.language;
         let here = say!(language, "You are here", "当前位置");
-        let mut labels = Vec::new();
-        match (self.side_of(node.valency), node.valency) {
+        let label = match (self.side_of(node.valency), node.valency) {
             (Some(_), Valency::Univalent(value)) => {
                 let name = value_name(self.options.values, value);
                 let text =
                     say!(language, "Only {name} can be decided now.", "现在只可能决定 {name}。");
-                labels.push(text_element(
-                    "graph-here middle",
-                    Point::new(self.centre(), at.y + 24.0),
-                    text,
-                ));
+                text_element("graph-here middle", Point::new(self.centre(), at.y + 24.0), text)
             }
-            _ => labels.push(text_element(
-                "graph-here end",
-                Point::new(at.x - 28.0, at.y + 4.0),
-                here,
-            )),
-        }
+            _ => text_element("graph-here end", Point::new(at.x - 28.0, at.y + 4.0), here),
+        };
         let halo = circle_element("graph-halo", CURRENT_RADIUS + 6.0).translated_to(at);
-        let group = group_element("graph-current")
-            .with_children([halo, self.token(node.valency, at, CURRENT_RADIUS)])
-            .with_children(labels);
+        let token = self.token(node.valency, at, CURRENT_RADIUS);
+        let group = group_element("graph-current").with_children([halo, token, label]);
         if self.options.is_interactive { group.with_key("current") } else { group }
     }
 
@@ -370,11 +357,8 @@ impl<'a> Layout<'a> {
         let (class, dx) = if is_right { ("graph-note end", -8.0) } else { ("graph-note", 8.0) };
         let x = at.x + dx + dx.signum() * radius;
         // The label of an exit lies above its edge, so this one gives way.
-        node.exits
-            .is_empty()
-            .then(|| text_element(class, Point::new(x, at.y + 4.0), text))
-            .into_iter()
-            .collect()
+        let label = text_element(class, Point::new(x, at.y + 4.0), text);
+        if node.exits.is_empty() { vec![label] } else { Vec::new() }
     }
 
     /// Draws the move from one configuration of the run to the next, whose radius is `radius`.
@@ -386,11 +370,8 @@ impl<'a> Layout<'a> {
             (line_path(start, Point::new(tip.x, tip.y - 4.0)), start, tip)
         } else {
             let tip = Point::new(to.x - turn.signum() * (radius + 4.0), to.y);
-            (
-                elbow(start, Point::new(tip.x - turn.signum() * 4.0, tip.y)),
-                Point::new(from.x, to.y),
-                tip,
-            )
+            let neck = Point::new(tip.x - turn.signum() * 4.0, tip.y);
+            (elbow(start, neck), Point::new(from.x, to.y), tip)
         };
         let y = from.y + (to.y - radius + RADIUS - from.y) / 2.0 + 3.0;
         let offset = from.x - self.centre();
@@ -453,21 +434,16 @@ impl<'a> Layout<'a> {
             Some(_) => self.x_of(valency),
             None => self.centre() + side * (gap + self.pill + 30.0 + (slack / 2.0).min(10.0)),
         };
-        let (start, tip) = (
-            Point::new(self.centre(), top + CURRENT_RADIUS + 6.0),
-            Point::new(target - side * 14.0, y),
-        );
+        let start = Point::new(self.centre(), top + CURRENT_RADIUS + 6.0);
+        let tip = Point::new(target - side * 14.0, y);
         let edge = group_element("").with_class_if(is_planned, "planned").with_children([
             path_element("graph-edge open", elbow(start, Point::new(tip.x - side * 4.0, y))),
             path_element("graph-tip open", arrowhead(Point::new(middle, y), tip, 6.5)),
         ]);
         let half = if self.has_two_lines { 18.0 } else { 14.0 };
-        let area = Rect::from_centre(Point::new(middle, y), self.pill / 2.0, half);
-        let reach = Rect::from_centre(
-            Point::new(middle, y),
-            self.pill / 2.0 + 4.0,
-            self.row_height() / 2.0,
-        );
+        let centre = Point::new(middle, y);
+        let area = Rect::from_centre(centre, self.pill / 2.0, half);
+        let reach = Rect::from_centre(centre, self.pill / 2.0 + 4.0, self.row_height() / 2.0);
         let mut parts =
             vec![rect_element("graph-reach", reach, 14.0), rect_element("graph-pill", area, 14.0)];
         let mut line = |dy: f64, text: &str| {
@@ -486,11 +462,8 @@ impl<'a> Layout<'a> {
                 true => say!(language, "oldest", "最早的消息"),
                 false => say!(language, "oldest message", "最早的消息"),
             };
-            marks.push(text_element(
-                "graph-note middle small",
-                Point::new(middle, y - half - 3.0),
-                text,
-            ));
+            let above = Point::new(middle, y - half - 3.0);
+            marks.push(text_element("graph-note middle small", above, text));
         }
         parts
             .push(circle_element("graph-reach", RADIUS + 2.0).translated_to(Point::new(target, y)));
@@ -500,10 +473,8 @@ impl<'a> Layout<'a> {
             .with_children(parts);
         let (text, outcome) = (it.text(), describe_valency(self.graph, valency, self.options));
         let name = say!(language, "{text}. {outcome}", "{text}。{outcome}");
-        (
-            group_element("").with_children(marks),
-            self.button(button, ("data-act", it.act.clone()), name),
-        )
+        let button = self.button(button, ("data-act", it.act.clone()), name);
+        (group_element("").with_children(marks), button)
     }
 }
 

@@ -68,7 +68,8 @@ pub fn draw_log_grid(log: &ReplicatedLogView, options: GridOptions<'_>) -> GridP
 
     // An outcome names the command in focus.
     let widened = grid.groups.iter().find(|it| has_command(it) && Some(it.id) == log.focus);
-    let painter = whole(&grid, options, widened.map(|group| group.id), is_compact);
+    let all = Vec::from_iter(0..grid.groups.len());
+    let painter = GridPainter::new(&grid, options, &all, widened.map(|it| it.id), is_compact);
     GridPainter { overwritten: log.overwritten.as_ref(), ..painter }.draw()
 }
 
@@ -86,17 +87,6 @@ fn column_width(log: &ReplicatedLogView) -> f64 {
 /// Returns the width at which every entry of a log has a column, and the next index too.
 pub fn unfolded_log_width(log: &ReplicatedLogView) -> f64 {
     rows::MAX_HEADER_WIDTH + column_width(log) * (log.rows.len() + 1) as f64
-}
-
-/// Places all groups of a grid.
-fn whole<'a>(
-    grid: &'a GridView,
-    options: GridOptions<'a>,
-    widened: Option<u32>,
-    is_compact: bool,
-) -> GridPainter<'a> {
-    let all: Vec<usize> = (0..grid.groups.len()).collect();
-    GridPainter::new(grid, options, &all, widened, is_compact)
 }
 
 fn row_of(replica: &ReplicaView) -> GridRow {
@@ -248,19 +238,12 @@ fn columns(log: &ReplicatedLogView, capacity: usize) -> Vec<Column<'_>> {
         rows = &rows[start.min(rows.len() - count)..][..count];
         columns.clear();
     }
-    columns.extend(rows.iter().map(|row| Column {
-        first: row.index,
-        last: row.index,
-        row: Some(row),
-    }));
+    let single = |index, row| Column { first: index, last: index, row };
+    columns.extend(rows.iter().map(|row| single(row.index, Some(row))));
     let least = if log.parts { capacity } else { capacity.min(3) };
     let next = columns.last().map_or(1, |column| column.last + 1);
     let empty = least.saturating_sub(columns.len()).max(spare) as u32;
-    columns.extend((next..next + empty).map(|index| Column {
-        first: index,
-        last: index,
-        row: None,
-    }));
+    columns.extend((next..next + empty).map(|index| single(index, None)));
     columns
 }
 

@@ -248,11 +248,9 @@ impl<'a> GridPainter<'a> {
         let (footer, bottom) = self.footer(rows_end);
         let reserved = if bottom > rows_end { FOOTER_HEIGHT } else { 0.0 };
         let right = self.groups.last().map(|last| last.left + self.span(last).1);
-        let (mark, mark_end) =
-            self.overwritten_mark(bottom, right.unwrap_or(self.options.width)).unzip();
-        let height = mark_end.unwrap_or(bottom);
-
         let used_width = right.unwrap_or(self.options.width);
+        let (mark, mark_end) = self.overwritten_mark(bottom, used_width).unzip();
+        let height = mark_end.unwrap_or(bottom);
         let grid = group_element("log-grid").with_children([table, lines, footer]);
         GridPicture {
             element: grid.with_children(mark),
@@ -269,11 +267,7 @@ impl<'a> GridPainter<'a> {
             (placed.across - self.gap.width) / 2.0,
             (self.pitch.height - self.gap.height) / 2.0,
         );
-        Rect::from_centre(
-            Point::new(x, self.top + self.pitch.height * row as f64 + half.height),
-            half.width,
-            half.height,
-        )
+        Rect::around(Point::new(x, self.top + self.pitch.height * row as f64 + half.height), half)
     }
 
     /// Returns the centre and the width of a group.
@@ -365,11 +359,8 @@ impl<'a> GridPainter<'a> {
         let size = (room / measure(&remark.text, 1.0)).clamp(MIN_FONT_SIZE, FONT_SIZE).floor();
         let width = measure(&remark.text, size);
         let frame = Rect::from_centre(Point::new(x, y), (width + badge) / 2.0 + 6.0, 10.0);
-        let text = text_element(
-            "remark-text",
-            Point::new(x - badge / 2.0, y + size * 0.35),
-            remark.text.as_str(),
-        );
+        let baseline = Point::new(x - badge / 2.0, y + size * 0.35);
+        let text = text_element("remark-text", baseline, &remark.text);
         let at = Point::new(x + (width + badge) / 2.0 - 8.0, y);
         group_element("remark")
             .with_class(tone_class(remark.tone))
@@ -456,26 +447,15 @@ impl<'a> GridPainter<'a> {
         let is_direct = to.min.x - from.max.x < self.pitch.width;
         let start = Point::new(from.max.x, from.centre().y);
         let turn = to.min.x - self.gap.width;
-        let corners = match is_direct {
-            true => vec![
-                start,
-                Point::new(turn.max(start.x), start.y),
-                Point::new(turn.max(start.x), tip.y),
-                tip,
-            ],
-            false => {
-                let below = from.max.y + self.gap.height / 2.0;
-                let out = start.x + self.gap.width / 2.0;
-                vec![
-                    start,
-                    Point::new(out, start.y),
-                    Point::new(out, below),
-                    Point::new(turn, below),
-                    Point::new(turn, tip.y),
-                    tip,
-                ]
-            }
-        };
+        let mut corners = vec![start];
+        if is_direct {
+            corners.extend([start.y, tip.y].map(|y| Point::new(turn.max(start.x), y)));
+        } else {
+            let (out, below) = (start.x + self.gap.width / 2.0, from.max.y + self.gap.height / 2.0);
+            corners.extend([start.y, below].map(|y| Point::new(out, y)));
+            corners.extend([below, tip.y].map(|y| Point::new(turn, y)));
+        }
+        corners.push(tip);
         let line: String = corners.array_windows().map(|&[a, b]| line_path(a, b)).collect();
         let head = arrowhead(Point::new(tip.x - 10.0, tip.y), tip, 7.0);
         let parts = [path_element("link-line", line), path_element("link-head", head)];
@@ -487,11 +467,7 @@ impl<'a> GridPainter<'a> {
         let lines = wrap_text(text, FONT_SIZE, self.options.width - self.left - 16.0);
         let at =
             |nth: usize| Point::new(self.left + 8.0, self.top + LINE_HEIGHT * (nth + 1) as f64);
-        lines
-            .into_iter()
-            .enumerate()
-            .map(|(nth, it)| text_element("placeholder", at(nth), it))
-            .collect()
+        (0..).zip(lines).map(|(nth, line)| text_element("placeholder", at(nth), line)).collect()
     }
 }
 

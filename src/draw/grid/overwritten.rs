@@ -39,11 +39,8 @@ impl GridPainter<'_> {
 
         let span = |text: &str| SvgElement::new("tspan", "").with_text(text);
         let struck = span(&entry.command).with_attribute("text-decoration", "line-through");
-        let note = text_element("", Point::new(left, corner.y + 4.2), "").with_children([
-            span(&before),
-            struck,
-            span(&after),
-        ]);
+        let spans = [span(&before), struck, span(&after)];
+        let note = text_element("", Point::new(left, corner.y + 4.2), "").with_children(spans);
 
         let parts = [rect_element("", outline, 8.0), path_element("", line), note];
         Some((group_element("overwritten").with_children(parts), top + LINE_HEIGHT))

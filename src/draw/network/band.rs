@@ -44,7 +44,7 @@ fn band_lines(picture: &StageLayout, quorum: &GridQuorum) -> Vec<(Point, Point)>
         quorum.members.iter().filter_map(|id| picture.position_of_process(*id)).collect();
     match points[..] {
         [only] => vec![(only, only)],
-        _ => spanning_tree(&points).into_iter().map(|(a, b)| (points[a], points[b])).collect(),
+        _ => spanning_tree(&points),
     }
 }
 
@@ -99,11 +99,10 @@ impl StageLayout {
         let first = ((lowest + self.viewport.radius + MARGIN + FONT_SIZE) / SEARCH_STEP) as u32;
         let last = (self.viewport.height / SEARCH_STEP) as u32;
         // The strip at the bottom is free unless the scale bar is there.
-        let bottom = match self.viewport.has_side_space {
-            true => self.viewport.content_height(),
-            false => self.viewport.height,
+        let panel = match self.viewport.has_side_space {
+            true => self.viewport.content_area(),
+            false => self.viewport.bounds(),
         };
-        let panel = Rect { min: Point::ZERO, max: Point::new(self.viewport.width, bottom) };
         let texts =
             || [&quorum.about].into_iter().chain(&quorum.outcome).filter(|it| !it.is_empty());
         let place = |text: &String, row: u32| {

@@ -1,14 +1,12 @@
 //! Drawing of very many messages: one SVG path per colour instead of one element per message.
 
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
-use super::track::Track;
 use crate::scene::element::{SvgElement, group_element, mark_class, path_element, value_class};
-use crate::scene::geometry::Point;
+use crate::scene::geometry::{Point, unit_direction};
 use crate::scene::labels::value_look;
-use crate::scene::path::{Tenths, line_path, round_to_tenths};
+use crate::scene::path::{Tenths, append_polyline, line_path, round_to_tenths};
 use crate::scene::shape::{Primitive, jagged_outline};
 use crate::scene::styles::shapes::VALUE_COLOUR_COUNT;
-use std::fmt::Write;
 
 /// Up to this many tracks (lines along which messages travel) are drawn at full opacity. More are
 /// drawn fainter, so that the messages stay visible.
@@ -23,9 +21,7 @@ const PATHS: usize = VALUE_COLOUR_COUNT as usize + 1;
 pub fn draw_message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElement {
     let mut tracks = String::new();
     for ChannelLayout { line: track, .. } in &picture.channels {
-        let [a, b, c, d] =
-            [track.from.x, track.from.y, track.to.x, track.to.y].map(round_to_tenths);
-        put(&mut tracks, format_args!("M{a} {b}L{c} {d}"));
+        append_polyline(&[track.from, track.to], &mut tracks);
     }
     let colour = |nth: usize| if nth == 0 { String::new() } else { value_class(nth as u32 - 1) };
     let points = batch_paths(picture, positions).into_iter().enumerate();
@@ -59,13 +55,8 @@ pub fn batch_paths(picture: &StageLayout, positions: &[Point]) -> [String; PATHS
             let message = &picture.view.messages[token.message_index];
             let look = message.mark.map(|value| value_look(&picture.view.values, value));
             let colour = look.map_or(0, |look| (look % VALUE_COLOUR_COUNT) as usize + 1);
-            append_marker(
-                picture,
-                channel,
-                token,
-                positions[token.message_index],
-                &mut paths[colour],
-            );
+            let at = positions[token.message_index];
+            append_marker(picture, channel, token, at, &mut paths[colour]);
         }
     }
     paths
@@ -95,38 +86,12 @@ fn append_marker(
         let Primitive::Polygon(corners) = jagged_outline(at, radius * 1.3) else { return };
         return append_polygon(&corners, to);
     }
-    let Point { x, y } = at;
-    let Point { x: ax, y: ay } = ahead(&channel.line, radius);
-    let (bx, by) = (x - ax * 0.8, y - ay * 0.8);
-    let (sx, sy) = (ay * 0.75, ax * 0.75);
-    append_polygon(
-        &[Point::new(x + ax, y + ay), Point::new(bx - sx, by + sy), Point::new(bx + sx, by - sy)],
-        to,
-    );
-}
-
-/// Returns a vector of length `by` in the direction of a track.
-fn ahead(track: &Track, by: f64) -> Point {
-    let length = track.length().max(0.1);
-    Point::new((track.to.x - track.from.x) / length * by, (track.to.y - track.from.y) / length * by)
+    let ahead = unit_direction(channel.line.from, channel.line.to) * radius;
+    let (base, aside) = (at - ahead * 0.8, Point::new(-ahead.y, ahead.x) * 0.75);
+    append_polygon(&[at + ahead, base + aside, base - aside], to);
 }
 
 fn append_polygon(corners: &[Point], to: &mut String) {
-    for (nth, Point { x, y }) in corners.iter().enumerate() {
-        put(
-            to,
-            format_args!(
-                "{}{} {}",
-                if nth == 0 { "M" } else { "L" },
-                round_to_tenths(*x),
-                round_to_tenths(*y)
-            ),
-        );
-    }
+    append_polyline(corners, to);
     to.push('z');
-}
-
-/// Appends formatted text. Writing to a `String` cannot fail.
-fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
-    let _ = text.write_fmt(what);
 }

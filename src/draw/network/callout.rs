@@ -82,7 +82,7 @@ pub fn draw_win(picture: &StageLayout, processes: &[u32], text: &str) -> SvgElem
 /// Draws a callout at `clearance` from a point, if possible where it covers no process or label.
 pub fn draw_callout(picture: &StageLayout, at: Point, clearance: f64, text: &str) -> SvgElement {
     let areas = areas_around(picture, at, clearance, text);
-    let is_free = |area: &&Rect| !picture.process_areas.iter().any(|it| it.intersects(area));
+    let is_free = |area: &&Rect| !area.intersects_any(&picture.process_areas);
     let area = areas.iter().find(is_free).or(areas.first());
     callout(area.copied().unwrap_or_default(), text)
 }

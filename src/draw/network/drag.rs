@@ -233,7 +233,7 @@ impl StageLayout {
             let edge = self.viewport.keep_inside(beyond);
             let area = Rect::from_centre(edge, radius, radius);
             if self.points.iter().all(|other| *other == at || distance(*other, edge) > 2.0 * radius)
-                && !self.taken.iter().any(|taken| taken.intersects(&area))
+                && !area.intersects_any(&self.taken)
             {
                 self.points[index] = edge;
             }

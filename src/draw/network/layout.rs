@@ -332,11 +332,8 @@ impl StageLayout {
         if let Some(lanes) = self.id_layout().and_then(|layout| layout.lanes.as_ref()) {
             return lanes.track(&self.points, from, to);
         }
-        Some(Track::new(
-            self.position_of_process(from)?,
-            self.position_of_process(to)?,
-            self.viewport.radius,
-        ))
+        let (from, to) = (self.position_of_process(from)?, self.position_of_process(to)?);
+        Some(Track::new(from, to, self.viewport.radius))
     }
 
     /// Returns the positions of the messages at a playback position, in the order of
@@ -414,6 +411,9 @@ impl StageLayout {
         for bundle in &bundles {
             bundle.members.iter().for_each(|index| rests[*index] = bundle.spot);
         }
+        let trajectory = |index: usize| {
+            self.trajectory(&messages[index], origins[index], rests[index].part, follows)
+        };
         let channel = |link: &Vec<usize>| {
             let message = &self.view.messages[link[0]];
             let line = self.track_between(message.from, message.to)?;
@@ -425,12 +425,7 @@ impl StageLayout {
                 side: origins[index].side,
                 reserved: None,
                 name: None,
-                trajectory: self.trajectory(
-                    &messages[index],
-                    origins[index],
-                    rests[index].part,
-                    follows,
-                ),
+                trajectory: trajectory(index),
             };
             let tokens = link.iter().enumerate().map(token).collect();
             let mut channel = ChannelLayout { line, track: line.shortened(self.radius), tokens };

@@ -8,7 +8,6 @@ use super::selection::Selection;
 use super::small_overlay::draw_id_space;
 use super::track::Track;
 use super::traffic::draw_traffic_count;
-use super::viewport::StageViewport;
 use crate::scene::element::{SvgElement, group_element, path_element, text_element};
 use crate::scene::geometry::{Point, Rect, vector_length};
 use crate::scene::id_spaces::id_space_of;
@@ -80,8 +79,7 @@ pub fn draw_links(scene: &StageScene<'_>) -> LinkLayers {
         highlights.focused_link.filter(|entry| pairs.contains(entry)).or(pairs.first().copied());
     // Link labels go where the process labels leave space.
     let mut taken = picture.process_areas.clone();
-    let labels = labels((view, language), (&picture.viewport, &picture.points), &taken);
-    taken.extend(labels.iter().map(|label| label.bounds));
+    let labels = place_labels(picture, language, &mut taken);
     let drawing = LinkPainter { scene, view, groups };
     let pair = |&(a, b): &(u32, u32)| {
         let there = direction(view, &cuts, a, b);
@@ -177,8 +175,7 @@ impl LinkPainter<'_> {
 
 /// Draws one direction of a link, showing its quality and whether it is cut.
 fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
-    let from = way.from;
-    let to = way.to;
+    let Track { from, to } = *way;
     let shape = match direction.cut {
         true => line_path(from, way.point_at(0.46)) + &line_path(way.point_at(0.54), to),
         false => line_path(from, to),
@@ -187,15 +184,11 @@ fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
         path_element("cut", primitive_path(&end_bar_shape(from, way.point_at(0.46), 5.5)))
     });
     let is_plain = !direction.cut && !direction.has_own_quality;
-    group_element("")
-        .aria_hidden()
-        .with_children([
-            path_element("link", shape)
-                .with_class(style(&direction.quality))
-                .with_class_if(!is_plain, "one-way"),
-            path_element("link-head", way.arrowhead_path(6.0)).with_class_if(is_plain, "plain"),
-        ])
-        .with_children(cut)
+    let line = path_element("link", shape)
+        .with_class(style(&direction.quality))
+        .with_class_if(!is_plain, "one-way");
+    let head = path_element("link-head", way.arrowhead_path(6.0)).with_class_if(is_plain, "plain");
+    group_element("").aria_hidden().with_children([line, head]).with_children(cut)
 }
 
 /// Returns the network links to draw: all faulty ones, and all that the protocol uses if there are
@@ -243,7 +236,6 @@ fn style(quality: &LinkQualityView) -> &'static str {
 struct LinkLabel {
     text: String,
     at: Point,
-    bounds: Rect,
 }
 
 impl LinkLabel {
@@ -253,33 +245,31 @@ impl LinkLabel {
 }
 
 /// Lays out labels for the network links with non-default loss or delay, if there are few. Each
-/// goes near its sender, avoiding the areas in `taken`. A label without room is omitted.
-fn labels(
-    (view, language): (&RunView, Language),
-    (frame, points): (&StageViewport, &[Point]),
-    taken: &[Rect],
+/// goes near its sender, clear of `taken`, to which its area is added. A label without room is omitted.
+fn place_labels(
+    picture: &StageLayout,
+    language: Language,
+    taken: &mut Vec<Rect>,
 ) -> Vec<LinkLabel> {
+    let StageLayout { view, viewport, .. } = picture;
     let own = view.links.iter().filter(|link| link.quality != view.quality);
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
     let open = own.filter(|link| !cuts.contains(&(link.from, link.to)));
-    let mut taken = taken.to_vec();
-    let panel = Rect { min: Point::ZERO, max: Point::new(frame.width, frame.content_height()) };
+    let panel = viewport.content_area();
     let label = |link: &NetworkLinkView| {
-        let at = |id: u32| points.get(id as usize).copied();
-        let way = Track::new(at(link.from)?, at(link.to)?, frame.radius);
+        let at = |id: u32| picture.position_of_process(id);
+        let way = Track::new(at(link.from)?, at(link.to)?, viewport.radius);
         let text = describe_link_quality(language, &link.quality);
         let half = text_width(&text, LABEL_SIZE) / 2.0 + 3.0;
         let (dx, dy) = ((way.to.x - way.from.x).abs(), (way.to.y - way.from.y).abs());
         let aside = (half * dy + 8.0 * dx) / vector_length(Point::new(dx, dy)).max(1.0);
-        let is_free =
-            |area: &Rect| panel.contains(area) && !taken.iter().any(|other| other.intersects(area));
+        let is_free = |area: &Rect| panel.contains(area) && !area.intersects_any(taken);
         let areas = |aside| {
             LABEL_POSITIONS.map(|part| Rect::from_centre(way.point_beside(part, aside), half, 8.0))
         };
         let bounds = [aside, 0.0, -aside].into_iter().flat_map(areas).find(is_free)?;
         taken.push(bounds);
-        let at = bounds.centre();
-        Some(LinkLabel { text, at, bounds })
+        Some(LinkLabel { text, at: bounds.centre() })
     };
     if view.links.len() > MAX_LABELLED_LINKS {
         Vec::new()
@@ -307,10 +297,7 @@ pub fn describe_link_quality(language: Language, quality: &LinkQualityView) -> S
     if slow > 0 {
         words.push(say!(language, "+{slow} ms", "+{slow} 毫秒"));
     }
-    words.join(match language {
-        Language::English => ", ",
-        Language::Chinese => "，",
-    })
+    words.join(&say!(language, ", ", "，"))
 }
 
 /// Returns the areas of the processes and their labels.
@@ -322,10 +309,8 @@ pub fn process_areas(picture: &StageLayout) -> Vec<Rect> {
 
 /// Returns the areas of the labels that [`draw_links`] gives to links and partitions.
 pub fn link_label_areas(picture: &StageLayout) -> Vec<Rect> {
-    let StageLayout { view, language, viewport, points, .. } = picture;
     let mut taken = picture.process_areas.clone();
-    let labels = labels((view, *language), (viewport, points), &taken);
-    taken.extend(labels.iter().map(|label| label.bounds));
+    place_labels(picture, picture.language, &mut taken);
     place_region_names(picture, &mut taken);
     taken.split_off(picture.process_areas.len())
 }

@@ -155,15 +155,8 @@ impl LossMark {
             ),
         };
         let trail = line_path(self.point_before(TRAIL_LENGTH), self.point_before(MARK_RADIUS));
-        let value = self.value.map(|value| {
-            draw_value_badge(
-                &view.values,
-                value,
-                self.point_before(VALUE_DISTANCE),
-                MARK_RADIUS,
-                false,
-            )
-        });
+        let at = self.point_before(VALUE_DISTANCE);
+        let value = self.value.map(|it| draw_value_badge(&view.values, it, at, MARK_RADIUS, false));
         let label = self.label.as_ref().map(|LossLabel { area, text }| {
             text_element("loss-label", Point::new(area.centre().x, area.centre().y + 4.2), text)
         });
@@ -243,8 +236,7 @@ impl StageLayout {
                 continue;
             };
 
-            let is_covered =
-                |it: &LossMark| self.taken.iter().any(|other| other.intersects(&it.area()));
+            let is_covered = |it: &LossMark| it.area().intersects_any(&self.taken);
             // Messages that a partition stops are never seen, so its cross need not jump to each.
             let rank = |it: &LossMark| {
                 let LossView { from, to, .. } = it.loss;
@@ -315,15 +307,8 @@ impl StageLayout {
         let value = loss
             .mark
             .filter(|value| shows_value && !is_named_after_value(view, &loss.title, *value));
-        Some(LossMark {
-            cause,
-            loss: loss.clone(),
-            track,
-            part,
-            value,
-            label: None,
-            explains_itself: false,
-        })
+        let loss = loss.clone();
+        Some(LossMark { cause, loss, track, part, value, label: None, explains_itself: false })
     }
 
     /// Returns the fraction of a track that is nearest to its end, and where a cross covers no label.
@@ -333,7 +318,7 @@ impl StageLayout {
             [1.0, 2.0, 3.0, 4.0, 5.0, 6.0].map(|it| (1.0 - it * MARK_RADIUS / length).max(0.5));
         let is_free = |part: &f64| {
             let area = Rect::from_centre(track.point_at(*part), MARK_RADIUS, MARK_RADIUS);
-            !self.taken.iter().any(|label| label.intersects(&area))
+            !area.intersects_any(&self.taken)
         };
         parts.into_iter().find(is_free).unwrap_or(parts[0])
     }

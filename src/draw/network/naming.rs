@@ -8,7 +8,7 @@ use super::layout::{MessageToken, StageLayout};
 use super::marker::{is_routine, is_tampered_with};
 use super::motion::{DEPARTURE_DURATION, Origin, Playhead};
 use super::name_tag::{NameTag, Side, words_of};
-use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::geometry::{Point, Rect};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::{MessageView, ProcessView};
 use std::ops::{Range, RangeInclusive};
@@ -318,9 +318,8 @@ impl StageLayout {
             let ring = if process.gathering.is_some() { QUORUM_RING } else { TIMER_RING };
             words.distance_to(*at) < self.viewport.radius + ring
         };
-        let panel = Size::new(self.viewport.width, self.viewport.content_height());
-        Rect::from_size(panel).contains(&words)
-            && !self.taken.iter().any(|other| other.intersects(&words))
+        self.viewport.content_area().contains(&words)
+            && !words.intersects_any(&self.taken)
             && !self.losses.iter().any(|loss| loss.area().intersects(&words))
             && !self.view.processes.iter().zip(&self.points).any(covers_process)
     }

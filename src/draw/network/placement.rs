@@ -11,7 +11,7 @@ use super::motion::Origin;
 use super::name_tag::{NameTag, Side};
 use super::small_overlay::has_arrow;
 use super::track::Track;
-use crate::scene::geometry::{Point, Rect, point_at_turn};
+use crate::scene::geometry::{Point, Rect, ring_offsets};
 use bivalent_wire::MessageView;
 use bivalent_wire::compact::CompactSort;
 
@@ -52,8 +52,7 @@ pub struct Spot {
 
 impl Spot {
     pub(super) fn on(self, track: &Track) -> Point {
-        let Point { x, y } = track.point_at(self.part);
-        Point::new(x + self.offset.x, y + self.offset.y)
+        track.point_at(self.part) + self.offset
     }
 }
 
@@ -158,9 +157,8 @@ impl StageLayout {
             // A new token spares the names that are being read, if it can.
             let area = |spot: &Spot| self.token_area(message, spot.on(&track));
             let is_free = |spot: &Spot| self.has_room_for_token(&area(spot), &tokens);
-            let spares_names = |spot: &Spot| {
-                previous.is_some() || !names.iter().any(|name| name.intersects(&area(spot)))
-            };
+            let spares_names =
+                |spot: &Spot| previous.is_some() || !area(spot).intersects_any(&names);
             let spots = || self.spots(message, &track, previous, may_leave).filter(is_free);
             let spot = match spots().find(spares_names).or_else(|| spots().next()) {
                 Some(spot) => spot,
@@ -241,7 +239,7 @@ impl StageLayout {
         let mut found = None;
         for &(side, beside) in sides {
             let area = beside.translated_by(spot.on(track));
-            if !self.has_room_for_name(&area) || others.iter().any(|it| it.intersects(&area)) {
+            if !self.has_room_for_name(&area) || area.intersects_any(others) {
                 continue;
             }
             if Some(side) == had || self.has_room_for_name(&beside.translated_by(halfway)) {
@@ -272,13 +270,8 @@ impl StageLayout {
                 }
             };
             // A marker fades as a whole.
-            let fate = |it: usize| {
-                (
-                    self.omissions.is_undelivered(&messages[it]),
-                    self.omissions.is_aside(&messages[it]),
-                )
-            };
-            let has_same_fate = |first: usize| fate(first) == fate(index);
+            let fate = |it| (self.omissions.is_undelivered(it), self.omissions.is_aside(it));
+            let has_same_fate = |first: usize| fate(&messages[first]) == fate(&messages[index]);
             match groups.iter_mut().find(|group| has_same_fate(group[0]) && joins(group[0])) {
                 Some(group) => group.push(index),
                 None => groups.push(vec![index]),
@@ -314,19 +307,14 @@ impl StageLayout {
             parts.compact_sort_by(|a, b| (a - wanted).abs().total_cmp(&(b - wanted).abs()));
         }
         for aside in SIDESTEPS {
-            let Point { x, y } = track.point_beside(0.0, aside);
-            let offset = Point::new(x - track.from.x, y - track.from.y);
+            let offset = track.point_beside(0.0, aside) - track.from;
             spots.extend(parts.map(|part| Spot { part, offset }));
         }
         spots.extend(beside_ring);
 
         let (spacing, points) = RINGS;
-        let around = (0..rings * points).map(move |nth| {
-            let radius = f64::from(1 + nth / points) * spacing;
-            let Point { x, y } = point_at_turn(f64::from(nth % points) / f64::from(points));
-            Spot { part: REST_POSITIONS[0], offset: Point::new(x * radius, y * radius) }
-        });
-        spots.into_iter().chain(around)
+        let around = ring_offsets(rings, spacing, points);
+        spots.into_iter().chain(around.map(|offset| Spot { part: REST_POSITIONS[0], offset }))
     }
 
     /// Returns spots for a message between neighbours of an overlay, whose link has no room for it.
@@ -334,9 +322,8 @@ impl StageLayout {
         let Some(layout) = self.id_layout().filter(|_| track.length() < MAX_NEIGHBOUR_LINK) else {
             return Vec::new();
         };
-        let Point { x, y } = layout.inward(track.point_at(0.5));
-        let spot =
-            |distance: f64| Spot { part: 0.5, offset: Point::new(x * distance, y * distance) };
+        let inward = layout.inward(track.point_at(0.5));
+        let spot = |distance: f64| Spot { part: 0.5, offset: inward * distance };
         [20.0, 28.0, 36.0, 44.0, 56.0].map(spot).into()
     }
 
@@ -347,11 +334,7 @@ impl StageLayout {
 
     /// True if an area is inside the panel and covers no process, no label and none of `others`.
     pub(super) fn is_free(&self, area: &Rect, others: &[Rect]) -> bool {
-        let panel = Rect {
-            min: Point::ZERO,
-            max: Point::new(self.viewport.width, self.viewport.content_height()),
-        };
-        panel.contains(area) && self.covers_nothing(area, others)
+        self.viewport.content_area().contains(area) && self.covers_nothing(area, others)
     }
 
     pub(super) fn covers_nothing(&self, area: &Rect, others: &[Rect]) -> bool {

@@ -191,11 +191,8 @@ fn aria_label(scene: &StageScene<'_>, process: &ProcessView, keys: &str) -> Stri
     parts.extend(process.gathering.as_ref().map(|gathering| {
         describe_quorum_progress(language, &gathering.title, gathering.have.len(), gathering.need)
     }));
-    parts.extend(
-        process
-            .decided
-            .map(|value| decision_label(language, &labels::value_name(&view.values, value))),
-    );
+    let decision = process.decided.map(|value| labels::value_name(&view.values, value));
+    parts.extend(decision.map(|value| decision_label(language, &value)));
     for Executed { name, sequence, .. } in scene.picture.executed_by(process.id) {
         parts.push(say!(
             language,

@@ -10,7 +10,7 @@ use super::regions::Lines;
 use crate::scene::element::{
     SvgElement, badge_with_text, group_element, name_size, rect_element, term_class, text_element,
 };
-use crate::scene::geometry::{Point, Rect, Size, unit_direction};
+use crate::scene::geometry::{Point, Rect, Size, centroid, unit_direction};
 use crate::scene::id_spaces::id_space_of;
 use crate::scene::labels::{
     BYZANTINE_LABEL, byzantine_label, lag_label, network_badge_text, value_look, value_name,
@@ -163,10 +163,7 @@ impl ProcessLabel {
             let Size { width, height } = line.size();
             let left = self.bounds.min.x + (self.bounds.size().width - width) * self.align;
             top += height;
-            line.draw(
-                Rect { min: Point::new(left, top - height), max: Point::new(left + width, top) },
-                self.align,
-            )
+            line.draw(Rect::from_edges(left, top - height, left + width, top), self.align)
         };
         group_element("glance").with_children(self.lines.iter().flat_map(line))
     }
@@ -207,10 +204,7 @@ impl StageLayout {
         details: &[Detail],
         obstacles: &Lines,
     ) -> Option<ProcessLabel> {
-        let count = self.points.len() as f64;
-        let sum =
-            self.points.iter().fold(Point::ZERO, |sum, it| Point::new(sum.x + it.x, sum.y + it.y));
-        let outward = unit_direction(Point::new(sum.x / count, sum.y / count), at);
+        let outward = unit_direction(centroid(&self.points), at);
         let alignment = |Point { x, y }: Point| x * outward.x + y * outward.y;
         // Messages pass on the inner side, so a shorter label outside is better than a long one
         // inside.
@@ -464,10 +458,6 @@ fn caption_lines(
 }
 
 fn quorum_line(quorum: &QuorumProgress) -> Line {
-    Line::Text {
-        name: quorum.title.clone(),
-        value: format!("{}/{}", quorum.have.len(), quorum.need),
-        class: "need",
-        badge: None,
-    }
+    let value = format!("{}/{}", quorum.have.len(), quorum.need);
+    Line::Text { name: quorum.title.clone(), value, class: "need", badge: None }
 }

@@ -47,12 +47,8 @@ impl Row {
     fn new(system: QuorumSystem, width: f64, max_radius: f64) -> Self {
         let n = f64::from(system.replicas());
         let pitch = ((width - 4.0) / n).min(max_radius * 3.8);
-        Self {
-            system,
-            left: (width - n * pitch) / 2.0,
-            pitch,
-            radius: max_radius.min(pitch * 0.38),
-        }
+        let radius = max_radius.min(pitch * 0.38);
+        Self { system, left: (width - n * pitch) / 2.0, pitch, radius }
     }
 
     /// Returns the x of the boundary before the replica at this position.
@@ -80,12 +76,8 @@ impl Row {
                 true => shape_element(&jagged_outline(Point::ZERO, self.radius * 1.17), "body"),
                 false => circle_element("body", self.radius),
             };
-            group_element("replica")
-                .translated_to(Point::new(
-                    self.edge(position) + self.pitch / 2.0,
-                    top + self.height() / 2.0,
-                ))
-                .with_children([body])
+            let at = Point::new(self.edge(position) + self.pitch / 2.0, top + self.height() / 2.0);
+            group_element("replica").translated_to(at).with_children([body])
         };
         group_element("")
             .with_children(
@@ -103,21 +95,16 @@ impl Row {
         let needed = 2.0 * (bold_width(&titles[0], 13.0) + 34.0);
         let inset = self.left.min((width - needed) / 2.0).max(0.0);
         let sides = [(inset, 1.0, ""), (width - inset, -1.0, "at-end")];
-        let title =
-            |(((value, name), title), (x, direction, class)): ((_, String), (f64, f64, _))| {
-                [
-                    badge_with_text(
-                        value,
-                        name,
-                        Point::new(x + direction * 12.0, 12.0),
-                        9.0,
-                        false,
-                    ),
-                    text_element("quorum-title", Point::new(x + direction * 28.0, 16.5), title)
-                        .with_class(class),
-                ]
-            };
-        VALUES.into_iter().zip(titles).zip(sides).flat_map(title).collect()
+
+        let mut parts = Vec::new();
+        for (nth, (value, name)) in VALUES.into_iter().enumerate() {
+            let (x, direction, class) = sides[nth];
+            let badge = Point::new(x + direction * 12.0, 12.0);
+            let baseline = Point::new(x + direction * 28.0, 16.5);
+            parts.push(badge_with_text(value, name, badge, 9.0, false));
+            parts.push(text_element("quorum-title", baseline, &titles[nth]).with_class(class));
+        }
+        parts
     }
 
     /// Says below the shared replicas what the correct and the Byzantine ones do.

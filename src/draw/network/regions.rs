@@ -5,9 +5,10 @@ use super::links::visible_links;
 use super::viewport::StageViewport;
 use crate::scene::element::{SvgElement, group_element, path_element, text_element};
 use crate::scene::geometry::{
-    Point, Rect, convex_hull, distance_to_segment, hull_contains, point_at_turn, spanning_tree,
+    Point, Rect, centroid, convex_hull, distance_to_segment, hull_contains, ring_offsets,
+    spanning_tree,
 };
-use crate::scene::path::{line_path, round_to_tenths};
+use crate::scene::path::{line_path, polyline_path, round_to_tenths};
 use crate::scene::text::text_width;
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{RunView, say};
@@ -96,14 +97,11 @@ pub(super) fn draw_regions(picture: &StageLayout) -> Option<SvgElement> {
     let mut regions = group_element("regions");
     for side in outlined_sides(&picture.view) {
         let shape = region_spine(&picture.points, &side, wide / 2.0).path();
-        regions.children.push(
-            group_element("region").with_children([
-                path_element("region-edge", &shape)
-                    .with_attribute("stroke-width", round_to_tenths(wide + 2.5)),
-                path_element("region-inside", &shape)
-                    .with_attribute("stroke-width", round_to_tenths(wide)),
-            ]),
-        );
+        let stroke = |class: &str, width: f64| {
+            path_element(class, &shape).with_attribute("stroke-width", round_to_tenths(width))
+        };
+        let layers = [stroke("region-edge", wide + 2.5), stroke("region-inside", wide)];
+        regions.children.push(group_element("region").with_children(layers));
     }
     (!regions.children.is_empty()).then_some(regions)
 }
@@ -146,41 +144,35 @@ fn name_position(
     let reach = frame.radius + MARGIN;
     let low = points.iter().copied().max_by(|a, b| a.y.total_cmp(&b.y))?;
     let high = points.iter().copied().min_by(|a, b| a.y.total_cmp(&b.y))?;
-    let count = points.len() as f64;
-    let sum =
-        points.iter().fold(Point::ZERO, |sum, point| Point::new(sum.x + point.x, sum.y + point.y));
-    let middle = Point::new(sum.x / count, sum.y / count + 4.0);
+    let middle = centroid(points) + Point::new(0.0, 4.0);
     let around = [0.0, -20.0, 20.0, -40.0, 40.0].map(|by| Point::new(middle.x, middle.y + by));
-    let between = points.iter().enumerate().flat_map(|(nth, a)| {
-        let half = move |b: &Point| Point::new(f64::midpoint(a.x, b.x), f64::midpoint(a.y, b.y));
-        points[nth + 1..].iter().map(half)
-    });
+    let between =
+        pairs(points).map(|(a, b)| Point::new(f64::midpoint(a.x, b.x), f64::midpoint(a.y, b.y)));
     let below = Point::new(low.x, low.y + reach + 15.0);
     let above = Point::new(high.x, high.y - reach - 7.0);
     let positions = [below].into_iter().chain(around).chain([above]).chain(between);
-    let bounds = Rect { min: Point::ZERO, max: Point::new(frame.width, frame.content_height()) };
+    let bounds = frame.content_area();
     let is_free = |position: &Point| {
         let name = name_bounds(*position, words);
-        bounds.contains(&name) && !taken.iter().any(|other| other.intersects(&name))
+        bounds.contains(&name) && !name.intersects_any(taken)
     };
     let free: Vec<Point> = positions.filter(is_free).collect();
     let is_passed = |&&Point { x, y }: &&Point| {
         let part = text_width(words, NAME_SIZE) * 0.35;
         let name = [x - part, x, x + part].map(|x| Point::new(x, y - 4.0));
-        let mut ways = points
-            .iter()
-            .enumerate()
-            .flat_map(|(nth, a)| points[nth + 1..].iter().map(move |b| (*a, *b)));
-        ways.any(|(a, b)| name.iter().any(|at| distance_to_segment(*at, a, b) < MESSAGE_CLEARANCE))
+        let passes =
+            |a, b| name.iter().any(|at| distance_to_segment(*at, a, b) < MESSAGE_CLEARANCE);
+        pairs(points).any(|(a, b)| passes(a, b))
     };
     let (rings, spacing, count) = NAME_RINGS;
-    let on_ring = |nth: u32| {
-        let radius = f64::from(1 + nth / count) * spacing;
-        let Point { x, y } = point_at_turn(f64::from(nth % count) / f64::from(count));
-        Point::new(middle.x + x * radius, middle.y + y * radius)
-    };
+    let mut on_rings = ring_offsets(rings, spacing, count).map(|offset| middle + offset);
     let preferred = free.iter().find(|position| !is_passed(position)).or(free.first());
-    preferred.copied().or_else(|| (0..rings * count).map(on_ring).find(is_free))
+    preferred.copied().or_else(|| on_rings.find(is_free))
+}
+
+/// Lists each pair of the points once.
+fn pairs(points: &[Point]) -> impl Iterator<Item = (Point, Point)> {
+    points.iter().enumerate().flat_map(|(nth, a)| points[nth + 1..].iter().map(|b| (*a, *b)))
 }
 
 /// The shape from which a wide round stroke makes the region of a partition's side.
@@ -200,12 +192,9 @@ impl Spine {
     }
 
     fn path(&self) -> String {
-        let corner = |at: &Point| format!("{} {}", round_to_tenths(at.x), round_to_tenths(at.y));
         match self {
             // A single point is drawn only if the path is closed to a zero-length line.
-            Self::Hull(corners) => {
-                format!("M{}z", corners.iter().map(corner).collect::<Vec<_>>().join("L"))
-            }
+            Self::Hull(corners) => polyline_path(corners) + "z",
             Self::Tree(edges) => edges.iter().map(|(from, to)| line_path(*from, *to)).collect(),
         }
     }
@@ -218,8 +207,7 @@ fn region_spine(all: &[Point], group: &[u32], near: f64) -> Spine {
     let corners = convex_hull(&points);
     let mut others = (0..).zip(all).filter(|(id, _)| !group.contains(id));
     if points.len() > 1 && others.any(|(_, at)| hull_contains(&corners, *at, near)) {
-        let edges = spanning_tree(&points).into_iter().map(|(a, b)| (points[a], points[b]));
-        return Spine::Tree(edges.collect());
+        return Spine::Tree(spanning_tree(&points));
     }
     Spine::Hull(corners)
 }

@@ -24,19 +24,20 @@ const MARGIN: f64 = 14.0;
 pub fn draw_scale_bar(scene: &StageScene<'_>) -> Option<SvgElement> {
     let picture = scene.picture;
     let language = scene.language;
-    let (span, length) =
-        bar(picture).filter(|_| picture.viewport.has_side_space && !picture.viewport.is_on_card)?;
+    let (span, length) = bar(picture).filter(|_| has_legend(&picture.viewport))?;
     let right = picture.viewport.width - MARGIN;
     let y = picture.viewport.height - MARGIN;
     let left = right - length;
     let [from, to, top, y_] = [left, right, y - 4.0, y].map(round_to_tenths);
     let ruler = path_element("", format!("M{from} {top}v8M{from} {y_}H{to}M{to} {top}v8"));
     let span = say!(language, "{span} ms", "{span} 毫秒");
-    Some(
-        group_element("scale")
-            .aria_hidden()
-            .with_children([ruler, text_element("", Point::new(left - 6.0, y + 4.0), span)]),
-    )
+    let label = text_element("", Point::new(left - 6.0, y + 4.0), span);
+    Some(group_element("scale").aria_hidden().with_children([ruler, label]))
+}
+
+/// True if the panel has room for the scale bar and the legend, and is not on the simple screen.
+fn has_legend(viewport: &StageViewport) -> bool {
+    viewport.has_side_space && !viewport.is_on_card
 }
 
 fn bar(picture: &StageLayout) -> Option<(u64, f64)> {
@@ -58,11 +59,7 @@ fn link_styles(view: &RunView, viewport: &StageViewport) -> Vec<(&'static str, P
         qualities().any(|quality| quality.slow > 0).then_some(("link slow", SLOW)),
         (!view.cuts.is_empty()).then_some(("cut", CUT)),
     ];
-    styles
-        .into_iter()
-        .flatten()
-        .filter(|_| viewport.has_side_space && !viewport.is_on_card)
-        .collect()
+    styles.into_iter().flatten().filter(|_| has_legend(viewport)).collect()
 }
 
 /// Returns the area of [`draw_link_legend`], if it draws anything.

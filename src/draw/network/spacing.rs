@@ -3,7 +3,7 @@
 
 use super::layout::{MessageToken, StageLayout};
 use super::track::Track;
-use crate::scene::geometry::{Point, Rect, distance, point_at_turn};
+use crate::scene::geometry::{Point, Rect, distance, ring_offsets, unit_normal};
 use bivalent_wire::compact::CompactSort;
 
 /// The radius of a message's click target.
@@ -47,7 +47,7 @@ impl StageLayout {
             let is_free = |at: &Point| {
                 let core = Rect::from_centre(*at, BUTTON_MARGIN, BUTTON_MARGIN);
                 panel.contains(&Rect { min: *at, max: *at })
-                    && !self.buttons.iter().any(|button| button.intersects(&core))
+                    && !core.intersects_any(&self.buttons)
                     && discs.iter().all(|disc| distance(*at, *disc) > self.viewport.radius + 1.0)
                     && taken.iter().all(|(centre, other)| distance(*at, *centre) >= reach + other)
             };
@@ -76,16 +76,10 @@ impl StageLayout {
 }
 
 /// Lists positions for a message, best first. Steps of one pixel across the link keep its motion smooth.
-fn candidates(track: &Track, Point { x, y }: Point) -> impl Iterator<Item = Point> {
-    let size = track.length().max(0.1);
-    let (dx, dy) = ((track.from.y - track.to.y) / size, (track.to.x - track.from.x) / size);
+fn candidates(track: &Track, wanted: Point) -> impl Iterator<Item = Point> {
+    let normal = unit_normal(track.from, track.to);
     let offsets = (0..=MAX_SIDESTEP).map(f64::from).flat_map(|offset| [offset, -offset]);
     let (rings, spacing, points) = RINGS;
-    let on_ring = move |nth: u32| {
-        let radius = f64::from(1 + nth / points) * spacing;
-        let Point { x: dx, y: dy } = point_at_turn(f64::from(nth % points) / f64::from(points));
-        Point::new(x + dx * radius, y + dy * radius)
-    };
-    let across = offsets.map(move |offset| Point::new(x + dx * offset, y + dy * offset));
-    across.chain((0..rings * points).map(on_ring))
+    let across = offsets.map(move |offset| normal * offset);
+    across.chain(ring_offsets(rings, spacing, points)).map(move |offset| wanted + offset)
 }

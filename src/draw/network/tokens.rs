@@ -176,11 +176,8 @@ pub fn draw_bare_message(
     at: Point,
 ) -> SvgElement {
     let message = &scene.picture.view.messages[token.message_index];
-    token_group(scene, message, at).with_children([draw_single_marker(
-        scene.picture,
-        channel,
-        token,
-    )])
+    let marker = draw_single_marker(scene.picture, channel, token);
+    token_group(scene, message, at).with_children([marker])
 }
 
 fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgElement {
@@ -188,6 +185,7 @@ fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgE
     let is_minor = scene.picture.view.overlay.as_ref().is_some_and(|space| {
         space.maintenance.contains(&message.kind) && has_arrow(space, message.from, message.to)
     });
+    let selection = Some(Selection::Message(message.id.clone()));
     group_element("token")
         .with_class_if(is_minor, "minor")
         .with_class_if(scene.picture.is_dimmed(message), "id-dimmed")
@@ -196,15 +194,9 @@ fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgE
         .with_key(&message.id)
         .with_class_if(message.held, "held")
         .with_class_if(message.is_delayed, "delayed")
-        .with_class_if(
-            scene.highlights.hinted == Some(Selection::Message(message.id.clone())),
-            "hinted",
-        )
+        .with_class_if(scene.highlights.hinted == selection, "hinted")
         .with_class_if(message.forged, "forged")
-        .with_class_if(
-            scene.highlights.selected == Some(Selection::Message(message.id.clone())),
-            "chosen",
-        )
+        .with_class_if(scene.highlights.selected == selection, "chosen")
         .with_class(&phase_class(&scene.picture.view, message))
         .with_attribute("data-message", &message.id)
         .translated_to(at)

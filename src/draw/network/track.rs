@@ -1,6 +1,6 @@
 //! The line along which messages travel.
 
-use crate::scene::geometry::{Point, distance, vector_length};
+use crate::scene::geometry::{Point, distance, lerp, unit_normal};
 use crate::scene::path::arrowhead;
 
 /// The distance, in pixels, between a network link's centre line and the line on which each
@@ -20,24 +20,16 @@ pub struct Track {
 impl Track {
     /// Creates the track between two circles of `radius` at `a` and `b`.
     pub fn new(a: Point, b: Point, radius: f64) -> Self {
-        let (dx, dy) = (b.x - a.x, b.y - a.y);
-        let length = vector_length(Point::new(dx, dy)).max(1.0);
-        let (ux, uy) = (dx / length, dy / length);
+        let length = distance(a, b).max(1.0);
+        let (ux, uy) = ((b.x - a.x) / length, (b.y - a.y) / length);
         let gap = (radius + 6.0).min(length / 2.0);
-        let aside = TRACK_OFFSET;
-        let (sx, sy) = (-uy * aside, ux * aside);
-        Self {
-            from: Point::new(a.x + ux * gap + sx, a.y + uy * gap + sy),
-            to: Point::new(b.x - ux * gap + sx, b.y - uy * gap + sy),
-        }
+        let (inset, aside) = (Point::new(ux, uy) * gap, Point::new(-uy, ux) * TRACK_OFFSET);
+        Self { from: a + inset + aside, to: b - inset + aside }
     }
 
     /// Returns the point at a fraction (0 to 1) of the track.
     pub fn point_at(&self, part: f64) -> Point {
-        Point::new(
-            self.from.x + (self.to.x - self.from.x) * part,
-            self.from.y + (self.to.y - self.from.y) * part,
-        )
+        lerp(self.from, self.to, part)
     }
 
     pub fn length(&self) -> f64 {
@@ -52,10 +44,7 @@ impl Track {
 
     /// Returns the point at a fraction of the track, offset sideways by `aside`.
     pub fn point_beside(&self, part: f64, aside: f64) -> Point {
-        let (dx, dy) = (self.to.x - self.from.x, self.to.y - self.from.y);
-        let length = self.length().max(0.1);
-        let Point { x, y } = self.point_at(part);
-        Point::new(x - dy / length * aside, y + dx / length * aside)
+        self.point_at(part) + unit_normal(self.from, self.to) * aside
     }
 
     /// Returns the SVG path of an arrowhead at the receiver's end of the track.

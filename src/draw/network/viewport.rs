@@ -2,7 +2,7 @@
 
 use super::disc::MIN_RADIUS_FOR_VALUE;
 use super::drag::slow_side;
-use crate::scene::geometry::{Point, Rect, Size, point_at_turn, vector_length};
+use crate::scene::geometry::{Point, Rect, Size, distance, point_at_turn};
 use crate::scene::look::{Look, Surface};
 use bivalent_wire::ProcessView;
 
@@ -125,6 +125,11 @@ impl StageViewport {
         Rect::from_size(Size::new(self.width, self.height))
     }
 
+    /// Returns the part of the panel above the legend.
+    pub(super) fn content_area(&self) -> Rect {
+        Rect::from_size(Size::new(self.width, self.content_height()))
+    }
+
     /// True if there is room for only a few names of messages.
     pub(super) fn is_narrow(&self) -> bool {
         self.is_on_card && self.width < NARROW_WIDTH
@@ -146,17 +151,13 @@ impl StageViewport {
         let (rings, points) = RINGS;
         let on_ring = |ring: u32| {
             let far = self.radius * 0.25 * f64::from(ring);
-            (0..if ring == 0 { 1 } else { points }).map(move |nth| {
-                let Point { x: dx, y: dy } = point_at_turn(f64::from(nth) / f64::from(points));
-                Point::new(at.x + dx * far, at.y + dy * far)
-            })
+            let count = if ring == 0 { 1 } else { points };
+            (0..count).map(move |nth| at + point_at_turn(f64::from(nth) / f64::from(points)) * far)
         };
         let positions = (0..rings).flat_map(on_ring).map(|point| self.to_world(point));
         let is_free = |&(x, y): &(i32, i32)| {
             let here = self.world_to_pixels(x, y);
-            let apart =
-                |other: &Point| vector_length(Point::new(here.x - other.x, here.y - other.y));
-            others.iter().all(|other| apart(other) >= self.radius * MIN_SEPARATION)
+            others.iter().all(|other| distance(here, *other) >= self.radius * MIN_SEPARATION)
         };
         positions.into_iter().find(is_free)
     }
@@ -207,13 +208,9 @@ mod tests {
         ] {
             let (x, y) = frame.free_position(&others, at).expect("there is much room");
             let here = frame.world_to_pixels(x, y);
-            let apart =
-                others.map(|other| vector_length(Point::new(here.x - other.x, here.y - other.y)));
+            let apart = others.map(|other| distance(here, other));
             assert!(apart.iter().all(|apart| *apart >= 72.0), "{at:?}: {apart:?}");
-            assert!(
-                vector_length(Point::new(here.x - at.x, here.y - at.y)) < 160.0,
-                "{at:?}: {here:?}"
-            );
+            assert!(distance(here, at) < 160.0, "{at:?}: {here:?}");
         }
         let everywhere: Vec<Point> = (0..400)
             .map(|n| Point::new(f64::from(n % 20) * 30.0, f64::from(n / 20) * 30.0))

@@ -17,8 +17,7 @@ impl<'a> Painter<'a> {
             return;
         };
         let (language, head, foot) = (self.language, self.frame.head, self.frame.foot);
-        let area =
-            Rect { min: Point::new(band.left, head + 3.0), max: Point::new(band.right, foot) };
+        let area = Rect::from_edges(band.left, head + 3.0, band.right, foot);
         self.sheet.add(Layer::Bands, rect_element("phases-band", area, 8.0));
 
         let (x, room) = (band.middle(), band.right - band.left);
@@ -142,17 +141,12 @@ impl<'a> Painter<'a> {
 
     /// Draws what each replica reports, and the way of the reports to the new primary.
     fn reports(&mut self, view: &'a ChartView, change: &ChartChange) {
-        let spans = self
-            .columns
-            .span(view, ChartPhase::Report)
-            .zip(self.columns.span(view, ChartPhase::Propose));
-        let Some((column, target)) = spans else { return };
+        let Some(column) = self.columns.span(view, ChartPhase::Report) else { return };
+        let Some(target) = self.columns.span(view, ChartPhase::Propose) else { return };
         let primary = self.primary(view);
         let is_tile = view.proposals().len() == 1;
-        let tip = Point::new(
-            if is_tile { target.left } else { target.middle() - 4.0 } - 1.0,
-            self.y(primary),
-        );
+        let edge = if is_tile { target.left } else { target.middle() - 4.0 };
+        let tip = Point::new(edge - 1.0, self.y(primary));
 
         for message in self.messages(view, ChartPhase::Report) {
             let from = Point::new(column.right, self.y(message.from));
@@ -220,13 +214,8 @@ impl<'a> Painter<'a> {
                 } else {
                     say!(language, "older", "较旧")
                 };
-                (
-                    Tone::Title,
-                    vec![
-                        say!(language, "{age}: view {prepared_in}", "{age}：视图 {prepared_in}"),
-                        age,
-                    ],
-                )
+                let long = say!(language, "{age}: view {prepared_in}", "{age}：视图 {prepared_in}");
+                (Tone::Title, vec![long, age])
             }
             (None, Some(_)) => (Tone::Plain, vec![say!(language, "reports {name}", "报告 {name}")]),
             (None, None) => {

@@ -70,13 +70,11 @@ impl<'a> Painter<'a> {
         client.replies.iter().find(|(_, other)| *other != result)?;
 
         let says = say!(self.language, "replies {result}", "应答 {result}");
-        Some(match self.is_false(client, result) {
-            true => (
-                Tone::Fault,
-                vec![say!(self.language, "lies: {says}", "说谎：{says}"), says, result.to_string()],
-            ),
-            false => (Tone::Title, vec![says]),
-        })
+        if !self.is_false(client, result) {
+            return Some((Tone::Title, vec![says]));
+        }
+        let lies = say!(self.language, "lies: {says}", "说谎：{says}");
+        Some((Tone::Fault, vec![lies, says, result.to_string()]))
     }
 
     fn answer_label(&self, client: &ChartClient, count: u32) -> (Tone, Vec<String>) {

@@ -139,10 +139,8 @@ impl<'a> Columns<'a> {
                 let gap = if all.is_empty() { 0.0 } else { gap };
                 all.push(Column { view: view.view, phase, gap, width, left: 0.0 });
             };
-            let is_waiting = view
-                .change
-                .as_ref()
-                .is_some_and(|it| matches!(it.decision, NewViewChoice::Waits(_)));
+            let decision = view.change.as_ref().map(|change| change.decision);
+            let is_waiting = matches!(decision, Some(NewViewChoice::Waits(_)));
             let is_open = index + 1 == self.views.len();
             let reaches = |phase| {
                 is_open

@@ -84,12 +84,9 @@ impl Painter<'_> {
         let is_byzantine = self.is_byzantine(p);
         let name = short_name(self.run, p, size, widest);
         let right = margin + bold_width(&name, size);
-        self.sheet.reserve(Rect { min: Point::new(0.0, y - 6.0), max: Point::new(right, y + 6.0) });
+        self.sheet.reserve(Rect::from_edges(0.0, y - 6.0, right, y + 6.0));
 
-        let reach = Rect {
-            min: Point::new(0.0, y - 14.0),
-            max: Point::new(self.columns.lines.left, y + 14.0),
-        };
+        let reach = Rect::from_edges(0.0, y - 14.0, self.columns.lines.left, y + 14.0);
         let grip =
             self.options.is_interactive.then(|| rect_element("phases-name-grip", reach, 4.0));
         let text = text_element("phases-text is-title", Point::new(margin, y + size * 0.33), name)
@@ -162,6 +159,7 @@ impl Painter<'_> {
 
     fn label_outage(&mut self, outage: &Outage, span: Span) {
         let (language, y) = (self.language, self.y(outage.process));
+        let beside_line = |x: f64| [Spot::start(x, y - 6.0), Spot::start(x, y + 15.0)];
         if outage.kind == OutageKind::Crash {
             let centre = Point::new(span.left + ((span.right - span.left) / 2.0).min(16.0), y);
             let area = Rect::from_centre(centre, 6.0, 9.0);
@@ -171,10 +169,7 @@ impl Painter<'_> {
 
             let crashes = say!(language, "crashes", "崩溃");
             let restarts = outage.end.map(|_| say!(language, "crashes, restarts", "崩溃后重启"));
-            let mut spots = vec![
-                Spot::start(area.max.x + 3.0, y - 6.0),
-                Spot::start(area.max.x + 3.0, y + 15.0),
-            ];
+            let mut spots = beside_line(area.max.x + 3.0).to_vec();
             spots.extend(Spot::around(&[area.grown_by(3.0)]));
             self.sheet.label(Tone::Fault, restarts.into_iter().chain([crashes]).collect(), spots);
             return;
@@ -187,8 +182,7 @@ impl Painter<'_> {
         let starts = (0..6)
             .map(|nth| span.left + 4.0 + 20.0 * f64::from(nth))
             .filter(|x| x + 10.0 < span.right);
-        let spots = starts.flat_map(|x| [Spot::start(x, y - 6.0), Spot::start(x, y + 15.0)]);
-        self.sheet.label(Tone::Title, vec![wording], spots.collect());
+        self.sheet.label(Tone::Title, vec![wording], starts.flat_map(beside_line).collect());
     }
 
     /// Returns the stretches from where a replica has prepared a request to where it reports it.

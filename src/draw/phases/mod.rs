@@ -347,12 +347,8 @@ impl<'a> Painter<'a> {
         let end = self.sheet.arrow((from, to), &self.colour(message.request), message.fate, id);
         self.crosses.extend((message.fate == Fate::Lost).then_some(end));
         if message.fate == Fate::InFlight {
-            let steps = (message.sent, self.run.step);
-            self.targets.push(ClickTarget {
-                item: message.id.clone(),
-                steps,
-                line: vec![from, end],
-            });
+            let (item, steps) = (message.id.clone(), (message.sent, self.run.step));
+            self.targets.push(ClickTarget { item, steps, line: vec![from, end] });
         }
         end
     }

@@ -113,6 +113,12 @@ impl Spot {
     }
 }
 
+/// Returns an area with a margin on its left and on its right.
+fn widened(area: Rect, margin: f64) -> Rect {
+    let Size { width, height } = area.size();
+    Rect::from_centre(area.centre(), width / 2.0 + margin, height / 2.0)
+}
+
 struct Label {
     tone: Tone,
     /// The wordings, from the best to the shortest. They may have several lines.
@@ -251,8 +257,7 @@ impl Sheet {
 
         // The counts of neighbouring tallies would otherwise read as one phrase.
         let gap = if tone == Tone::Plain { 5.0 } else { 0.0 };
-        let Size { width, height } = area.size();
-        self.reserve(Rect::from_centre(area.centre(), width / 2.0 + gap, height / 2.0));
+        self.reserve(widened(area, gap));
     }
 
     /// Draws the letter of a stop at a free corner of its mark.
@@ -282,20 +287,12 @@ impl Sheet {
         let further_lines = (size + 2.0) * (text.lines().count().max(1) - 1) as f64;
         let left = (spot.at.x - width * spot.share).min(self.width - EDGE - width).max(EDGE);
         let top = spot.at.y - size * 0.8 - if spot.rises { further_lines } else { 0.0 };
-        Rect {
-            min: Point::new(left, top),
-            max: Point::new(left + width, top + size + further_lines),
-        }
+        Rect::from_edges(left, top, left + width, top + size + further_lines)
     }
 
     fn is_free(&self, area: Rect) -> bool {
-        let padded = Rect::from_centre(
-            area.centre(),
-            area.size().width / 2.0 + 2.0,
-            area.size().height / 2.0,
-        );
         let is_inside = area.min.x >= 0.0 && area.max.x <= self.width;
-        is_inside && !self.taken.iter().any(|taken| taken.intersects(&padded))
+        is_inside && !widened(area, 2.0).intersects_any(&self.taken)
     }
 
     fn is_crossed(&self, area: Rect) -> bool {

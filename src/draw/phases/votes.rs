@@ -47,12 +47,8 @@ impl<'a> Painter<'a> {
         if !is_alone && !has_client && left < whole.right {
             let (number, x) = (view.view, f64::midpoint(left, whole.right));
             let title = [say!(language, "View {number}", "视图 {number}")];
-            self.sheet.write_best(
-                Tone::Title,
-                &title,
-                &[Spot::middle(x, self.frame.head + 17.0)],
-                f64::MAX,
-            );
+            let spot = Spot::middle(x, self.frame.head + 17.0);
+            self.sheet.write_best(Tone::Title, &title, &[spot], f64::MAX);
         }
 
         // A name stands over the tallies of its messages, or else over their arrows.
@@ -141,11 +137,8 @@ impl<'a> Painter<'a> {
                 }
                 Fate::Uncounted => {
                     let wording = vec![say!(self.language, "ignored", "被忽略")];
-                    self.sheet.label(
-                        Tone::Quiet,
-                        wording,
-                        Spot::around(&[Rect::from_centre(end, 4.0, 4.0)]),
-                    );
+                    let spots = Spot::around(&[Rect::from_centre(end, 4.0, 4.0)]);
+                    self.sheet.label(Tone::Quiet, wording, spots);
                 }
                 _ => {}
             }
@@ -179,11 +172,8 @@ impl<'a> Painter<'a> {
         };
         let base = Point::new(x, area.min.y - 2.5);
         self.sheet.add(Layer::Marks, path_element("phases-crown", CROWN).translated_to(base));
-        self.sheet.reserve(area.joined_with(&Rect::from_centre(
-            Point::new(x, base.y - 5.0),
-            7.0,
-            5.0,
-        )));
+        let crown = Rect::from_centre(Point::new(x, base.y - 5.0), 7.0, 5.0);
+        self.sheet.reserve(area.joined_with(&crown));
         if view.change.is_some() {
             return;
         }
@@ -206,12 +196,8 @@ impl<'a> Painter<'a> {
             _ => (Tone::Quiet, vec![say!(language, "primary", "主节点")]),
         };
         let above = Spot::above(Rect::from_centre(Point::new(x, base.y - 3.0), 7.0, 5.0));
-        let spots = [
-            Spot::above(Rect::from_centre(Point::new(x + 11.0, area.min.y), 0.0, 0.0))[1],
-            above[1],
-            above[0],
-        ];
-        self.sheet.label(tone, wordings, spots.into());
+        let beside = Spot::above(Rect::from_centre(Point::new(x + 11.0, area.min.y), 0.0, 0.0));
+        self.sheet.label(tone, wordings, vec![beside[1], above[1], above[0]]);
     }
 
     fn proposal_note(&self, mark: &ChartMark) -> Option<Vec<String>> {
@@ -352,11 +338,8 @@ impl<'a> Painter<'a> {
             let x = left + TALLY_PADDING + slot * (index as f64 + 0.5);
             let cell = Rect::from_centre(Point::new(x, y), slot / 2.0 - 0.7, half - 2.6);
             let voter = tally.voters.get(index);
-            parts.push(rect_element(
-                if voter.is_some() { "phases-vote" } else { "phases-slot" },
-                cell,
-                2.5,
-            ));
+            let class = if voter.is_some() { "phases-vote" } else { "phases-slot" };
+            parts.push(rect_element(class, cell, 2.5));
             let room = slot - 1.0;
             let name =
                 voter.filter(|_| is_named).map(|p| short_name(self.run, *p, MIN_FONT_SIZE, room));
@@ -472,10 +455,8 @@ impl<'a> Painter<'a> {
 
     pub(super) fn draw_check(&mut self, centre: Point) {
         let parts = [circle_element("", 6.0), path_element("", "M-2.7 0l2 2.1l3.4 -4")];
-        self.sheet.add(
-            Layer::Marks,
-            group_element("phases-check").translated_to(centre).with_children(parts),
-        );
+        let check = group_element("phases-check").translated_to(centre).with_children(parts);
+        self.sheet.add(Layer::Marks, check);
         self.sheet.reserve(Rect::from_centre(centre, 5.0, 5.0));
     }
 

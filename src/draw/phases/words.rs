@@ -71,12 +71,8 @@ impl Painter<'_> {
         let below =
             (self.frame.sentence_lines > 1).then(|| Spot::start(self.margin(), y + LINE_HEIGHT));
         if !omission.is_empty() {
-            self.sheet.write_best(
-                Tone::Quiet,
-                &[omission],
-                &Vec::from_iter(spots.into_iter().chain(below)),
-                f64::MAX,
-            );
+            let spots = Vec::from_iter(spots.into_iter().chain(below));
+            self.sheet.write_best(Tone::Quiet, &[omission], &spots, f64::MAX);
         }
     }
 

@@ -69,7 +69,7 @@ pub fn draw_histogram(counts: &[u64], published: &[u64], size: Size) -> SvgEleme
     for nth in 0..columns {
         let x = |part: f64| (nth as f64 + part) * step;
         let top = y(share(nth));
-        let bar = Rect { min: Point::new(x(0.15), top), max: Point::new(x(0.85), ground) };
+        let bar = Rect::from_edges(x(0.15), top, x(0.85), ground);
         parts.push(rect_element("bar", bar, 0.0));
         parts.push(text_element("middle", Point::new(x(0.5), size.height - 5.0), nth.to_string()));
         if share(nth) > 0.0 {
@@ -199,10 +199,8 @@ pub fn draw_measurements(view: &OverlayView, width: f64, language: Language) -> 
         column.add(draw_histogram(&measured.hops, theirs, size), 0.0, size.height);
         published.into_iter().for_each(|it| column.write("skew", &it.source));
     }
-    (
-        group_element("plot").with_attribute("font-size", 12).with_children(column.parts),
-        column.size.height,
-    )
+    let plot = group_element("plot").with_attribute("font-size", 12).with_children(column.parts);
+    (plot, column.size.height)
 }
 
 fn describe_nodes(view: &OverlayView, language: Language) -> String {

@@ -62,18 +62,15 @@ pub fn draw_large_ring(
     let is_thumbnail = size.height < 200.0;
     let radius =
         (size.height / 2.0 - if is_thumbnail { 26.0 } else { 48.0 }).min(size.width / 2.0 - 68.0);
-    let ring = RingPainter {
-        centre: Point::new(size.width / 2.0, size.height / 2.0),
-        radius,
-        ..RingPainter::default()
-    };
+    let centre = Rect::from_size(size).centre();
+    let ring = RingPainter { centre, radius, ..RingPainter::default() };
     let all: Vec<u32> = (0..outline.ids.len() as u32).collect();
     let picture = LargeOverlay {
         view,
         outline,
         language,
         size,
-        centre: ring.centre,
+        centre,
         radius,
         node_radius: (1.5 * radius / all.len() as f64).clamp(1.1, 4.5),
         position: &|node| ring.point(turn_of(outline, node), 0.0),
@@ -251,10 +248,8 @@ impl LargeOverlay<'_> {
         rows.extend(
             hops.map(|(number, hop)| row(number.to_string(), names.marked(hop.to, hop.shared))),
         );
-        rows.push(row(
-            say!(language, "key", "键"),
-            names.marked_key(&route.key, route.matched(count)),
-        ));
+        let key = names.marked_key(&route.key, route.matched(count));
+        rows.push(row(say!(language, "key", "键"), key));
         pen.ladder(f64::from(route.at) / FULL_TURN, &rows)
     }
 
@@ -279,11 +274,9 @@ impl LargeOverlay<'_> {
                 // The last hops end on one spot, where only the last node is named.
                 let is_apart =
                     named.iter().all(|other| distance(at(*other), at(node)) > MIN_NAMED_HOP);
-                let name = pen.name(
-                    at(node),
-                    &NodeName { parts: names.marked(node, marked(shared)), note },
-                    is_apart && (!has_ladder || node == route.from),
-                );
+                let is_needed = is_apart && (!has_ladder || node == route.from);
+                let name = NodeName { parts: names.marked(node, marked(shared)), note };
+                let name = pen.name(at(node), &name, is_needed);
                 pen.labels.extend(name.map(|name| name.with_class("on-route")));
                 named.push(node);
             }

@@ -100,10 +100,8 @@ impl LargeOverlay<'_> {
         let (mut informed, mut unaware) = (String::new(), String::new());
         let mut dot = |node: u32, at: Point, radius: f64| {
             let knows = event.knows(node, self.time()) == Some(true);
-            append_to_path(
-                &Primitive::Circle(at, radius),
-                if knows { &mut informed } else { &mut unaware },
-            );
+            let path = if knows { &mut informed } else { &mut unaware };
+            append_to_path(&Primitive::Circle(at, radius), path);
         };
         dot(row.leader, at, 4.0);
         for (direction, side) in [-1.0, 1.0].into_iter().zip(&row.sides) {

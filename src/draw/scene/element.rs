@@ -49,10 +49,8 @@ impl SvgElement {
     }
 
     pub fn translated_to(self, Point { x, y }: Point) -> Self {
-        self.with_attribute(
-            "transform",
-            format!("translate({} {})", round_to_tenths(x), round_to_tenths(y)),
-        )
+        let [x, y] = [x, y].map(round_to_tenths);
+        self.with_attribute("transform", format!("translate({x} {y})"))
     }
 
     /// Hides the element from screen readers.
@@ -112,14 +110,19 @@ pub fn tooltip_element(text: impl Into<String>) -> SvgElement {
 
 /// Creates the hatch pattern for paused processes. A drawing must contain it once.
 pub fn hatch_pattern() -> SvgElement {
-    let hatch = SvgElement::new("pattern", "")
-        .with_attribute("id", "hatch")
+    stripe_pattern("hatch", path_element("hatch", "M0 0v6"))
+}
+
+/// Defines a pattern that repeats a vertical `stripe` diagonally.
+pub fn stripe_pattern(id: &str, stripe: SvgElement) -> SvgElement {
+    let pattern = SvgElement::new("pattern", "")
+        .with_attribute("id", id)
         .with_attribute("width", 6)
         .with_attribute("height", 6)
         .with_attribute("patternUnits", "userSpaceOnUse")
         .with_attribute("patternTransform", "rotate(45)")
-        .with_children([path_element("hatch", "M0 0v6")]);
-    SvgElement::new("defs", "").with_children([hatch])
+        .with_children([stripe]);
+    SvgElement::new("defs", "").with_children([pattern])
 }
 
 /// Converts a circle or polygon to an element.

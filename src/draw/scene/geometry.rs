@@ -2,6 +2,7 @@
 
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::link::figure::TimeDirection;
+use std::ops::{Add, Mul, Sub};
 
 /// A point or an offset, in pixels from the left and from the top.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -20,6 +21,30 @@ impl Point {
     /// Exchanges the axes if time runs down.
     pub fn turned(self, time: TimeDirection) -> Self {
         if time.is_down() { Self::new(self.y, self.x) } else { self }
+    }
+}
+
+impl Add for Point {
+    type Output = Self;
+
+    fn add(self, offset: Self) -> Self {
+        Self::new(self.x + offset.x, self.y + offset.y)
+    }
+}
+
+impl Sub for Point {
+    type Output = Self;
+
+    fn sub(self, offset: Self) -> Self {
+        Self::new(self.x - offset.x, self.y - offset.y)
+    }
+}
+
+impl Mul<f64> for Point {
+    type Output = Self;
+
+    fn mul(self, factor: f64) -> Self {
+        Self::new(self.x * factor, self.y * factor)
     }
 }
 
@@ -60,42 +85,58 @@ pub fn vector_length(Point { x: dx, y: dy }: Point) -> f64 {
 
 /// Returns the distance between two points.
 pub fn distance(a: Point, b: Point) -> f64 {
-    vector_length(Point::new(a.x - b.x, a.y - b.y))
+    vector_length(a - b)
 }
 
 /// Returns the distance from a point to a line segment.
 pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
-    let segment = Point::new(to.x - from.x, to.y - from.y);
-    let off = Point::new(point.x - from.x, point.y - from.y);
+    let (segment, off) = (to - from, point - from);
     let square = segment.x * segment.x + segment.y * segment.y;
     let fraction =
         if square > 0.0 { (off.x * segment.x + off.y * segment.y) / square } else { 0.0 };
-    let fraction = fraction.clamp(0.0, 1.0);
-    vector_length(Point::new(off.x - segment.x * fraction, off.y - segment.y * fraction))
+    distance(off, segment * fraction.clamp(0.0, 1.0))
 }
 
 /// Returns the unit vector from `from` towards `to`.
 pub fn unit_direction(from: Point, to: Point) -> Point {
-    let (dx, dy) = (to.x - from.x, to.y - from.y);
-    let long = vector_length(Point::new(dx, dy)).max(0.1);
-    Point::new(dx / long, dy / long)
+    let length = distance(from, to).max(0.1);
+    Point::new((to.x - from.x) / length, (to.y - from.y) / length)
+}
+
+/// Returns the unit vector that points to the right of the line from `from` to `to`.
+pub fn unit_normal(from: Point, to: Point) -> Point {
+    let Point { x, y } = unit_direction(from, to);
+    Point::new(-y, x)
 }
 
 /// Interpolates linearly between two points.
 pub fn lerp(from: Point, to: Point, fraction: f64) -> Point {
-    Point::new(from.x + (to.x - from.x) * fraction, from.y + (to.y - from.y) * fraction)
+    from + (to - from) * fraction
+}
+
+/// Returns the mean of some points.
+pub fn centroid(points: &[Point]) -> Point {
+    let sum = points.iter().fold(Point::ZERO, |sum, point| sum + *point);
+    Point::new(sum.x / points.len() as f64, sum.y / points.len() as f64)
 }
 
 /// Returns the point `by` pixels before `to`, but not before the middle of the segment.
 pub fn point_before_end(from: Point, to: Point, by: f64) -> Point {
-    let Point { x: dx, y: dy } = unit_direction(from, to);
-    let by = by.min(distance(to, from) * 0.5);
-    Point::new(to.x - dx * by, to.y - dy * by)
+    to - unit_direction(from, to) * by.min(distance(to, from) * 0.5)
 }
 
 /// Returns the point on the unit circle at an angle given in turns, clockwise from the top.
 pub fn point_at_turn(turn: f64) -> Point {
     unit_circle_point((turn.rem_euclid(1.0) * 4_294_967_296.0) as u32)
+}
+
+/// Lists `count` offsets on each of some `rings` around the origin, the innermost first. A search
+/// for a free position tries them in turn.
+pub fn ring_offsets(rings: u32, spacing: f64, count: u32) -> impl Iterator<Item = Point> {
+    (0..rings * count).map(move |nth| {
+        let radius = f64::from(1 + nth / count) * spacing;
+        point_at_turn(f64::from(nth % count) / f64::from(count)) * radius
+    })
 }
 
 /// Returns the point on the unit circle at an angle of `part` / 2^32 turns, clockwise from the top.
@@ -130,6 +171,15 @@ impl Rect {
         Self { min: Point::new(x - across, y - down), max: Point::new(x + across, y + down) }
     }
 
+    /// Creates a rectangle from its centre and half its size.
+    pub fn around(centre: Point, half: Size) -> Self {
+        Self::from_centre(centre, half.width, half.height)
+    }
+
+    pub fn from_edges(left: f64, top: f64, right: f64, bottom: f64) -> Self {
+        Self { min: Point::new(left, top), max: Point::new(right, bottom) }
+    }
+
     /// Creates a rectangle with its top left corner at the origin.
     pub fn from_size(size: Size) -> Self {
         Self { min: Point::ZERO, max: Point::new(size.width, size.height) }
@@ -155,10 +205,7 @@ impl Rect {
     /// Returns the rectangle with a margin added on all sides.
     pub fn grown_by(&self, margin: f64) -> Self {
         let Self { min, max } = *self;
-        Self {
-            min: Point::new(min.x - margin, min.y - margin),
-            max: Point::new(max.x + margin, max.y + margin),
-        }
+        Self::from_edges(min.x - margin, min.y - margin, max.x + margin, max.y + margin)
     }
 
     /// Returns the distance to a point; 0 if the point is inside.
@@ -183,9 +230,8 @@ impl Rect {
         to_corners.into_iter().fold(self.distance_to(from).min(self.distance_to(to)), f64::min)
     }
 
-    pub fn translated_by(&self, Point { x: dx, y: dy }: Point) -> Self {
-        let Self { min, max } = *self;
-        Self { min: Point::new(min.x + dx, min.y + dy), max: Point::new(max.x + dx, max.y + dy) }
+    pub fn translated_by(&self, offset: Point) -> Self {
+        Self { min: self.min + offset, max: self.max + offset }
     }
 
     /// True if the rectangles overlap.
@@ -194,6 +240,10 @@ impl Rect {
             && other.min.x < self.max.x
             && self.min.y < other.max.y
             && other.min.y < self.max.y
+    }
+
+    pub fn intersects_any(&self, others: &[Self]) -> bool {
+        others.iter().any(|other| other.intersects(self))
     }
 
     /// True if `other` is entirely inside this rectangle.
@@ -218,13 +268,8 @@ pub fn side_of_line(from: Point, to: Point, at: Point) -> f64 {
 
 /// Extends the line through two points beyond the edges of a panel.
 pub fn extend_line(from: Point, to: Point, Size { width, height }: Size) -> (Point, Point) {
-    let (dx, dy) = (to.x - from.x, to.y - from.y);
-    let length = vector_length(Point::new(dx, dy)).max(0.1);
-    let reach = (width + height) / length;
-    (
-        Point::new(from.x - dx * reach, from.y - dy * reach),
-        Point::new(from.x + dx * reach, from.y + dy * reach),
-    )
+    let reach = (to - from) * ((width + height) / distance(from, to).max(0.1));
+    (from - reach, from + reach)
 }
 
 /// Returns the corners of the convex hull of the points, in order.
@@ -261,8 +306,8 @@ pub fn hull_contains(corners: &[Point], at: Point, near: f64) -> bool {
         || edges.into_iter().any(|(&a, &b)| distance_to_segment(at, a, b) < near)
 }
 
-/// Returns a minimum spanning tree of the points, as pairs of indexes.
-pub fn spanning_tree(points: &[Point]) -> Vec<(usize, usize)> {
+/// Returns the edges of a minimum spanning tree of the points.
+pub fn spanning_tree(points: &[Point]) -> Vec<(Point, Point)> {
     let mut joined = vec![0];
     let mut lines = Vec::new();
     while joined.len() < points.len() {
@@ -271,7 +316,7 @@ pub fn spanning_tree(points: &[Point]) -> Vec<(usize, usize)> {
         let length = |&(a, b): &(usize, usize)| distance(points[a], points[b]);
         let Some(line) = pairs.min_by(|a, b| length(a).total_cmp(&length(b))) else { break };
         joined.push(line.1);
-        lines.push(line);
+        lines.push((points[line.0], points[line.1]));
     }
     lines
 }
@@ -338,7 +383,8 @@ mod tests {
     fn spanning_tree_joins_nearest_points() {
         let points =
             [Point::ZERO, Point::new(10.0, 0.0), Point::new(11.0, 0.0), Point::new(1.0, 0.0)];
-        assert_eq!(spanning_tree(&points), [(0, 3), (3, 1), (1, 2)]);
+        let edges = [(0, 3), (3, 1), (1, 2)].map(|(a, b)| (points[a], points[b]));
+        assert_eq!(spanning_tree(&points), edges);
         assert!(spanning_tree(&[]).is_empty());
     }
 

@@ -32,16 +32,13 @@ pub struct Look {
 impl Look {
     /// Describes a surface on which these pictures are in view.
     pub fn new(surface: Surface, shown: &[ViewKind]) -> Self {
-        let has_log_grid = shown.contains(&ViewKind::Log);
-        let has_route = shown.contains(&ViewKind::Route);
-        let has_phases = shown.contains(&ViewKind::Phases);
         Self {
             surface,
             is_panel: false,
             has_second_picture: shown.len() > 1,
-            has_log_grid,
-            has_route,
-            has_phases,
+            has_log_grid: shown.contains(&ViewKind::Log),
+            has_route: shown.contains(&ViewKind::Route),
+            has_phases: shown.contains(&ViewKind::Phases),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, point_at_turn};
 use super::shape::{Primitive, arrowhead_shape};
-use super::svg::append_to_path;
+use super::svg::{append_to_path, put};
 
 /// A number rounded to one decimal place, for SVG attributes.
 pub struct Tenths(i64);
@@ -23,22 +23,28 @@ pub fn round_to_tenths(number: f64) -> Tenths {
 
 /// Returns the path of a line between two points.
 pub fn line_path(from: Point, to: Point) -> String {
-    format!(
-        "M{} {}L{} {}",
-        round_to_tenths(from.x),
-        round_to_tenths(from.y),
-        round_to_tenths(to.x),
-        round_to_tenths(to.y)
-    )
+    polyline_path(&[from, to])
+}
+
+/// Returns the path of straight lines through some points.
+pub fn polyline_path(points: &[Point]) -> String {
+    let mut path = String::new();
+    append_polyline(points, &mut path);
+    path
+}
+
+/// Appends straight lines through some points to path data.
+pub fn append_polyline(points: &[Point], path: &mut String) {
+    for (nth, point) in points.iter().enumerate() {
+        let command = if nth == 0 { 'M' } else { 'L' };
+        let [x, y] = [point.x, point.y].map(round_to_tenths);
+        put(path, format_args!("{command}{x} {y}"));
+    }
 }
 
 /// Returns the path of a circular arc between two angles, given in turns clockwise from the top.
-pub fn arc_path(Point { x, y }: Point, radius: f64, from: f64, to: f64) -> String {
-    let at = |turn: f64| {
-        let Point { x: dx, y: dy } = point_at_turn(turn);
-        Point::new(x + radius * dx, y + radius * dy)
-    };
-    let (a, b) = (at(from), at(to));
+pub fn arc_path(centre: Point, radius: f64, from: f64, to: f64) -> String {
+    let [a, b] = [from, to].map(|turn| centre + point_at_turn(turn) * radius);
     let large = u8::from(to - from > 0.5);
     let [ax, ay, bx, by, radius] = [a.x, a.y, b.x, b.y, radius].map(round_to_tenths);
     format!("M{ax} {ay}A{radius} {radius} 0 {large} 1 {bx} {by}")

@@ -1,6 +1,6 @@
 //! The primitive shapes of a drawing.
 
-use super::geometry::{Point, Rect, Size, distance, lerp, unit_direction};
+use super::geometry::{Point, Rect, Size, distance, lerp, unit_direction, unit_normal};
 use super::styles::shapes::{ShapeRole, ShapeTone};
 use bivalent_wire::link::figure::TimeDirection;
 use std::f64::consts::FRAC_1_SQRT_2;
@@ -36,12 +36,15 @@ pub enum Primitive {
 }
 
 impl Primitive {
-    /// Moves the shape down by `by` pixels.
-    pub(crate) fn shift_down(&mut self, by: f64) {
+    pub(crate) fn rectangle(area: Rect) -> Self {
+        Self::Box(area.min, area.size())
+    }
+
+    pub(crate) fn translate(&mut self, offset: Point) {
         match self {
-            Self::Line(from, to) => (from.y, to.y) = (from.y + by, to.y + by),
-            Self::Polygon(corners) => corners.iter_mut().for_each(|corner| corner.y += by),
-            Self::Circle(at, _) | Self::Box(at, _) | Self::Text { at, .. } => at.y += by,
+            Self::Line(from, to) => (*from, *to) = (*from + offset, *to + offset),
+            Self::Polygon(corners) => corners.iter_mut().for_each(|at| *at = *at + offset),
+            Self::Circle(at, _) | Self::Box(at, _) | Self::Text { at, .. } => *at = *at + offset,
         }
     }
 
@@ -83,15 +86,16 @@ const VALUE_SHAPES: [&[(i32, i32)]; 6] = [
 ];
 
 /// Returns the shape of a value's badge. It is the same in all drawings.
-pub fn value_shape(value: u32, Point { x, y }: Point, radius: f64) -> Primitive {
-    let corners = VALUE_SHAPES[value as usize % VALUE_SHAPES.len()];
-    if corners.is_empty() {
-        return Primitive::Circle(Point::new(x, y), radius);
+pub fn value_shape(value: u32, centre: Point, radius: f64) -> Primitive {
+    match VALUE_SHAPES[value as usize % VALUE_SHAPES.len()] {
+        [] => Primitive::Circle(centre, radius),
+        corners => scaled_polygon(corners, centre, radius),
     }
-    let fraction = radius / 1000.0;
-    let corner = |(dx, dy): &(i32, i32)| {
-        Point::new(x + f64::from(*dx) * fraction, y + f64::from(*dy) * fraction)
-    };
+}
+
+/// Returns a polygon whose corners are given in thousandths of `radius`.
+fn scaled_polygon(corners: &[(i32, i32)], centre: Point, radius: f64) -> Primitive {
+    let corner = |&(x, y): &(i32, i32)| centre + Point::new(x.into(), y.into()) * (radius / 1000.0);
     Primitive::Polygon(corners.iter().map(corner).collect())
 }
 
@@ -104,26 +108,21 @@ pub fn baseline_offset(value: u32, radius: f64) -> f64 {
 
 /// Returns an arrowhead that ends at `tip`.
 pub fn arrowhead_shape(from: Point, tip: Point, size: f64) -> Primitive {
-    let Point { x: ux, y: uy } = unit_direction(from, tip);
-    let (bx, by) = (tip.x - ux * size, tip.y - uy * size);
-    let (sx, sy) = (-uy * size * 0.42, ux * size * 0.42);
-    Primitive::Polygon(vec![tip, Point::new(bx + sx, by + sy), Point::new(bx - sx, by - sy)])
+    let base = tip - unit_direction(from, tip) * size;
+    let aside = unit_normal(from, tip) * size * 0.42;
+    Primitive::Polygon(vec![tip, base + aside, base - aside])
 }
 
 /// Returns a bar across the end of a line.
 pub fn end_bar_shape(from: Point, to: Point, size: f64) -> Primitive {
-    let Point { x: ux, y: uy } = unit_direction(from, to);
-    Primitive::Line(
-        Point::new(to.x - uy * size, to.y + ux * size),
-        Point::new(to.x + uy * size, to.y - ux * size),
-    )
+    let aside = unit_normal(from, to) * size;
+    Primitive::Line(to + aside, to - aside)
 }
 
 /// Returns a line parallel to the segment from `from` to `to`, offset by `by` pixels.
 pub fn parallel_line(from: Point, to: Point, by: f64) -> Primitive {
-    let Point { x: ux, y: uy } = unit_direction(from, to);
-    let moved = |Point { x, y }: Point| Point::new(x - uy * by, y + ux * by);
-    Primitive::Line(moved(from), moved(to))
+    let aside = unit_normal(from, to) * by;
+    Primitive::Line(from + aside, to + aside)
 }
 
 /// The corners of the jagged outline, on a unit circle, in thousandths.
@@ -151,28 +150,23 @@ const JAGS: [(i32, i32); 20] = [
 ];
 
 /// Returns the jagged outline that marks a Byzantine process or a forged message.
-pub fn jagged_outline(Point { x, y }: Point, radius: f64) -> Primitive {
-    let fraction = radius / 1000.0;
-    let corner = |(dx, dy): (i32, i32)| {
-        Point::new(x + f64::from(dx) * fraction, y + f64::from(dy) * fraction)
-    };
-    Primitive::Polygon(JAGS.map(corner).to_vec())
+pub fn jagged_outline(centre: Point, radius: f64) -> Primitive {
+    scaled_polygon(&JAGS, centre, radius)
 }
 
 /// Returns a zigzag line with amplitude `size` and at most 400 segments.
 pub fn zigzag(from: Point, to: Point, size: f64) -> Vec<Primitive> {
     let long = distance(to, from);
     let teeth = (long / (size * 2.0)).round().clamp(2.0, 400.0) as u32;
-    let Point { x: ux, y: uy } = unit_direction(from, to);
+    let normal = unit_normal(from, to);
     let corner = |nth: u32| {
-        let Point { x, y } = lerp(from, to, f64::from(nth) / f64::from(teeth));
         let aside = match nth {
             0 => 0.0,
             nth if nth == teeth => 0.0,
             nth if nth % 2 == 0 => size,
             _ => -size,
         };
-        Point::new(x - uy * aside, y + ux * aside)
+        lerp(from, to, f64::from(nth) / f64::from(teeth)) + normal * aside
     };
     (0..teeth).map(|nth| Primitive::Line(corner(nth), corner(nth + 1))).collect()
 }

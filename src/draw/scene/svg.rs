@@ -56,7 +56,7 @@ pub fn render_svg(picture: &SvgDocument<'_>) -> String {
 }
 
 /// Appends formatted text. Writing to a `String` cannot fail.
-fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
+pub(crate) fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
     let _ = text.write_fmt(what);
 }
 
@@ -83,16 +83,8 @@ pub fn append_to_path(form: &Primitive, path: &mut String) {
             put(path, format_args!("M{start}a{r} {r} 0 1 0 {two} 0a{r} {r} 0 1 0 -{two} 0z"));
         }
         Primitive::Box(Point { x, y }, Size { width, height }) => {
-            let right = format_number(x + width);
-            let bottom = format_number(y + height);
-            put(
-                path,
-                format_args!(
-                    "M{}H{right}V{bottom}H{}z",
-                    point(Point::new(*x, *y)),
-                    format_number(*x)
-                ),
-            );
+            let [left, top, right, bottom] = [*x, *y, x + width, y + height].map(format_number);
+            put(path, format_args!("M{left} {top}H{right}V{bottom}H{left}z"));
         }
         Primitive::Text { .. } => {}
     }
@@ -106,9 +98,7 @@ fn write_text(form: &Primitive, look: &ShapeStyle, theme: ColourTheme, to: &mut 
         TextAnchor::End => " text-anchor=\"end\"",
     };
     let bold = if *bold { " font-weight=\"600\"" } else { "" };
-    let x = format_number(at.x);
-    let y = format_number(at.y);
-    let size = format_number(*size);
+    let [x, y, size] = [at.x, at.y, *size].map(format_number);
     let text = escape(text);
 
     // SVG 1.1 paints a stroke over its fill, so the outline is a text of its own below the letters.
@@ -135,10 +125,8 @@ fn attributes(look: &ShapeStyle, theme: ColourTheme) -> String {
         put(&mut text, format_args!(" stroke=\"{}\" stroke-width=\"{width}\"", ink.hex(theme)));
     }
     if let Some((dash, gap)) = look.dash {
-        put(
-            &mut text,
-            format_args!(" stroke-dasharray=\"{} {}\"", format_number(dash), format_number(gap)),
-        );
+        let [dash, gap] = [dash, gap].map(format_number);
+        put(&mut text, format_args!(" stroke-dasharray=\"{dash} {gap}\""));
     }
     if look.opacity < 1.0 {
         put(&mut text, format_args!(" opacity=\"{}\"", hundredths(look.opacity)));

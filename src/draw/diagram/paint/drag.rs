@@ -31,7 +31,7 @@ impl DiagramPainter<'_> {
         let role = if ghost.is_blocked { ShapeRole::Blocked } else { ShapeRole::DragPreview };
         let start = Point::new(ghost.tail, from);
         let tip = Point::new(ghost.x, to);
-        self.add(role, Primitive::Line(start, tip));
+        self.add_line(role, start, tip);
         if ghost.is_blocked {
             cross(tip, 6.0).into_iter().for_each(|form| self.add(ShapeRole::Blocked, form));
         } else {

@@ -51,7 +51,7 @@ impl<'a> DiagramPainter<'a> {
             let to = Point::new(healed.min(self.right()), y);
             (to.x > from.x).then(|| PlacedWall { from, to, tone: self.lasting_tone(begins.step) })
         };
-        walls(layout.run, self.status_events()).into_iter().filter_map(place).collect()
+        walls(layout.run, layout.run.events.status_events()).into_iter().filter_map(place).collect()
     }
 
     pub(super) fn walls(&mut self, walls: &[PlacedWall]) {

@@ -3,7 +3,7 @@
 use super::DiagramPainter;
 use crate::diagram::names::NameBoxes;
 use crate::diagram::words::Words;
-use crate::scene::geometry::{Point, Size};
+use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::shape::{Primitive, Shape, TextAnchor, jagged_outline};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
 use crate::scene::text::{bold_width, text_width};
@@ -28,15 +28,11 @@ impl DiagramPainter<'_> {
         let right = self.right();
         let floor = self.plot_bottom();
         let bottom = self.camera().size.height;
-        self.add(
-            ShapeRole::Margin,
-            Primitive::Box(Point::new(0.0, floor), Size::new(right, bottom - floor)),
-        );
+        let below = Rect::from_edges(0.0, floor, right, bottom);
+        self.add(ShapeRole::Margin, Primitive::rectangle(below));
         if bottom - floor > SMALL_FONT_SIZE {
-            self.add(
-                ShapeRole::Rule,
-                Primitive::Line(Point::new(self.left(), floor), Point::new(right, floor)),
-            );
+            let [from, to] = [self.left(), right].map(|x| Point::new(x, floor));
+            self.add_line(ShapeRole::Rule, from, to);
             self.axis_labels();
         }
         if self.marks.show_current_step && self.layout.plan().is_none() {
@@ -65,7 +61,7 @@ impl DiagramPainter<'_> {
             false => Point::new(self.left() + words.half.width, words.half.height),
         };
         let area = words.area(at);
-        self.shapes.push(Shape::plain(ShapeRole::Margin, Primitive::Box(area.min, area.size())));
+        self.shapes.push(Shape::plain(ShapeRole::Margin, Primitive::rectangle(area)));
         self.write(ShapeRole::AxisLabel, &words, at);
     }
 
@@ -104,11 +100,8 @@ impl DiagramPainter<'_> {
                 {
                     let title = capitalize(&role.title);
                     let size = ((room - 2.0) / text_width(&title, 1.0)).min(SMALL_FONT_SIZE);
-                    self.write(
-                        ShapeRole::AxisLabel,
-                        &Words::line(&title, size, false),
-                        Point::new(at.x, at.y + 23.0),
-                    );
+                    let title = Words::line(&title, size, false);
+                    self.write(ShapeRole::AxisLabel, &title, Point::new(at.x, at.y + 23.0));
                 }
                 continue;
             }
@@ -172,10 +165,7 @@ impl DiagramPainter<'_> {
         for nth in first..=last.min(first + 1000) {
             let unit = nth as f64 * step;
             let x = camera.axis_to_x(unit);
-            self.add(
-                ShapeRole::Rule,
-                Primitive::Line(Point::new(x, floor), Point::new(x, floor + 4.0)),
-            );
+            self.add_line(ShapeRole::Rule, Point::new(x, floor), Point::new(x, floor + 4.0));
             let number = Words::line(&format_axis_label(unit, camera.axis), SMALL_FONT_SIZE, false);
             self.write(ShapeRole::AxisLabel, &number, self.axis_point(x));
         }
@@ -184,22 +174,18 @@ impl DiagramPainter<'_> {
     /// Draws the label of the current step on the axis.
     fn cursor_label(&mut self) {
         let x = self.layout.current_x();
-        let name = format_axis_label(
-            self.layout.run.current_position(self.camera().axis),
-            self.camera().axis,
-        );
+        let axis = self.camera().axis;
+        let name = format_axis_label(self.layout.run.current_position(axis), axis);
         let (words, at) = (Words::line(&name, SMALL_FONT_SIZE, false), self.axis_point(x));
         let area = words.area(at).grown_by(2.0);
-        self.shapes
-            .push(Shape::plain(ShapeRole::CursorLabel, Primitive::Box(area.min, area.size())));
+        self.shapes.push(Shape::plain(ShapeRole::CursorLabel, Primitive::rectangle(area)));
         self.write(ShapeRole::CursorLabelText, &words, at);
     }
 }
 
 /// Returns the smallest round tick interval that is at least `least` units.
 fn round_step(least: f64, axis: DiagramAxis) -> f64 {
-    let smallest = if axis == DiagramAxis::Time { 100.0 } else { 1.0 };
-    let mut step: f64 = smallest;
+    let mut step: f64 = if axis == DiagramAxis::Time { 100.0 } else { 1.0 };
     for factor in [2.0, 2.5, 2.0].into_iter().cycle() {
         if step >= least || step > 1e15 {
             break;

@@ -157,6 +157,10 @@ impl<'a> DiagramPainter<'a> {
         self.extend([Shape::plain(role, form)]);
     }
 
+    fn add_line(&mut self, role: ShapeRole, from: Point, to: Point) {
+        self.add(role, Primitive::Line(from, to));
+    }
+
     /// Adds shapes whose x axis is time.
     fn extend(&mut self, shapes: impl IntoIterator<Item = Shape>) {
         for mut shape in shapes {
@@ -224,6 +228,10 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
+    fn node_tone(&self, node: &PlanNode) -> ShapeTone {
+        self.tone_in_focus(node.step, node.step, node.is_focused)
+    }
+
     /// Returns the x coordinate at which the process lines end.
     fn end(&self) -> f64 {
         let end = self.camera().axis_to_x(self.layout.run.end_position(self.camera().axis));
@@ -254,11 +262,8 @@ impl<'a> DiagramPainter<'a> {
     fn bars(&mut self, bars: &[(Bar, Rect)], of_values: bool) {
         for (bar, area) in bars.iter().filter(|it| (it.0.tone == BarTone::Value) == of_values) {
             for (result, tone) in self.bar_looks(bar) {
-                self.extend(bar.roles(result).map(|role| Shape {
-                    role,
-                    tone,
-                    form: bar.outline(*area),
-                }));
+                let shape = |role| Shape { role, tone, form: bar.outline(*area) };
+                self.extend(bar.roles(result).map(shape));
             }
         }
     }
@@ -282,11 +287,8 @@ impl<'a> DiagramPainter<'a> {
                 self.extend([Shape { role, tone, form: Primitive::Line(at, end) }]);
                 lines.push((at.turned(camera.time), end.turned(camera.time)));
             }
-            self.extend([Shape {
-                role: ShapeRole::CursorLabel,
-                tone,
-                form: Primitive::Circle(at, 4.0),
-            }]);
+            let form = Primitive::Circle(at, 4.0);
+            self.extend([Shape { role: ShapeRole::CursorLabel, tone, form }]);
         }
         lines
     }
@@ -297,18 +299,14 @@ impl<'a> DiagramPainter<'a> {
         let rows = self.camera().rows;
         let turns = self.status_changes();
         let byzantine_since = self.byzantine_onsets();
+        let start =
+            if self.layout.plan().is_some() { self.left() } else { self.camera().axis_to_x(0.0) };
         let end = self.end();
         let first = self.shapes.len();
         for row in 0..rows {
             let Some(process) = self.layout.run.process_at(row) else { continue };
             let y = self.camera().row_to_y(row);
-            let mut from = if self.layout.plan().is_some() {
-                self.left()
-            } else {
-                self.camera().axis_to_x(0.0)
-            };
-            let (born, destroyed) = self.lifetime(process, from, end, y);
-            from = born;
+            let (mut from, destroyed) = self.lifetime(process, start, end, y);
             let mut state = LineState::Up;
             for (x, next) in turns.get(&process).into_iter().flatten() {
                 self.line_segment(state, from, *x, y);
@@ -335,7 +333,7 @@ impl<'a> DiagramPainter<'a> {
     /// Returns the x coordinates at which each process crashed, recovered, paused or resumed.
     fn status_changes(&self) -> BTreeMap<u32, Vec<(f64, LineState)>> {
         let mut turns: BTreeMap<u32, Vec<(f64, LineState)>> = BTreeMap::new();
-        for event in self.status_events() {
+        for event in self.layout.run.events.status_events() {
             let state = match event.turn {
                 Some(StatusChange::Crash) => LineState::Down,
                 Some(StatusChange::Pause) => LineState::Paused,
@@ -352,19 +350,12 @@ impl<'a> DiagramPainter<'a> {
     /// Returns the x coordinate at which each Byzantine process became Byzantine.
     fn byzantine_onsets(&self) -> BTreeMap<u32, f64> {
         let mut since = BTreeMap::new();
-        for event in self.status_events() {
+        for event in self.layout.run.events.status_events() {
             for process in &event.turned {
                 since.entry(*process).or_insert(self.layout.event_x(event));
             }
         }
         since
-    }
-
-    /// Returns the events that change a process's status, make it Byzantine or change a partition.
-    fn status_events(&self) -> impl Iterator<Item = &'a EventView> {
-        let events = self.layout.run.events;
-        let steps = events.chunks().flat_map(|(_, chunk)| &chunk.status_steps);
-        steps.filter_map(|step| events.get(step)).map(|event| &**event)
     }
 
     fn line_segment(&mut self, state: LineState, from: f64, to: f64, y: f64) {
@@ -382,7 +373,7 @@ impl<'a> DiagramPainter<'a> {
         let from = from.max(self.left() - 10.0);
         let to = to.min(self.right() + 10.0);
         if to > from {
-            self.add(role, Primitive::Line(Point::new(from, y), Point::new(to, y)));
+            self.add_line(role, Point::new(from, y), Point::new(to, y));
         }
     }
 
@@ -490,11 +481,8 @@ impl<'a> DiagramPainter<'a> {
             add(ShapeRole::HoldBar, hold_bar(from, end, detail.head));
         }
         // In a plan, the labels at both ends show the value.
-        if let Some(mark) = self
-            .layout
-            .look(arrow.mark)
-            .filter(|_| detail.spacing >= 14.0 && self.layout.plan().is_none())
-        {
+        let shows_value = detail.spacing >= 14.0 && self.layout.plan().is_none();
+        if shows_value && let Some(mark) = self.layout.look(arrow.mark) {
             let time = self.camera().time;
             let mut form = value_shape(mark, lerp(from, end, 0.5).turned(time), 3.6);
             form.turn(time);
@@ -511,7 +499,7 @@ impl<'a> DiagramPainter<'a> {
         if self.marks.show_current_step {
             let x = self.layout.current_x();
             let floor = self.plot_bottom();
-            self.add(ShapeRole::Cursor, Primitive::Line(Point::new(x, 4.0), Point::new(x, floor)));
+            self.add_line(ShapeRole::Cursor, Point::new(x, 4.0), Point::new(x, floor));
         }
         if self.layout.detail.is_zoomed_out {
             self.ticks();
@@ -526,7 +514,7 @@ impl<'a> DiagramPainter<'a> {
         let mut dots = Vec::new();
         let has_dot = |node: &PlanNode| !node.is_in_bar && !node.is_loss && !node.values.is_on_band;
         for (node, at) in layout.visible_nodes().filter(|(node, _)| has_dot(node)) {
-            let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
+            let tone = self.node_tone(node);
             let is_ignored =
                 layout.run.events.get(&node.step).is_some_and(|it| it.ignored.is_some());
             let role =
@@ -555,12 +543,8 @@ impl<'a> DiagramPainter<'a> {
             let y = f64::from_bits(y);
             for (from, to) in spans {
                 let corner = Point::new(from - 0.5, y - high * 0.5);
-                let sides = Size::new(to - from + 1.0, high);
-                self.extend([Shape {
-                    role: ShapeRole::Tick,
-                    tone,
-                    form: Primitive::Box(corner, sides),
-                }]);
+                let form = Primitive::Box(corner, Size::new(to - from + 1.0, high));
+                self.extend([Shape { role: ShapeRole::Tick, tone, form }]);
             }
         }
     }
@@ -575,10 +559,8 @@ impl<'a> DiagramPainter<'a> {
                 let high = self.layout.detail.dot * 1.6;
                 for row in 0..self.camera().rows {
                     let y = self.camera().row_to_y(row);
-                    add(
-                        ShapeRole::Cross,
-                        Primitive::Line(Point::new(x, y - high), Point::new(x, y + high)),
-                    );
+                    let [top, bottom] = [y - high, y + high].map(|y| Point::new(x, y));
+                    add(ShapeRole::Cross, Primitive::Line(top, bottom));
                 }
             } else {
                 let at = self.layout.event_point(event);
@@ -595,24 +577,19 @@ impl<'a> DiagramPainter<'a> {
         let Some(cut) = self.marks.cut else { return };
         let layout = self.layout;
         for (event, message) in cut.crossing_messages(layout.run).orphans {
-            let from = layout.step_x(message.sent_step).zip(layout.process_y(message.from));
-            let to = layout.event_point(event);
-            from.into_iter().for_each(|(x, y)| {
-                self.add(ShapeRole::Blocked, Primitive::Line(Point::new(x, y), to))
-            });
+            let Some(x) = layout.step_x(message.sent_step) else { continue };
+            let Some(y) = layout.process_y(message.from) else { continue };
+            self.add_line(ShapeRole::Blocked, Point::new(x, y), layout.event_point(event));
         }
         let high = self.camera().row_height * 0.3;
         let all = (0..self.camera().rows).filter_map(|row| layout.run.process_at(row));
         let mut last = None;
         for Point { x, y } in all.filter_map(|process| cut.crossing_point(&layout, process)) {
-            let from = last.replace(Point::new(x, y + high));
-            from.into_iter().for_each(|from| {
-                self.add(ShapeRole::Cut, Primitive::Line(from, Point::new(x, y - high)))
-            });
-            self.add(
-                ShapeRole::Cut,
-                Primitive::Line(Point::new(x, y - high), Point::new(x, y + high)),
-            );
+            let (top, bottom) = (Point::new(x, y - high), Point::new(x, y + high));
+            if let Some(previous) = last.replace(bottom) {
+                self.add_line(ShapeRole::Cut, previous, top);
+            }
+            self.add_line(ShapeRole::Cut, top, bottom);
         }
     }
 }
@@ -620,11 +597,8 @@ impl<'a> DiagramPainter<'a> {
 /// Returns the bar drawn in front of an arrowhead to show that the message is held back from
 /// delivery.
 fn hold_bar(from: Point, end: Point, size: f64) -> Primitive {
-    let Point { x: ux, y: uy } = unit_direction(from, end);
-    let out = size * 0.5;
-    let side = size * 0.8;
-    let tip = Point::new(end.x + ux * out, end.y + uy * out);
-    end_bar_shape(from, tip, side)
+    let tip = end + unit_direction(from, end) * (size * 0.5);
+    end_bar_shape(from, tip, size * 0.8)
 }
 
 /// True if the event has a mark on a process line. Idle steps and the start have none.

@@ -25,14 +25,10 @@ impl<'a> DiagramPainter<'a> {
 
     /// Returns the area on the screen of a step's event, or else of the end of its message.
     fn area_of(&self, step: u32) -> Option<Rect> {
-        let nodes = self.layout.visible_nodes().filter(|(node, _)| node.step == step);
-        let area = match nodes.min_by_key(|(node, _)| node.label.is_none()) {
-            Some((node, at)) => node.area(at),
-            None => {
-                let arrow = self.layout.visible_arrows().into_iter().find(|it| it.ended == step)?;
-                Rect::from_centre(arrow.to, 5.0, 5.0)
-            }
-        };
+        let area = self.layout.area_of_step(step).or_else(|| {
+            let arrow = self.layout.visible_arrows().find(|it| it.ended == step)?;
+            Some(Rect::from_centre(arrow.to, 5.0, 5.0))
+        })?;
         Some(turned_area(self.camera().time, area))
     }
 

@@ -134,10 +134,7 @@ impl<'a> DiagramPainter<'a> {
             if let Some(area) = words.reserve_clearest(text, spots) {
                 let background = [(ShapeRole::Margin, rounded_box(area, 3.0))];
                 let parts = background.into_iter().chain(text.parts(area.centre()));
-                words.extend(toned(
-                    parts,
-                    self.tone_in_focus(node.step, node.step, node.is_focused),
-                ));
+                words.extend(toned(parts, self.node_tone(node)));
             }
         }
     }
@@ -159,17 +156,10 @@ impl<'a> DiagramPainter<'a> {
         let needed: Vec<Rect> = planned.chain(notes).collect();
         for (nth, (arrow, label, tone)) in labelled.into_iter().enumerate() {
             let area = |spot: &ArrowSpot| spot.area(&label.text, arrow.from, arrow.to, time);
-            let better = label
-                .better
-                .iter()
-                .map(area)
-                .filter(|it| has_room(it, arrow.to, &needed[nth + 1..]));
-            let detours = DETOURS.map(|by| {
-                area(&ArrowSpot {
-                    fraction: (label.spot.fraction + by).clamp(0.05, 0.95),
-                    ..label.spot
-                })
-            });
+            let better = label.better.iter().map(area);
+            let better = better.filter(|it| has_room(it, arrow.to, &needed[nth + 1..]));
+            let fractions = DETOURS.map(|by| (label.spot.fraction + by).clamp(0.05, 0.95));
+            let detours = fractions.map(|fraction| area(&ArrowSpot { fraction, ..label.spot }));
             let spots = better.chain(detours).map(|it| turned_area(time, it));
             if let Some(area) = words.reserve_first(&label.text, spots) {
                 let pill = outlined_box(area, 9.0, arrow.colour);
@@ -181,7 +171,7 @@ impl<'a> DiagramPainter<'a> {
     /// Draws the box that begins a segment if time runs down.
     fn band_box(&self, words: &mut Annotations<'a>, placed: &PlacedSegment<'a>, text: &NodeText) {
         let area = turned_area(self.camera().time, text.area.translated_by(placed.at));
-        if words.reserve_band(&text.text, Some(area)).is_none() {
+        if words.reserve_first(&text.text, Some(area)).is_none() {
             return;
         }
         let form = rounded_box(area, CORNER_RADIUS);
@@ -205,7 +195,7 @@ impl<'a> DiagramPainter<'a> {
         let best =
             spots.enumerate().min_by_key(|(nth, area)| nth + SLIDES_PER_ARROW * crossings(area));
         let is_crossed = best.is_some_and(|(_, area)| crossings(&area) > 0);
-        let Some(area) = words.reserve_band(&text.text, best.map(|(_, area)| area)) else {
+        let Some(area) = words.reserve_first(&text.text, best.map(|(_, area)| area)) else {
             return;
         };
         let patch =

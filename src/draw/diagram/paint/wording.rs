@@ -30,12 +30,11 @@ impl<'a> DiagramPainter<'a> {
         let (layout, time) = (self.layout, self.camera().time);
         if layout.plan().is_some() {
             let labelled = layout.visible_nodes().filter_map(|(node, at)| {
-                let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
                 Some(PlacedLabel {
                     step: node.step,
                     at: node.area(at).centre().turned(time),
                     label: node.label.as_ref()?,
-                    tone,
+                    tone: self.node_tone(node),
                     is_in_bar: node.is_in_bar,
                 })
             });
@@ -43,22 +42,17 @@ impl<'a> DiagramPainter<'a> {
         }
         let mut labels = Vec::new();
         for event in layout.visible_events() {
-            let is_main = |label| main_label(event, label).map(|it| (label, it));
             let mut processes: Vec<u32> = event.labels.iter().map(|label| label.process).collect();
             processes.dedup();
-            for (process, label) in processes.into_iter().filter_map(is_main) {
-                let is_drawn = !layout.detail.is_zoomed_out || label.tone == LabelTone::Final;
-                let y = layout
-                    .process_y(process)
-                    .filter(|_| is_drawn && label.tone != LabelTone::Clock);
+            for process in processes {
+                let Some(label) = main_label(event, process) else { continue };
+                let is_legible = !layout.detail.is_zoomed_out || label.tone == LabelTone::Final;
+                let is_drawn = is_legible && label.tone != LabelTone::Clock;
+                let Some(y) = layout.process_y(process).filter(|_| is_drawn) else { continue };
+
                 let (step, tone) = (event.step, self.tone(event.step, event.step));
-                labels.extend(y.map(|y| PlacedLabel {
-                    step,
-                    at: Point::new(layout.event_x(event), y).turned(time),
-                    is_in_bar: false,
-                    label,
-                    tone,
-                }));
+                let at = Point::new(layout.event_x(event), y).turned(time);
+                labels.push(PlacedLabel { step, at, label, tone, is_in_bar: false });
             }
         }
         labels
@@ -140,12 +134,8 @@ impl<'a> DiagramPainter<'a> {
             let is_evident = !segments.is_empty();
             let is_titled = marks.focus.contains(&stop.step) && !is_evident
                 || layout.plan().is_none() && !has_timestamps;
-            titles.extend(
-                words
-                    .stop(letter, stop, at, tone)
-                    .filter(|_| is_titled)
-                    .map(|at| (at, &stop.title, tone)),
-            );
+            let badge = words.stop(letter, stop, at, tone);
+            titles.extend(badge.filter(|_| is_titled).map(|at| (at, &stop.title, tone)));
         }
         for (at, title, tone) in titles {
             words.remark(at, Size::new(9.0, 8.0), Remark::Words(title), ShapeRole::Label, tone);
@@ -200,22 +190,16 @@ impl<'a> DiagramPainter<'a> {
 
     /// Returns the position of a step's event on the screen, if it is drawn.
     fn point_of(&self, step: u32) -> Option<Point> {
-        let point = match self.layout.plan() {
-            Some(_) => self
-                .layout
-                .visible_nodes()
-                .filter(|(node, _)| node.step == step)
-                .min_by_key(|(node, _)| node.label.is_none())
-                .map(|(node, at)| node.area(at).centre()),
-            None => self
-                .layout
-                .run
-                .events
-                .get(&step)
-                .filter(|it| it.process.is_none_or(|p| self.layout.run.row(p).is_some()))
-                .map(|event| self.layout.event_point(event)),
+        let layout = self.layout;
+        let point = if layout.plan().is_some() {
+            layout.area_of_step(step)?.centre()
+        } else {
+            let is_shown = |process| layout.run.row(process).is_some();
+            let event =
+                layout.run.events.get(&step).filter(|it| it.process.is_none_or(is_shown))?;
+            layout.event_point(event)
         };
-        point.map(|at| at.turned(self.camera().time))
+        Some(point.turned(self.camera().time))
     }
 
     /// Outlines the operations and events that are evidence for a verdict. A figure outlines only the
@@ -276,26 +260,18 @@ impl<'a> DiagramPainter<'a> {
         let nodes = self.layout.visible_nodes().filter(|(node, _)| node.step > 0);
         processes
             .extend(nodes.filter(|(node, _)| steps.contains(&node.step)).map(|it| it.0.process));
+        let margin = if is_recorded { 2.5 } else { 6.5 };
         for step in steps {
-            self.ring(
-                ShapeRole::Witness,
-                tone,
-                step,
-                half(step),
-                if is_recorded { 2.5 } else { 6.5 },
-            );
+            self.ring(ShapeRole::Witness, tone, step, half(step), margin);
         }
         processes
     }
 
     fn ring(&mut self, role: ShapeRole, tone: ShapeTone, step: u32, half: Size, margin: f64) {
         if let Some(at) = self.point_of(step).filter(|_| step > 0) {
-            let area = Rect::from_centre(at, half.width, half.height).grown_by(margin);
-            self.shapes.push(Shape {
-                role,
-                tone,
-                form: rounded_box(area, half.width.min(half.height) + margin),
-            });
+            let area = Rect::around(at, half).grown_by(margin);
+            let form = rounded_box(area, half.width.min(half.height) + margin);
+            self.shapes.push(Shape { role, tone, form });
         }
     }
 
@@ -358,11 +334,8 @@ impl<'a> DiagramPainter<'a> {
                 anchor: TextAnchor::Middle,
                 bold: true,
             };
-            self.shapes.push(Shape {
-                role: ShapeRole::Label,
-                tone: self.tone(event.step, event.step),
-                form,
-            });
+            let tone = self.tone(event.step, event.step);
+            self.shapes.push(Shape { role: ShapeRole::Label, tone, form });
         }
     }
 }

@@ -71,12 +71,8 @@ impl<'a> Bands<'a> {
         }
         let across = picture.size.turned(camera.time).height;
         for &[from, to] in edges.array_windows().skip(1).step_by(2) {
-            let area = turned_area(
-                camera.time,
-                Rect { min: Point::new(from, 2.0), max: Point::new(to, across - 2.0) },
-            );
-            picture.shapes.insert(0, Shape::plain(ShapeRole::Band, rounded_box(area, 6.0)));
-            picture.layers = picture.layers.map(|start| start + 1);
+            let area = turned_area(camera.time, Rect::from_edges(from, 2.0, to, across - 2.0));
+            picture.insert_behind(0, Shape::plain(ShapeRole::Band, rounded_box(area, 6.0)));
         }
         let left = self.options.padding() - 6.0;
         for (nth, note) in notes.iter().enumerate().filter(|_| is_listed) {

@@ -45,20 +45,12 @@ pub fn of_run(run: DiagramInput<'_>, language: Language) -> Vec<Entry> {
 }
 
 /// Returns a sample of a mark, around a point.
-fn sample(role: ShapeRole, Point { x, y }: Point) -> Vec<(ShapeRole, Primitive)> {
-    let (from, to) = (Point::new(x - SYMBOL_WIDTH / 2.0, y), Point::new(x + SYMBOL_WIDTH / 2.0, y));
-    let line = Primitive::Line(from, to);
+fn sample(role: ShapeRole, centre: Point) -> Primitive {
+    let reach = Point::new(SYMBOL_WIDTH / 2.0, 0.0);
     match role {
-        ShapeRole::Hollow | ShapeRole::CursorLabel => {
-            vec![(role, Primitive::Circle(Point::new(x, y), 4.0))]
-        }
-        ShapeRole::ValueLine(_) | ShapeRole::Witness | ShapeRole::WaitingBar => {
-            vec![(
-                role,
-                rounded_box(Rect::from_centre(Point::new(x, y), SYMBOL_WIDTH / 2.0, 5.0), 3.0),
-            )]
-        }
-        _ => vec![(role, line)],
+        ShapeRole::CursorLabel => Primitive::Circle(centre, 4.0),
+        ShapeRole::WaitingBar => rounded_box(Rect::from_centre(centre, reach.x, 5.0), 3.0),
+        _ => Primitive::Line(centre - reach, centre + reach),
     }
 }
 
@@ -78,7 +70,9 @@ pub fn append(picture: &mut DiagramPicture, entries: Vec<Entry>, padding: f64) {
             (x, top) = (padding, picture.size.height);
         }
         let mut forms = match symbol {
-            Symbol::Shape(role) => sample(role, Point::new(x + SYMBOL_WIDTH / 2.0, top + 7.5)),
+            Symbol::Shape(role) => {
+                vec![(role, sample(role, Point::new(x + SYMBOL_WIDTH / 2.0, top + 7.5)))]
+            }
             Symbol::Text(text) => {
                 let text = Words::line(&text, FONT_SIZE, true);
                 text.anchored(Point::new(x, top + 7.5), TextAnchor::Start)

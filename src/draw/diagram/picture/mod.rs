@@ -174,6 +174,12 @@ impl DiagramPicture {
         }
     }
 
+    /// Inserts a shape below the bars.
+    fn insert_behind(&mut self, index: usize, shape: Shape) {
+        self.shapes.insert(index, shape);
+        self.layers = self.layers.map(|start| start + 1);
+    }
+
     /// True if the diagram has had to leave out words, or to give its events much less room.
     pub fn is_cramped(&self) -> bool {
         !self.dropped_words.is_empty() || self.camera.scale < MIN_READABLE_SCALE

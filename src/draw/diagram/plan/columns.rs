@@ -100,10 +100,8 @@ fn share_lines(a: &Rect, b: &Rect) -> bool {
 fn stagger(column: impl Iterator<Item = Unplaced>) -> Vec<Vec<Unplaced>> {
     let mut parts: Vec<Vec<Unplaced>> = Vec::new();
     for one in column {
-        match parts
-            .last_mut()
-            .filter(|part| !part.iter().any(|it| share_lines(&it.claim, &one.claim)))
-        {
+        let touches = |other: &Unplaced| share_lines(&other.claim, &one.claim);
+        match parts.last_mut().filter(|part| !part.iter().any(touches)) {
             Some(part) => part.push(one),
             None => parts.push(vec![one]),
         }
@@ -221,12 +219,8 @@ impl Placer<'_> {
     }
 
     fn words_of(&self, arrow: &PlanArrow) -> Option<(Words, bool)> {
-        Some(Words::of_arrow(
-            arrow.text.as_ref()?,
-            arrow.is_timestamp,
-            self.options.time,
-            self.options.row_height,
-        ))
+        let PlanOptions { time, row_height, .. } = self.options;
+        Some(Words::of_arrow(arrow.text.as_ref()?, arrow.is_timestamp, time, row_height))
     }
 
     fn measure(&self, event: usize, outgoing: &[&PlanArrow]) -> Unplaced {
@@ -483,7 +477,7 @@ impl Placer<'_> {
 
         let width = self.run.cache.rows() as f64 * row_height;
         let end = start + NOTE_GAP + 2.0 * Words::of_note(&note.text, width).half.height;
-        self.claims.push(Rect { min: Point::new(start, -row_height), max: Point::new(end, width) });
+        self.claims.push(Rect::from_edges(start, -row_height, end, width));
         self.plan.length = self.plan.length.max(end);
     }
 

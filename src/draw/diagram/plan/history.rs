@@ -216,12 +216,8 @@ impl HistoryPlanner<'_> {
             let of = self.value_lines.partition_point(|(object, _)| *object < operation.of);
             let object = self.value_lines.get(of).map(|(_, line)| *line);
             let new = held.get(of).and_then(|(value, _)| apply(operation, value));
-            plan.points.push(LinearizationPoint {
-                process: operation.client,
-                position,
-                object,
-                sets: new.is_some(),
-            });
+            let (process, sets) = (operation.client, new.is_some());
+            plan.points.push(LinearizationPoint { process, position, object, sets });
             if let Some((line, new)) = object.zip(new) {
                 let (old, since) = std::mem::replace(&mut held[of], (new, position));
                 plan.bars.push(self.value_bar(line, &old, (since, position)));

@@ -145,7 +145,7 @@ pub struct PlanNode {
 impl PlanNode {
     /// Returns the area of the event, given its point on the line.
     pub fn area(&self, Point { x, y }: Point) -> Rect {
-        Rect::from_centre(Point::new(x, y + self.shift), self.half.width, self.half.height)
+        Rect::around(Point::new(x, y + self.shift), self.half)
     }
 
     /// True if the event is larger than a dot, so that arrows avoid it.
@@ -190,7 +190,7 @@ pub struct LinearizationPoint {
 }
 
 /// A message that is drawn.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct PlanArrow {
     pub id: String,
     pub kind: String,

@@ -62,11 +62,8 @@ pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanO
     let DiagramPlan { nodes, arrows, .. } = plan;
     let line = |process: u32| run.row(process).unwrap_or(0) as f64 * options.row_height;
     let point = |index: usize| Point::new(nodes[index].position, line(nodes[index].process));
-    let now = nodes
-        .iter()
-        .filter(|it| it.step <= run.view.step)
-        .map(|it| it.position)
-        .fold(0.0, f64::max);
+    let played = nodes.iter().filter(|it| it.step <= run.view.step);
+    let now = played.map(|it| it.position).fold(0.0, f64::max);
     let bends = bends();
     // The label of a program's arrow has its place on the straight line.
     for arrow in arrows.iter_mut().filter(|arrow| arrow.value_label.is_none()) {
@@ -85,10 +82,7 @@ pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanO
         // Nodes are in the order of their positions, and no label is wider than this margin.
         let first = nodes.partition_point(|node| node.position < from.x - 90.0);
         let last = nodes.partition_point(|node| node.position < to.x + 90.0);
-        let hull = Rect {
-            min: Point::new(from.x, from.y.min(to.y)),
-            max: Point::new(to.x, from.y.max(to.y)),
-        };
+        let hull = Rect::from_edges(from.x, from.y.min(to.y), to.x, from.y.max(to.y));
         let others = (first..last).filter(|index| *index != arrow.from && Some(*index) != arrow.to);
         let areas = others.filter_map(|index| {
             let area = nodes[index].area(point(index)).grown_by(1.0);
@@ -96,10 +90,8 @@ pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanO
         });
         let areas: Vec<Rect> = areas.collect();
         let hits = |path: &[Point]| {
-            areas
-                .iter()
-                .filter(|area| path.array_windows().any(|&[a, b]| crosses(a, b, **area)))
-                .count()
+            let is_hit = |area: &&Rect| path.array_windows().any(|&[a, b]| crosses(a, b, **area));
+            areas.iter().filter(is_hit).count()
         };
         let mut fewest = hits(&[from, to]);
         for bend in &bends {

@@ -108,7 +108,6 @@ pub fn arrow(message: &EventMessage, from: usize, ended: u32, end: ArrowEnd) -> 
         id: message.id.clone(),
         kind: message.kind.clone(),
         from,
-        to: None,
         receiver: message.to,
         ended,
         end,
@@ -118,11 +117,8 @@ pub fn arrow(message: &EventMessage, from: usize, ended: u32, end: ArrowEnd) -> 
         mark: message.mark,
         forged: message.forged,
         is_minor: message.label.is_minor,
-        bend: None,
         stub_length: STUB_LENGTH,
-        barrier: None,
-        tokens: Vec::new(),
-        value_label: None,
+        ..PlanArrow::default()
     }
 }
 
@@ -178,10 +174,7 @@ fn is_routine(event: &EventView) -> bool {
 
 /// True if a message from another process finds its receiver crashed.
 fn is_lost_at_receiver(event: &EventView) -> bool {
-    event
-        .received
-        .as_ref()
-        .is_some_and(|message| message.is_receiver_down && message.from != message.to)
+    event.received.as_ref().is_some_and(|it| it.is_receiver_down && it.from != it.to)
 }
 
 /// Returns the processes on whose lines a step is drawn.
@@ -263,19 +256,16 @@ impl<'a> EventGraph<'a> {
                     label = label.take().and_then(|label| values.label(event, label));
                     values.node(event, process)
                 });
-                graph.add(
-                    event,
-                    PlanNode {
-                        step: event.step,
-                        process,
-                        label: label.filter(|_| !is_loss),
-                        is_focused,
-                        is_loss,
-                        values: values.unwrap_or_default(),
-                        ..PlanNode::default()
-                    },
-                    is_required || cited.is_some(),
-                );
+                let node = PlanNode {
+                    step: event.step,
+                    process,
+                    label: label.filter(|_| !is_loss),
+                    is_focused,
+                    is_loss,
+                    values: values.unwrap_or_default(),
+                    ..PlanNode::default()
+                };
+                graph.add(event, node, is_required || cited.is_some());
                 if let Some(crash) = crash {
                     let (step, label) = (event.step, Some(crash.clone()));
                     let node = PlanNode { step, process, label, is_focused, ..PlanNode::default() };
@@ -287,13 +277,7 @@ impl<'a> EventGraph<'a> {
                 received.and_then(|it| Some((it, senders.get(it.id.as_str())?)))
             {
                 match message.lost {
-                    Some(_) if !is_loss => graph.add_stub(
-                        message,
-                        *from,
-                        event.step,
-                        ArrowEnd::LostInTransit,
-                        is_required,
-                    ),
+                    Some(_) if !is_loss => graph.add_loss(message, *from, event.step, is_required),
                     _ => graph.add_delivery(message, *from, first),
                 }
             }
@@ -312,13 +296,8 @@ impl<'a> EventGraph<'a> {
                     None => _ = senders.insert(&message.id, (from, message)),
                     Some(_) => {
                         let is_dropped = event.kind == EventKind::Act && event.process.is_none();
-                        graph.add_stub(
-                            message,
-                            from,
-                            event.step,
-                            ArrowEnd::LostInTransit,
-                            is_dropped || is_required && message.sent_step < event.step,
-                        );
+                        let is_lost_later = is_required && message.sent_step < event.step;
+                        graph.add_loss(message, from, event.step, is_dropped || is_lost_later);
                     }
                 }
             }
@@ -339,13 +318,8 @@ impl<'a> EventGraph<'a> {
             let is_notable = is_new || open.held || graph.is_slow(message);
             if is_notable || !is_crowded {
                 let is_required = is_notable || !message.label.is_minor && !is_plain_figure;
-                graph.add_stub(
-                    message,
-                    from,
-                    run.view.step,
-                    ArrowEnd::InTransit(open.held),
-                    is_required,
-                );
+                let end = ArrowEnd::InTransit(open.held);
+                graph.add_stub(message, from, run.view.step, end, is_required);
             }
         }
         for arrow in &mut graph.arrows {
@@ -354,11 +328,8 @@ impl<'a> EventGraph<'a> {
             arrow.mark = arrow
                 .mark
                 .or_else(|| initial.find(|it| Some(&it.text) == arrow.text.as_ref())?.mark);
-            let stamp = graph.events[arrow.from]
-                .node
-                .label
-                .as_ref()
-                .filter(|it| it.tone == LabelTone::Clock);
+            let label = graph.events[arrow.from].node.label.as_ref();
+            let stamp = label.filter(|it| it.tone == LabelTone::Clock);
             if let Some(stamp) = stamp.filter(|_| options.clocks.is_any_shown()) {
                 (arrow.text, arrow.mark) = (Some(stamp.text.clone()), None);
                 arrow.is_timestamp = true;
@@ -447,6 +418,10 @@ impl<'a> EventGraph<'a> {
         }
         self.values.iter().for_each(|values| values.complete(&mut arrow, message));
         self.arrows.push(arrow);
+    }
+
+    fn add_loss(&mut self, message: &EventMessage, from: usize, step: u32, is_required: bool) {
+        self.add_stub(message, from, step, ArrowEnd::LostInTransit, is_required);
     }
 
     /// Adds a message that has not arrived. It is drawn if its sender is, or if `is_required`.
@@ -568,11 +543,10 @@ impl<'a> EventGraph<'a> {
     /// shows only once that a broadcast misses a process, until that process is reached again.
     fn select_undelivered(&self, Selection { events, arrows }: &mut Selection, detail: Detail) {
         let sender = |arrow: &PlanArrow| self.events[arrow.from].node.process;
-        let delivered = self
-            .arrows
-            .iter()
-            .filter(|arrow| arrow.end == ArrowEnd::Arrives && sender(arrow) != arrow.receiver);
-        let heard: BTreeSet<usize> = delivered.map(|arrow| arrow.from).collect();
+        let is_delivered =
+            |it: &&PlanArrow| it.end == ArrowEnd::Arrives && sender(it) != it.receiver;
+        let heard: BTreeSet<usize> =
+            self.arrows.iter().filter(is_delivered).map(|arrow| arrow.from).collect();
         // The receivers that were missed, each with the sender, or with `None` if it had crashed.
         let mut missed = BTreeSet::new();
         for (nth, arrow) in self.arrows.iter().enumerate().filter(|(nth, _)| !self.hidden[*nth]) {

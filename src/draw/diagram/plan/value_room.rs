@@ -49,8 +49,7 @@ pub struct LabelRoom<'a> {
 }
 
 pub fn touches(area: &Rect, others: &[Rect]) -> bool {
-    let area = area.grown_by(CLEARANCE);
-    others.iter().any(|other| other.intersects(&area))
+    area.grown_by(CLEARANCE).intersects_any(others)
 }
 
 /// True if a label touches no obstacle, and leaves the `head` of its arrow visible.

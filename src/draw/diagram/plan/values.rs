@@ -93,7 +93,7 @@ impl ArrowSpot {
     /// Returns the area of a label on the arrow between two points.
     pub fn area(self, text: &TokenText, from: Point, to: Point, time: TimeDirection) -> Rect {
         let (Point { x, y }, half) = (lerp(from, to, self.fraction), half_box(text).turned(time));
-        Rect::from_centre(Point::new(x, y + self.shift), half.width, half.height)
+        Rect::around(Point::new(x, y + self.shift), half)
     }
 }
 
@@ -179,8 +179,7 @@ impl PlanNode {
         let start = if has_box { label.width + GAP } else { 0.0 };
         values.text = wrap(&tokens.unwrap_or_default(), options).map(|text| {
             let half = half_box(&text).turned(time);
-            let area =
-                Rect::from_centre(Point::new(start + half.width, 0.0), half.width, half.height);
+            let area = Rect::around(Point::new(start + half.width, 0.0), half);
             NodeText { text, area: area.translated_by(Point::new(0.0, inside(area))) }
         });
         let text_end = values.text.as_ref().map(|it| it.area.max.x);
@@ -210,7 +209,7 @@ impl PlanNode {
                     false => half.width - PADDING,
                 };
                 let away = edge.max(half_thickness(time, row_height)) + GAP + half.height;
-                Rect::from_centre(Point::new(along, side * away), half.width, half.height)
+                Rect::around(Point::new(along, side * away), half)
             };
             let side = if heading < 0.0 { 1.0 } else { -1.0 };
             let area = if inside(beside(side)) == 0.0 { beside(side) } else { beside(-side) };

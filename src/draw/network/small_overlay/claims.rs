@@ -4,7 +4,7 @@ use super::Painter;
 use super::layout::IdLayout;
 use super::names::{FULL_LENGTH, shortened};
 use crate::network::selection::Selection;
-use crate::scene::element::{SvgElement, path_element};
+use crate::scene::element::{path_element, stripe_pattern};
 use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::ring_parts::{FONT_SIZE, RingPainter};
 use crate::scene::text::text_width;
@@ -31,10 +31,8 @@ fn range_label(
         0 => say!(language, "no owner", "无节点负责"),
         1 => return None,
         2..=MAX_NAMED_OWNERS => {
-            let names = list(
-                language,
-                range.owners.iter().map(|owner| shortened(&view.name(*owner), FULL_LENGTH)),
-            );
+            let names = range.owners.iter().map(|owner| shortened(&view.name(*owner), FULL_LENGTH));
+            let names = list(language, names);
             say!(language, "owned by {names}", "{names} 都负责")
         }
         count => say!(language, "{count} owners", "{count} 个节点都负责"),
@@ -66,14 +64,7 @@ fn near_arc(pen: &RingPainter, (from, to): (f64, f64), half: Size) -> Vec<Point>
 impl Painter<'_> {
     /// Marks the ranges that have no owner or several.
     pub(super) fn conflicts(&mut self) {
-        let stripes = SvgElement::new("pattern", "")
-            .with_attribute("id", "id-stripes")
-            .with_attribute("width", 6)
-            .with_attribute("height", 6)
-            .with_attribute("patternUnits", "userSpaceOnUse")
-            .with_attribute("patternTransform", "rotate(45)")
-            .with_children([path_element("id-stripe", "M3 0v6")]);
-        self.pen.shapes.push(SvgElement::new("defs", "").with_children([stripes]));
+        self.pen.shapes.push(stripe_pattern("id-stripes", path_element("id-stripe", "M3 0v6")));
         for range in self.layout.conflicts() {
             self.pen.band("id-conflict", self.layout.turns_of(range));
         }
@@ -191,11 +182,8 @@ impl Painter<'_> {
         let label = |range: &KeyRange| {
             range_label(range, &self.picture.view, self.space.format, self.language)
         };
-        self.layout
-            .ranges
-            .iter()
-            .filter_map(label)
-            .map(|lines| lines.join(&say!(self.language, ": ", "：")))
+        let labels = self.layout.ranges.iter().filter_map(label);
+        labels.map(|lines| lines.join(&say!(self.language, ": ", "：")))
     }
 
     /// Highlights the keys that the selected node claims.

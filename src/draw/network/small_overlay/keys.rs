@@ -40,12 +40,8 @@ impl Painter<'_> {
                 self.pen.labels.extend(Symbol::Square(class).draw().map(|it| it.translated_to(at)));
             }
             if key.is_lost() {
-                self.pen.pill(
-                    "id-held id-lost",
-                    &say!(language, "{name} lost", "{name} 已丢失"),
-                    &[],
-                    at,
-                );
+                let text = say!(language, "{name} lost", "{name} 已丢失");
+                self.pen.pill("id-held id-lost", &text, &[], at);
             } else if let Some((_, to)) = key.transfer.filter(|_| key.holders.is_empty()) {
                 let text = format!("{name} → {}", self.name(to as usize));
                 self.pen.pill("id-held id-moving", &text, &[], at);

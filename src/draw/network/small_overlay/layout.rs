@@ -80,8 +80,7 @@ impl IdLayout {
         if self.lanes.is_some() {
             return Point::new(self.origin.x + (along - 0.5) * self.length, self.origin.y + radius);
         }
-        let Point { x, y } = point_at_turn(along);
-        Point::new(self.origin.x + x * radius, self.origin.y + y * radius)
+        self.origin + point_at_turn(along) * radius
     }
 
     /// Returns the position of an identifier on the ring, in turns. It increases with `id`, also
@@ -193,14 +192,13 @@ impl StageLayout {
 
     /// Returns a free position beside the ring, near the identifier of a node that is not a member.
     fn waiting_position(&self, layout: &IdLayout, node: usize) -> Point {
-        let StageViewport { width, height, radius, .. } = self.viewport;
+        let radius = self.viewport.radius;
         let outward = 2.0 * radius + ARROW_GAP + 8.0;
-        let panel = Rect { min: Point::ZERO, max: Point::new(width, height) };
         let is_free = |at: &Point| {
             let area = Rect::from_centre(*at, radius + 2.0, radius + 2.0);
             let mut others = self.points.iter().enumerate().filter(|other| other.0 != node);
-            panel.contains(&area)
-                && !self.buttons.iter().any(|button| button.intersects(&area))
+            self.viewport.bounds().contains(&area)
+                && !area.intersects_any(&self.buttons)
                 && others.all(|(_, other)| distance(*other, *at) > 2.0 * radius + 6.0)
         };
         let along = layout.along[node];

@@ -22,7 +22,7 @@ use super::StageScene;
 use super::layout::{StageLayout, partition_groups};
 use super::selection::Selection;
 use crate::scene::element::{SvgElement, group_element};
-use crate::scene::geometry::{Point, Rect};
+use crate::scene::geometry::Point;
 use crate::scene::ring_parts::{RingPainter, Symbol};
 use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus, LookupTrace};
 use bivalent_wire::overlays::routing::{JoinView, Transit};
@@ -56,7 +56,7 @@ fn draw_fixed_parts(
         node_radius: viewport.radius,
         rim: layout.rim,
         has_arrows_inside: !shows_neighbours(space),
-        panel: Rect { min: Point::ZERO, max: Point::new(viewport.width, viewport.height) },
+        panel: viewport.bounds(),
         language,
         // On a phone, no second picture explains the marks of a hierarchy.
         hides_legend: viewport.look.is_panel
@@ -198,6 +198,10 @@ pub(super) fn draw_id_space(
 }
 
 impl Painter<'_> {
+    fn point(&self, node: u32) -> Point {
+        self.picture.points[node as usize]
+    }
+
     fn is_up(&self, node: usize) -> bool {
         !self.picture.view.processes[node].status.is_down()
     }

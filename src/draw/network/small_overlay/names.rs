@@ -41,11 +41,8 @@ pub(super) fn shortened(name: &str, length: usize) -> String {
         return name.to_owned();
     }
     let tail = length / 3;
-    letters[..length - tail - 1]
-        .iter()
-        .chain(&['…'])
-        .chain(&letters[letters.len() - tail..])
-        .collect()
+    let (start, end) = (&letters[..length - tail - 1], &letters[letters.len() - tail..]);
+    start.iter().chain(&['…']).chain(end).collect()
 }
 
 /// Returns a node's identifier, below its own name if it has one.
@@ -169,7 +166,7 @@ impl Painter<'_> {
     fn leaf_name(&mut self, node: usize, name: &NodeName) -> SvgElement {
         let (layout, half) = (self.layout, name.half());
         let centre = layout.point(layout.along[node], layout.rim + half.height);
-        self.pen.taken.push(Rect::from_centre(centre, half.width, half.height));
+        self.pen.taken.push(Rect::around(centre, half));
         group_element("id-name").with_children(name.draw("process-name", centre))
     }
 

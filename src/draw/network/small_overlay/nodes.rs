@@ -6,8 +6,8 @@ use crate::scene::geometry::Point;
 use crate::scene::labels::lag_label;
 use crate::scene::ring_parts::{RingPainter, Symbol};
 use bivalent_wire::overlays::routing::Transit;
-use bivalent_wire::say;
 use bivalent_wire::words::capitalize;
+use bivalent_wire::{ProcessView, say};
 
 /// A smaller node has a thin outline, and no room for the letter of its side.
 const MIN_LETTERED_RADIUS: f64 = 6.0;
@@ -26,12 +26,9 @@ pub struct NodeLook {
 
 impl Painter<'_> {
     pub(super) fn is_on_route(&self, node: u32) -> bool {
+        let mut hops = self.space.shown_route().iter();
         self.space.shown_lookup().is_some_and(|lookup| lookup.origin == node)
-            || self
-                .space
-                .shown_route()
-                .iter()
-                .any(|hop| hop.from == node || hop.to == node && hop.transit == Transit::Delivered)
+            || hops.any(|it| it.from == node || it.to == node && it.transit == Transit::Delivered)
     }
 
     /// Returns the look of each node, without its name.
@@ -105,13 +102,13 @@ impl Painter<'_> {
     /// Adds the leaders, the units and the informed nodes to the legend.
     pub(super) fn explain_hierarchy(&mut self) {
         let (language, processes) = (self.language, &self.picture.view.processes);
+        let leads_unit =
+            |it: &ProcessView| it.role.is_some() && !it.is_leader() && !it.status.is_down();
         self.pen.explain(
             Symbol::Disc("id-slice-leader"),
             &say!(language, "Slice leader", "切片领导者"),
         );
-        if processes.iter().any(|process| {
-            process.role.is_some() && !process.is_leader() && !process.status.is_down()
-        }) {
+        if processes.iter().any(leads_unit) {
             self.pen.explain(Symbol::DoubleCircle, &say!(language, "Unit leader", "单元领导者"));
         }
         self.pen.explain(Symbol::Band("id-unit"), &say!(language, "Unit", "单元"));

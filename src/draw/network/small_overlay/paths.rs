@@ -28,17 +28,17 @@ impl<'a> Painter<'a> {
 
     /// Returns a hop without its rule.
     fn hop(&self, hop: &RoutedHop) -> Hop {
-        let point = |p: u32| self.picture.points[p as usize];
-        Hop { ends: (point(hop.from), point(hop.to)), rule: String::new(), transit: hop.transit }
+        let ends = (self.point(hop.from), self.point(hop.to));
+        Hop { ends, rule: String::new(), transit: hop.transit }
     }
 
     /// Returns small areas along the arrows that cross the ring.
     pub(super) fn arrow_areas(&self) -> Vec<Rect> {
-        let point = |p: u32| self.picture.points[p as usize];
         let hops: Vec<Hop> = self.space.shown_route().iter().map(|hop| self.hop(hop)).collect();
         let mut areas: Vec<Rect> = self.pen.hop_lines(&hops).iter().flat_map(Line::areas).collect();
         for message in self.shown_spread().into_iter().flat_map(|spread| &spread.trail) {
-            areas.extend(self.pen.across(point(message.from), point(message.to), true).areas());
+            let line = self.pen.across(self.point(message.from), self.point(message.to), true);
+            areas.extend(line.areas());
         }
         for arrow in self.neighbour_arrows() {
             areas.extend(arrow.line.areas());
@@ -48,10 +48,9 @@ impl<'a> Painter<'a> {
 
     /// Draws the route of a join, and says at each node what the new one has copied from it.
     pub(super) fn join(&mut self, join: &JoinView) {
-        let (points, language) = (&self.picture.points, self.language);
-        let point = |p: u32| points[p as usize];
+        let language = self.language;
         for supplier in &join.suppliers {
-            let (part, at) = (&supplier.part, point(supplier.node));
+            let (part, at) = (&supplier.part, self.point(supplier.node));
             let text = if self.pen.radius < MIN_RADIUS_FOR_VERBS {
                 part.clone()
             } else {
@@ -73,23 +72,20 @@ impl<'a> Painter<'a> {
             let outside = [1.0, -1.0].map(|side| Point::new(at.x + side * (beside + 18.0), y));
             let is_outside = |it: &Point| distance(*it, self.pen.centre) > self.pen.radius + 20.0;
             centres.extend(outside.into_iter().filter(is_outside));
-            centres.retain(|centre| {
-                let area = Rect::from_centre(*centre, half.width, half.height);
-                !arrows.iter().any(|arrow| arrow.intersects(&area))
-            });
+            centres.retain(|centre| !Rect::around(*centre, half).intersects_any(&arrows));
             self.pen.pill("id-supply", &text, &centres, at);
         }
         let hops: Vec<Hop> = join.route.iter().map(|hop| self.hop(hop)).collect();
         for (hop, line) in join.route.iter().zip(self.pen.hop_lines(&hops)) {
             self.pen.hop_arrow(&line, hop.transit);
-            let is_long = distance(point(hop.from), point(hop.to)) > self.pen.radius;
+            let is_long = distance(self.point(hop.from), self.point(hop.to)) > self.pen.radius;
             if hop.from == join.node && is_long && hop.transit != Transit::InFlight {
                 let name = self.name(join.node as usize);
                 let text = say!(language, "{name} joins", "{name} 加入");
                 self.pen.pill("id-rule", &text, &line.middles, line.middles[0]);
             }
         }
-        self.pen.encircle("id-result", point(join.node));
+        self.pen.encircle("id-result", self.point(join.node));
     }
 
     /// Returns the node that has just joined, unless its route, the spread of its join or a
@@ -109,15 +105,11 @@ impl<'a> Painter<'a> {
         let text = say!(self.language, "{name} joined", "{name} 已加入");
         let half = RingPainter::pill_half(&text);
 
-        let gaps = [12.0, 28.0, 44.0, 60.0].map(|gap| -self.pen.node_radius - gap);
-        let mut centres = self.pen.near(at, &gaps, half);
+        let mut centres = self.pen.near_inside(at, &[12.0, 28.0, 44.0, 60.0], half);
         // The arrows of a tree are in its lanes.
         if !self.space.is_tree {
             let arrows = self.arrow_areas();
-            centres.retain(|centre| {
-                let area = Rect::from_centre(*centre, half.width, half.height);
-                !arrows.iter().any(|arrow| arrow.intersects(&area))
-            });
+            centres.retain(|centre| !Rect::around(*centre, half).intersects_any(&arrows));
         }
         self.pen.pill("id-supply", &text, &centres, at);
         self.pen.encircle("id-selected", at);
@@ -147,19 +139,10 @@ impl<'a> Painter<'a> {
     /// Labels the result and the true owner of a misdelivered lookup.
     pub(super) fn misdelivery(&mut self, lookup: &LookupTrace) {
         let (Some(result), Some(owner)) = (lookup.owner, lookup.true_owner) else { return };
-        let (points, language) = (&self.picture.points, self.language);
-        self.pen.pill(
-            "id-lost",
-            &say!(language, "wrong result", "错误的结果"),
-            &[],
-            points[result as usize],
-        );
-        self.pen.pill(
-            "id-status",
-            &say!(language, "true owner", "真正的负责节点"),
-            &[],
-            points[owner as usize],
-        );
+        let text = say!(self.language, "wrong result", "错误的结果");
+        self.pen.pill("id-lost", &text, &[], self.point(result));
+        let text = say!(self.language, "true owner", "真正的负责节点");
+        self.pen.pill("id-status", &text, &[], self.point(owner));
     }
 
     /// Shades the range of the leaf set that chose the last hop, unless a node's keys are shaded.

@@ -117,10 +117,6 @@ impl<'a> Painter<'a> {
         }
     }
 
-    fn across(&self, from: usize, to: usize) -> Line {
-        self.pen.across(self.picture.points[from], self.picture.points[to], self.is_up(to))
-    }
-
     /// Draws the fingers, routing table or bucket contacts of the selected node.
     pub(super) fn routing_entries(&mut self) {
         let Some(node) = self.selected else { return };
@@ -135,7 +131,8 @@ impl<'a> Painter<'a> {
                 self.pen.encircle("id-selected", self.picture.points[to]);
                 continue;
             }
-            let line = self.across(node, to);
+            let points = &self.picture.points;
+            let line = self.pen.across(points[node], points[to], self.is_up(to));
             self.pen.shapes.push(line.draw("id-entry", self.is_up(to)));
             let numbers = match same.len() {
                 1 => first.index.to_string(),

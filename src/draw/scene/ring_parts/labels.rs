@@ -69,7 +69,7 @@ impl RingPainter {
 
     /// Reserves the first free area around one of `centres`. `half` is half its size.
     pub fn reserve(&mut self, half: Size, centres: &[Point]) -> Option<Rect> {
-        let mut areas = centres.iter().map(|at| Rect::from_centre(*at, half.width, half.height));
+        let mut areas = centres.iter().map(|at| Rect::around(*at, half));
         let area = areas.find(|area| self.is_free(area))?;
         self.taken.push(area);
         Some(area)
@@ -78,16 +78,16 @@ impl RingPainter {
     /// Like [`Self::reserve`], but prefers an area that none of the `arrows` crosses.
     fn reserve_clear_of(&mut self, arrows: &[Rect], half: Size, centres: &[Point]) -> Option<Rect> {
         let (clear, crossed): (Vec<Point>, Vec<Point>) =
-            centres.iter().partition(|at| !is_crossed(arrows, **at, half));
+            centres.iter().partition(|at| !Rect::around(**at, half).intersects_any(arrows));
         self.reserve(half, &[clear, crossed].concat())
     }
 
     /// Returns the centre of a label whose edge is `gap` pixels from a point: away from the centre
     /// of the ring, or towards it if `gap` is negative.
     pub fn beside(&self, at: Point, gap: f64, half: Size) -> Point {
-        let Point { x, y } = unit_direction(self.centre, at);
-        let reach = gap + gap.signum() * (x.abs() * half.width + y.abs() * half.height);
-        Point::new(at.x + x * reach, at.y + y * reach)
+        let outward = unit_direction(self.centre, at);
+        let extent = outward.x.abs() * half.width + outward.y.abs() * half.height;
+        at + outward * (gap + gap.signum() * extent)
     }
 
     /// Returns positions for a label at each of `gaps` from a point, as in [`Self::beside`].
@@ -100,9 +100,13 @@ impl RingPainter {
             (0.7 * half.width, 0.0),
         ];
         let centres = gaps.iter().map(|gap| self.beside(at, *gap, half));
-        centres
-            .flat_map(|Point { x, y }| shifts.map(|(dx, dy)| Point::new(x + dx, y + dy)))
-            .collect()
+        centres.flat_map(|centre| shifts.map(|(x, y)| centre + Point::new(x, y))).collect()
+    }
+
+    /// Like [`Self::near`], towards the centre of the ring. The `gaps` begin at a node's outline.
+    pub fn near_inside(&self, at: Point, gaps: &[f64], half: Size) -> Vec<Point> {
+        let gaps: Vec<f64> = gaps.iter().map(|gap| -self.node_radius - gap).collect();
+        self.near(at, &gaps, half)
     }
 
     /// Returns the position of [`Self::beside`], and others above and below it.
@@ -131,8 +135,8 @@ impl RingPainter {
     /// Writes a text in a rounded box: at one of `on`, or else near `anchor` with a line to it.
     /// Returns false if there is no room.
     pub fn pill(&mut self, class: &str, text: &str, on: &[Point], anchor: Point) -> bool {
-        let gaps = [7.0, 18.0, 34.0, 52.0].map(|gap| -self.node_radius - gap);
-        let centres = [on, &self.near(anchor, &gaps, Self::pill_half(text))].concat();
+        let inside = self.near_inside(anchor, &[7.0, 18.0, 34.0, 52.0], Self::pill_half(text));
+        let centres = [on, &inside].concat();
         let Some(area) = self.pill_at(class, text, &centres) else { return false };
         let is_on = on.contains(&anchor) && on.iter().any(|at| area.distance_to(*at) == 0.0);
         self.shapes.extend((!is_on).then(|| leader_line(anchor, area, 0.0)));
@@ -165,10 +169,7 @@ impl RingPainter {
         let half = Size::new(width / 2.0 + 7.0, lines.len() as f64 * LINE_HEIGHT / 2.0 + 4.0);
         let gaps = [-22.0, -36.0, -52.0, -72.0, -96.0];
         let mut centres = anchor.map_or_default(|at| self.near(at, &gaps, half));
-        centres.extend(
-            [0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6]
-                .map(|down| Point::new(self.centre.x, self.centre.y + down * self.radius)),
-        );
+        centres.extend([0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6].map(|it| self.below_centre(it)));
         let outside = [4.0, 28.0, 52.0].map(|gap| self.rim + gap);
         centres.extend(anchor.into_iter().flat_map(|at| self.near(at, &outside, half)));
         let Some(area) = self.reserve_clear_of(arrows, half, &centres) else { return false };
@@ -182,15 +183,19 @@ impl RingPainter {
         true
     }
 
+    /// Returns the point that lies a fraction of the radius below the centre of the ring.
+    fn below_centre(&self, fraction: f64) -> Point {
+        Point::new(self.centre.x, self.centre.y + fraction * self.radius)
+    }
+
     /// Writes a heading and lines inside the ring, clear of the `arrows`. Returns false if there is
     /// no room.
     pub fn centred_list(&mut self, title: &str, lines: &[String], arrows: &[Rect]) -> bool {
         let widths = lines.iter().map(|line| text_width(line, FONT_SIZE));
         let width = widths.fold(bold_width(title, FONT_SIZE), f64::max);
         let half = Size::new(width / 2.0 + 1.0, (lines.len() + 1) as f64 * LINE_HEIGHT / 2.0);
-        let shifts = [0.0, 0.2, -0.2, 0.4, -0.4].map(|down| down * self.radius);
-        let centres = shifts.map(|down| Point::new(self.centre.x, self.centre.y + down));
-        let clear = Vec::from_iter(centres.into_iter().filter(|at| !is_crossed(arrows, *at, half)));
+        let mut clear = [0.0, 0.2, -0.2, 0.4, -0.4].map(|it| self.below_centre(it)).to_vec();
+        clear.retain(|at| !Rect::around(*at, half).intersects_any(arrows));
         let Some(area) = self.reserve(half, &clear) else { return false };
 
         let rows = [title].into_iter().chain(lines.iter().map(String::as_str));
@@ -217,12 +222,6 @@ impl RingPainter {
         }
         Some(group_element("id-name").with_children(name.draw("process-name", area.centre())))
     }
-}
-
-/// True if one of the `arrows` crosses a label with this centre and half size.
-fn is_crossed(arrows: &[Rect], centre: Point, half: Size) -> bool {
-    let area = Rect::from_centre(centre, half.width, half.height);
-    arrows.iter().any(|arrow| arrow.intersects(&area))
 }
 
 /// Draws a line to the edge of a label. It begins `gap` pixels from a point.

@@ -50,10 +50,7 @@ impl RingPainter {
         let tops = rows.into_iter().chain([2.0, 2.0 + ROW_HEIGHT]);
         let mut areas = tops.flat_map(|top| {
             let lefts = (0..columns).map(|column| MARGIN + 4.0 * f64::from(column));
-            lefts.map(move |left| Rect {
-                min: Point::new(left, top),
-                max: Point::new(left + width, top + ROW_HEIGHT - 1.0),
-            })
+            lefts.map(move |left| Rect::from_edges(left, top, left + width, top + ROW_HEIGHT - 1.0))
         });
         let is_clear = |area: &Rect| area.distance_to(self.centre) > self.radius + self.rim - 4.0;
         let Some(area) = areas.find(|area| is_clear(area) && self.is_free(area)) else { return };

@@ -26,13 +26,8 @@ pub struct Line {
 impl Line {
     pub fn straight(from: Point, tip: Point) -> Self {
         let middles = LABEL_POSITIONS.map(|part| lerp(from, tip, part)).to_vec();
-        Self {
-            path: line_path(from, towards(tip, from, 6.0)),
-            neck: from,
-            tip,
-            middles,
-            samples: Vec::new(),
-        }
+        let path = line_path(from, towards(tip, from, 6.0));
+        Self { path, neck: from, tip, middles, samples: Vec::new() }
     }
 
     /// Returns small areas along a line across the ring, for labels to avoid.
@@ -119,12 +114,7 @@ impl RingPainter {
         let [start, first, second, end] =
             [at(a, 3.0, -5.0), first, neck, towards(tip, neck, 6.0)].map(coordinates);
         let middles = vec![at(lerp(a, b, 0.5), 28.0, 0.0)];
-        Line {
-            path: format!("M{start}C{first} {second} {end}"),
-            neck,
-            tip,
-            samples: middles.clone(),
-            middles,
-        }
+        let path = format!("M{start}C{first} {second} {end}");
+        Line { path, neck, tip, samples: middles.clone(), middles }
     }
 }

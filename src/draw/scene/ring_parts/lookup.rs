@@ -39,12 +39,6 @@ impl Hop {
     }
 }
 
-/// True if a label around `centre` would cover a part of the `arrows`.
-fn covers(centre: Point, half: Size, arrows: &[Rect]) -> bool {
-    let area = Rect::from_centre(centre, half.width, half.height);
-    arrows.iter().any(|arrow| arrow.intersects(&area))
-}
-
 impl RingPainter {
     pub fn hops(&mut self, hops: &[Hop]) {
         let lines = self.hop_lines(hops);
@@ -74,16 +68,13 @@ impl RingPainter {
     ) {
         let number = number.to_string();
         let (middle, half) = (line.middles[0], Self::pill_half(&number));
-        let beside = |gaps: &[f64]| {
-            let gaps: Vec<f64> = gaps.iter().map(|gap| -self.node_radius - gap).collect();
-            self.near(middle, &gaps, half)
-        };
 
-        let mut centres = if is_short { beside(&[7.0]) } else { Vec::new() };
+        let mut centres =
+            if is_short { self.near_inside(middle, &[7.0], half) } else { Vec::new() };
         centres.extend(&line.middles);
-        centres.compact_sort_by_key(|centre| covers(*centre, half, others));
+        centres.compact_sort_by_key(|centre| Rect::around(*centre, half).intersects_any(others));
         // Further away, a number could be taken for that of another hop.
-        centres.extend(beside(&[7.0, 18.0, 34.0, 52.0]));
+        centres.extend(self.near_inside(middle, &[7.0, 18.0, 34.0, 52.0], half));
 
         let Some(area) = self.pill_at(class, &number, &centres) else { return };
         if line.middles.iter().all(|at| area.distance_to(*at) > 0.0) {
@@ -165,18 +156,13 @@ impl RingPainter {
                 [-24.0, 24.0, -40.0, 40.0, -56.0, 56.0].map(|down| Point::new(x, y + down)),
             );
         }
-        centres.extend(self.near(
-            at,
-            &[18.0, 40.0, 62.0, 84.0].map(|gap| -self.node_radius - gap),
-            half,
-        ));
+        centres.extend(self.near_inside(at, &[18.0, 40.0, 62.0, 84.0], half));
         centres.extend(
             [1.0, -1.0].map(|side| Point::new(mark.x + side * (half.width + 10.0), mark.y)),
         );
         centres.extend(self.stacked(at, -self.node_radius - 18.0, half));
-        centres
-            .retain(|it| Rect::from_centre(*it, half.width, half.height).distance_to(mark) > 7.0);
-        centres.compact_sort_by_key(|centre| covers(*centre, half, arrows));
+        centres.retain(|it| Rect::around(*it, half).distance_to(mark) > 7.0);
+        centres.compact_sort_by_key(|centre| Rect::around(*centre, half).intersects_any(arrows));
         let Some(area) = self.reserve(half, &centres) else { return };
         self.shapes.push(leader_line(mark, area, 0.0));
         let flag =

@@ -60,13 +60,8 @@ impl RingPainter {
             let arc = self.arc((scale(start), scale(start + width)), inside);
             let sector = path_element("id-sector", format!("{arc}L{}z", coordinates(self.centre)));
             self.shapes.insert(0, sector);
-            name(
-                self,
-                "id-chosen",
-                (start, width),
-                digits,
-                (0.3 + 0.11 * f64::from(digits)).min(0.7),
-            );
+            let depth = (0.3 + 0.11 * f64::from(digits)).min(0.7);
+            name(self, "id-chosen", (start, width), digits, depth);
         }
         let starts = (0..1_u32 << bits).map(|digit| f64::from(digit) / base).filter(|_| bits <= 4);
         let spoke = |start| line_path(self.centre, self.point(scale(start), inside));

@@ -33,9 +33,7 @@ impl RingPainter {
                     let half = Size::new(38.0, 10.0);
                     let gap = if self.has_arrows_inside { -8.0 } else { 14.0 };
                     let outside = [self.beside(middles[0], gap, half)];
-                    if follows_ring
-                        && !self.is_free(&Rect::from_centre(outside[0], half.width, half.height))
-                    {
+                    if follows_ring && !self.is_free(&Rect::around(outside[0], half)) {
                         continue;
                     }
                     let on = match follows_ring {

@@ -258,6 +258,13 @@ pub struct ShapeStyle {
     pub opacity: f64,
 }
 
+impl ShapeStyle {
+    /// Multiplies the opacity by `factor`.
+    fn faded(self, factor: f64) -> Self {
+        Self { opacity: self.opacity * factor, ..self }
+    }
+}
+
 fn stroked(ink: PaletteColour, width: f64) -> ShapeStyle {
     ShapeStyle { fill: None, stroke: Some(ink), width, dash: None, opacity: 1.0 }
 }
@@ -281,20 +288,16 @@ fn phase_colour(phase: u8) -> PaletteColour {
 
 fn plain(role: ShapeRole) -> ShapeStyle {
     match role {
-        ShapeRole::Partition => ShapeStyle { opacity: 0.7, ..stroked(PaletteColour::Muted, 1.4) },
+        ShapeRole::Partition => stroked(PaletteColour::Muted, 1.4).faded(0.7),
         ShapeRole::BandFill | ShapeRole::BlockedArea => filled(PaletteColour::Wash),
-        ShapeRole::ValueFill(value) => {
-            ShapeStyle { opacity: 0.3, ..filled(PaletteColour::Value(value)) }
-        }
+        ShapeRole::ValueFill(value) => filled(PaletteColour::Value(value)).faded(0.3),
         ShapeRole::ValueEdge(value) => stroked(PaletteColour::Value(value), 1.0),
         ShapeRole::DashedValueArrow(value) => dashed(PaletteColour::Value(value), 1.9, (6.0, 4.0)),
         ShapeRole::ValueArrow(value) => stroked(PaletteColour::Value(value), 1.9),
         ShapeRole::ValueHead(value) => filled(PaletteColour::Value(value)),
-        ShapeRole::BandEdge => ShapeStyle { opacity: 0.7, ..stroked(PaletteColour::Faint, 1.0) },
+        ShapeRole::BandEdge => stroked(PaletteColour::Faint, 1.0).faded(0.7),
         ShapeRole::HollowBand => dashed(PaletteColour::Muted, 1.0, (1.5, 3.0)),
-        ShapeRole::PausedBand => {
-            ShapeStyle { opacity: 0.6, ..dashed(PaletteColour::Muted, 16.0, (1.2, 3.0)) }
-        }
+        ShapeRole::PausedBand => dashed(PaletteColour::Muted, 16.0, (1.2, 3.0)).faded(0.6),
         ShapeRole::Symbol => stroked(PaletteColour::Foreground, 1.1),
         ShapeRole::Outline => stroked(PaletteColour::Violated, 2.0),
         ShapeRole::DashedOutline => dashed(PaletteColour::Violated, 2.0, (5.0, 3.0)),
@@ -307,22 +310,14 @@ fn plain(role: ShapeRole) -> ShapeStyle {
         ShapeRole::ValueOutline(value) => {
             both(PaletteColour::Background, PaletteColour::Value(value), 1.6)
         }
-        ShapeRole::ValueLine(value) => {
-            ShapeStyle { opacity: 0.5, ..filled(PaletteColour::Value(value)) }
-        }
-        ShapeRole::ValueTint(value) => {
-            ShapeStyle { opacity: 0.2, ..filled(PaletteColour::Value(value)) }
-        }
+        ShapeRole::ValueLine(value) => filled(PaletteColour::Value(value)).faded(0.5),
+        ShapeRole::ValueTint(value) => filled(PaletteColour::Value(value)).faded(0.2),
         ShapeRole::Observation => dashed(PaletteColour::Highlight, 1.4, (2.0, 3.0)),
-        ShapeRole::Band => ShapeStyle { opacity: 0.6, ..filled(PaletteColour::Wash) },
-        ShapeRole::Shade(tint) => ShapeStyle { opacity: 0.2, ..filled(PaletteColour::Tint(tint)) },
-        ShapeRole::GroupShade(tint) => {
-            ShapeStyle { opacity: 0.1, ..filled(PaletteColour::Tint(tint)) }
-        }
-        ShapeRole::Frame => ShapeStyle { opacity: 0.6, ..stroked(PaletteColour::Highlight, 1.0) },
-        ShapeRole::Divider => {
-            ShapeStyle { dash: Some((2.0, 3.0)), ..stroked(PaletteColour::Highlight, 1.0) }
-        }
+        ShapeRole::Band => filled(PaletteColour::Wash).faded(0.6),
+        ShapeRole::Shade(tint) => filled(PaletteColour::Tint(tint)).faded(0.2),
+        ShapeRole::GroupShade(tint) => filled(PaletteColour::Tint(tint)).faded(0.1),
+        ShapeRole::Frame => stroked(PaletteColour::Highlight, 1.0).faded(0.6),
+        ShapeRole::Divider => dashed(PaletteColour::Highlight, 1.0, (2.0, 3.0)),
         ShapeRole::Participant => both(PaletteColour::Wash, PaletteColour::Muted, 0.8),
         ShapeRole::DottedArrow => dashed(PaletteColour::Muted, 1.3, (1.3, 3.2)),
         ShapeRole::DashedArrow => dashed(PaletteColour::Muted, 1.1, (6.0, 4.0)),
@@ -339,7 +334,7 @@ fn plain(role: ShapeRole) -> ShapeStyle {
         ShapeRole::Byzantine => stroked(PaletteColour::Foreground, 1.25),
         ShapeRole::Pause => dashed(PaletteColour::Muted, 7.0, (1.0, 3.0)),
         ShapeRole::Arrow => stroked(PaletteColour::Muted, 1.1),
-        ShapeRole::ThinArrow => ShapeStyle { opacity: 0.55, ..stroked(PaletteColour::Muted, 0.6) },
+        ShapeRole::ThinArrow => stroked(PaletteColour::Muted, 0.6).faded(0.55),
         ShapeRole::Head => filled(PaletteColour::Muted),
         ShapeRole::InTransit => dashed(PaletteColour::Muted, 0.8, (4.0, 3.0)),
         ShapeRole::HoldBar => stroked(PaletteColour::Foreground, 1.6),
@@ -403,20 +398,16 @@ pub fn shape_style(role: ShapeRole, tone: ShapeTone) -> ShapeStyle {
     let style = plain(role);
     let tint = match tone {
         ShapeTone::Plain | ShapeTone::OfStep(_) | ShapeTone::During(..) => return style,
-        ShapeTone::Dimmed => return ShapeStyle { opacity: style.opacity * 0.6, ..style },
-        ShapeTone::Concurrent => return ShapeStyle { opacity: style.opacity * 0.28, ..style },
-        ShapeTone::Later => return ShapeStyle { opacity: style.opacity * 0.38, ..style },
+        ShapeTone::Dimmed => return style.faded(0.6),
+        ShapeTone::Concurrent => return style.faded(0.28),
+        ShapeTone::Later => return style.faded(0.38),
         ShapeTone::Past if takes_tint(role) => PaletteColour::Past,
         ShapeTone::Future if takes_tint(role) => PaletteColour::Future,
         ShapeTone::Past | ShapeTone::Future => return style,
     };
     let tinted = |ink: PaletteColour| if ink == PaletteColour::Background { ink } else { tint };
-    let width = if matches!(role, ShapeRole::Arrow | ShapeRole::DashedArrow | ShapeRole::ThinArrow)
-    {
-        1.9
-    } else {
-        style.width
-    };
+    let is_arrow = matches!(role, ShapeRole::Arrow | ShapeRole::DashedArrow | ShapeRole::ThinArrow);
+    let width = if is_arrow { 1.9 } else { style.width };
     let fill = style.fill.map(tinted);
     let stroke = style.stroke.map(tinted);
     ShapeStyle { fill, stroke, width, opacity: 1.0, ..style }

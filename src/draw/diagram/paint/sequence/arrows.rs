@@ -1,7 +1,7 @@
 //! Draws the arrowheads that Mermaid tells apart, and arrows that return to their sender.
 
 use crate::diagram::plan::LoopArrow;
-use crate::scene::geometry::{Point, Rect, unit_direction};
+use crate::scene::geometry::{Point, Rect, unit_direction, unit_normal};
 use crate::scene::shape::{Primitive, arrowhead_shape};
 use crate::scene::styles::shapes::ShapeRole;
 use bivalent_wire::view::trace::ArrowHead;
@@ -19,10 +19,9 @@ pub fn arrowhead(
     add: &mut dyn FnMut(ShapeRole, Primitive),
 ) {
     let direction = unit_direction(from, tip);
-    let base = Point::new(tip.x - direction.x * size, tip.y - direction.y * size);
+    let base = tip - direction * size;
     let spread = (size * 0.55).copysign(direction.y);
-    let [upper, lower] = [spread, -spread]
-        .map(|by| Point::new(base.x - direction.y * by, base.y + direction.x * by));
+    let [upper, lower] = [spread, -spread].map(|by| base + unit_normal(from, tip) * by);
     let barbs = match head {
         ArrowHead::Filled => return add(ShapeRole::Head, arrowhead_shape(from, tip, size)),
         ArrowHead::Hollow => return add(ShapeRole::Participant, arrowhead_shape(from, tip, size)),

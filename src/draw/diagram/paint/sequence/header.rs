@@ -1,6 +1,6 @@
 //! Draws the participants of a trace: their names and their groups.
 
-use super::{CORNER_RADIUS, DiagramPainter, rectangle};
+use super::{CORNER_RADIUS, DiagramPainter};
 use crate::diagram::names::{ACTOR_SIZE, NameBox, NameBoxes};
 use crate::scene::geometry::{Point, Rect};
 use crate::scene::shape::{Primitive, Shape, rounded_box};
@@ -32,22 +32,17 @@ impl DiagramPainter<'_> {
     pub(super) fn group_shades(&mut self, Rect { min, max }: Rect) {
         for group in &self.layout.run.view.outline.groups {
             let Some([first, last]) = self.group_edges(group) else { continue };
-            let part = Rect {
-                min: Point::new(min.x, min.y.max(first)),
-                max: Point::new(max.x, max.y.min(last)),
-            };
+            let part = Rect::from_edges(min.x, min.y.max(first), max.x, max.y.min(last));
             if part.min.y < part.max.y {
-                self.add(ShapeRole::GroupShade(group.tint.unwrap_or(Tint::Grey)), rectangle(part));
+                let tint = group.tint.unwrap_or(Tint::Grey);
+                self.add(ShapeRole::GroupShade(tint), Primitive::rectangle(part));
             }
         }
     }
 
     /// Shades the groups for a stretch of time.
     pub(super) fn group_backgrounds(&mut self, from: f64, to: f64) {
-        self.group_shades(Rect {
-            min: Point::new(from, 0.0),
-            max: Point::new(to, self.plot_bottom()),
-        });
+        self.group_shades(Rect::from_edges(from, 0.0, to, self.plot_bottom()));
     }
 
     fn group_titles(&mut self, boxes: &NameBoxes<'_>) {
@@ -62,7 +57,7 @@ impl DiagramPainter<'_> {
                 (self.left(), last),
             ];
             for &[from, to] in bracket.map(|(x, y)| Point::new(x, y)).array_windows() {
-                self.add(ShapeRole::ThinArrow, Primitive::Line(from, to));
+                self.add_line(ShapeRole::ThinArrow, from, to);
             }
             let title = boxes.title(group);
             let centre = Point::new(
@@ -81,13 +76,10 @@ impl DiagramPainter<'_> {
             let Some(row) = run.row(process.id) else { continue };
             let (name, y) = (boxes.place(process, row), camera.row_to_y(row));
             if y > 0.0 && y < self.plot_bottom() {
-                let stem =
-                    Primitive::Line(Point::new(name.area.max.x, y), Point::new(self.left(), y));
-                self.add(ShapeRole::ProcessUp, stem);
-                names.push((
-                    name,
-                    if process.is_byzantine { ShapeRole::Warning } else { ShapeRole::Name },
-                ));
+                let [from, to] = [name.area.max.x, self.left()].map(|x| Point::new(x, y));
+                self.add_line(ShapeRole::ProcessUp, from, to);
+                let ink = if process.is_byzantine { ShapeRole::Warning } else { ShapeRole::Name };
+                names.push((name, ink));
             }
         }
         for (NameBox { words, area, is_actor }, ink) in names {
@@ -104,9 +96,8 @@ impl DiagramPainter<'_> {
 
     /// Draws a stick figure around a point on the screen.
     fn actor(&mut self, centre: Point) {
-        let moved = |Point { x, y }: Point| Point::new(centre.x + x, centre.y + y);
-        let head = Primitive::Circle(moved(Point::new(0.0, -6.0)), 3.0);
-        let limbs = ACTOR_LINES.map(|[from, to]| Primitive::Line(moved(from), moved(to)));
+        let head = Primitive::Circle(centre + Point::new(0.0, -6.0), 3.0);
+        let limbs = ACTOR_LINES.map(|[from, to]| Primitive::Line(centre + from, centre + to));
         let forms = limbs.into_iter().chain([head]);
         self.shapes.extend(forms.map(|form| Shape::plain(ShapeRole::NameCircle, form)));
     }

@@ -16,10 +16,6 @@ use bivalent_wire::view::trace::Tint;
 const NOTE_TINT: Tint = Tint::Hue(2);
 const CORNER_RADIUS: f64 = 3.0;
 
-fn rectangle(area: Rect) -> Primitive {
-    Primitive::Box(area.min, area.size())
-}
-
 impl<'a> DiagramPainter<'a> {
     fn plan_point(&self, Point { x, y }: Point) -> Point {
         let camera = self.camera();
@@ -47,7 +43,7 @@ impl<'a> DiagramPainter<'a> {
         self.group_backgrounds(self.left(), self.right());
         for PlanMark { mark, area, .. } in self.plan_marks() {
             if let (Mark::Shade(tint), Some(area)) = (mark, self.visible_area(*area)) {
-                self.add(ShapeRole::Shade(*tint), rectangle(area));
+                self.add(ShapeRole::Shade(*tint), Primitive::rectangle(area));
             }
         }
     }
@@ -61,10 +57,8 @@ impl<'a> DiagramPainter<'a> {
         let start = find(Mark::Creation(process)).unwrap_or(from);
         // A participant that one branch destroys can still act in another.
         let is_final = |end: &f64| {
-            let last = self
-                .layout
-                .plan()
-                .and_then(|plan| plan.nodes.iter().rfind(|node| node.process == process));
+            let nodes = self.layout.plan().map_or_default(|plan| &plan.nodes[..]);
+            let last = nodes.iter().rfind(|node| node.process == process);
             last.is_none_or(|node| self.camera().axis_to_x(node.position) <= *end)
         };
         let end = find(Mark::Destruction(process)).filter(is_final).unwrap_or(to);
@@ -80,9 +74,9 @@ impl<'a> DiagramPainter<'a> {
             let mut add = |role, form| self.extend([Shape { role, tone, form }]);
             match *mark {
                 Mark::Shade(_) | Mark::Creation(_) => {}
-                Mark::Frame => add(ShapeRole::Frame, rectangle(area)),
+                Mark::Frame => add(ShapeRole::Frame, Primitive::rectangle(area)),
                 Mark::Divider => add(ShapeRole::Divider, Primitive::Line(area.min, area.max)),
-                Mark::Activation => add(ShapeRole::Participant, rectangle(area)),
+                Mark::Activation => add(ShapeRole::Participant, Primitive::rectangle(area)),
                 Mark::Destruction(_) => {
                     for line in cross(area.centre(), area.size().height / 2.0) {
                         add(ShapeRole::Cross, line);
@@ -106,7 +100,7 @@ impl<'a> DiagramPainter<'a> {
                 }
                 _ => self.plan_point(text.area.centre()),
             };
-            let area = Rect::from_centre(centre, half.width, half.height);
+            let area = Rect::around(centre, half);
             let on_screen = turned_area(camera.time, area);
             let is_visible = area.max.x > 0.0 && area.min.x < camera.size.width;
             if is_visible && (camera.scale >= 1.0 || words.is_free(&on_screen)) {
@@ -159,11 +153,8 @@ impl<'a> DiagramPainter<'a> {
             }
             _ => (on_screen.centre(), TextAnchor::Middle),
         };
-        self.shapes.extend(text.words.anchored(at, anchor).map(|form| Shape {
-            role: ink,
-            tone,
-            form,
-        }));
+        let lines = text.words.anchored(at, anchor);
+        self.shapes.extend(lines.map(|form| Shape { role: ink, tone, form }));
     }
 
     /// Repaints the background of an area, so that no line strikes its text through.
@@ -172,10 +163,10 @@ impl<'a> DiagramPainter<'a> {
         let [min, max] =
             [area.min, area.max].map(|Point { x, y }| Point::new(x.round(), y.round()));
         let area = Rect { min, max };
-        self.add(ShapeRole::Margin, rectangle(area));
+        self.add(ShapeRole::Margin, Primitive::rectangle(area));
         self.group_shades(area);
         for tint in shades {
-            self.add(ShapeRole::Shade(*tint), rectangle(area));
+            self.add(ShapeRole::Shade(*tint), Primitive::rectangle(area));
         }
     }
 }

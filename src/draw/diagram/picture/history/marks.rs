@@ -98,11 +98,11 @@ impl Marks {
 
     /// Adds other marks below these.
     pub fn append(&mut self, other: Self) {
+        let offset = Point::new(0.0, self.height);
         for mut shape in other.shapes {
-            shape.form.shift_down(self.height);
+            shape.form.translate(offset);
             self.shapes.push(shape);
         }
-        let offset = Point::new(0.0, self.height);
         self.word_areas.extend(other.word_areas.iter().map(|area| area.translated_by(offset)));
         self.height += other.height;
     }
@@ -122,7 +122,7 @@ impl DiagramPicture {
     /// Moves the picture down, and puts marks that appear at `step` above it.
     pub(super) fn add_above(&mut self, marks: Marks, step: u32) {
         let by = marks.height.ceil();
-        self.shapes.iter_mut().for_each(|shape| shape.form.shift_down(by));
+        self.shapes.iter_mut().for_each(|shape| shape.form.translate(Point::new(0.0, by)));
         for area in &mut self.word_areas {
             *area = area.translated_by(Point::new(0.0, by));
         }

@@ -165,12 +165,11 @@ impl<'a> Scene<'a> {
             axis_end,
         };
         let view = RunView { step: operations.len() as u32, ..RunView::default() };
-        let hidden = Vec::new();
         let mut scene = Self {
             planner,
             options,
             view,
-            hidden,
+            hidden: Vec::new(),
             clients: 0,
             least_rows: 0,
             violation,
@@ -251,9 +250,8 @@ impl<'a> Scene<'a> {
         let (each, least) =
             if is_figure && self.violation.is_some() { (40.0, 160.0) } else { (56.0, 240.0) };
         let down = (self.planner.steps.len() as f64 * each).clamp(least, 1400.0);
-        let plan = self
-            .planner
-            .arrange(&camera, if time.is_down() { down } else { camera.fitting_width() });
+        let length = if time.is_down() { down } else { camera.fitting_width() };
+        let plan = self.planner.arrange(&camera, length);
         fit(&mut camera, &plan);
         (camera, plan)
     }
@@ -483,12 +481,8 @@ pub fn draw_history_thumbnail(
     options: &PictureOptions<'_>,
     height: f64,
 ) -> DiagramPicture {
-    let mut scene = Scene::new(
-        history,
-        history.properties.iter().find(|it| !it.conflict.is_empty()),
-        None,
-        *options,
-    );
+    let violation = history.properties.iter().find(|it| !it.conflict.is_empty());
+    let mut scene = Scene::new(history, violation, None, *options);
     scene.planner.names_pending = false;
     scene.view.processes.iter_mut().for_each(|client| client.name = format!("c{}", client.id));
     let (camera, plan) =

@@ -178,7 +178,7 @@ fn draw_ghost(
     bars: &[Rect],
     time: TimeDirection,
 ) {
-    if bars.iter().any(|bar| bar.intersects(&ghost)) {
+    if ghost.intersects_any(bars) {
         return;
     }
 
@@ -203,12 +203,8 @@ fn draw_ghost(
     let path = match is_blocked {
         true => {
             let [start, end] = [ghost.centre().x, slot.centre().x];
-            vec![
-                Point::new(start, ghost.max.y),
-                aside(start),
-                aside(end),
-                Point::new(end, slot.max.y),
-            ]
+            let (from, to) = (Point::new(start, ghost.max.y), Point::new(end, slot.max.y));
+            vec![from, aside(start), aside(end), to]
         }
         false => vec![from, to],
     };

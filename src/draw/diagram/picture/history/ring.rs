@@ -73,10 +73,8 @@ impl Scene<'_> {
         }
 
         let mut marks = Marks::default();
-        marks.add(
-            ShapeRole::Rule,
-            Primitive::Line(Point::new(padding, 1.0), Point::new(width - padding, 1.0)),
-        );
+        let [left, right] = [padding, width - padding].map(|x| Point::new(x, 1.0));
+        marks.add(ShapeRole::Rule, Primitive::Line(left, right));
         let title = say!(
             self.options.language,
             "Each must come before the next: impossible",
@@ -95,7 +93,7 @@ impl Scene<'_> {
                 false => (0.5, (count - 1 - nth) as f64 + (count % 2) as f64 / 2.0),
             };
             let y = top + CLEARANCE + half.height + row * pitch;
-            Rect::from_centre(Point::new(middle + side * distance, y), half.width, half.height)
+            Rect::around(Point::new(middle + side * distance, y), half)
         };
 
         for (nth, (arrow, label)) in arrows.iter().zip(&labels).enumerate() {

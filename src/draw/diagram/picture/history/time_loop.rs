@@ -3,7 +3,7 @@
 use super::marks::{Ink, LABEL_SIZE, Marks, curve};
 use super::{DiagramPicture, Scene};
 use crate::diagram::words::Words;
-use crate::scene::geometry::{Point, Rect, lerp, turned_area};
+use crate::scene::geometry::{Point, Rect, Size, lerp, turned_area};
 use crate::scene::shape::{Primitive, Shape};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use bivalent_wire::{ArrowCause, OrderArrow, say};
@@ -169,12 +169,6 @@ fn line(shape: &Shape) -> Option<(Point, Point)> {
 }
 
 impl DiagramPicture {
-    /// Inserts a shape below the bars.
-    fn insert_behind(&mut self, index: usize, shape: Shape) {
-        self.shapes.insert(index, shape);
-        self.layers = self.layers.map(|start| start + 1);
-    }
-
     /// Removes the parts of the clients' lines that lie in an area.
     fn interrupt_lines(&mut self, area: Rect) {
         let time = self.time;
@@ -223,20 +217,17 @@ impl Scene<'_> {
 
         // The gap spans the lines of all clients.
         let clients = camera.row_to_y(self.cache().rows() - 1) + camera.row_height / 2.0;
-        let gap =
-            Rect { min: Point::new(first.max.x, 2.0), max: Point::new(second.min.x, clients) };
+        let gap = Rect::from_edges(first.max.x, 2.0, second.min.x, clients);
         let has_gap = gap.size().width > 0.0;
         if has_gap {
             let area = turned_area(time, gap);
-            let form = Primitive::Box(area.min, area.size());
+            let form = Primitive::rectangle(area);
             let tone = ShapeTone::OfStep(self.view.step);
             picture.insert_behind(0, Shape { role: ShapeRole::BandFill, tone, form });
         }
 
-        let inside = Rect {
-            min: Point::new(camera.margins.names, 2.0),
-            max: Point::new(camera.size.width - 2.0, camera.size.height - 2.0),
-        };
+        let Size { width, height } = camera.size;
+        let inside = Rect::from_edges(camera.margins.names, 2.0, width - 2.0, height - 2.0);
         let mut taken = picture.word_areas.clone();
         taken.extend(bars.iter().map(|bar| turned_area(time, *bar)));
         let bounds = turned_area(time, inside);

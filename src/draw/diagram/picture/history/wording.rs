@@ -111,10 +111,8 @@ impl Scene<'_> {
         }
 
         let value = self.planner.name(&writer.value);
-        Some((
-            write,
-            say!(self.options.language, "latest write of {value}", "最近一次写入 {value}"),
-        ))
+        let note = say!(self.options.language, "latest write of {value}", "最近一次写入 {value}");
+        Some((write, note))
     }
 
     /// Names an operation with its client, for a screen reader.

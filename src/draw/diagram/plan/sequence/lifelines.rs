@@ -53,10 +53,7 @@ impl Arranger<'_> {
             self.deactivate(process);
         }
         let centre = Point::new(self.take(CROSS_RADIUS), line);
-        self.mark(
-            Mark::Destruction(process),
-            Rect::from_centre(centre, CROSS_RADIUS, CROSS_RADIUS),
-            step,
-        );
+        let area = Rect::from_centre(centre, CROSS_RADIUS, CROSS_RADIUS);
+        self.mark(Mark::Destruction(process), area, step);
     }
 }

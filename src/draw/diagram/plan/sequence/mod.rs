@@ -143,10 +143,8 @@ pub fn arrange<'a>(
     while arranger.close_block() {}
     arranger.end_activations();
     arranger.move_texts_off_late_arrows();
-    arranger
-        .plan
-        .marks
-        .retain(|mark| mark.area.max.x > START || matches!(mark.mark, Mark::Destruction(_)));
+    let matters = |it: &PlanMark| it.area.max.x > START || matches!(it.mark, Mark::Destruction(_));
+    arranger.plan.marks.retain(matters);
     arranger.plan.end_bands_before(u32::MAX, options.bands);
     arranger.plan
 }
@@ -208,13 +206,7 @@ impl<'a> Arranger<'a> {
         let words = Words::within(text, size, is_bold, width - 2.0 * padding.width);
         let half = Size::new(words.half.width + padding.width, words.half.height + padding.height)
             .turned(time);
-        PlanText {
-            words,
-            area: Rect::from_centre(Point::ZERO, half.width, half.height),
-            kind,
-            step,
-            shades: self.shades(),
-        }
+        PlanText { words, area: Rect::around(Point::ZERO, half), kind, step, shades: self.shades() }
     }
 
     /// Adds a text as near to `across` as the edges allow.
@@ -256,7 +248,7 @@ impl<'a> Arranger<'a> {
         let words = Words::line(number, NUMBER_FONT_SIZE, false);
         let half = Size::new((words.half.width + 1.5).max(NUMBER_RADIUS), NUMBER_RADIUS)
             .turned(self.options.time);
-        let area = Rect::from_centre(Point::ZERO, half.width, half.height);
+        let area = Rect::around(Point::ZERO, half);
         PlanText { words, area, kind: TextKind::Number, step, shades: Vec::new() }
     }
 
@@ -413,10 +405,8 @@ impl<'a> Arranger<'a> {
         if let Some((from, to)) = ends.filter(|_| message.sent_step + 1 == step) {
             let word = say!(self.options.language, "lost", "丢失");
             self.plan.length -= 3.0;
-            self.put_next(
-                self.measure(&word, TextKind::Loss, step, TEXT_WIDTH),
-                to - (self.options.row_height / 2.0).copysign(to - from),
-            );
+            let text = self.measure(&word, TextKind::Loss, step, TEXT_WIDTH);
+            self.put_next(text, to - (self.options.row_height / 2.0).copysign(to - from));
         }
     }
 }

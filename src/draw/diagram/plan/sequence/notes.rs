@@ -76,10 +76,8 @@ impl Arranger<'_> {
             MAX_NOTE_WIDTH
         };
         self.plan.length -= if form.is_some() && !node.has_box() { GAP } else { 0.0 };
-        self.put_next(
-            self.measure(note, TextKind::Note, node.step, width.min(MAX_NOTE_WIDTH)),
-            line,
-        );
+        let text = self.measure(note, TextKind::Note, node.step, width.min(MAX_NOTE_WIDTH));
+        self.put_next(text, line);
         position
     }
 
@@ -110,10 +108,7 @@ impl Arranger<'_> {
         };
         self.plan.length += GAP;
         let (position, far) = (middle - LOOP_LENGTH / 2.0, line + side * reach);
-        let area = Rect {
-            min: Point::new(position, line.min(far)),
-            max: Point::new(middle + half, line.max(far)),
-        };
+        let area = Rect::from_edges(position, line.min(far), middle + half, line.max(far));
         self.enclose(area.min.y, area.max.y);
         let arrow = LoopArrow { head: style.head, is_dashed: style.is_dashed, side };
         self.mark(Mark::Loop(arrow), area, node.step);
