@@ -208,10 +208,8 @@ impl FileCodec for RegisterAction {
             RegisterAction::Add(extra) => echoing("add", EdnForm::Number(*extra)),
             RegisterAction::CompareAndSet { expected, new, was_set } => {
                 let extra = was_set.map(|was_set| ("was_set", EdnForm::Bool(was_set)));
-                ActionFields {
-                    extra,
-                    ..echoing("cas", EdnForm::List(vec![value_to_edn(expected), value_to_edn(new)]))
-                }
+                let pair = EdnForm::List(vec![value_to_edn(expected), value_to_edn(new)]);
+                ActionFields { extra, ..echoing("cas", pair) }
             }
         }
     }
@@ -305,11 +303,8 @@ impl FileCodec for SetAction {
         match action {
             SetAction::Add(value) => echoing("add", value_to_edn(value)),
             SetAction::Read(values) => {
-                let values = values.as_ref();
-                returning(
-                    "read",
-                    values.map(|all| EdnForm::List(all.iter().map(value_to_edn).collect())),
-                )
+                let items = values.as_ref().map(|all| all.iter().map(value_to_edn).collect());
+                returning("read", items.map(EdnForm::List))
             }
         }
     }

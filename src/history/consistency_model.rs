@@ -145,16 +145,15 @@ impl RecordedHistory {
         limit: usize,
         language: Language,
     ) -> ConsistencyVerdictView {
-        let (status, why, conflict) = match question {
-            ConsistencyModel::Linearizable => {
-                return self.answer(question, &self.linearizable(limit), language);
+        let verdict = match question {
+            ConsistencyModel::Linearizable => self.linearizable(limit),
+            ConsistencyModel::Sequential => self.sequential(limit),
+            ConsistencyModel::Kept(guarantee) => {
+                let (status, why, conflict) = self.check_guarantee(guarantee, language);
+                return view(question, status, why, (&[], &conflict), language);
             }
-            ConsistencyModel::Sequential => {
-                return self.answer(question, &self.sequential(limit), language);
-            }
-            ConsistencyModel::Kept(guarantee) => self.check_guarantee(guarantee, language),
         };
-        view(question, status, why, (&[], &conflict), language)
+        self.answer(question, &verdict, language)
     }
 
     /// Checks the history against several models, the strongest first. A model that follows from

@@ -101,16 +101,14 @@ impl RecordedHistory {
 
     /// Says how a textbook's notation, or an ambiguous file, was understood.
     pub fn conventions(&self, language: Language) -> Vec<String> {
-        let mut all = Vec::from_iter(self.is_untimed.then(|| UNTIMED.say(language).to_owned()));
-        if self.assumes_queue {
-            all.push(ASSUMED_QUEUE.say(language).to_owned());
-        }
-        if self.assumes_pairs {
-            all.push(ASSUMED_PAIRS.say(language).to_owned());
-        }
-        if self.is_reordered {
-            all.push(REORDERED.say(language).to_owned());
-        }
+        let conventions = [
+            self.is_untimed.then_some(UNTIMED),
+            self.assumes_queue.then_some(ASSUMED_QUEUE),
+            self.assumes_pairs.then_some(ASSUMED_PAIRS),
+            self.is_reordered.then_some(REORDERED),
+        ];
+        let mut all: Vec<String> =
+            conventions.iter().flatten().map(|it| it.say(language).to_owned()).collect();
         if matches!(self.time_base, TimeBase::Columns) && self.register().is_some() {
             let value = self.initial_text();
             all.push(match self.is_initial_assumed {
@@ -251,10 +249,9 @@ impl RecordedHistory {
                 )
             }
             ConflictReason::LastResponse => {
-                let told = list(
-                    language,
-                    conflict.operations.iter().map(|it| self.describe_operation(*it, language)),
-                );
+                let told =
+                    conflict.operations.iter().map(|it| self.describe_operation(*it, language));
+                let told = list(language, told);
                 say!(
                     language,
                     "The history can be explained until {told}; with this result, no valid order remains.",
@@ -271,12 +268,6 @@ impl RecordedHistory {
                 if let Some(text) = self.explain_interleaving([one, other], language) =>
             {
                 text
-            }
-            ConflictReason::NoOrder
-                if let [read] = conflict.operations[..]
-                    && self.is_aborted_read(read) =>
-            {
-                self.never_written(read, language)
             }
             ConflictReason::NoOrder
                 if let Some(read) = self.find_unwritten(&conflict.operations) =>
@@ -306,10 +297,7 @@ impl RecordedHistory {
         let precedence = |earlier: usize, later: usize| {
             let first = accesses(earlier).min_by_key(|index| self.end(*index))?;
             let is_before = self.end(first) <= operations[later].start;
-            let (first, later) = (
-                self.describe_operation(first, language),
-                self.describe_operation(later, language),
-            );
+            let [first, later] = [first, later].map(|it| self.describe_operation(it, language));
             is_before.then(|| say!(language, "{first} before {later}", "“{first}”先于“{later}”"))
         };
 
@@ -333,13 +321,13 @@ impl RecordedHistory {
     }
 
     /// Returns the operation of a conflict if it is the only one, and read a value that never
-    /// existed.
+    /// existed or whose write failed.
     fn find_unwritten(&self, conflict: &[usize]) -> Option<usize> {
         let (TypedHistory::Register(history), &[read]) = (&self.operations, conflict) else {
             return None;
         };
         history.operations[read].action.observed()?;
-        (!self.value_existed(read, u64::MAX)).then_some(read)
+        (self.is_aborted_read(read) || !self.value_existed(read, u64::MAX)).then_some(read)
     }
 
     /// Returns the value that a register operation observed, or else the one that it stored.
@@ -458,22 +446,19 @@ impl RecordedHistory {
         let wrote_it = |one: &Operation<RegisterAction>| {
             one.object == object && one.end < end && one.action.stored() == Some(&value)
         };
-        Some(
-            match self.is_initial(object, &value)
-                || !history.operations.iter().any(|it| it.end.is_some() && wrote_it(it))
-            {
-                true => say!(
-                    language,
-                    "{observation} after {new} had been written.",
-                    "{new} 已经写完，{reader}后来读到的却还是 {old}。"
-                ),
-                false => say!(
-                    language,
-                    "{observation} after {new} had overwritten it.",
-                    "{old} 已经被 {new} 取代，{reader}后来读到的却还是它。"
-                ),
-            },
-        )
+        let was_written = history.operations.iter().any(|it| it.end.is_some() && wrote_it(it));
+        Some(match self.is_initial(object, &value) || !was_written {
+            true => say!(
+                language,
+                "{observation} after {new} had been written.",
+                "{new} 已经写完，{reader}后来读到的却还是 {old}。"
+            ),
+            false => say!(
+                language,
+                "{observation} after {new} had overwritten it.",
+                "{old} 已经被 {new} 取代，{reader}后来读到的却还是它。"
+            ),
+        })
     }
 
     /// Describes a timestamp: as a line, an index, a step or a time, depending on the history's

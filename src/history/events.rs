@@ -74,17 +74,14 @@ impl<'a> JepsenEvent<'a> {
     pub fn from_map(mut map: EdnMap<'a>) -> Result<Self, HistoryError> {
         let line = map.line;
         let process = map.take("process").ok_or_else(|| line_error(line, PROCESS, None))?;
-        let kind = map.take("type");
+        let kind = map.take("type").and_then(EdnForm::into_name).unwrap_or_default();
         let name = map.take("f");
         Ok(Self {
             line,
             index: map.get("index").and_then(EdnForm::as_u64),
             time: map.get("time").and_then(|time| Time::of(time).or_else(|| Time::of_date(time))),
             process,
-            kind: EventType::parse_at_line(
-                kind.as_ref().and_then(EdnForm::as_name).unwrap_or_default(),
-                line,
-            )?,
+            kind: EventType::parse_at_line(&kind, line)?,
             name: match name {
                 // Nemesis events need no `:f`.
                 None => "".into(),
@@ -144,17 +141,19 @@ impl<'a> EventPairer<'a> {
         self.indices.push(index);
         let now = self.lines.len() as u64;
         if kind == EventType::Invoke {
-            let written = RawAction { name, argument: value, ..RawAction::default() };
             let entry = RawOperation {
+                line,
+                index,
+                client,
+                key,
+                start: now,
                 is_initial: event.is_initial,
-                ..RawOperation::new(line, index, client, key, now, written)
+                action: RawAction { name, argument: value, ..RawAction::default() },
+                ..RawOperation::default()
             };
             if let Some(before) = self.pending.insert(client, self.entries.len()) {
-                return Err(overlap_error(
-                    self.clients.name(client),
-                    &self.entries[before],
-                    &entry,
-                ));
+                let client = self.clients.name(client);
+                return Err(overlap_error(client, &self.entries[before], &entry));
             }
             self.entries.push(entry);
             return Ok(());

@@ -61,11 +61,8 @@ pub fn extract_logged_events(text: &str) -> Result<Option<String>, HistoryError>
                     "the log of a single test (split the file at this line)",
                     "单次测试的日志（请在这一行处拆分文件）"
                 );
-                return Err(HistoryError::Line {
-                    line,
-                    expected,
-                    found: TEST_START_MESSAGE.to_owned(),
-                });
+                let found = TEST_START_MESSAGE.to_owned();
+                return Err(HistoryError::Line { line, expected, found });
             }
             has_events = true;
             events += &event;

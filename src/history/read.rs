@@ -272,27 +272,16 @@ fn build_history<O: DataModel<Action: FileCodec>>(
     model: DataModelKind,
     source: RawHistory,
 ) -> Result<RecordedHistory, HistoryError> {
-    let RawHistory {
-        clients,
-        entries,
-        lines,
-        indices,
-        ranked,
-        is_reordered,
-        has_rows,
-        is_untimed,
-        assumes_queue,
-        ..
-    } = source;
+    let RawHistory { entries, lines, has_rows, .. } = source;
     let shares_lines = lines.array_windows().any(|[a, b]| a == b)
         || !has_rows && entries.array_windows().any(|[a, b]| a.line == b.line);
     let mut numbers: BTreeMap<Option<String>, u32> = BTreeMap::new();
     let mut drained = BTreeSet::new();
     let mut record = RecordedHistory {
-        clients: clients.into_names(),
-        is_untimed,
-        assumes_queue,
-        is_reordered,
+        clients: source.clients.into_names(),
+        is_untimed: source.is_untimed,
+        assumes_queue: source.assumes_queue,
+        is_reordered: source.is_reordered,
         ..RecordedHistory::empty(model)
     };
     let enqueued = entries.iter().filter(|entry| entry.action.name == "enqueue").count();
@@ -323,12 +312,8 @@ fn build_history<O: DataModel<Action: FileCodec>>(
         let max_taken = if is_endless && !drained.insert(object) { 0 } else { enqueued };
         let actions = O::Action::read_all(model, &raw, max_taken).map_err(|expected| {
             let name = EdnForm::Symbol(&raw.name);
-            let found = if expected == operation_names(model) {
-                Some(&name)
-            } else {
-                raw.argument.as_ref()
-            };
-            line_error(line, expected, found)
+            let is_unknown = expected == operation_names(model);
+            line_error(line, expected, if is_unknown { Some(&name) } else { raw.argument.as_ref() })
         })?;
         record.lines.resize(record.lines.len() + actions.len(), line);
         if shares_lines {
@@ -339,8 +324,8 @@ fn build_history<O: DataModel<Action: FileCodec>>(
     }
     record.time_base = match (lines.is_empty(), shares_lines) {
         _ if has_rows => TimeBase::Columns,
-        (true, _) => TimeBase::Timed(ranked),
-        (false, true) => TimeBase::Indices(indices),
+        (true, _) => TimeBase::Timed(source.ranked),
+        (false, true) => TimeBase::Indices(source.indices),
         (false, false) => TimeBase::Lines(lines),
     };
     record.operations = wrap(History { object, operations });

@@ -36,6 +36,7 @@ pub struct RawHistory<'a> {
 }
 
 /// An operation as read from a file.
+#[derive(Default)]
 pub struct RawOperation<'a> {
     pub line: usize,
     /// The operation's `index` field, or else its position in the file, counted from 0.
@@ -52,27 +53,6 @@ pub struct RawOperation<'a> {
 }
 
 impl<'a> RawOperation<'a> {
-    pub fn new(
-        line: usize,
-        index: u64,
-        client: u32,
-        key: Option<EdnForm<'a>>,
-        start: u64,
-        raw: RawAction<'a>,
-    ) -> Self {
-        Self {
-            line,
-            index,
-            client,
-            key,
-            start,
-            end: None,
-            has_failed: false,
-            is_initial: false,
-            action: raw,
-        }
-    }
-
     fn is_read(&self) -> bool {
         matches!(&*self.action.name, "read" | "get")
     }
@@ -234,11 +214,8 @@ impl RawHistory<'_> {
         for entry in &mut self.entries {
             let RawAction { argument, result, .. } = &mut entry.action;
             let (key, value) = split(argument.take());
-            if result
-                .as_ref()
-                .and_then(EdnForm::as_list)
-                .is_some_and(|all| all.first() == key.as_ref())
-            {
+            let items = result.as_ref().and_then(EdnForm::as_list);
+            if items.is_some_and(|all| all.first() == key.as_ref()) {
                 *result = split(result.take()).1;
             }
             (entry.key, *argument) = (key, value);
@@ -376,7 +353,7 @@ impl<'a> JsonOperations<'a> {
             (None, Some(EdnForm::List(items))) if name == "cas" && items.len() == 3 => split(value),
             (key, _) => (key, value),
         };
-        let raw = RawAction {
+        let action = RawAction {
             name,
             argument: value.clone(),
             result: value.filter(|_| end.is_some()),
@@ -386,7 +363,7 @@ impl<'a> JsonOperations<'a> {
         };
         self.times.push([Some(start), end]);
         let index = map.get("index").and_then(EdnForm::as_u64).unwrap_or(self.entries.len() as u64);
-        self.entries.push(RawOperation::new(line, index, client, key, 0, raw));
+        self.entries.push(RawOperation { line, index, client, key, action, ..Default::default() });
         Ok(())
     }
 
@@ -413,13 +390,9 @@ impl<'a> JsonOperations<'a> {
             entry.end = end.map(timestamp);
         }
 
-        let model = map_model(&mut head);
+        let model = head.take("model").filter(|model| !matches!(model.as_name(), None | Some("")));
         let initial = Vec::from_iter(head.take("initial").map(|value| (None, value)));
         let is_untimed = head.get("times").and_then(EdnForm::as_name) == Some("none");
         RawHistory { model, initial, clients, entries, ranked, is_untimed, ..RawHistory::default() }
     }
-}
-
-fn map_model<'a>(head: &mut EdnMap<'a>) -> Option<EdnForm<'a>> {
-    head.take("model").filter(|model| !matches!(model.as_name(), None | Some("")))
 }

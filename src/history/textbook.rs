@@ -254,8 +254,10 @@ impl<'a> Reader<'a> {
         }
         let client = history.clients.intern(&EdnForm::Symbol(&name), line, NAME)?;
         let index = history.entries.len() as u64;
-        let entry = RawOperation::new(line, index, client, key.map(EdnForm::Symbol), start, action);
-        history.entries.push(RawOperation { end, ..entry });
+        let key = key.map(EdnForm::Symbol);
+        let entry =
+            RawOperation { line, index, client, key, start, end, action, ..Default::default() };
+        history.entries.push(entry);
         Ok(next)
     }
 

@@ -3,7 +3,8 @@
 use super::DrawnHistory;
 use crate::{ConsistencyVerdict, OrderFlaw, RecordedHistory, TypedHistory};
 use bivalent_consistency::{
-    History, Lock, LockAction, Operation, Queue, QueueAction, Register, RegisterAction, Value,
+    DataModel, History, Lock, LockAction, Operation, Queue, QueueAction, Register, RegisterAction,
+    Value,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -30,21 +31,12 @@ impl DrawnHistory {
         let operations = match self.object() {
             ObjectType::Register => {
                 let own = (0..).zip(self.initial.iter().map(value)).collect();
-                let object =
+                let register =
                     Register::new(value(self.initial_of(u32::MAX))).with_own_initial_values(own);
-                TypedHistory::Register(History {
-                    object,
-                    operations: all.iter().map(register_operation).collect(),
-                })
+                TypedHistory::Register(history(register, all, register_action))
             }
-            ObjectType::Queue => {
-                let operations = all.iter().map(queue_operation).collect();
-                TypedHistory::Queue(History { object: Queue::default(), operations })
-            }
-            ObjectType::Lock => {
-                let operations = all.iter().map(lock_operation).collect();
-                TypedHistory::Lock(History { object: Lock, operations })
-            }
+            ObjectType::Queue => TypedHistory::Queue(history(Queue::default(), all, queue_action)),
+            ObjectType::Lock => TypedHistory::Lock(history(Lock, all, lock_action)),
         };
         let most = all.iter().map(|one| one.of).max().unwrap_or_default();
         let letter = |of: u32| if most > 0 { object_name(of).to_string() } else { String::new() };
@@ -183,20 +175,25 @@ fn value(item: &HistoryValue) -> Value {
     }
 }
 
-fn operation<A>(one: &OperationView, action: A) -> Operation<A> {
-    Operation {
+fn history<O: DataModel>(
+    object: O,
+    operations: &[OperationView],
+    action: fn(&OperationView) -> O::Action,
+) -> History<O> {
+    let operation = |one: &OperationView| Operation {
         client: one.client,
         object: one.of,
         start: one.start.into(),
         end: one.end.map(u64::from),
-        action,
-    }
+        action: action(one),
+    };
+    History { object, operations: operations.iter().map(operation).collect() }
 }
 
-fn register_operation(one: &OperationView) -> Operation<RegisterAction> {
+fn register_action(one: &OperationView) -> RegisterAction {
     let it = value(&one.value);
     let is_known = one.end.is_some();
-    let action = match one.kind {
+    match one.kind {
         OperationKind::Write => RegisterAction::Write(it),
         OperationKind::Append => {
             RegisterAction::Append { end: one.value.to_string().as_str().into(), before: None }
@@ -211,23 +208,17 @@ fn register_operation(one: &OperationView) -> Operation<RegisterAction> {
             was_set: is_known.then_some(one.kind == OperationKind::Swap),
         },
         _ => RegisterAction::Read(is_known.then_some(it)),
-    };
-    operation(one, action)
+    }
 }
 
-fn queue_operation(one: &OperationView) -> Operation<QueueAction> {
+fn queue_action(one: &OperationView) -> QueueAction {
     let it = value(&one.value);
-    let action = match one.kind {
-        OperationKind::Enqueue => QueueAction::Enqueue(it),
-        _ => QueueAction::Dequeue(
-            one.end.map(|_| (one.value != HistoryValue::Nothing).then_some(it)),
-        ),
-    };
-    operation(one, action)
+    if one.kind == OperationKind::Enqueue {
+        return QueueAction::Enqueue(it);
+    }
+    QueueAction::Dequeue(one.end.map(|_| (one.value != HistoryValue::Nothing).then_some(it)))
 }
 
-fn lock_operation(one: &OperationView) -> Operation<LockAction> {
-    let action =
-        if one.kind == OperationKind::Acquire { LockAction::Acquire } else { LockAction::Release };
-    operation(one, action)
+fn lock_action(one: &OperationView) -> LockAction {
+    if one.kind == OperationKind::Acquire { LockAction::Acquire } else { LockAction::Release }
 }

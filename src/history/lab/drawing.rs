@@ -79,6 +79,7 @@ pub fn imported_operations(record: &RecordedHistory) -> Vec<ImportedOperation> {
 }
 
 /// Operations of a file as the editor draws them.
+#[derive(Default)]
 pub struct Drawing {
     pub history: DrawnHistory,
     /// The names of the values that are drawn as their rank.

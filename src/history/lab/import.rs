@@ -8,8 +8,8 @@ use crate::describe::{ASSUMED_PAIRS, REORDERED};
 use crate::{ConsistencyModel, ConsistencyVerdict, Evidence, RecordedHistory, TimeBase};
 use bivalent_consistency::ConflictReason;
 use bivalent_wire::link::figure::Figure;
-use bivalent_wire::words::{Language, group_digits};
-use bivalent_wire::{ConsistencyVerdictView, OrderArrow, VerdictStatus, say};
+use bivalent_wire::words::{Language, Phrase, group_digits};
+use bivalent_wire::{ConsistencyVerdictView, OrderArrow, VerdictStatus, phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 use std::sync::Arc;
@@ -25,6 +25,8 @@ const PREFIX_OPERATIONS: usize = 8;
 /// The maximum number of operations in an excerpt that adds the origins of its values to a reason.
 const MAX_WITH_SOURCES: usize = 10;
 
+pub const FILE_TITLE: Phrase = phrase!("A history from a file", "来自文件的历史");
+
 /// An imported history with its verdicts, which cover all operations even if few are drawn.
 #[derive(Clone, Debug)]
 pub struct ImportedHistory {
@@ -39,10 +41,6 @@ pub struct ImportedHistory {
 impl ImportedHistory {
     pub fn record(&self) -> &RecordedHistory {
         &self.record
-    }
-
-    pub fn title(&self, language: Language) -> String {
-        say!(language, "A history from a file", "来自文件的历史")
     }
 
     pub fn description(&self, language: Language) -> String {
@@ -183,10 +181,7 @@ pub fn check_and_draw(record: RecordedHistory) -> HistoryEditor {
     let all = drawing::imported_operations(&record);
     let mut parts = parts_to_draw(&record, &all, &verdicts[0]).into_iter();
     let drawn = parts.find_map(|part| Some((Drawing::of(&record, &all, &part)?, part)));
-    let (Drawing { mut history, mut figure }, drawn) = drawn.unwrap_or_else(|| {
-        let history = DrawnHistory::of(Vec::new());
-        (Drawing { history, figure: Figure::default() }, BTreeSet::new())
-    });
+    let (Drawing { mut history, mut figure }, drawn) = drawn.unwrap_or_default();
     history.is_untimed = record.is_untimed;
 
     let drawn = Vec::from_iter(drawn);

@@ -102,18 +102,8 @@ impl HistoryEditor {
 
     /// Returns the URL fragment that reopens this history in the editor.
     pub fn link(&self, form: LinkEncoding) -> String {
-        let DrawnHistory {
-            name,
-            operations,
-            initial,
-            order,
-            objects,
-            is_untimed,
-            clients,
-            excerpt,
-            ..
-        } = &self.current;
-        let name = name.as_ref().map(|name| format!("name={name}"));
+        let DrawnHistory { operations, initial, order, objects, clients, .. } = &self.current;
+        let name = self.current.name.as_ref().map(|name| format!("name={name}"));
         let operations: Vec<String> = operations.iter().map(OperationView::text).collect();
         let values: Vec<String> = initial.iter().map(HistoryValue::to_string).collect();
         let field = format!("initial={}", values.join(","));
@@ -126,16 +116,12 @@ impl HistoryEditor {
         let order = (!order.is_empty()).then(|| format!("order={}", order.join("-")));
         let operations = Some(format!("ops={}", operations.join(";")));
         let objects = (!objects.is_empty()).then(|| format!("objects={}", format_list(objects)));
-        let times = is_untimed.then(|| "times=none".to_owned());
+        let times = self.current.is_untimed.then(|| "times=none".to_owned());
         let clients = (!clients.is_empty()).then(|| format!("clients={}", format_list(clients)));
         // It precedes the operations, so that no cut of the link leaves them without it.
-        let excerpt = excerpt.map(|excerpt| format!("excerpt={}", excerpt.text()));
-        let fields: Vec<String> =
-            [name, excerpt, times, list, operations, initial, order, objects, clients]
-                .into_iter()
-                .flatten()
-                .chain(self.figure.fields())
-                .collect();
+        let excerpt = self.current.excerpt.map(|excerpt| format!("excerpt={}", excerpt.text()));
+        let own = [name, excerpt, times, list, operations, initial, order, objects, clients];
+        let fields: Vec<String> = own.into_iter().flatten().chain(self.figure.fields()).collect();
         write(form, NAME, &fields)
     }
 }

@@ -49,7 +49,7 @@ const MAX_OPERATIONS: usize = 60;
 const DEFAULT_INITIAL: HistoryValue = HistoryValue::Number(0);
 
 /// An editable history with its undo and redo stacks.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct HistoryEditor {
     current: DrawnHistory,
     undo_stack: Vec<DrawnHistory>,
@@ -133,6 +133,12 @@ impl LocalizedError for HistoryEditorError {
                 format!("这里的历史最多有 {MAX_OPERATIONS} 个操作；`bivalent check` 不限数量")
             }
         }
+    }
+}
+
+impl Default for DrawnHistory {
+    fn default() -> Self {
+        Self::of(Vec::new())
     }
 }
 
@@ -251,16 +257,7 @@ impl HistoryEditor {
     }
 
     fn of(current: DrawnHistory) -> Self {
-        Self {
-            current,
-            undo_stack: Vec::new(),
-            redo_stack: Vec::new(),
-            salvage_error: None,
-            imported: None,
-            assumes_queue: false,
-            has_given_initial: false,
-            figure: Figure::default(),
-        }
+        Self { current, ..Self::default() }
     }
 
     pub fn set_figure(&mut self, figure: Figure) {

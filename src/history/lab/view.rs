@@ -2,7 +2,7 @@
 
 use super::excerpt;
 use super::gallery::find_built_in;
-use super::import::{ImportedHistory, client_titles};
+use super::import::{FILE_TITLE, ImportedHistory, client_titles};
 use super::{HistoryEditor, HistoryEditorError};
 use crate::RecordedHistory;
 use crate::describe::{ASSUMED_QUEUE, UNTIMED};
@@ -40,9 +40,9 @@ impl HistoryEditor {
             Some(_) => PARTIAL_LINK_WARNING.say(language).to_owned(),
         };
         let (title, mut about) = match (self.file(), self.current.excerpt) {
-            (Some(file), _) => (file.title(language), file.description(language)),
-            (None, Some(it)) => (excerpt::TITLE.say(language).to_owned(), it.description(language)),
-            (None, None) => (title.say(language).to_owned(), about),
+            (Some(file), _) => (FILE_TITLE, file.description(language)),
+            (None, Some(it)) => (excerpt::TITLE, it.description(language)),
+            (None, None) => (title, about),
         };
         if self.assumes_queue && self.current.object() == ObjectType::Queue {
             about = [ASSUMED_QUEUE.say(language), &about].join(language.gap());
@@ -70,7 +70,7 @@ impl HistoryEditor {
             changes: vec![("ops".to_owned(), operations.to_owned())],
         });
         let mut view = HistoryView {
-            title,
+            title: title.say(language).to_owned(),
             about,
             scenario: self.current.name.clone(),
             link: shareable_link(|form| self.link(form)),

@@ -81,7 +81,7 @@ impl Problem<'_> {
 
     fn saw_initial_value(&self, read: usize) -> bool {
         let object = self.operations[read].object;
-        let initial = self.register().map(|register| register.initial_value(object));
+        let initial = self.record.register().map(|register| register.initial_value(object));
         initial.is_some() && self.observed(read).as_ref() == initial
     }
 

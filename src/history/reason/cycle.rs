@@ -312,7 +312,7 @@ fn only_source(problem: &Problem, read: usize) -> Option<Source> {
 
 /// True if a register starts with `value`.
 fn is_initial(problem: &Problem, object: u32, value: &Value) -> bool {
-    let Some(register) = problem.register() else { return false };
+    let Some(register) = problem.record.register() else { return false };
     register.initial_value(object) == value
         || register.starts_absent(object) && *value == Value::default()
 }

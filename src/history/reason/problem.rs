@@ -3,7 +3,7 @@
 use crate::evidence::ValueAccess;
 use crate::{Action, RecordedHistory};
 use bivalent_consistency::{
-    Operation, OrderConstraint, Register, RegisterAction, SetAction, Value, WeakModel,
+    Operation, OrderConstraint, RegisterAction, SetAction, Value, WeakModel,
 };
 
 /// The pairs of operations whose order is fixed.
@@ -32,10 +32,6 @@ impl<'a> Problem<'a> {
 
     pub fn is_real_time(&self) -> bool {
         self.constraint == Constraint::REAL_TIME
-    }
-
-    pub fn register(&self) -> Option<&'a Register> {
-        self.record.register()
     }
 
     /// True if `one` must come before `other`, whatever their results.

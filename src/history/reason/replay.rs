@@ -145,7 +145,7 @@ impl<'a> DeadEndSearch<'a> {
 }
 
 fn initial_content(problem: &Problem, object: u32) -> Content {
-    match (&problem.record.operations, problem.register()) {
+    match (&problem.record.operations, problem.record.register()) {
         (_, Some(register)) if register.starts_absent(object) => vec![Value::default()],
         (_, Some(register)) => vec![register.initial_value(object).clone()],
         (TypedHistory::Versioned(_), _) => vec![Value::default(), 0.into()],
@@ -208,7 +208,7 @@ pub fn fits(problem: &Problem, action: Action, seen: &[Value]) -> bool {
     let has_version = |version: u64| seen[1] == Value::Number(version as i64);
     match action {
         Action::Register(RegisterAction::Read(Some(value))) => {
-            let is_counter = problem.register().is_some_and(|it| it.is_counter());
+            let is_counter = problem.record.register().is_some_and(|it| it.is_counter());
             is(value) || is_counter && *value == Value::Number(0) && is(&Value::default())
         }
         Action::Register(RegisterAction::Append { before: Some(before), .. }) => {
