@@ -14,22 +14,12 @@ extern "C" {
 /// A rasterized image.
 #[wasm_bindgen]
 pub struct PngImage {
-    picture: bivalent_raster::PngImage,
-}
-
-#[wasm_bindgen]
-impl PngImage {
     /// The bytes of a PNG file.
-    #[wasm_bindgen(getter)]
-    pub fn png(&self) -> Vec<u8> {
-        self.picture.png.clone()
-    }
-
+    #[wasm_bindgen(readonly, getter_with_clone)]
+    pub png: Vec<u8>,
     /// The number of characters that the font lacks.
-    #[wasm_bindgen(getter)]
-    pub fn missing(&self) -> usize {
-        self.picture.missing
-    }
+    #[wasm_bindgen(readonly)]
+    pub missing: usize,
 }
 
 /// Rasterizes an SVG at the given scale.
@@ -39,7 +29,8 @@ impl PngImage {
 #[wasm_bindgen(js_name = picture)]
 pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, JsError> {
     let picture = bivalent_raster::rasterize(svg, scale);
-    Ok(PngImage { picture: picture.map_err(|error| JsError::new(&error.to_string()))? })
+    let picture = picture.map_err(|error| JsError::new(&error.to_string()))?;
+    Ok(PngImage { png: picture.png, missing: picture.missing })
 }
 
 /// Converts an animated SVG export to a GIF, and calls `progress` with the percentage done. Returns
