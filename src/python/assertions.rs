@@ -27,8 +27,7 @@ pub struct Assertion {
 ///
 /// One at the top level is a precondition, and one in a property is part of that property.
 pub fn find_assertions(program: &Program, uses: &ReferenceIndex) -> Vec<Assertion> {
-    let handlers = program.messages.iter().chain(&program.timers).chain(&program.inputs);
-    let entries = handlers.map(|handler| handler.function).chain(program.start);
+    let entries = program.handlers().map(|handler| handler.function).chain(program.start);
     let mut reached = BTreeSet::new();
     for entry in entries {
         reached.insert(entry);

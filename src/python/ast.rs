@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::library::{Builtin, Method};
-use crate::value::Value;
+use crate::value::{Callable, Value};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -296,6 +296,11 @@ impl Expression {
         Self::leaf(at, ExpressionKind::Constant(value))
     }
 
+    /// Returns a function or a class as a constant.
+    pub fn callable(at: SourceLocation, callable: Callable) -> Self {
+        Self::constant(at, Value::Function(Arc::new(callable)))
+    }
+
     pub fn leaf(at: SourceLocation, kind: ExpressionKind) -> Self {
         Self { at, kind, parts: Vec::new(), height: 1, follows_is: false }
     }
@@ -321,7 +326,26 @@ impl Expression {
 
     /// True if the expression is an `await`, or has one inside it.
     pub fn has_await(&self) -> bool {
-        self.is_await() || self.parts.iter().any(Self::has_await)
+        self.contains(&Self::is_await)
+    }
+
+    /// True if the expression or one inside it matches.
+    pub fn contains(&self, is_match: &dyn Fn(&Self) -> bool) -> bool {
+        is_match(self) || self.parts.iter().any(|part| part.contains(is_match))
+    }
+
+    /// Returns the name of a keyword argument.
+    pub fn keyword(&self) -> Option<&str> {
+        if let ExpressionKind::Keyword(name) = &self.kind { Some(name) } else { None }
+    }
+
+    pub fn is_starred(&self) -> bool {
+        matches!(self.kind, ExpressionKind::Starred)
+    }
+
+    /// True for a tuple without a starred item.
+    pub fn is_plain_tuple(&self) -> bool {
+        matches!(self.kind, ExpressionKind::Collection(Collection::Tuple)) && self.is_plain_call()
     }
 
     /// Returns the indexes of the parts that are always evaluated, once and in this order, before
@@ -341,9 +365,7 @@ impl Expression {
 
     /// True if no argument is starred or a keyword argument.
     pub fn is_plain_call(&self) -> bool {
-        let is_special =
-            |it: &Self| matches!(it.kind, ExpressionKind::Starred | ExpressionKind::Keyword(_));
-        !self.parts.iter().any(is_special)
+        !self.parts.iter().any(|it| it.is_starred() || it.keyword().is_some())
     }
 
     /// True if Python gives an iterator or a view of a dict, where this language gives a list.
@@ -375,12 +397,15 @@ impl Expression {
     /// Returns the index of each global variable in this expression, once for each occurrence.
     pub(crate) fn globals(&self) -> Vec<usize> {
         let mut all = Vec::new();
-        self.walk(&mut |part| {
-            if let ExpressionKind::Global(index) = part.kind {
-                all.push(usize::from(index));
-            }
-        });
+        self.walk(&mut |part| all.extend(part.kind.global_index()));
         all
+    }
+}
+
+impl ExpressionKind {
+    /// Returns the index of a process variable.
+    pub fn global_index(&self) -> Option<usize> {
+        if let Self::Global(index) = self { Some(usize::from(*index)) } else { None }
     }
 }
 

@@ -8,10 +8,6 @@ use crate::show::Shown;
 use crate::value::Value;
 use std::collections::BTreeSet;
 
-fn variable_index(kind: &ExpressionKind) -> Option<usize> {
-    if let ExpressionKind::Global(index) = kind { Some(usize::from(*index)) } else { None }
-}
-
 /// Returns the variables that a statement's own conditions and comparisons read.
 fn tested_in(statement: &StatementKind) -> Vec<usize> {
     use ExpressionKind as Kind;
@@ -66,7 +62,7 @@ impl Program {
         let mut all = Vec::new();
         for Statement { at, kind } in self.statements() {
             if let StatementKind::Assign(targets, _) = kind {
-                let variables = targets.iter().filter_map(|it| variable_index(&it.kind));
+                let variables = targets.iter().filter_map(|it| it.kind.global_index());
                 all.extend(variables.map(|index| (at.line, index)));
             }
         }
@@ -125,8 +121,8 @@ impl Process {
             let first = body.iter().find(|statement| !is_docstring(statement))?;
             let StatementKind::Assign(targets, value) = &first.kind else { return None };
             let ExpressionKind::Constant(value) = &value.kind else { return None };
-            variable_index(&targets.first()?.kind)
-                .filter(|index| self.initial_variables()[*index] == *value)
+            let index = targets.first()?.kind.global_index()?;
+            (self.initial_variables()[index] == *value).then_some(index)
         };
         program.timers.iter().filter_map(|it| lease(&program.functions[it.function].body)).collect()
     }

@@ -169,7 +169,7 @@ fn check_message(
     if program.functions[handler.function].check_call(arguments, &[], one.at).is_ok() {
         return None;
     }
-    let (at, s) = (one.at, plural(given));
+    let (at, s) = (one.at, if given == 1 { "" } else { "s" });
     if takes == given + 1 && !handler.has_sender {
         let fields = handler.fields[1..].join(", ");
         let comma = if fields.is_empty() { "" } else { ", " };
@@ -198,10 +198,6 @@ fn missing_handler(one: &Reference, kind: &str, hint: Suggestion) -> Diagnostic 
         "消息 `{kind}` 没有处理函数：缺少 `def on_{kind}(sender):`。{hint}",
         hint = hint
     )
-}
-
-fn plural(count: usize) -> &'static str {
-    if count == 1 { "" } else { "s" }
 }
 
 /// Checks that `p.leader` refers to a declared variable `leader`.

@@ -9,29 +9,20 @@ use std::sync::{Arc, LazyLock};
 /// The only field of a lock.
 pub(crate) const LOCKED: &str = "locked";
 
-/// The class of `asyncio.Lock`. It belongs to no program, so it has no constructor.
-static LOCK: LazyLock<Arc<Class>> = LazyLock::new(|| {
-    Arc::new(Class {
-        index: u32::MAX as usize,
-        name: "Lock".to_owned(),
-        kind: ClassKind::Dataclass { is_frozen: false, is_ordered: false },
-        names: vec![LOCKED.to_owned()],
-        values: Vec::new(),
-        constructor: 0,
-    })
-});
+/// The class of `asyncio.Lock`.
+static LOCK: LazyLock<Arc<Class>> =
+    LazyLock::new(|| built_in(u32::MAX, "Lock", vec![LOCKED.to_owned()]));
 
 /// The class that marks a dict as the view of a process.
-static PROCESS: LazyLock<Arc<Class>> = LazyLock::new(|| {
-    Arc::new(Class {
-        index: u32::MAX as usize - 1,
-        name: "Process".to_owned(),
-        kind: ClassKind::Dataclass { is_frozen: false, is_ordered: false },
-        names: Vec::new(),
-        values: Vec::new(),
-        constructor: 0,
-    })
-});
+static PROCESS: LazyLock<Arc<Class>> =
+    LazyLock::new(|| built_in(u32::MAX - 1, "Process", Vec::new()));
+
+/// Returns a dataclass that belongs to no program, and so has no constructor.
+fn built_in(index: u32, name: &str, names: Vec<String>) -> Arc<Class> {
+    let (index, name) = (index as usize, name.to_owned());
+    let kind = ClassKind::Dataclass { is_frozen: false, is_ordered: false };
+    Arc::new(Class { index, name, kind, names, values: Vec::new(), constructor: 0 })
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClassKind {

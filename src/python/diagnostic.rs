@@ -2,7 +2,7 @@
 
 use crate::differences::runtime::Difference;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
@@ -62,6 +62,12 @@ impl Diagnostic {
         let at = if at.is_generated() { at.shifted_right(1) } else { at };
         let messages = Box::new((fmt::format(english), fmt::format(chinese)));
         Self { at, messages, is_failed_assertion: false, limit: None }
+    }
+
+    /// Creates a diagnostic whose message is fixed.
+    pub(crate) fn from_phrase(at: SourceLocation, message: Phrase) -> Self {
+        let (en, zh) = (message.say(Language::English), message.say(Language::Chinese));
+        Self::new(at, format_args!("{en}"), format_args!("{zh}"))
     }
 
     /// Marks a runtime error as caused by a limit of the interpreter.

@@ -58,10 +58,7 @@ fn advances(statement: &Statement) -> Option<usize> {
         }) if method.is_mutating() => parts.first()?,
         _ => return None,
     };
-    match target.variable()? {
-        ExpressionKind::Global(index) => Some(usize::from(*index)),
-        _ => None,
-    }
+    target.variable()?.global_index()
 }
 
 /// Returns the line `first` together with the lines that are indented below it.

@@ -47,10 +47,9 @@ impl Observations {
         let flags = |count| (0..count).map(|_| AtomicBool::new(false)).collect();
         Self {
             is_of_process: true,
-            differences: Mutex::default(),
             assertions: flags(program.assertions.len()),
             variables: flags(program.variables.len()),
-            has_read_clock: AtomicBool::new(false),
+            ..Self::default()
         }
     }
 

@@ -11,12 +11,13 @@ use crate::value::Value;
 use crate::variables::{Name, Type, Variables, assignments};
 
 /// The way in which a program may depend on the order of the dict in a variable.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OrderUse {
     None,
     /// The order decides between equal values, as in `max(logs.values())`. That matters if they are
     /// objects.
     Ties,
+    #[default]
     Any,
 }
 

@@ -109,6 +109,7 @@ pub(crate) struct QuorumCondition {
 }
 
 /// A program that compiled without errors.
+#[derive(Default)]
 pub struct Program {
     source: Box<str>,
     /// The variables of each process: the predefined ones, then the declared ones in source order.
@@ -156,8 +157,12 @@ pub struct Program {
 impl Program {
     /// True if no event, not even the start of a process, runs any of its code.
     pub fn has_no_handler(&self) -> bool {
-        let handlers = [&self.messages, &self.timers, &self.inputs];
-        self.start.is_none() && handlers.iter().all(|all| all.is_empty())
+        self.start.is_none() && self.handlers().next().is_none()
+    }
+
+    /// Returns the handlers of messages, timers and inputs.
+    pub fn handlers(&self) -> impl Iterator<Item = &Handler> {
+        self.messages.iter().chain(&self.timers).chain(&self.inputs)
     }
 }
 
@@ -276,38 +281,26 @@ impl Program {
         let start = functions.iter().position(|function| function.name == "on_start");
         let calls =
             |builtin| uses.all.iter().any(|one| one.kind == ReferenceKind::Builtin(builtin));
-        let [decides, delivers, stamps] =
-            [Builtin::Decide, Builtin::Deliver, Builtin::Stamp].map(calls);
-        let [submits, responds, reads_clock] =
-            [Builtin::Submit, Builtin::Respond, Builtin::Now].map(calls);
+
         let mut program = Self {
             source: source.into(),
             declarations,
-            submits,
-            responds,
             variables,
-            messages: Vec::new(),
-            timers: Vec::new(),
-            inputs: Vec::new(),
-            properties: Vec::new(),
-            assertions: Vec::new(),
-            warnings: parsed.warnings,
-            difference_line: None,
-            labels: OnceLock::new(),
             functions,
             closures: parsed.closures,
-            calls: Calls::default(),
             classes: parsed.classes,
             shown: parsed.shown,
             initializers: parsed.initializers,
+            warnings: parsed.warnings,
             start,
-            quorum_conditions: Vec::new(),
             disk,
-            decides,
-            delivers,
-            stamps,
-            reads_clock,
-            unread_settings: Vec::new(),
+            decides: calls(Builtin::Decide),
+            delivers: calls(Builtin::Deliver),
+            submits: calls(Builtin::Submit),
+            responds: calls(Builtin::Respond),
+            stamps: calls(Builtin::Stamp),
+            reads_clock: calls(Builtin::Now),
+            ..Self::default()
         };
         for index in 0..program.functions.len() {
             program.classify(index, uses);

@@ -86,23 +86,19 @@ impl<'a> ReferenceIndex<'a> {
         }
     }
 
-    pub fn in_function(&self, function: usize) -> &[&'a Reference] {
-        &self.by_function[function]
-    }
-
     /// Returns the references in `function` and in all functions that it may call, transitively.
     pub fn reached_from(&self, function: usize) -> Vec<&'a Reference> {
         let mut is_known = vec![false; self.by_function.len()];
         is_known[function] = true;
         let mut statements = BTreeSet::new();
-        let mut all = self.in_function(function).to_vec();
+        let mut all = self.by_function[function].clone();
         let mut next = 0;
         while let Some(one) = all.get(next) {
             match one.kind {
                 ReferenceKind::Call(called, _)
                     if !std::mem::replace(&mut is_known[called], true) =>
                 {
-                    all.extend(self.in_function(called));
+                    all.extend(&self.by_function[called]);
                 }
                 ReferenceKind::Read(variable) => {
                     let definitions = self.by_variable[usize::from(variable)].iter();

@@ -164,11 +164,8 @@ fn bound_variables(target: &Expression) -> Vec<&Expression> {
 /// Returns the targets of an assignment with their values, splitting `a, b = x, y`.
 pub fn assignments(statement: &StatementKind) -> Vec<(&Expression, &Expression)> {
     let StatementKind::Assign(targets, value) = statement else { return Vec::new() };
-    let is_tuple = |it: &Expression| {
-        matches!(it.kind, ExpressionKind::Collection(Collection::Tuple)) && it.is_plain_call()
-    };
     match &targets[..] {
-        [target] if is_tuple(target) && is_tuple(value) => {
+        [target] if target.is_plain_tuple() && value.is_plain_tuple() => {
             target.parts.iter().zip(&value.parts).collect()
         }
         _ => targets.iter().map(|target| (target, value)).collect(),

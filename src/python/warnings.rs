@@ -114,15 +114,14 @@ fn may_check(statement: &StatementKind) -> bool {
 /// True if an expression compares, negates, or filters the items of a comprehension.
 fn has_condition(it: &Expression) -> bool {
     use ExpressionKind as Kind;
-    let is_condition = match &it.kind {
+    it.contains(&|it| match &it.kind {
         Kind::Operation(operator) => operator.is_comparison(),
         Kind::Comparisons(_) | Kind::Not | Kind::And | Kind::Or | Kind::Call(_) => true,
         Kind::Comprehension(_) | Kind::Generator => {
             it.parts[1..].chunks(3).any(|clause| !matches!(clause[2].kind, Kind::Constant(_)))
         }
         _ => false,
-    };
-    is_condition || it.parts.iter().any(has_condition)
+    })
 }
 
 /// Returns true if any statement of a block matches, at any depth.

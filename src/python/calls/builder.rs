@@ -1,12 +1,12 @@
 //! Constructors for generated syntax trees.
 
+use super::machine::RETURNED;
 use crate::ast::{
     Block, Collection, Expression, ExpressionKind, Function, Operator, Statement, StatementKind,
 };
 use crate::diagnostic::SourceLocation;
 use crate::library::{Builtin, Method};
 use crate::value::{Callable, Value};
-use std::sync::Arc;
 
 /// The height of generated code, which is added to that of the author's code within it.
 pub const GENERATED_HEIGHT: u32 = 10;
@@ -39,7 +39,7 @@ impl Builder {
     }
 
     pub fn function_value(self, index: usize) -> Expression {
-        self.constant(Value::Function(Arc::new(Callable::Function(index as u16))))
+        Expression::callable(self.at, Callable::Function(index as u16))
     }
 
     pub fn local(self, index: u16) -> Expression {
@@ -52,6 +52,11 @@ impl Builder {
 
     pub fn tuple(self, items: Vec<Expression>) -> Expression {
         self.node(ExpressionKind::Collection(Collection::Tuple), items)
+    }
+
+    /// Returns the outcome of a function that has returned `value`.
+    pub fn returned(self, value: Expression) -> Expression {
+        self.tuple(vec![self.int(RETURNED), value])
     }
 
     pub fn subscript(self, collection: Expression, key: Expression) -> Expression {

@@ -52,15 +52,8 @@ pub fn deadlocked_waits(
 }
 
 fn tasks_of(owner: u32, process: &Process) -> Vec<Task<'_>> {
-    let tables = process.program().calls.tables;
-    let table = tables.map(|tables| &process.variables()[usize::from(tables.waiting)]);
-    let Some(Value::Dict(waiting)) = table else { return Vec::new() };
-
-    let tasks = waiting.iter().filter_map(|(number, entry)| {
-        let Value::Tuple(entry) = entry else { return None };
-        Some(Task { owner, process, number: consensus_value(number)?, entry: &entry[..] })
-    });
-    tasks.collect()
+    let task = |(number, entry)| Task { owner, process, number, entry };
+    process.waiting_entries().map(task).collect()
 }
 
 impl Task<'_> {
@@ -72,8 +65,7 @@ impl Task<'_> {
         };
 
         let mut lock_waiters = self.process.lock_waiters();
-        if let Some((_, lock)) = lock_waiters.find(|(number, _)| *number == i64::from(self.number))
-        {
+        if let Some((_, lock)) = lock_waiters.find(|(number, _)| *number == self.number) {
             return Some(select(&|it| it.owner == self.owner && it.may_hold(lock)));
         }
 

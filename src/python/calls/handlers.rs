@@ -1,7 +1,7 @@
 //! Generates the handlers that start and resume the state machines, and that send replies.
 
 use super::builder::Builder;
-use super::machine::{INNER, RESUME, RETURNED, TIMED_OUT};
+use super::machine::{INNER, RESUME, TIMED_OUT};
 use super::tasks::{Queues, Routine};
 use super::{CALL_KEYWORD, Tables, for_each_await, reply_kind, started_calls};
 use crate::ast::{
@@ -162,10 +162,7 @@ impl Generator<'_> {
         let arguments = handler.has_sender.then(|| code.local(SENDER)).into_iter().chain(fields);
         let outcome = match self.starts.get(&handler.function) {
             Some(&start) => code.call(start, arguments.collect()),
-            None => {
-                let result = code.call(handler.function, arguments.collect());
-                code.tuple(vec![code.int(RETURNED), result])
-            }
+            None => code.returned(code.call(handler.function, arguments.collect())),
         };
 
         let has_value = returns_value(&self.program.functions[handler.function]);
@@ -194,16 +191,15 @@ impl Generator<'_> {
     /// ```
     fn on_reply(&self, code: Builder, resume: usize) -> Function {
         let ignore = |why| {
-            vec![
-                code.evaluate(code.builtin(Builtin::Ignore, vec![code.constant(Value::text(why))])),
-            ]
+            let why = code.constant(Value::text(why));
+            vec![code.evaluate(code.builtin(Builtin::Ignore, vec![why]))]
         };
         let callee = code.method(code.global(self.tables.taken), Method::Get, code.local(CALL));
         let is_answered = code.operation(callee, Operator::NotEqual, code.local(SENDER));
         let waiting = code.global(self.tables.waiting);
         let is_abandoned = code.operation(code.local(CALL), Operator::NotIn, waiting);
 
-        let outcome = code.tuple(vec![code.int(RETURNED), code.local(2)]);
+        let outcome = code.returned(code.local(2));
         let resume = code.evaluate(code.call(resume, vec![code.local(CALL), outcome]));
         let first_reply = code.branch(is_abandoned, ignore(TOO_LATE), vec![resume]);
         let body = vec![code.branch(is_answered, ignore(DUPLICATE), vec![first_reply])];
@@ -243,7 +239,7 @@ impl Generator<'_> {
         let entry = code.subscript(code.global(self.tables.waiting), code.local(number));
         let is_outer =
             code.operation(code.item(frame, INNER), Operator::NotEqual, code.local(number));
-        let outcome = code.tuple(vec![code.int(RETURNED), code.none()]);
+        let outcome = code.returned(code.none());
         let resume = code.evaluate(code.call(resume, vec![code.local(number), outcome]));
 
         let scheduler = self.program.calls.scheduler;
@@ -298,12 +294,11 @@ pub fn resume(code: Builder, tables: Tables) -> Function {
     let place = code.subscript(code.global(tables.waiting), number());
     let resumed = call_frame(code, frame(), outcome());
 
+    let finished = code.node(ExpressionKind::CallValue, vec![finish(), sender(), call(), resumed]);
     let body = vec![
         code.assign(code.tuple(vec![frame(), finish(), sender(), call()]), place.clone()),
         code.delete(place),
-        code.evaluate(
-            code.node(ExpressionKind::CallValue, vec![finish(), sender(), call(), resumed]),
-        ),
+        code.evaluate(finished),
     ];
     code.function("await", 2, 6, body)
 }

@@ -31,16 +31,12 @@ impl Process {
     /// Returns the line at which an invocation waits for a lock. It prefers one that holds locks
     /// itself, because in a deadlock the others only queue behind it.
     pub fn lock_wait_line(&self) -> Option<u32> {
-        let calls = &self.program().calls;
-        let Value::Dict(waiting) = &self.variables()[usize::from(calls.tables?.waiting)] else {
-            return None;
-        };
-        let saved_locks = |number: i64| {
-            let entry = waiting.iter().find(|(key, _)| *key == Value::Int(number));
-            entry.map_or(0, |(_, frames)| held_locks_in(frames).len())
+        let saved_locks = |number: u32| {
+            let entry = self.waiting_entries().find(|(other, _)| *other == number);
+            entry.map_or(0, |(_, values)| values.iter().flat_map(held_locks_in).count())
         };
         let (number, _) = self.lock_waiters().max_by_key(|(number, _)| saved_locks(*number))?;
-        Some(calls.site(number as u32)?.at.line)
+        Some(self.program().calls.site(number)?.at.line)
     }
 
     /// Returns the held locks in the variable with this index.
@@ -63,14 +59,14 @@ impl Process {
     }
 
     /// Returns the number of each invocation that waits for a lock, with that lock, oldest first.
-    pub(super) fn lock_waiters(&self) -> impl Iterator<Item = (i64, &Value)> {
+    pub(super) fn lock_waiters(&self) -> impl Iterator<Item = (u32, &Value)> {
         let scheduler = self.program().calls.scheduler;
         let queue = scheduler.map(|it| &self.variables()[usize::from(it.queues.lock_waiters)]);
         let waiters = if let Some(Value::List(waiters)) = queue { &waiters[..] } else { &[] };
         waiters.iter().filter_map(|waiter| {
             let Value::Tuple(pair) = waiter else { return None };
             let [Value::Int(number), lock] = &pair[..] else { return None };
-            Some((*number, lock))
+            Some((*number as u32, lock))
         })
     }
 }

@@ -171,8 +171,7 @@ impl Machine<'_> {
                 vec![Builder { at: condition.at }.branch(condition.clone(), yes, no)]
             }
             Exit::Return(at, value) => {
-                let code = Builder::near(*at);
-                vec![Builder { at: *at }.give(code.tuple(vec![code.int(RETURNED), value.clone()]))]
+                vec![Builder { at: *at }.give(Builder::near(*at).returned(value.clone()))]
             }
             Exit::TimeOut(at) => {
                 let code = Builder::near(*at);
@@ -220,10 +219,8 @@ impl Machine<'_> {
         call.kind = ExpressionKind::Call(start as u16);
         let arguments = vec![code.item(self.frame, INNER), code.local(self.outcome)];
         let resume = code.call(start + 1, arguments);
-        (
-            vec![code.set(self.outcome, call), proceed.clone()],
-            vec![code.set(self.outcome, resume), proceed],
-        )
+        let step = |call| vec![code.set(self.outcome, call), proceed.clone()];
+        (step(call), step(resume))
     }
 
     fn call(&mut self, wait: &Await, kind: &str, saved: &Locals) -> (Block, Block) {
@@ -277,8 +274,7 @@ impl Machine<'_> {
         block.push(code.evaluate(enqueue));
         block.extend(self.set_timeout(wait, AwaitTimer::Condition));
         block.push(self.suspend_here(code, saved));
-        let outcome = code.tuple(vec![code.int(RETURNED), code.none()]);
-        let pass = vec![code.set(self.outcome, outcome), self.jump(wait.done)];
+        let pass = vec![code.set(self.outcome, code.returned(code.none())), self.jump(wait.done)];
         let start = code.branch(condition.clone(), pass, block);
 
         let dequeue = code.method(blocked, Method::Remove, code.item(self.frame, INNER));
@@ -310,15 +306,14 @@ impl Machine<'_> {
     /// Schedules the coroutines of a `gather`. If there are none, it does not wait.
     fn gather(&mut self, wait: &Await, scheduler: Scheduler, saved: &Locals) -> (Block, Block) {
         let code = Builder::near(wait.expression.at);
-        let coroutines = || code.local(self.scratch);
-        let arguments = vec![code.local(self.number), coroutines()];
-        let outcome = code.tuple(vec![code.int(RETURNED), coroutines()]);
+        let coroutines = code.local(self.scratch);
+        let arguments = vec![code.local(self.number), coroutines.clone()];
 
         let mut schedule = self.take_number(wait, saved);
         schedule.push(code.evaluate(code.call(scheduler.index(Routine::Gather), arguments)));
         schedule.push(self.suspend_here(code, saved));
 
-        let pass = vec![code.set(self.outcome, outcome), self.jump(wait.done)];
+        let pass = vec![code.set(self.outcome, code.returned(coroutines)), self.jump(wait.done)];
         let start = vec![
             code.set(self.scratch, wait.expression.parts[0].clone()),
             code.branch(code.local(self.scratch), schedule, pass),

@@ -30,11 +30,11 @@ use crate::library::Builtin;
 use crate::process::{Message, Process};
 use crate::program::Program;
 use crate::value::Value;
-use builder::Builder;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use tasks::Scheduler;
 
+pub use builder::Builder;
 pub use check::check_awaits;
 pub use cycles::deadlocked_waits;
 pub use handlers::{DUPLICATE, TOO_LATE};
@@ -253,18 +253,24 @@ impl Program {
 }
 
 impl Process {
+    /// Returns the number of each waiting invocation, with its entry in the table `waiting`.
+    fn waiting_entries(&self) -> impl Iterator<Item = (u32, &[Value])> {
+        let tables = self.program().calls.tables;
+        let table = tables.map(|tables| &self.variables()[usize::from(tables.waiting)]);
+        let entries = if let Some(Value::Dict(entries)) = table { &entries[..] } else { &[] };
+        entries.iter().filter_map(|entry| match entry {
+            (Value::Int(number), Value::Tuple(entry)) => Some((*number as u32, &entry[..])),
+            _ => None,
+        })
+    }
+
     /// Returns the wait of each suspended invocation.
     pub fn waits(&self) -> Vec<Wait> {
-        let calls = &self.program().calls;
-        let table = calls.tables.map(|tables| &self.variables()[usize::from(tables.waiting)]);
-        let Some(Value::Dict(entries)) = table else { return Vec::new() };
-
-        let waits = entries.iter().filter_map(|(number, entry)| {
-            let (Value::Int(number), Value::Tuple(entry)) = (number, entry) else { return None };
+        let waits = self.waiting_entries().filter_map(|(number, entry)| {
             Some(Wait {
-                number: *number as u32,
-                line: calls.site(*number as u32)?.at.line,
-                is_for_lock: self.lock_waiters().any(|(waiter, _)| waiter == *number),
+                number,
+                line: self.program().calls.site(number)?.at.line,
+                is_for_lock: self.lock_waiters().any(|(waiter, _)| waiter == number),
                 owes_reply: entry[handlers::CALL_IN_ENTRY] != Value::None,
             })
         });
@@ -274,16 +280,12 @@ impl Process {
     /// Returns the invocations that wait, each at its innermost `await`.
     pub fn waiting(&self) -> Vec<Waiting<'_>> {
         let calls = &self.program().calls;
-        let table = calls.tables.map(|tables| &self.variables()[usize::from(tables.waiting)]);
-        let Some(Value::Dict(entries)) = table else { return Vec::new() };
-
         let mut all = Vec::new();
-        for (number, entry) in entries.iter() {
-            let (Value::Int(number), Value::Tuple(entry)) = (number, entry) else { continue };
-            let (Some(site), Value::Tuple(outermost)) = (calls.site(*number as u32), &entry[0])
-            else {
+        for (number, entry) in self.waiting_entries() {
+            let (Some(site), Value::Tuple(outermost)) = (calls.site(number), &entry[0]) else {
                 continue;
             };
+
             let mut frame = outermost;
             while let Value::Tuple(inner) = &frame[machine::INNER] {
                 frame = inner;

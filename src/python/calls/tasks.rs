@@ -212,7 +212,7 @@ impl Scheduler {
             code.assign(code.subscript(results(), code.local(position)), code.item(outcome, 1)),
             code.assign(left(), code.operation(left(), Operator::Minus, code.int(1))),
             return_if(left()),
-            code.set(outcome, code.tuple(vec![code.int(RETURNED), results()])),
+            code.set(outcome, code.returned(results())),
         ];
 
         let targets = code.tuple(vec![code.local(group), code.local(position)]);
@@ -243,7 +243,7 @@ impl Scheduler {
         let same_lock = Expression { follows_is: true, ..code.local(lock) };
         let is_next = code.operation(code.item(waiter, 1), Operator::Equal, same_lock);
 
-        let outcome = code.tuple(vec![code.int(RETURNED), code.none()]);
+        let outcome = code.returned(code.none());
         let hand_over = vec![
             code.evaluate(code.method(waiters.clone(), Method::Remove, code.local(waiter))),
             self.enqueue(code, Routine::Resume, vec![code.item(waiter, 0), outcome]),

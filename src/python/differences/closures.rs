@@ -1,6 +1,5 @@
 //! Finds the functions that use local variables of another, and are stored in a process variable.
 
-use super::{VariableId, variable_id};
 use crate::ast::{Expression, ExpressionKind, all_statements};
 use crate::diagnostic::{Diagnostic, diagnostic};
 use crate::library::Method;
@@ -17,7 +16,8 @@ struct Source<'a> {
 /// Follows the stored values back through assignments and arguments.
 pub fn find(program: &Program) -> Vec<Diagnostic> {
     let mut stored = Vec::new();
-    let mut of_locals: BTreeMap<VariableId, Vec<Source>> = BTreeMap::new();
+    // The values of each local variable, by its function and its index.
+    let mut of_locals: BTreeMap<(usize, u16), Vec<Source>> = BTreeMap::new();
     for (function, code) in program.all_code().enumerate() {
         let statements = all_statements(&code.body).into_iter();
         let mut writes: Vec<_> =
@@ -26,7 +26,7 @@ pub fn find(program: &Program) -> Vec<Diagnostic> {
             (ExpressionKind::Method(Method::Append), [list, item]) => writes.push((list, item)),
             (ExpressionKind::Call(callee), arguments) if call.is_plain_call() => {
                 for (parameter, value) in (0..=u16::MAX).zip(arguments) {
-                    let parameter = (Some(usize::from(*callee)), parameter);
+                    let parameter = (usize::from(*callee), parameter);
                     of_locals.entry(parameter).or_default().push(Source { value, function });
                 }
             }
@@ -35,8 +35,8 @@ pub fn find(program: &Program) -> Vec<Diagnostic> {
         for (target, value) in writes {
             if matches!(target.variable(), Some(ExpressionKind::Global(_))) {
                 stored.push(Source { value, function });
-            } else if let Some(local) = variable_id(target, function) {
-                of_locals.entry(local).or_default().push(Source { value, function });
+            } else if let ExpressionKind::Local(index) = target.kind {
+                of_locals.entry((function, index)).or_default().push(Source { value, function });
             }
         }
     }
@@ -54,7 +54,7 @@ pub fn find(program: &Program) -> Vec<Diagnostic> {
                 stored.extend(value.parts.iter().map(|value| Source { value, function }));
             }
             ExpressionKind::Local(index) => {
-                stored.extend(of_locals.remove(&(Some(function), index)).unwrap_or_default());
+                stored.extend(of_locals.remove(&(function, index)).unwrap_or_default());
             }
             _ => {}
         }

@@ -39,7 +39,7 @@ pub fn find_differences(variables: &Variables, mentions: &Mentions) -> Vec<Diagn
 
         let has_factories = is_constructor_of_dataclass(index, program);
         for default in function.defaults.iter().flatten() {
-            let is_shared = !has_factories && contains(default, &creates_object);
+            let is_shared = !has_factories && default.contains(&creates_object);
             if is_shared || may_change(default, program) {
                 all.push(diagnostic!(
                     default.at,
@@ -82,7 +82,7 @@ fn is_immutable_class(it: &Expression) -> bool {
 
 /// True if a default value may change between the definition and a call.
 fn may_change(default: &Expression, program: &Program) -> bool {
-    contains(default, &|it| match it.kind {
+    default.contains(&|it| match it.kind {
         ExpressionKind::Global(index) => program.variables[usize::from(index)].is_mutated,
         ExpressionKind::Outer(..) => true,
         _ => false,
@@ -102,20 +102,4 @@ fn check_hash(it: &Expression) -> Option<Diagnostic> {
             "`hash` 的结果与 Python 不同，而且在 Python 中每次运行都可能变化。请自己计算这个数，例如 `sum(ord(c) for c in key)`。"
         )
     })
-}
-
-/// A variable: the index of its function in `Program::all_code` if it is local, and its own index.
-type VariableId = (Option<usize>, u16);
-
-fn variable_id(it: &Expression, function: usize) -> Option<VariableId> {
-    match it.kind {
-        ExpressionKind::Global(index) => Some((None, index)),
-        ExpressionKind::Local(index) => Some((Some(function), index)),
-        _ => None,
-    }
-}
-
-/// True if the expression or one inside it matches.
-fn contains(it: &Expression, is_match: &dyn Fn(&Expression) -> bool) -> bool {
-    is_match(it) || it.parts.iter().any(|part| contains(part, is_match))
 }

@@ -11,16 +11,11 @@ use crate::ast::{
 use crate::calls::answered_kind;
 use crate::library::{Builtin, Method};
 use crate::parse::PREDEFINED_VARIABLES;
-use crate::process::{DECIDED, PROPOSED};
+use crate::process::{DECIDED, EVERYONE, ME, OTHERS, PROPOSED};
 use crate::program::{Handler, Program};
 use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-
-/// The indexes of predefined variables.
-const ME: usize = 0;
-const EVERYONE: usize = 2;
-const OTHERS: usize = 3;
 
 /// The depth to which the parts of a family are followed.
 const MAX_DEPTH: u32 = 4;
@@ -215,7 +210,7 @@ struct Analysis<'a> {
 impl Analysis<'_> {
     fn connect_predefined(&mut self) {
         let families = &mut self.families;
-        let everyone = families.join(Family(EVERYONE), Family(OTHERS));
+        let everyone = families.join(Family(EVERYONE.into()), Family(OTHERS.into()));
         families.join_part(everyone, FamilyPart::Item, Family(ME));
         families.join(Family(DECIDED), Family(PROPOSED));
         for handler in self.program.messages.iter().filter(|it| it.has_sender) {

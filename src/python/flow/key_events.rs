@@ -89,13 +89,9 @@ impl FlowGraph {
         let mut all =
             [self.restart_events(), self.restored_variables(), self.duplicates()].concat();
         all.extend(trails.iter().filter_map(|it| self.creation(it)).filter(|it| !is_store(it)));
-        all.extend(
-            trails
-                .iter()
-                .take(2)
-                .filter(|_| picks.is_empty())
-                .filter_map(|it| self.discard(it, witnesses)),
-        );
+        if picks.is_empty() {
+            all.extend(trails.iter().take(2).filter_map(|it| self.discard(it, witnesses)));
+        }
         // A flag only records the failure, so its own history does not lead to the cause.
         if !trails.is_empty() && trails.iter().all(|it| matches!(it.value, Value::Bool(_))) {
             all.extend(self.stale_reads());
@@ -168,12 +164,8 @@ impl FlowGraph {
         let mut seen = BTreeSet::new();
         let repeated = self.received.iter().filter(|(_, it)| !seen.insert(**it));
         let event = |(&step, &(id, process, line))| {
-            Some(KeyEvent {
-                step,
-                process,
-                line,
-                event: FlowEvent::ReceivesAgain(self.message(id)?),
-            })
+            let event = FlowEvent::ReceivesAgain(self.message(id)?);
+            Some(KeyEvent { step, process, line, event })
         };
         repeated.filter_map(event).take(MAX_OF_A_KIND).collect()
     }
@@ -282,10 +274,8 @@ impl FlowGraph {
     fn store(&self, Trail { witness, value, chain, .. }: &Trail<'_>) -> Option<(NodeId, KeyEvent)> {
         let (name, value) = (witness.name.clone(), Value::clone(value));
         let Role::Read(variable) = self.nodes[witness.part.node].role else {
-            return Some((
-                witness.part.node,
-                self.event(witness.part.node, FlowEvent::Calls(name, value)),
-            ));
+            let call = witness.part.node;
+            return Some((call, self.event(call, FlowEvent::Calls(name, value))));
         };
         // Later writes that only carry the value over, such as `log.append(other)`, do not count.
         let local = chain.iter().take_while(|it| match self.nodes[it.node].role {
@@ -312,10 +302,8 @@ impl FlowGraph {
         let id = trail.chain[position].node;
         match self.nodes[id].role {
             Role::Initial(index) => {
-                Some(self.event(
-                    id,
-                    FlowEvent::StartsWith(self.name(index), self.nodes[id].value.clone()),
-                ))
+                let whole = self.nodes[id].value.clone();
+                Some(self.event(id, FlowEvent::StartsWith(self.name(index), whole)))
             }
             Role::Reset(..) | Role::Restored(..) | Role::Read(_) => None,
             Role::Argument(ref name) => Some(self.event(id, FlowEvent::Gets(name.clone(), value))),
@@ -461,12 +449,8 @@ impl FlowGraph {
                 })
                 .collect();
             let line = lost.iter().map(|(_, line)| *line).find(|line| *line > 0).unwrap_or(line);
-            KeyEvent {
-                step,
-                process,
-                line,
-                event: FlowEvent::Restarts(lost.into_iter().map(|(name, _)| name).collect()),
-            }
+            let names = lost.into_iter().map(|(name, _)| name).collect();
+            KeyEvent { step, process, line, event: FlowEvent::Restarts(names) }
         };
         self.restarts.iter().rev().take(MAX_OF_A_KIND).map(event).collect()
     }

@@ -105,6 +105,7 @@ pub(crate) struct Node {
 }
 
 /// The values of a run, and their dependencies.
+#[derive(Default)]
 pub struct FlowGraph {
     program: Arc<Program>,
     pub(crate) nodes: Vec<Node>,
@@ -127,18 +128,7 @@ pub struct FlowGraph {
 
 impl FlowGraph {
     pub fn new(program: &Arc<Program>) -> Self {
-        Self {
-            program: program.clone(),
-            nodes: Vec::new(),
-            variables: BTreeMap::new(),
-            sent: BTreeMap::new(),
-            received: BTreeMap::new(),
-            pending: BTreeMap::new(),
-            restarts: Vec::new(),
-            failed_operands: BTreeMap::new(),
-            now: (0, 0),
-            work: Cell::new(0),
-        }
+        Self { program: program.clone(), ..Self::default() }
     }
 
     /// True if the run is too large. All results must then be discarded.
@@ -167,10 +157,8 @@ impl FlowGraph {
         at: SourceLocation,
     ) -> NodeId {
         let is_shared = matches!(source, Source::Copy(_) | Source::Child(..));
-        self.spend(
-            NODE_WORK
-                + if is_shared { 0 } else { value.size().values.saturating_mul(4).min(MAX_WORK) },
-        );
+        let values = if is_shared { 0 } else { value.size().values };
+        self.spend(NODE_WORK + values.saturating_mul(4).min(MAX_WORK));
         let (step, process) = self.now;
         self.nodes.push(Node {
             value,

@@ -39,12 +39,8 @@ impl FlowGraph {
         at: SourceLocation,
     ) -> NodeId {
         self.sent.get(&(sent, from, self.now.1, message.clone())).copied().unwrap_or_else(|| {
-            let id = self.add(
-                Value::tuple(message.fields.to_vec()),
-                Source::Created,
-                Role::Forge(message.kind.clone()),
-                at,
-            );
+            let fields = Value::tuple(message.fields.to_vec());
+            let id = self.add(fields, Source::Created, Role::Forge(message.kind.clone()), at);
             (self.nodes[id].step, self.nodes[id].process) = (sent, from);
             id
         })

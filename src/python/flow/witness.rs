@@ -30,6 +30,20 @@ pub struct Witness {
 }
 
 impl Witness {
+    /// Creates the witness of a node's whole value.
+    fn whole(node: &Node, name: &str, written: Option<u32>, part: Part) -> Self {
+        Self {
+            process: node.process,
+            name: name.to_owned(),
+            subscripts: String::new(),
+            value: node.value.clone(),
+            short_list: None,
+            whole: node.value.clone(),
+            written,
+            part,
+        }
+    }
+
     /// Returns the expression and the value by which to name the witness. An item cannot show what
     /// its list lacks, so a short list is named whole.
     pub fn named(&self) -> (String, &Value) {
@@ -137,12 +151,8 @@ impl FlowGraph {
             let variable =
                 self.program.variables.iter().position(|it| Some(&it.name) == name.as_ref());
             let stored = variable.and_then(|index| Some(self.variables.get(&p)?[index]));
-            self.add(
-                value.clone(),
-                stored.map_or(Source::Created, Source::Copy),
-                variable.map_or(Role::Expression, Role::Read),
-                at,
-            )
+            let source = stored.map_or(Source::Created, Source::Copy);
+            self.add(value.clone(), source, variable.map_or(Role::Expression, Role::Read), at)
         };
         let operands = children(view).map(attribute).collect();
         let id = self.add(view.clone(), Source::Items, Role::Expression, at);
@@ -298,17 +308,8 @@ impl FlowGraph {
             };
             value = child(value, *index)?;
         }
-        let (value, whole) = (value.clone(), node.value.clone());
-        Some(Witness {
-            process: node.process,
-            name: variable.name.clone(),
-            subscripts,
-            value,
-            short_list,
-            whole,
-            written,
-            part,
-        })
+        let whole = Witness::whole(node, &variable.name, written, part);
+        Some(Witness { subscripts, value: value.clone(), short_list, ..whole })
     }
 
     /// Returns the argument of each call of a built-in function such as `deliver`, in order.
@@ -317,17 +318,7 @@ impl FlowGraph {
         let calls = self.nodes.iter().filter(|node| Some(&node.role) == role.as_ref());
         let witness = |id: &NodeId| {
             let node = &self.nodes[*id];
-            let (value, whole) = (node.value.clone(), node.value.clone());
-            Witness {
-                process: node.process,
-                name: function.to_owned(),
-                subscripts: String::new(),
-                value,
-                short_list: None,
-                whole,
-                written: Some(node.step),
-                part: Part::whole(*id),
-            }
+            Witness::whole(node, function, Some(node.step), Part::whole(*id))
         };
         calls.filter_map(|call| call.operands.first()).map(witness).collect()
     }

@@ -15,8 +15,8 @@ impl Interpreter<'_> {
     /// Executes `a = b = value`.
     pub(super) fn assign_all(&mut self, all: &[Expression], value: &Expression) -> EvalResult<()> {
         if let [target] = all
-            && is_plain_tuple(target)
-            && is_plain_tuple(value)
+            && target.is_plain_tuple()
+            && value.is_plain_tuple()
             && self.recorder.is_none()
             && target.parts.len() == value.parts.len()
         {
@@ -229,8 +229,7 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<()> {
         let (items, node) = (self.items_of(value, at)?, self.latest_node());
-        let is_starred = |it: &Expression| matches!(it.kind, ExpressionKind::Starred);
-        let has_star = targets.iter().any(is_starred);
+        let has_star = targets.iter().any(Expression::is_starred);
         let count = targets.len() - usize::from(has_star);
         let given = items.len();
         if given < count || given > count && !has_star {
@@ -245,7 +244,7 @@ impl Interpreter<'_> {
         let mark = self.mark();
         let mut next = 0;
         for target in targets {
-            if is_starred(target) {
+            if target.is_starred() {
                 let rest = &items[next..next + given - count];
                 next += rest.len();
                 let mut list = Value::list(rest.to_vec());
@@ -303,10 +302,6 @@ pub(super) fn lacks_default_key(dict: &Value, key: &Value) -> bool {
 
 fn is_same_object(a: &Value, b: &Value) -> bool {
     a.identity().is_some() && a.identity() == b.identity()
-}
-
-fn is_plain_tuple(it: &Expression) -> bool {
-    matches!(it.kind, ExpressionKind::Collection(Collection::Tuple)) && it.is_plain_call()
 }
 
 /// Removes `container[key]`, and returns it.
@@ -392,37 +387,40 @@ pub(super) fn item_index(
     }
 }
 
-/// Converts a key to a list index. Negative keys count from the end.
-fn list_index(length: usize, key: &Value, at: SourceLocation) -> EvalResult<usize> {
-    let Some(key) = number(key) else {
-        return Err(diagnostic!(
+/// Returns the number that an index or the bound of a slice must be.
+pub(super) fn index_number(key: &Value, at: SourceLocation) -> EvalResult<i64> {
+    match number(key) {
+        Some(number) => Ok(number),
+        None => fail!(
             at,
             "A list index must be a number, but this is {kind}.",
             "列表索引必须是整数，而这是{kind}。",
             kind = key.kind()
-        )
-        .into());
-    };
+        ),
+    }
+}
+
+/// Converts a key to a list index. Negative keys count from the end.
+fn list_index(length: usize, key: &Value, at: SourceLocation) -> EvalResult<usize> {
+    let key = index_number(key, at)?;
     let length = length as i64;
     let index = if key < 0 { key.saturating_add(length) } else { key };
     if (0..length).contains(&index) {
         return Ok(index as usize);
     }
     if length == 0 {
-        return Err(diagnostic!(
+        return fail!(
             at,
             "Index {key} is out of range: there are no items yet.",
             "索引 {key} 越界：还没有任何元素。"
-        )
-        .into());
+        );
     }
     let last = length - 1;
-    Err(diagnostic!(
+    fail!(
         at,
         "Index {key} is out of range: indices run from 0 to {last}.",
         "索引 {key} 越界：索引范围是 0 到 {last}。"
     )
-    .into())
 }
 
 /// Returns `value[key]` for a list, a tuple or a dict.
@@ -436,18 +434,16 @@ pub(super) fn item<'v>(value: &'v Value, key: &Value, at: SourceLocation) -> Eva
             (Err(_), Some(missing)) => Ok(missing.value()),
             (Err(_), None) => Err(missing_key_error(key, at)),
         },
-        Value::None => Err(diagnostic!(
+        Value::None => fail!(
             at,
             "This is None: it has no value yet and cannot be indexed.",
             "这是 None：它还没有值，不能按索引取值。"
-        )
-        .into()),
-        other => Err(diagnostic!(
+        ),
+        other => fail!(
             at,
             "This is {kind}, which cannot be indexed.",
             "这是{kind}，不能按索引取值。",
             kind = other.kind()
-        )
-        .into()),
+        ),
     }
 }

@@ -238,12 +238,10 @@ impl Interpreter<'_> {
 
     fn set_timer(&mut self, all: &[Value], at: SourceLocation) -> EvalResult<Value> {
         let (name, keys) = timer(&all[0], at)?;
-        let (Some(from @ 1..), Some(to)) = (number(&all[1]), number(&all[all.len() - 1])) else {
-            return Err(invalid_duration(&name, at).into());
+        let (from, to) = match (number(&all[1]), number(&all[all.len() - 1])) {
+            (Some(from @ 1..), Some(to)) if from <= to => (from, to),
+            _ => return Err(invalid_duration(&name, at).into()),
         };
-        if from > to {
-            return Err(invalid_duration(&name, at).into());
-        }
         if to > MAX_TIMER_MILLIS {
             return Err(invalid_duration(&name, at).at_limit(Difference::TimerLimit).into());
         }

@@ -135,8 +135,7 @@ impl Interpreter<'_> {
             return Ok((self.evaluate(it)?, None));
         }
 
-        let has_plain_operand =
-            !it.parts.iter().any(|it| matches!(it.kind, ExpressionKind::Starred));
+        let has_plain_operand = !it.parts.iter().any(Expression::is_starred);
         let mut iterator = None;
         let value = match it.kind {
             ExpressionKind::Method(view) if has_plain_operand => {

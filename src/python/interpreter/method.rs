@@ -99,15 +99,8 @@ impl Interpreter<'_> {
             (Value::List(items), Method::HeapPush) => {
                 self.sorted(&Value::list([&items[..], all].concat()), arguments, at)
             }
-            (Value::Set(_), Method::Update) => self.fold_sets(old, Operator::Union, all, at),
-            (Value::Set(_), Method::DifferenceUpdate) => {
-                self.fold_sets(old, Operator::Minus, all, at)
-            }
-            (Value::Set(_), Method::IntersectionUpdate) => {
-                self.fold_sets(old, Operator::Intersection, all, at)
-            }
-            (Value::Set(_), Method::SymmetricDifferenceUpdate) => {
-                self.fold_sets(old, Operator::Xor, all, at)
+            (Value::Set(_), _) if let Some(operator) = set_operator(method) => {
+                self.fold_sets(old, operator, all, at)
             }
             (Value::Dict(_), Method::Update) => self.update_dict(old.clone(), arguments, at),
             _ => Err(unsupported_method_error(old, method, at)),
@@ -253,16 +246,7 @@ impl Interpreter<'_> {
                 let set = self.convert(Collection::Set, value, at)?;
                 self.call_method(&set, method, arguments, at)?
             }
-            (Value::Set(_), _) => {
-                let operator = match method {
-                    Method::Union => Operator::Union,
-                    Method::Intersection | Method::IsDisjoint => Operator::Intersection,
-                    Method::Difference => Operator::Minus,
-                    Method::SymmetricDifference => Operator::Xor,
-                    Method::IsSubset => Operator::LessOrEqual,
-                    Method::IsSuperset => Operator::GreaterOrEqual,
-                    _ => return Err(unsupported_method_error(value, method, at)),
-                };
+            (Value::Set(_), _) if let Some(operator) = set_operator(method) => {
                 let result = self.fold_sets(value, operator, all, at)?;
                 if method == Method::IsDisjoint { Value::Bool(!result.is_true()) } else { result }
             }
@@ -272,6 +256,21 @@ impl Interpreter<'_> {
             _ => return Err(unsupported_method_error(value, method, at)),
         })
     }
+}
+
+/// Returns the operator that a method of a set applies.
+fn set_operator(method: Method) -> Option<Operator> {
+    Some(match method {
+        Method::Union | Method::Update => Operator::Union,
+        Method::Intersection | Method::IntersectionUpdate | Method::IsDisjoint => {
+            Operator::Intersection
+        }
+        Method::Difference | Method::DifferenceUpdate => Operator::Minus,
+        Method::SymmetricDifference | Method::SymmetricDifferenceUpdate => Operator::Xor,
+        Method::IsSubset => Operator::LessOrEqual,
+        Method::IsSuperset => Operator::GreaterOrEqual,
+        _ => return None,
+    })
 }
 
 /// Resolves an index that counts from the end if negative, and clamps it to `0..=length`.

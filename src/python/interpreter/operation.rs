@@ -1,5 +1,6 @@
 //! Operators, slices and collection construction.
 
+use super::assign::index_number;
 use super::text::character;
 use super::{EvalResult, EvalStop, Interpreter, MAX_MEMORY};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
@@ -136,12 +137,7 @@ impl Interpreter<'_> {
             }
             (_, Less | LessOrEqual | Greater | GreaterOrEqual, _) if are_ordered(left, right) => {
                 check_order(left, right);
-                Value::Bool(match operator {
-                    Less => left < right,
-                    LessOrEqual => left <= right,
-                    Greater => left > right,
-                    _ => left >= right,
-                })
+                calculate(operator, left.cmp(right) as i64, 0, at)?
             }
             _ => return Err(operand_type_error(left, right, at)),
         };
@@ -338,15 +334,9 @@ pub(super) fn slice_indexes(
     length: usize,
     at: SourceLocation,
 ) -> EvalResult<(i64, i64, usize)> {
-    let bound = |value: &Value| match (value, number(value)) {
-        (Value::None, _) => Ok(None),
-        (_, Some(number)) => Ok(Some(number)),
-        _ => fail!(
-            at,
-            "A list index must be a number, but this is {kind}.",
-            "列表索引必须是整数，而这是{kind}。",
-            kind = value.kind()
-        ),
+    let bound = |value: &Value| match value {
+        Value::None => Ok(None),
+        _ => index_number(value, at).map(Some),
     };
     let (from, to, step) = (bound(from)?, bound(to)?, bound(step)?.unwrap_or(1));
     let length = length as i64;

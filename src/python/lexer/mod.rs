@@ -105,7 +105,8 @@ impl<'a> Lexer<'a> {
         let Some(rest) = text.get(skipped..) else { return };
         let is_continued =
             self.string_end.take().is_some() | std::mem::take(&mut self.is_continued);
-        let rest = rest.trim_start_matches(is_blank);
+        // This also skips the non-breaking spaces of text copied from web pages.
+        let rest = rest.trim_start();
         if !is_continued && (rest.is_empty() || rest.starts_with('#')) {
             return;
         }
@@ -265,7 +266,7 @@ impl<'a> Lexer<'a> {
                 self.match_brackets(token, at);
                 self.tokens.push((token, at));
             }
-            let after = rest[length..].trim_start_matches(is_blank);
+            let after = rest[length..].trim_start();
             let skipped = &rest[..rest.len() - after.len()];
             self.reject_wide_spaces(&skipped[length..], at);
             at = at.shifted_right(skipped.chars().count());
@@ -353,7 +354,7 @@ impl<'a> Lexer<'a> {
                 if symbol.is_none_or(|symbol| symbol.len() < name.len())
                     && !(*name == "--" && is_number) =>
             {
-                self.diagnostics.push(diagnostic!(at, "{why}", "{why}", why = why));
+                self.diagnostics.push(Diagnostic::from_phrase(at, *why));
                 return (*token, name.len());
             }
             (Some(symbol), _) => return (Some(Token::Symbol(symbol)), symbol.len()),
@@ -380,11 +381,6 @@ impl<'a> Lexer<'a> {
 
 /// The full-width space that Chinese input methods produce.
 const WIDE_SPACE: char = '\u{3000}';
-
-/// True for any whitespace, including non-breaking spaces copied from web pages.
-fn is_blank(c: char) -> bool {
-    c.is_whitespace()
-}
 
 fn is_word(c: char) -> bool {
     c.is_alphanumeric() || c == '_'

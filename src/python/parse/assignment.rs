@@ -94,12 +94,11 @@ impl Parser<'_> {
     fn expression_statement(&self, value: Expression) -> ParseResult<StatementKind> {
         use ExpressionKind::{Await, Builtin, Call, CallValue, Method, NamedValue, Send};
         let at = value.at;
-        let mut has_call = false;
-        value.walk(&mut |it| {
-            has_call |= matches!(
+        let has_call = value.contains(&|it| {
+            matches!(
                 it.kind,
                 Call(_) | CallValue | Builtin(_) | Method(_) | Send(_) | NamedValue | Await(_)
-            );
+            )
         });
         match value.kind {
             _ if !ends_statement(self.token()) => {}
@@ -136,7 +135,7 @@ impl Parser<'_> {
 
     /// Rejects a second starred target in one list of targets.
     pub(super) fn check_stars(&self, targets: &[Expression]) -> ParseResult<()> {
-        match targets.iter().filter(|it| matches!(it.kind, ExpressionKind::Starred)).nth(1) {
+        match targets.iter().filter(|it| it.is_starred()).nth(1) {
             None => Ok(()),
             Some(second) => Err(diagnostic!(
                 second.at,

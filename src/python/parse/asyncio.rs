@@ -2,9 +2,8 @@
 
 use super::hints::{ASYNCIO_ADVICE, LOCK_ADVICE, find_advice};
 use super::{ParseResult, Parser, ReferenceKind, ends_statement};
-use crate::ast::{
-    Awaited, Block, Collection, Expression, ExpressionKind, Function, Statement, StatementKind,
-};
+use crate::ast::{Awaited, Block, Collection, Expression, ExpressionKind, Function, StatementKind};
+use crate::calls::Builder;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::lexer::Token;
 use crate::library::Builtin;
@@ -19,7 +18,7 @@ pub(super) fn check_member(name: &str, at: SourceLocation) -> ParseResult<()> {
         return Ok(());
     }
     let why = find_advice(name).unwrap_or(ASYNCIO_ADVICE);
-    Err(diagnostic!(at, "{why}", "{why}", why = why))
+    Err(Diagnostic::from_phrase(at, why))
 }
 
 impl Parser<'_> {
@@ -154,18 +153,9 @@ impl Parser<'_> {
         }
 
         let (index, count) = (self.output.functions.len(), arguments.len());
-        self.output.functions.push(Function {
-            name: name.to_owned(),
-            at,
-            parameters: vec![String::new(); count],
-            defaults: vec![None; count],
-            positional: count,
-            locals: vec![String::new(); count],
-            body: vec![Statement { at, kind: StatementKind::Return(wait) }],
-            height,
-            is_async: true,
-            ..Function::default()
-        });
+        let code = Builder { at };
+        let function = code.function(name, count, count, vec![code.give(wait)]);
+        self.output.functions.push(Function { height, is_async: true, ..function });
         self.record_reference(at, ReferenceKind::Call(index, None));
         self.node(at, ExpressionKind::Call(index as u16), arguments)
     }
@@ -195,18 +185,15 @@ impl Parser<'_> {
         let mut block = self.block("async with", locks.is_some());
         self.nesting -= levels;
 
+        let code = Builder { at };
         for (held, lock) in locks.into_iter().flatten().rev() {
-            let on_lock = |at, kind| {
-                let operation =
-                    Expression { parts: vec![held.clone()], ..Expression::leaf(at, kind) };
-                Statement { at, kind: StatementKind::Evaluate(operation) }
-            };
+            let on_lock = |code: Builder, kind| code.evaluate(code.node(kind, vec![held.clone()]));
             // The release must not count as a return to the first line.
-            let release = on_lock(at.generated(), ExpressionKind::Release);
+            let release = on_lock(Builder::near(at), ExpressionKind::Release);
             block = vec![
-                Statement { at, kind: StatementKind::Assign(vec![held.clone()], lock) },
-                on_lock(at, ExpressionKind::Await(Awaited::Lock)),
-                Statement { at, kind: StatementKind::Finally(block, vec![release]) },
+                code.assign(held.clone(), lock),
+                on_lock(code, ExpressionKind::Await(Awaited::Lock)),
+                code.statement(StatementKind::Finally(block, vec![release])),
             ];
         }
         block
@@ -217,7 +204,7 @@ impl Parser<'_> {
         let at = self.at();
         let lock = self.expression()?;
         if self.is("as") {
-            return Err(diagnostic!(self.at(), "{why}", "{why}", why = LOCK_ADVICE));
+            return Err(Diagnostic::from_phrase(self.at(), LOCK_ADVICE));
         }
         if let Some(ExpressionKind::Global(variable)) = lock.variable() {
             self.record_write(*variable, at)?;

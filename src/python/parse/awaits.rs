@@ -1,10 +1,9 @@
 //! Parses `await`, `spawn` and `try`.
 
-use super::call::keyword;
 use super::hints::{AWAITABLE_ADVICE, EXCEPTION_ADVICE, LOCK_ADVICE, find_advice};
 use super::{ParseResult, Parser};
 use crate::ast::{Awaited, Block, Expression, ExpressionKind, Statement, StatementKind};
-use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::lexer::Token;
 
 impl Parser<'_> {
@@ -24,7 +23,7 @@ impl Parser<'_> {
         let (Token::Word(name), Token::Symbol("(")) = (self.token(), self.peek(1)) else {
             let is_acquire = self.rest_of_statement().any(|it| it.1 == Token::Word("acquire"));
             let why = if is_acquire { LOCK_ADVICE } else { AWAITABLE_ADVICE };
-            return Err(diagnostic!(start, "{why}", "{why}", why = why));
+            return Err(Diagnostic::from_phrase(start, why));
         };
         self.next += 2;
 
@@ -48,7 +47,7 @@ impl Parser<'_> {
             }
             (None, _) => {
                 let why = find_advice(name).unwrap_or(AWAITABLE_ADVICE);
-                return Err(diagnostic!(start, "{why}", "{why}", why = why));
+                return Err(Diagnostic::from_phrase(start, why));
             }
         };
         self.node(at, ExpressionKind::Await(awaited), parts)
@@ -67,10 +66,7 @@ impl Parser<'_> {
         let (Token::Word(name), Token::Symbol("(")) = (self.token(), self.peek(1)) else {
             return Err(usage());
         };
-        let Some(&index) = self.functions.get(name) else { return Err(usage()) };
-        if !self.output.functions[index].is_async {
-            return Err(usage());
-        }
+        let index = self.async_function(name).ok_or_else(usage)?;
 
         self.next += 2;
         let call = self.call_function(index, start)?;
@@ -108,7 +104,7 @@ impl Parser<'_> {
     /// Parses `to, "kind", fields..., timeout=ms)`.
     fn operands_of_call(&mut self, at: SourceLocation) -> ParseResult<Vec<Expression>> {
         let mut arguments = self.arguments()?;
-        let is_timeout = |it: &Expression| keyword(it).is_some_and(|name| &**name == "timeout");
+        let is_timeout = |it: &Expression| it.keyword() == Some("timeout");
         let timeout = arguments.iter().position(is_timeout).map(|nth| arguments.remove(nth).parts);
 
         match self.message(arguments, at) {
@@ -127,7 +123,7 @@ impl Parser<'_> {
     fn operands_of_sleep(&mut self, at: SourceLocation) -> ParseResult<Vec<Expression>> {
         let arguments = self.arguments()?;
         match &arguments[..] {
-            [duration] if is_positional(duration) => Ok(arguments),
+            [duration] if !duration.is_starred() && duration.keyword().is_none() => Ok(arguments),
             _ => Err(diagnostic!(
                 at,
                 "Write `await sleep(100)`, with a duration in milliseconds.",
@@ -150,12 +146,11 @@ impl Parser<'_> {
         let condition = self.operand(Self::expression)?;
         self.comma(")")?;
 
-        let mut assigns = false;
-        condition.walk(&mut |it| assigns |= matches!(it.kind, ExpressionKind::NamedValue));
+        let assigns = condition.contains(&|it| matches!(it.kind, ExpressionKind::NamedValue));
         match &mut self.arguments()?[..] {
             _ if assigns => Err(usage()),
             [] => Ok(vec![condition]),
-            [timeout] if keyword(timeout).is_some_and(|name| &**name == "timeout") => {
+            [timeout] if timeout.keyword() == Some("timeout") => {
                 Ok(vec![condition, timeout.parts.remove(0)])
             }
             _ => Err(usage()),
@@ -164,7 +159,7 @@ impl Parser<'_> {
 
     /// Parses `try:`, `except TimeoutError:`, `else:` and `finally:`, with their blocks.
     pub(super) fn try_statement(&mut self, at: SourceLocation) -> StatementKind {
-        let unsupported = |at| diagnostic!(at, "{why}", "{why}", why = EXCEPTION_ADVICE);
+        let unsupported = |at| Diagnostic::from_phrase(at, EXCEPTION_ADVICE);
         let body = self.clause("try", |_| Ok(()));
         if !self.is("except") && !self.is("finally") {
             self.output.diagnostics.push(unsupported(at));
@@ -203,8 +198,4 @@ impl Parser<'_> {
         let head = self.head(word, read);
         self.block(word, head.is_some())
     }
-}
-
-fn is_positional(argument: &Expression) -> bool {
-    !matches!(argument.kind, ExpressionKind::Keyword(_) | ExpressionKind::Starred)
 }

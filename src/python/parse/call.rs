@@ -1,7 +1,7 @@
 //! Parses calls of functions and methods, and attributes.
 
 use super::asyncio::check_member;
-use super::hints::{LOCK_ADVICE, find_advice, similar_name};
+use super::hints::{EXCEPTION_ADVICE, LOCK_ADVICE, find_advice, similar_name};
 use super::{ParseResult, Parser, Reference, ReferenceKind};
 use crate::ast::{Collection, Expression, ExpressionKind};
 use crate::diagnostic::{Diagnostic, SourceLocation, Suggestion, diagnostic};
@@ -18,9 +18,9 @@ impl<'a> Parser<'a> {
         while !self.take(")") {
             let at = self.at();
             let argument = self.operand(Self::argument)?;
-            let is_misplaced = match keyword(&argument) {
-                Some(name) => all.iter().filter_map(keyword).any(|it| it == name),
-                None => all.last().and_then(keyword).is_some(),
+            let is_misplaced = match argument.keyword() {
+                Some(name) => all.iter().any(|it| it.keyword() == Some(name)),
+                None => all.last().and_then(Expression::keyword).is_some(),
             };
             if is_misplaced {
                 return Err(diagnostic!(
@@ -80,11 +80,10 @@ impl<'a> Parser<'a> {
         }
         if let Some(class) = self.find_class(name) {
             let constructor = class.constructor;
-            let class = Value::Function(Arc::new(Callable::Class(class)));
-            let call = self.call_value(Expression::constant(at, class))?;
+            let call = self.call_value(Expression::callable(at, Callable::Class(class)))?;
             if let Some(count) = positional_count(&call.parts[1..]) {
                 let keywords: Vec<&str> =
-                    call.parts.iter().filter_map(keyword).map(|it| &**it).collect();
+                    call.parts.iter().filter_map(Expression::keyword).collect();
                 self.output.closures[constructor].check_call(count, &keywords, at)?;
             }
             return Ok(call);
@@ -103,7 +102,7 @@ impl<'a> Parser<'a> {
         at: SourceLocation,
     ) -> ParseResult<Expression> {
         let parts = self.arguments()?;
-        let keywords = parts.iter().filter_map(keyword).cloned().collect();
+        let keywords = parts.iter().filter_map(Expression::keyword).map(Arc::from).collect();
         let shape = positional_count(&parts).map(|count| (count, keywords));
         self.record_reference(at, ReferenceKind::Call(index, shape));
         self.node(at, ExpressionKind::Call(index as u16), parts)
@@ -135,12 +134,9 @@ impl<'a> Parser<'a> {
             ));
         }
         let Some(builtin) = Builtin::find(name) else {
-            let known = self.functions.keys().copied().chain(["send"]);
-            return Err(unknown_function(
-                name,
-                at,
-                known.chain(Builtin::names().map(|it| it as &str)),
-            ));
+            let builtins = Builtin::names().map(|it| it as &str);
+            let known = self.functions.keys().copied().chain(["send"]).chain(builtins);
+            return Err(unknown_function(name, at, known));
         };
         let mut parts = match builtin {
             Builtin::Spawn => vec![self.spawned_call(at)?],
@@ -148,7 +144,7 @@ impl<'a> Parser<'a> {
             _ => self.arguments()?,
         };
         // The usual advice, to remove the argument, would let the queue grow without a bound.
-        let has_bound = parts.len() > 1 || parts.iter().any(|it| keyword(it).is_some());
+        let has_bound = parts.len() > 1 || parts.iter().any(|it| it.keyword().is_some());
         if builtin == Builtin::Deque && has_bound {
             return Err(diagnostic!(
                 at,
@@ -208,16 +204,10 @@ impl<'a> Parser<'a> {
             ("sys", "maxsize", _) => Expression::constant(at, Value::Int(i64::MAX)),
             ("math", "log", _) => return Err(self.unknown_name("log2", at)),
             ("asyncio", "TimeoutError", _) => {
-                return Err(diagnostic!(
-                    at,
-                    "{why}",
-                    "{why}",
-                    why = super::hints::EXCEPTION_ADVICE
-                ));
+                return Err(Diagnostic::from_phrase(at, EXCEPTION_ADVICE));
             }
             ("asyncio", "Lock", _) if !self.is("(") => {
-                let factory = Callable::Builtin(Builtin::Lock);
-                Expression::constant(at, Value::Function(Arc::new(factory)))
+                Expression::callable(at, Callable::Builtin(Builtin::Lock))
             }
             _ if !self.take("(") => {
                 return Err(diagnostic!(
@@ -333,7 +323,7 @@ impl<'a> Parser<'a> {
         let method = Method::find(name).filter(|method| !method.is_function());
         if self.take("(") {
             if matches!(name, "acquire" | "release" | "locked") {
-                return Err(diagnostic!(at, "{why}", "{why}", why = LOCK_ADVICE));
+                return Err(Diagnostic::from_phrase(at, LOCK_ADVICE));
             }
             let method = method.ok_or_else(|| unknown_function(name, at, Method::names()))?;
             let arguments = self.arguments()?;
@@ -355,7 +345,7 @@ impl<'a> Parser<'a> {
         let mut arguments = self.arguments()?;
         let is_receiver = |first: &Expression| match first.kind {
             ExpressionKind::Starred => !method.is_mutating(),
-            _ => keyword(first).is_none(),
+            _ => first.keyword().is_none(),
         };
         if !arguments.first().is_some_and(is_receiver) {
             let name = method.signature().name;
@@ -380,7 +370,7 @@ impl<'a> Parser<'a> {
         if method == Method::PopItem && !parts.is_empty() {
             return Err(unknown_function("OrderedDict", at, std::iter::empty()));
         }
-        if !matches!(receiver.kind, ExpressionKind::Starred) {
+        if !receiver.is_starred() {
             check_arguments(method.signature(), &parts, at)?;
         }
         if let (true, Some(ExpressionKind::Global(variable))) =
@@ -406,14 +396,10 @@ impl<'a> Parser<'a> {
     }
 }
 
-pub(super) fn keyword(argument: &Expression) -> Option<&Arc<str>> {
-    if let ExpressionKind::Keyword(name) = &argument.kind { Some(name) } else { None }
-}
-
 /// Returns the number of positional arguments, or `None` if one of them is starred.
 fn positional_count(arguments: &[Expression]) -> Option<usize> {
-    let has_star = arguments.iter().any(|it| matches!(it.kind, ExpressionKind::Starred));
-    (!has_star).then(|| arguments.iter().filter(|it| keyword(it).is_none()).count())
+    let has_star = arguments.iter().any(Expression::is_starred);
+    (!has_star).then(|| arguments.iter().filter(|it| it.keyword().is_none()).count())
 }
 
 fn check_arguments(
@@ -421,7 +407,7 @@ fn check_arguments(
     all: &[Expression],
     at: SourceLocation,
 ) -> ParseResult<()> {
-    signature.check(positional_count(all), all.iter().filter_map(keyword).map(|it| &**it), at)
+    signature.check(positional_count(all), all.iter().filter_map(Expression::keyword), at)
 }
 
 /// Returns the error for an unknown function or method.
@@ -431,7 +417,7 @@ fn unknown_function<'a>(
     known: impl Iterator<Item = &'a str>,
 ) -> Diagnostic {
     if let Some(why) = find_advice(name) {
-        return diagnostic!(at, "{why}", "{why}", why = why);
+        return Diagnostic::from_phrase(at, why);
     }
     let hint = Suggestion(similar_name(name, known));
     diagnostic!(

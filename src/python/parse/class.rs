@@ -170,7 +170,7 @@ impl<'a> Parser<'a> {
         let (mut is_frozen, mut is_ordered) = (false, false);
         for option in if self.take("(") { self.arguments()? } else { Vec::new() } {
             let is_on = option.parts.first().and_then(constant).map(|it| it.is_true());
-            match (keyword(&option), is_on) {
+            match (option.keyword().unwrap_or_default(), is_on) {
                 ("frozen", Some(is_on)) => is_frozen = is_on,
                 ("order", Some(is_on)) => is_ordered = is_on,
                 ("eq" | "init" | "repr", Some(true)) | ("slots" | "unsafe_hash" | "kw_only", _) => {
@@ -204,10 +204,8 @@ impl<'a> Parser<'a> {
                 (Token::Word(name), Token::Symbol(":")) if !is_enum => {
                     self.next += 2;
                     self.skip_type();
-                    all.push((
-                        name.to_owned(),
-                        if self.take("=") { Some(self.field_default()?) } else { None },
-                    ));
+                    let default = if self.take("=") { Some(self.field_default()?) } else { None };
+                    all.push((name.to_owned(), default));
                 }
                 _ => {
                     let example = if is_enum { "LEADER = 1" } else { "term: int = 0" };
@@ -234,8 +232,8 @@ impl<'a> Parser<'a> {
             return self.tuple();
         }
         match &self.arguments()?[..] {
-            [option] if keyword(option) == "default" => Ok(option.parts[0].clone()),
-            [option] if keyword(option) == "default_factory" => {
+            [option] if option.keyword() == Some("default") => Ok(option.parts[0].clone()),
+            [option] if option.keyword() == Some("default_factory") => {
                 self.node(at, ExpressionKind::CallValue, option.parts.clone())
             }
             _ => Err(unsupported_option(at, "`default=...`, `default_factory=...`")),
@@ -258,7 +256,7 @@ impl<'a> Parser<'a> {
         let (names, defaults) = match &arguments[..] {
             [_, names] => (names, &[][..]),
             [_, names, option]
-                if keyword(option) == "defaults" && is_sequence(&option.parts[0]) =>
+                if option.keyword() == Some("defaults") && is_sequence(&option.parts[0]) =>
             {
                 (names, &option.parts[0].parts[..])
             }
@@ -290,7 +288,7 @@ impl<'a> Parser<'a> {
         at: SourceLocation,
     ) -> ParseResult<Expression> {
         if !self.take(".") {
-            return Ok(Expression::constant(at, Value::Function(Arc::new(Callable::Class(class)))));
+            return Ok(Expression::callable(at, Callable::Class(class)));
         }
         let (name, member) = (&class.name, self.name("a name", "名字")?);
         match class.position(member).and_then(|index| class.member(index)) {
@@ -351,12 +349,8 @@ fn is_sequence(it: &Expression) -> bool {
         && it.is_plain_call()
 }
 
-fn keyword(argument: &Expression) -> &str {
-    super::call::keyword(argument).map_or("", |it| it)
-}
-
 fn unsupported_class(at: SourceLocation) -> Diagnostic {
-    diagnostic!(at, "{why}", "{why}", why = CLASS_ADVICE)
+    Diagnostic::from_phrase(at, CLASS_ADVICE)
 }
 
 fn unsupported_option(at: SourceLocation, known: &str) -> Diagnostic {

@@ -48,7 +48,7 @@ impl<'a> Parser<'a> {
     }
 
     pub(super) fn reject_starred(&self, value: Expression) -> ParseResult<Expression> {
-        if !matches!(value.kind, ExpressionKind::Starred) {
+        if !value.is_starred() {
             return Ok(value);
         }
         Err(diagnostic!(
@@ -85,32 +85,21 @@ impl<'a> Parser<'a> {
 
     /// Peeks at the next binary operator. Returns it with its precedence and its length in tokens.
     fn infix(&self) -> Option<(Infix, u8, usize)> {
-        let follows = |word| {
-            self.tokens.get(self.next + 1).is_some_and(|(token, _)| *token == Token::Word(word))
-        };
-        let compare = |operator| (Infix::Operator(operator), COMPARISON_PRECEDENCE);
-        let (infix, precedence, length) = match self.token() {
-            Token::Symbol("/") => (Infix::Fraction, 10, 1),
-            Token::Word("or") => (Infix::Or, 1, 1),
-            Token::Word("and") => (Infix::And, 2, 1),
-            Token::Word("not") if follows("in") => {
-                let (infix, precedence) = compare(Operator::NotIn);
-                (infix, precedence, 2)
-            }
-            Token::Word("is") => {
-                let is_not = follows("not");
-                let operator = if is_not { Operator::NotEqual } else { Operator::Equal };
-                let (infix, precedence) = compare(operator);
-                (infix, precedence, 1 + usize::from(is_not))
-            }
-            Token::Word(text) | Token::Symbol(text) => {
+        let compare = |operator, length| (Infix::Operator(operator), COMPARISON_PRECEDENCE, length);
+        Some(match (self.token(), self.peek(1)) {
+            (Token::Symbol("/"), _) => (Infix::Fraction, 10, 1),
+            (Token::Word("or"), _) => (Infix::Or, 1, 1),
+            (Token::Word("and"), _) => (Infix::And, 2, 1),
+            (Token::Word("not"), Token::Word("in")) => compare(Operator::NotIn, 2),
+            (Token::Word("is"), Token::Word("not")) => compare(Operator::NotEqual, 2),
+            (Token::Word("is"), _) => compare(Operator::Equal, 1),
+            (Token::Word(text) | Token::Symbol(text), _) => {
                 let (_, operator, precedence) =
                     Operator::ALL.iter().find(|(symbol, ..)| *symbol == text)?;
                 (Infix::Operator(*operator), *precedence, 1)
             }
             _ => return None,
-        };
-        Some((infix, precedence, length))
+        })
     }
 
     /// Parses an expression whose operators have at least `min_precedence` (precedence climbing).
@@ -167,15 +156,14 @@ impl<'a> Parser<'a> {
 
     /// Records a comparison such as `len(votes) >= majority` as a quorum threshold.
     fn record_threshold(&mut self, left: &Expression, operator: Operator, right: &Expression) {
-        use Operator::{Equal, Greater, GreaterOrEqual, Less, LessOrEqual, NotEqual};
+        use Operator::{Greater, In, LessOrEqual, NotIn};
         let first = left.parts.first().map(|part| &part.kind);
         let (ExpressionKind::Builtin(Builtin::Len), Some(ExpressionKind::Global(variable))) =
             (&left.kind, first)
         else {
             return;
         };
-        let compares =
-            matches!(operator, Equal | NotEqual | Less | LessOrEqual | Greater | GreaterOrEqual);
+        let compares = !matches!(operator, In | NotIn);
         let is_known = self.output.thresholds.iter().any(|known| known.variable == *variable);
         if compares && !is_known && is_context_free(right) {
             let exceeds = matches!(operator, Greater | LessOrEqual);

@@ -47,9 +47,10 @@ pub const PREDEFINED_VARIABLES: [&str; 7] =
     ["me", "n", "everyone", "others", "majority", "decided", "proposed"];
 
 /// The storage class of a variable.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Storage {
     /// Lost in a crash.
+    #[default]
     Memory,
     /// Stable storage: survives a crash.
     Disk,
@@ -58,7 +59,7 @@ pub enum Storage {
 }
 
 /// A top-level variable, of which each process has its own instance.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Variable {
     pub name: String,
     pub at: SourceLocation,
@@ -78,22 +79,11 @@ pub struct Variable {
 
 impl Variable {
     fn new(name: &str, at: SourceLocation) -> Self {
-        Self {
-            name: name.to_owned(),
-            at,
-            storage: Storage::Memory,
-            is_mutated: false,
-            is_constant: false,
-            order_use: OrderUse::Any,
-            default: None,
-            is_generated: false,
-            is_defined: false,
-        }
+        Self { name: name.to_owned(), at, ..Self::default() }
     }
 
     pub(crate) fn generated() -> Self {
-        let order_use = OrderUse::None;
-        Self { is_generated: true, order_use, ..Self::new("", SourceLocation::default()) }
+        Self { is_generated: true, order_use: OrderUse::None, ..Self::default() }
     }
 }
 
@@ -261,7 +251,7 @@ impl<'a> Parser<'a> {
     }
 
     fn token(&self) -> Token<'a> {
-        self.tokens.get(self.next).map_or(Token::Newline, |(token, _)| *token)
+        self.peek(0)
     }
 
     /// Returns the token `offset` positions after the next one.
@@ -284,11 +274,7 @@ impl<'a> Parser<'a> {
 
     /// True if the next token is the symbol or word `text`.
     fn is(&self, text: &str) -> bool {
-        match self.token() {
-            Token::Symbol(symbol) => symbol == text,
-            Token::Word(word) => word == text,
-            _ => false,
-        }
+        matches!(self.token(), Token::Symbol(it) | Token::Word(it) if it == text)
     }
 
     /// Consumes the symbol or word `text`. Returns false if it is not next.

@@ -8,7 +8,6 @@ use crate::lexer::Token;
 use crate::library::Builtin;
 use crate::value::{Callable, Value};
 use std::ops::Range;
-use std::sync::Arc;
 
 /// The maximum number of local variables of a function.
 const MAX_LOCALS: usize = 200;
@@ -67,6 +66,11 @@ impl<'a> Parser<'a> {
             }
             _ => None,
         }
+    }
+
+    /// Returns the index of the `async def` with this name.
+    pub(super) fn async_function(&self, name: &str) -> Option<usize> {
+        self.functions.get(name).copied().filter(|index| self.output.functions[*index].is_async)
     }
 
     /// Returns the name that an import has renamed to `name`, or else `name` itself.
@@ -198,7 +202,7 @@ impl<'a> Parser<'a> {
             return self.declare_local(name, at, true);
         }
         if let Some(callable) = self.function_value(name, at) {
-            return Ok(Expression::constant(at, Value::Function(Arc::new(callable))));
+            return Ok(Expression::callable(at, callable));
         }
         if is_assigned {
             return self.declare_local(name, at, true);
@@ -251,9 +255,9 @@ impl<'a> Parser<'a> {
 
     pub(super) fn unknown_name(&self, name: &str, at: SourceLocation) -> Diagnostic {
         if let Some(why) = find_advice(name) {
-            return diagnostic!(at, "{why}", "{why}", why = why);
+            return Diagnostic::from_phrase(at, why);
         }
-        if self.functions.get(name).is_some_and(|index| self.output.functions[*index].is_async) {
+        if self.async_function(name).is_some() {
             return diagnostic!(
                 at,
                 "`{name}` is an `async def`, so it cannot be passed or stored. Write `await {name}(...)`.",

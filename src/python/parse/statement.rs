@@ -3,7 +3,7 @@
 use super::hints::{find_statement_advice, is_reserved};
 use super::{ParseResult, Parser, ends_statement};
 use crate::ast::{Block, Collection, Expression, ExpressionKind, Statement, StatementKind};
-use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::lexer::Token;
 use crate::value::Value;
 
@@ -364,9 +364,7 @@ impl<'a> Parser<'a> {
             _ => false,
         };
         match find_statement_advice(word) {
-            Some(why) if !is_variable || is_reserved(word) => {
-                Err(diagnostic!(at, "{why}", "{why}", why = why))
-            }
+            Some(why) if !is_variable || is_reserved(word) => Err(Diagnostic::from_phrase(at, why)),
             _ => Ok(()),
         }
     }

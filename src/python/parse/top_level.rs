@@ -7,11 +7,9 @@ use super::{
     PREDEFINED_VARIABLES, ParseResult, Parser, ReferenceKind, ReferenceSource, Storage, Variable,
     ends_statement,
 };
-use crate::ast::{
-    Block, Expression, ExpressionKind, Function, Initializer, Statement, StatementKind,
-};
+use crate::ast::{Expression, ExpressionKind, Function, Initializer, Statement, StatementKind};
 use crate::declarations::starts_declaration;
-use crate::diagnostic::{SourceLocation, diagnostic};
+use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::lexer::Token;
 use crate::library::MODULES;
 use crate::show::{Shown, check_band, starts_show};
@@ -202,19 +200,18 @@ impl<'a> Parser<'a> {
 
     fn top_level_statement(&mut self, at: SourceLocation) -> ParseResult<()> {
         let body = self.statement()?;
-        self.add_initializer(at, body, None);
-        let code = self.output.initializers.last().map(|initializer| &initializer.code);
+        let code = self.finish_function(Function { at, ..Function::default() }, body);
+
         let mut effect = None;
-        code.into_iter().for_each(|code| {
-            code.walk(&mut |it| match it.kind {
-                ExpressionKind::Builtin(builtin) if builtin.has_effect() => effect = Some(it.at),
-                ExpressionKind::Send(_) => effect = Some(it.at),
-                _ => {}
-            });
+        code.walk(&mut |it| match it.kind {
+            ExpressionKind::Builtin(builtin) if builtin.has_effect() => effect = Some(it.at),
+            ExpressionKind::Send(_) => effect = Some(it.at),
+            _ => {}
         });
         // A plain definition may hold a call that never runs, which version 1 accepts.
         let is_definition = |it: &Statement| matches!(it.kind, StatementKind::Assign(..));
-        let is_accepted = code.is_some_and(|code| code.body.iter().all(is_definition));
+        let is_accepted = code.body.iter().all(is_definition);
+        self.output.initializers.push(Initializer { code, declared: None });
         if let Some(at) = effect.filter(|_| !is_accepted && !self.in_unindented_body) {
             self.output.diagnostics.push(diagnostic!(
                 at,
@@ -223,11 +220,6 @@ impl<'a> Parser<'a> {
             ));
         }
         Ok(())
-    }
-
-    fn add_initializer(&mut self, at: SourceLocation, body: Block, declared: Option<usize>) {
-        let code = self.finish_function(Function { at, ..Function::default() }, body);
-        self.output.initializers.push(Initializer { code, declared });
     }
 
     /// Parses `name: assume = values`.
@@ -263,11 +255,9 @@ impl<'a> Parser<'a> {
         let body = vec![Statement { at, kind: StatementKind::Return(value) }];
         // The line must not change how the program runs, so its references are only checked.
         let added = self.output.references.split_off(known).into_iter();
-        self.output.references.extend(
-            added.filter(|it| {
-                matches!(it.kind, ReferenceKind::Call(..) | ReferenceKind::Attribute(_))
-            }),
-        );
+        let checked = added
+            .filter(|it| matches!(it.kind, ReferenceKind::Call(..) | ReferenceKind::Attribute(_)));
+        self.output.references.extend(checked);
         let code = self.finish_function(Function { at, ..Function::default() }, body);
         self.output.shown.push((subject, code));
         self.end()
@@ -298,7 +288,8 @@ impl<'a> Parser<'a> {
         let target = Expression::leaf(at, ExpressionKind::Global(index as u16));
         self.check_target(&target)?;
         let body = vec![Statement { at, kind: StatementKind::Assign(vec![target], value) }];
-        self.add_initializer(at, body, Some(index));
+        let code = self.finish_function(Function { at, ..Function::default() }, body);
+        self.output.initializers.push(Initializer { code, declared: Some(index) });
         if self.take(";") { Ok(()) } else { self.end() }
     }
 
@@ -338,7 +329,7 @@ impl<'a> Parser<'a> {
 
             match (self.token(), self.peek(1)) {
                 (Token::Word("threading"), _) if expects_module => {
-                    return Err(diagnostic!(self.at(), "{why}", "{why}", why = THREAD_ADVICE));
+                    return Err(Diagnostic::from_phrase(self.at(), THREAD_ADVICE));
                 }
                 (Token::Word("as"), Token::Word(alias)) => {
                     self.aliases.insert(alias, original);
