@@ -6,6 +6,7 @@
 //!
 //! `docs/search-method.md` explains how the searches work together.
 
+mod decision;
 mod driver;
 pub mod explore;
 pub mod flp;

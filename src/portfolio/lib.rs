@@ -55,8 +55,6 @@ pub struct SearchPortfolio {
     more_delays: Delays,
     /// The budget of an exhaustive search that runs ahead of its turn.
     early_proof: Option<FaultBudget>,
-    /// True if the caller gave limits that allow Byzantine faults.
-    wants_byzantine: bool,
     /// The number of the last bounded search to run, unless a counterexample is found earlier.
     last_round: u32,
     /// The number of the next bounded search to assign.
@@ -131,12 +129,10 @@ impl SearchPortfolio {
         if limits.is_some() && within.sum() > EXHAUSTIVE_SEARCH_LIMITS[3].0 {
             exhaustive.push((within, EXHAUSTIVE_SEARCH_LIMITS[3].1));
         }
-        let wants_byzantine = limits.is_some_and(|limits| limits.lies > 0);
         Self {
             exhaustive,
             limits: within,
             is_automatic: limits.is_none(),
-            wants_byzantine,
             last_round: MAX_SEARCHES,
             target,
             ..Self::default()

@@ -134,14 +134,16 @@ impl SearchPortfolio {
     /// searches.
     pub fn describe(&self, language: Language) -> String {
         let is_program = self.scope.is_program;
-        let sentences: [&str; 7] = [
+        let unchecked = describe_unchecked_properties(&self.scope, language);
+        let sentences: [&str; 8] = [
             &self.describe_verified(language),
             if is_program { "" } else { self.remark() },
             &self.sampled_runs(language),
             when(self.was_full && !self.is_exhausted(), FULL, language),
             &self.simulated().map_or_default(|it| it.describe(language)),
             &self.notes(language),
-            &if is_program { self.describe_liveness_result(language) } else { String::new() },
+            if is_program { &unchecked } else { "" },
+            if is_program { self.remark() } else { "" },
         ];
         join_sentences(&sentences, language)
     }
@@ -153,15 +155,6 @@ impl SearchPortfolio {
             None if self.scope.is_lossless => LOSSLESS,
             None => LOSSY,
         }
-    }
-
-    /// Describes the search result for a program's properties other than safety; empty if it has
-    /// none.
-    fn describe_liveness_result(&self, language: Language) -> String {
-        join_sentences(
-            &[&describe_unchecked_properties(&self.scope, language), self.remark()],
-            language,
-        )
     }
 
     /// Returns a short form of the result, for a table of grades.
@@ -294,11 +287,12 @@ impl SearchPortfolio {
     }
 
     fn notes(&self, language: Language) -> String {
+        let wants_byzantine = !self.is_automatic && self.limits.lies > 0;
         let cannot_lie = self.verified.iter().chain(&self.sampled).any(|it| it.lies == UNLIMITED);
         let sentences: [&str; 4] = [
             when(self.scope.has_buttons && self.samples > 0, PRESSED, language),
             &describe_omitted_runs(&self.scope, language),
-            when(self.wants_byzantine && cannot_lie, NO_BYZANTINE_PROCESS_WARNING, language),
+            when(wants_byzantine && cannot_lie, NO_BYZANTINE_PROCESS_WARNING, language),
             &describe_unreached_handlers(self.unreached_handlers(), language),
         ];
         join_sentences(&sentences, language)

@@ -222,26 +222,15 @@ pub const LOCKSTEP_PER_MILLE: u16 = 125;
 /// search.
 pub const RANDOM_ROUNDS_FACTOR: u8 = 3;
 
-/// The distributions from which a randomized search draws its fault budget and its workload.
-#[derive(Clone, Copy, Debug)]
-pub struct FaultDistributions {
-    pub crashes: &'static [u8],
-    pub timeouts: &'static [u8],
-    pub duplicates: &'static [u8],
-    pub lies: &'static [u8],
-    /// The probability, in thousandths, that clients send requests.
-    pub requests_per_mille: u16,
-}
+/// The numbers of faults from which a sample draws its budget. It injects a fault only where that
+/// has an effect, and so can afford many.
+pub const SAMPLED_CRASHES: &[u8] = &[0, 0, 1, 2];
+pub const SAMPLED_TIMEOUTS: &[u8] = &[u8::MAX];
+pub const SAMPLED_DUPLICATES: &[u8] = &[0, 1, 1];
+pub const SAMPLED_LIES: &[u8] = &[0, 1, 2, 2];
 
-/// The fault distributions of a sample. It injects a fault only where that has an effect, and so
-/// can afford many.
-pub const EPISODE_FAULT_DISTRIBUTIONS: FaultDistributions = FaultDistributions {
-    crashes: &[0, 0, 1, 2],
-    timeouts: &[u8::MAX],
-    duplicates: &[0, 1, 1],
-    lies: &[0, 1, 2, 2],
-    requests_per_mille: 750,
-};
+/// The probability, in thousandths, that the clients of a sample send requests.
+pub const REQUESTS_PER_MILLE: u16 = 750;
 
 // The cost model.
 

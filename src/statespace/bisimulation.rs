@@ -113,14 +113,7 @@ impl TransitionTables {
     /// Finds the messages that can still have an effect in each local state, as in a live-variable
     /// analysis.
     fn find_live_messages(&mut self, model: &mut dyn Model, closure: &ReachableSet) {
-        let mut alive = MessageSets::new(self);
-        for Reaction { state, message, .. } in &closure.reactions {
-            if let Some(message) =
-                message.filter(|_| !self.react(model, *state, *message).is_empty())
-            {
-                alive.add(*state, message);
-            }
-        }
+        let mut alive = MessageSets::handled(self, model, closure);
         alive.propagate_backwards(self, closure, |_| true);
         self.set_live_messages(alive);
     }

@@ -46,7 +46,7 @@ impl FaultCounts {
     }
 
     /// Returns the smaller of the two counts for each kind of fault.
-    pub(crate) fn min_each(self, other: Self) -> Self {
+    pub fn min_each(self, other: Self) -> Self {
         self.combine(other, u8::min)
     }
 

@@ -86,6 +86,23 @@ impl MessageSets {
         Self(vec![vec![0; words]; tables.state_count() as usize])
     }
 
+    /// Returns the messages to which a process reacts in each local state.
+    pub fn handled(
+        tables: &mut TransitionTables,
+        model: &mut dyn Model,
+        closure: &ReachableSet,
+    ) -> Self {
+        let mut handled = Self::new(tables);
+        for &Reaction { state, message, .. } in &closure.reactions {
+            if let Some(id) = message
+                && !tables.react(model, state, message).is_empty()
+            {
+                handled.add(state, id);
+            }
+        }
+        handled
+    }
+
     pub fn add(&mut self, state: Id, message: Id) {
         self.0[state as usize][message as usize / 64] |= 1 << (message % 64);
     }
@@ -165,7 +182,7 @@ impl TransitionTables {
         let mut it = ReachableSet::default();
         states.iter().for_each(|state| _ = it.states.raise(*state, budget));
         messages.iter().for_each(|message| _ = it.messages.raise(*message, budget));
-        let mut changed = !self.is_fifo();
+        let mut changed = !self.is_fifo;
         while changed {
             changed = false;
             it.reactions.clear();
@@ -207,7 +224,7 @@ impl TransitionTables {
                 state += 1;
             }
         }
-        if self.is_fifo() {
+        if self.is_fifo {
             return None;
         }
         let count = it.outcomes.iter().map(|id| self.outcome(*id).transition + 1).max();

@@ -88,7 +88,7 @@ impl<M: Send> Search<M> {
     /// part of `max_bytes`.
     #[cfg(feature = "parallel")]
     pub fn parallelize(&mut self, cluster: &std::sync::Arc<Cluster>, max_bytes: u64) {
-        if self.parallel.is_none() && self.visited.len() == 1 && !self.frontier.is_depth_first() {
+        if self.parallel.is_none() && self.parents.len() == 1 && !self.frontier.is_depth_first() {
             let search = ParallelSearch::new(
                 cluster.clone(),
                 &self.start,
@@ -107,7 +107,7 @@ impl<M: Send> Search<M> {
         }
         let words = self.frontier.capacity() + 2 * self.parents.capacity();
         Progress {
-            states: self.visited.len(),
+            states: self.parents.len(),
             depth: self.frontier.depth(),
             bytes: (self.visited.memory_bytes() + words * size_of::<u32>()) as u64,
             marks: self.marks,
@@ -121,10 +121,10 @@ impl<M: Send> Search<M> {
         if let Some(search) = &mut self.parallel {
             return search.advance(evaluator, more);
         }
-        let until = self.visited.len().saturating_add(more);
+        let until = self.parents.len().saturating_add(more);
         let mut words_left = more.saturating_mul(TYPICAL_STATE_WORDS);
         let mut state = Vec::new();
-        while self.visited.len() < until && words_left > 0 && !self.is_halted {
+        while self.parents.len() < until && words_left > 0 && !self.is_halted {
             let Some(number) = self.frontier.pop(&mut state) else {
                 return SearchStatus::Exhausted;
             };

@@ -28,14 +28,7 @@ impl TransitionTables {
         model: &mut dyn Model,
         closure: &ReachableSet,
     ) {
-        let mut handled = MessageSets::new(self);
-        for Reaction { state, message, .. } in &closure.reactions {
-            if let Some(message) =
-                message.filter(|_| !self.react(model, *state, *message).is_empty())
-            {
-                handled.add(*state, message);
-            }
-        }
+        let handled = MessageSets::handled(self, model, closure);
         let processes = (0..self.state_count()).map(|state| self.process(state) as u32 + 1).max();
         let sent = (0..=processes.unwrap_or_default()).map(|unheard| {
             let can_be = |reaction: &Reaction| {

@@ -1,7 +1,7 @@
 //! A global state, the moves that are enabled in it, and its successors.
 
-use crate::lookup::{Evaluating, Lookup};
-use crate::tables::{CachedOutcome, Id, Model, TransitionTables, splitmix64};
+use crate::lookup::Lookup;
+use crate::tables::{CachedOutcome, Id, TransitionTables, splitmix64};
 use crate::{FaultCounts, TraceStep};
 
 /// A transition that is enabled in a global state.
@@ -44,17 +44,6 @@ impl<'a> StateVector<'a> {
 
     /// Fills `enabled` with the transitions enabled in this state. With `own_first`, lists only
     /// deliveries of a process's messages to itself if there are any, and then returns true.
-    pub fn enabled_moves(
-        &self,
-        model: &mut dyn Model,
-        tables: &mut TransitionTables,
-        own_first: bool,
-        enabled: &mut Vec<EnabledMove>,
-    ) -> bool {
-        self.list_moves(&mut Evaluating(model, tables), own_first, enabled)
-    }
-
-    /// Like [`Self::enabled_moves`], with any handling of cache misses.
     pub fn list_moves(
         &self,
         lookup: &mut impl Lookup,
@@ -80,21 +69,14 @@ impl<'a> StateVector<'a> {
                 self.add_deliveries(lookup, index, enabled);
             }
         }
-        (0..self.states.len())
-            .for_each(|process| self.add_spontaneous_moves(lookup, process, enabled));
-        false
-    }
 
-    /// Adds to `enabled` the transitions of a process that consume no message, such as timeouts.
-    pub fn add_spontaneous_moves(
-        &self,
-        lookup: &mut impl Lookup,
-        process: usize,
-        enabled: &mut Vec<EnabledMove>,
-    ) {
-        for outcome in lookup.react(self.states[process], None) {
-            self.add_move(lookup, (outcome, None, false), self.budget_left, enabled);
+        // Some transitions consume no message, such as timeouts.
+        for &state in self.states {
+            for outcome in lookup.react(state, None) {
+                self.add_move(lookup, (outcome, None, false), self.budget_left, enabled);
+            }
         }
+        false
     }
 
     /// Adds to `enabled` the transitions that deliver the in-transit message at `index`.
@@ -108,7 +90,7 @@ impl<'a> StateVector<'a> {
         let message = self.messages[index];
         let tables = lookup.tables();
         let drops = tables.is_behind(message, self.messages);
-        if drops && !tables.is_lossy() {
+        if drops && !tables.is_lossy {
             return;
         }
         let first = enabled.len();

@@ -1,7 +1,7 @@
 //! Presents the transition tables and their model to a search.
 
 use crate::FaultCounts;
-use crate::lookup::Lookup;
+use crate::lookup::{Evaluating, Lookup};
 use crate::misses::{Miss, Misses};
 use crate::space::{Evaluator, Listing, StateSpace};
 use crate::state_vector::{EnabledMove, StateVector};
@@ -75,8 +75,8 @@ impl Evaluator<EnabledMove> for TableEvaluator<'_> {
             return false;
         }
         let state = StateVector::from_words(state, space.processes);
-        let omits_moves =
-            state.enabled_moves(*model, space.tables, space.own_first, &mut listing.moves);
+        let lookup = &mut Evaluating(*model, space.tables);
+        let omits_moves = state.list_moves(lookup, space.own_first, &mut listing.moves);
         listing.fingerprints.clear();
         space.complete(&state, omits_moves, listing);
         true
@@ -87,7 +87,7 @@ impl Evaluator<EnabledMove> for TableEvaluator<'_> {
         let mut checksum = 0;
         let mut add = |hash: u64| checksum = splitmix64(checksum ^ hash);
         for &[row, column] in misses {
-            let evaluations = tables.evaluation_count();
+            let evaluations = tables.evaluations;
             let (id, column) = ((row >> 1) as Id, column as Id);
             if row & 1 == REACTION {
                 for outcome in tables.react(*model, id, column.checked_sub(1)) {
@@ -97,7 +97,7 @@ impl Evaluator<EnabledMove> for TableEvaluator<'_> {
                 let after = tables.step_monitors(*model, id, column);
                 add(tables.monitor_delta(id, after));
             }
-            if tables.evaluation_count() > evaluations && model.is_at_resource_limit() {
+            if tables.evaluations > evaluations && model.is_at_resource_limit() {
                 return None;
             }
         }

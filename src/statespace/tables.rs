@@ -65,12 +65,13 @@ pub struct TransitionTables {
     reactions: Vec<Range<u32>>,
     outcomes: Vec<CachedOutcome>,
     sent: Vec<Id>,
-    /// The number of transitions that the model has computed so far (cache misses).
-    evaluations: u64,
+    /// The number of transitions that the model has computed so far. Each takes far longer than a
+    /// cache hit.
+    pub(crate) evaluations: u64,
     /// True if links are FIFO.
-    is_fifo: bool,
+    pub(crate) is_fifo: bool,
     /// True if FIFO links lose messages: any message may arrive, and those before it are dropped.
-    is_lossy: bool,
+    pub(crate) is_lossy: bool,
     /// For each local state, the messages that can still have an effect; `None` until computed.
     alive: Option<MessageSets>,
     /// The dependencies between steps, for partial-order reduction.
@@ -141,20 +142,10 @@ impl TransitionTables {
         self.is_lossy = is_lossy;
     }
 
-    pub(crate) fn is_lossy(&self) -> bool {
-        self.is_lossy
-    }
-
     /// Adds a monitor state, and whether a property is violated in it.
     pub fn add_monitor_state(&mut self, hash: u64, is_violation: bool) -> Id {
         self.monitor_states.push(MonitorEntry { hash, is_violation, after: SparseRow::default() });
         self.monitor_states.len() as Id - 1
-    }
-
-    /// Returns the number of transitions that the model has computed so far. Each takes far longer
-    /// than a cache hit.
-    pub(crate) fn evaluation_count(&self) -> u64 {
-        self.evaluations
     }
 
     /// The allocated memory, in bytes. Takes time in proportion to the number of local states.
@@ -296,10 +287,6 @@ impl TransitionTables {
             self.reactions.push(found.clone());
         }
         found
-    }
-
-    pub(crate) fn is_fifo(&self) -> bool {
-        self.is_fifo
     }
 
     pub(crate) fn state_count(&self) -> Id {

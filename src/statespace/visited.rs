@@ -10,7 +10,6 @@ const INITIAL_CAPACITY: usize = 16;
 /// A hash set of 64-bit fingerprints with open addressing and linear probing; 0 is an empty slot.
 pub(crate) struct VisitedSet {
     segments: Vec<Segment>,
-    count: usize,
 }
 
 /// A part of a set, whose fingerprints are not 0. Their highest byte does not affect their slots.
@@ -22,16 +21,11 @@ pub(crate) struct Segment {
 impl Default for VisitedSet {
     fn default() -> Self {
         let segment = |_| Segment::with_capacity(INITIAL_CAPACITY);
-        Self { segments: (0..SEGMENTS).map(segment).collect(), count: 0 }
+        Self { segments: (0..SEGMENTS).map(segment).collect() }
     }
 }
 
 impl VisitedSet {
-    /// The number of fingerprints.
-    pub fn len(&self) -> usize {
-        self.count
-    }
-
     /// Adds a fingerprint. Returns true if it is new.
     #[inline]
     pub fn insert(&mut self, fingerprint: u64) -> bool {
@@ -40,7 +34,7 @@ impl VisitedSet {
         if !segment.insert(fingerprint) {
             return false;
         }
-        self.count += 1;
+
         if segment.count * 8 >= segment.slots.len() * 7 {
             segment.resize(segment.slots.len() * 4 / 3);
         }
@@ -143,6 +137,6 @@ mod tests {
         assert!((1..100_000).all(|n| seen.insert(fingerprint(n))));
         assert!((1..100_000).all(|n| !seen.insert(fingerprint(n))));
         assert!((100_000..200_000).all(|n| seen.insert(fingerprint(n))));
-        assert_eq!(seen.len(), 199_999);
+        assert_eq!(seen.segments.iter().map(|it| it.count).sum::<usize>(), 199_999);
     }
 }

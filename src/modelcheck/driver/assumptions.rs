@@ -1,7 +1,8 @@
 //! The system model of a search: the fault budget that it allows, and the runs that it leaves out.
 
 use super::Driver;
-use crate::explore::{FaultCounts, max_faults, system_model};
+use super::query::fault_budget;
+use crate::explore::{max_faults, system_model};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Goal, Protocol, ProtocolText};
 use bivalent_engine::sim::{CrashModel, Recovery, SystemModel, Timing};
@@ -50,12 +51,19 @@ impl Driver<'_> {
         system_model(self.start())
     }
 
+    /// False if the system model rules out crashes.
+    pub(super) fn may_crash(&self) -> bool {
+        self.system_model().crashes.is_none_or(|it| it.max > 0)
+    }
+
+    /// True if a link is cut at the start.
+    pub(super) fn has_cuts(&self) -> bool {
+        !self.start().engine().network().cuts.is_empty()
+    }
+
     /// The largest fault budget from the current step; `None` if no system model is declared.
     pub(super) fn max_faults(&self) -> Option<FaultBudget> {
-        self.system_model().is_declared().then(|| {
-            let FaultCounts { crashes, timeouts, duplicates, byzantine } = max_faults(self.start());
-            FaultBudget { crashes, timeouts, duplicates, lies: byzantine }
-        })
+        self.system_model().is_declared().then(|| fault_budget(max_faults(self.start())))
     }
 
     /// Returns the faults that the protocol exists to tolerate. A program's are those that it declares.
@@ -179,7 +187,7 @@ impl Driver<'_> {
                 "{changes}每次运行中凭空伪造的消息：穷举搜索最多 {few} 条，随机搜索最多 {many} 条。"
             )
 });
-        let cuts = (!self.start().engine().network().cuts.is_empty()).then(|| {
+        let cuts = self.has_cuts().then(|| {
             say!(
                 language,
                 "This holds only while the cut links stay cut.",
@@ -222,12 +230,12 @@ impl Driver<'_> {
     pub(super) fn omissions(&self) -> impl Iterator<Item = Phrase> {
         let (engine, model, is_program) =
             (self.start().engine(), self.system_model(), self.program().is_some());
-        let may_crash = model.crashes.is_none_or(|it| it.max > 0);
+        let may_crash = self.may_crash();
         let may_lie = !engine.configuration().byzantine_behaviours().is_empty();
         let has_assumptions =
             self.start().monitors().iter().any(|it| it.assumptions_hold(&[]).is_some());
         let all = [
-            (!engine.network().cuts.is_empty(), HEALING),
+            (self.has_cuts(), HEALING),
             (may_crash && self.recovery() == Recovery::Stable, DISK_LOSS),
             (may_crash && is_program, PARTIAL_STEPS),
             (may_crash && has_assumptions, FORBIDDEN_CRASHES),

@@ -49,8 +49,8 @@ impl Driver<'_> {
             Action::Cut(..) | Action::Partition(_) | Action::Mute(_) | Action::Deafen(_) => true,
             other => matches!(other, Action::Pause(_) | Action::Hold(_)),
         };
-        let is_excused = misses_goal
-            && self.past_scenario().interventions.iter().any(|it| excuses_any_wait(&it.action));
+        let is_excused =
+            misses_goal && self.past_interventions().any(|it| excuses_any_wait(&it.action));
         !is_excused && self.breach().is_none()
     }
 
@@ -76,7 +76,7 @@ impl Driver<'_> {
             (crashes.is_some() && keeps_disks && !engine.storage_losses().is_empty(), DISK),
             (engine.byzantine_onsets().len() > model.byzantine.into(), BYZANTINE),
             (is_reliable && self.has_effect(&|it| self.is_loss(it)), LOSS),
-            (is_reliable && !engine.network().cuts.is_empty(), CUT),
+            (is_reliable && self.has_cuts(), CUT),
             (model.duplication == Some(false) && self.has_effect(&is_duplicate), DUPLICATE),
             (model.fifo && !engine.network().fifo && self.has_reordering(), REORDERING),
             (model.timing == Timing::OnTime && self.has_early_timer(), EARLY_TIMER),
@@ -84,7 +84,7 @@ impl Driver<'_> {
         breaches.into_iter().find_map(|(is_breached, fault)| is_breached.then_some(fault))
     }
 
-    fn has_effect(&self, is_wanted: &dyn Fn(&LoggedEffect<AnyProcess>) -> bool) -> bool {
+    pub(super) fn has_effect(&self, is_wanted: &dyn Fn(&LoggedEffect<AnyProcess>) -> bool) -> bool {
         let log = self.run.tree().current_run().log();
         (0..=self.run.current_step()).flat_map(|step| log.effects(step)).any(is_wanted)
     }

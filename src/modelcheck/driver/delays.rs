@@ -1,6 +1,7 @@
 //! The rounds that simulate a program with slow messages.
 
 use super::Driver;
+use super::progress::enter_deadlock;
 use crate::explore::checks_liveness;
 use crate::simulation::delays::{DeclaredFaults, DelayEffort, DelayOptions, DelaySearch};
 use bivalent_engine::run::RunState;
@@ -10,9 +11,9 @@ use bivalent_portfolio::tuning::{
     MAX_SIMULATED_DELAY_MS,
 };
 use bivalent_protocols::{AnyProtocol, python};
-use bivalent_wire::property::{NO_ERRORS, describe_deadlock};
+use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::words::Language;
-use bivalent_wire::{FaultBudget, RoundResult, SearchTarget, StuckCause, describe_latency, say};
+use bivalent_wire::{FaultBudget, RoundResult, SearchTarget, describe_latency, say};
 
 impl Driver<'_> {
     /// Runs the first simulation, which is all that tests the clocks of a program that reads them.
@@ -136,11 +137,8 @@ impl Driver<'_> {
             ..RoundResult::default()
         };
 
-        if let Some((actions, line)) = found.deadlock {
-            let text = describe_deadlock(line, language);
-            result.besides = language.gap().to_owned() + &text;
-            result.stuck = Some(actions);
-            result.stuck_cause = Some(StuckCause { text, deadlock_line: Some(line) });
+        if let Some(deadlock) = found.deadlock {
+            enter_deadlock(&mut result, deadlock, language);
         }
         result
     }

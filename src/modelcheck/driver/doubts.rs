@@ -20,8 +20,7 @@ impl Driver<'_> {
     /// Returns a line of step 0 after which a crash would lose a disk write, if the search starts
     /// there. Only a search with [`python::LATE_START`] tries that crash.
     pub fn unsaved_start_line(&self) -> Option<u32> {
-        let may_crash = self.system_model().crashes.is_none_or(|it| it.max > 0);
-        if self.run.current_step() > 0 || !may_crash {
+        if self.run.current_step() > 0 || !self.may_crash() {
             return None;
         }
         let scripts = python::scripts(self.start().engine());

@@ -1,8 +1,8 @@
 //! One resumable exhaustive search, as the rounds and the passes of the command run it.
 
 use super::Driver;
-use super::query::Query;
-use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker, Reductions, SearchStatus};
+use super::query::{Query, fault_budget};
+use crate::explore::{CounterexampleTrace, ModelChecker, Reductions, SearchStatus};
 use bivalent_portfolio::tuning::{
     MAX_BOUNDED_SEARCH_BYTES, MAX_REDUCTION_BYTES, REDUCTION_ATTEMPTS, REDUCTION_BYTES_PER_STATE,
 };
@@ -64,9 +64,7 @@ impl ExhaustiveSearch {
 
     /// The fault budget that the search covers, with `u8::MAX` for faults that have no effect.
     pub fn covered_faults(&self) -> FaultBudget {
-        let FaultCounts { crashes, timeouts, duplicates, byzantine } =
-            self.checker.covered_faults(self.query.fault_counts());
-        FaultBudget { crashes, timeouts, duplicates, lies: byzantine }
+        fault_budget(self.checker.covered_faults(self.query.fault_counts()))
     }
 
     /// Returns the [covered faults](Self::covered_faults) of an exhausted search, without the

@@ -10,7 +10,7 @@ use crate::explore::{
     Obstacle, TracedRun, Waits, checks_liveness,
 };
 use bivalent_engine::sim::Action;
-use bivalent_protocols::python::{self, Wait};
+use bivalent_protocols::python::Wait;
 use bivalent_wire::property::{NO_DEADLOCK, NO_ERRORS, as_noun, describe_deadlock};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{
@@ -145,11 +145,12 @@ impl Driver<'_> {
 
     /// True if a goal still cannot be evaluated when a run has ended.
     fn ends_in_goal_error(&self, run: &CounterexampleTrace) -> bool {
-        let mut replay = TracedRun::new(self.start());
-        let is_replayed = run.trace.iter().all(|it| replay.apply(it.action.clone()).is_some());
-        let has_error =
-            replay.run.monitors().iter().any(|it| it.goal_error(Language::English).is_some());
-        is_replayed && replay.run.engine().is_quiescent() && has_error
+        let actions = run.trace.iter().map(|it| &it.action);
+        let Some(TracedRun { run, .. }) = TracedRun::after(self.start(), actions) else {
+            return false;
+        };
+        let has_error = run.monitors().iter().any(|it| it.goal_error(Language::English).is_some());
+        run.engine().is_quiescent() && has_error
     }
 
     /// Enters a run that misses a goal. It is a counterexample only if the goal `is_promised` under
@@ -178,7 +179,7 @@ impl Driver<'_> {
 
     /// True if the run has a program with an `async with`.
     pub(super) fn takes_locks(&self) -> bool {
-        python::scripts(self.start().engine()).first().is_some_and(|it| it.program().takes_locks())
+        self.compiled_program().is_some_and(|it| it.takes_locks())
     }
 
     /// Checks that no task waits for a lock forever. Other endless waits may be long polls.
@@ -201,14 +202,7 @@ impl Driver<'_> {
         }
         let note = match check {
             Check::Proved => return,
-            Check::Refuted(Deadlock { actions, line }) => {
-                let text = describe_deadlock(line, language);
-                result.besides = language.gap().to_owned() + &text;
-                result.stuck = Some(actions);
-                result.stuck_cause =
-                    Some(StuckCause { text: text.clone(), deadlock_line: Some(line) });
-                text
-            }
+            Check::Refuted(deadlock) => enter_deadlock(result, deadlock, language),
             Check::GaveUp(obstacle) => {
                 result.gave_up |= obstacle == Obstacle::Resources;
                 obstacle.phrase().say(language).to_owned()
@@ -237,14 +231,10 @@ impl Driver<'_> {
         language: Language,
     ) {
         // Without faults, nothing else blocks a handler.
-        let may_block = self.program().is_some_and(python::waits_for_conditions);
-        let scripts = python::scripts(self.start().engine());
-        let may_delay_reply = scripts.first().is_some_and(|it| it.program().calls_async_handler());
-        if !may_block
-            || !may_delay_reply
-            || !self.can_judge_progress(query)
-            || self.has_past_faults()
-        {
+        let program = self.compiled_program();
+        let may_block =
+            program.is_some_and(|it| it.waits_for_conditions() && it.calls_async_handler());
+        if !may_block || !self.can_judge_progress(query) || self.has_past_faults() {
             return;
         }
 
@@ -278,14 +268,8 @@ impl Driver<'_> {
     ) -> Check<Deadlock> {
         let declared = self.declared_part(self.query(SearchTarget::Violation, faults));
         let budget = FaultCounts { crashes: 0, byzantine: 0, ..declared };
-        let buttons = (self.buttons(), max_presses);
-        ModelChecker::check_waits(
-            self.start(),
-            budget,
-            buttons,
-            self.limits,
-            Waits::Selected(must_end),
-        )
+        let (buttons, waits) = ((self.buttons(), max_presses), Waits::Selected(must_end));
+        ModelChecker::check_waits(self.start(), budget, buttons, self.limits, waits)
     }
 
     /// Returns the timeouts of a query, and those of its faults that the program declares.
@@ -301,15 +285,14 @@ impl Driver<'_> {
 
     /// True if a fault may have preceded the start of the search.
     pub(super) fn has_past_faults(&self) -> bool {
-        let step = self.run.current_step();
-        let mut past = self.run.scenario().interventions.iter().filter(|it| it.step <= step);
         let is_ordinary = |action: &Action<String>| {
             use Action::{Choose, Delay, Deliver, Fire, Hurry, Input, SetSchedule};
             let is_timing = matches!(action, Delay(..) | Hurry(..) | SetSchedule(_));
             is_timing || matches!(action, Deliver(_) | Fire(_) | Choose(..) | Input(..))
         };
-        let may_have_lost = step > 0 && self.start().engine().network().quality.loss > 0;
-        may_have_lost || !past.all(|it| is_ordinary(&it.action))
+        let has_begun = self.run.current_step() > 0;
+        let may_have_lost = has_begun && self.start().engine().network().quality.loss > 0;
+        may_have_lost || !self.past_interventions().all(|it| is_ordinary(&it.action))
     }
 
     /// Returns the sentence to append once the goals are proved for links that lose nothing.
@@ -330,10 +313,8 @@ impl Driver<'_> {
         run: &CounterexampleTrace,
         language: Language,
     ) -> String {
-        let step = self.run.current_step();
-        let past = self.run.scenario().interventions.iter().filter(|it| it.step <= step);
         let (mut faults, mut losses) = (Vec::new(), 0);
-        for intervention in past.chain(&run.trace) {
+        for intervention in self.past_interventions().chain(&run.trace) {
             match intervention.action {
                 Action::Crash(p) | Action::CrashDuring(p, _) | Action::CrashDuringRestart(p, _) => {
                     faults.push(self.run.with_names(say!(language, "{p} crashes", "{p} 崩溃")));
@@ -342,7 +323,7 @@ impl Driver<'_> {
                 _ => {}
             }
         }
-        if !self.start().engine().network().cuts.is_empty() {
+        if self.has_cuts() {
             faults.push(say!(language, "a link is cut", "有链路被切断"));
         }
         match losses {
@@ -368,6 +349,20 @@ impl Driver<'_> {
             Language::Chinese => format!("{}之后，运行{ending}。", faults.join("、")),
         }
     }
+}
+
+/// Enters a run that deadlocks, and returns its description.
+pub(super) fn enter_deadlock(
+    result: &mut RoundResult,
+    deadlock: Deadlock,
+    language: Language,
+) -> String {
+    let text = describe_deadlock(deadlock.line, language);
+    result.besides = language.gap().to_owned() + &text;
+    result.stuck = Some(deadlock.actions);
+    result.stuck_cause =
+        Some(StuckCause { text: text.clone(), deadlock_line: Some(deadlock.line) });
+    text
 }
 
 /// Adds the row that withholds the tick because of a wait, unless there is one.

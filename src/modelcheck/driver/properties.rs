@@ -130,7 +130,7 @@ impl Driver<'_> {
     /// Returns the result of an exhaustive search that gave the algorithm nothing to do.
     fn vacuous_conclusion(&self, evidence: Evidence) -> Option<Conclusion> {
         let Evidence::Exhausted(search, presses) = evidence else { return None };
-        if self.program().is_some_and(python::has_no_handler) {
+        if self.compiled_program().is_some_and(|it| it.has_no_handler()) {
             return Some((NotChecked, Some(NO_HANDLER)));
         }
         let makes_requests = presses > 0 && !self.buttons().is_empty();
@@ -154,9 +154,7 @@ impl Driver<'_> {
 
     /// True if the algorithm's work comes from requests, and the run has had none so far.
     fn awaits_first_request(&self) -> bool {
-        let scenario = self.run.scenario();
-        let mut past =
-            scenario.interventions.iter().filter(|it| it.step <= self.run.current_step());
+        let mut past = self.past_interventions();
         if self.inputs().is_empty() || past.any(|it| matches!(it.action, Action::Input(..))) {
             return false;
         }
@@ -172,9 +170,7 @@ impl Driver<'_> {
             return true;
         }
         // The search itself starts an overlay's joins and maintenance.
-        let is_idle = self.ends_at_step_zero()
-            && !has_decided
-            && self.run.protocol().id_space(scenario.processes, &scenario.settings).is_none();
+        let is_idle = self.ends_at_step_zero() && !has_decided && !self.is_overlay();
         is_idle || self.program().is_some() || !self.needed_requests().is_empty()
     }
 
@@ -182,22 +178,19 @@ impl Driver<'_> {
     fn is_static_overlay(&self) -> bool {
         let scenario = self.run.scenario();
         let space = self.run.protocol().id_space(scenario.processes, &scenario.settings);
-        space.is_some_and(|space| space.members == scenario.processes)
-            && self.system_model().crashes.is_some_and(|it| it.max == 0)
+        space.is_some_and(|space| space.members == scenario.processes) && !self.may_crash()
     }
 
     /// Returns the result of a property about which an exhaustive search can prove nothing.
     fn foregone_conclusion(&self, monitor: &dyn Monitor<AnyProcess>) -> Option<Conclusion> {
         let (engine, model, traits) =
             (self.start().engine(), self.system_model(), monitor.search_traits());
+        let all = engine.configuration();
         let is_permanent = |p| engine.crash_semantics_of(p).recovery == Recovery::Never;
-        let may_stop = model.crashes.is_none_or(|it| it.max > 0)
+        let may_stop = self.may_crash()
             && (model.crashes.is_some_and(|it| !it.recovers)
-                || engine.configuration().process_ids().any(is_permanent));
-        let is_down = engine
-            .configuration()
-            .process_ids()
-            .any(|p| engine.configuration().state_of(p).status.is_down());
+                || all.process_ids().any(is_permanent));
+        let is_down = all.process_ids().any(|p| all.state_of(p).status.is_down());
         let is_liveness = monitor.is_goal_reached().is_some() && traits.goal != GoalKind::Reachable;
         let reason = if traits.is_on_request && self.assumed.property.is_none() {
             NOT_PROMISED
@@ -225,10 +218,9 @@ impl Driver<'_> {
     /// Returns the reason why no search checks the goals, if none does.
     pub(super) fn why_goals_are_unchecked(&self) -> Option<Phrase> {
         let model = self.system_model();
-        let is_cut = !self.start().engine().network().cuts.is_empty();
         if checks_liveness(self.start()) {
             None
-        } else if model.loss.is_none() || is_cut || self.program().is_none() {
+        } else if model.loss.is_none() || self.has_cuts() || self.program().is_none() {
             Some(NEEDS_DECLARED_LINKS)
         } else if !self.buttons().is_empty() {
             Some(AWAITS_BUTTONS)

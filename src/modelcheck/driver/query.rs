@@ -4,15 +4,16 @@ use super::Driver;
 use super::errors::{
     CRASH_IS_PENDING, NO_DECISIONS, NO_PROPERTY, REPLAY_FAILED, TOO_MANY_MESSAGES, TOO_MANY_NODES,
 };
+use crate::decision::Decision;
 use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker};
-use bivalent_engine::check::{Monitor, PropertyVerdict};
-use bivalent_engine::run::{ProtocolText, RunState};
-use bivalent_engine::sim::{GlobalState, Process, ProcessId, Timing};
+use bivalent_engine::check::Value;
+use bivalent_engine::run::RunState;
+use bivalent_engine::sim::Timing;
 use bivalent_portfolio::tuning::{MAX_MESSAGES_IN_FLIGHT, MAX_OVERLAY_NODES};
-use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_protocols::AnyProtocol;
 use bivalent_wire::property::{AGREEMENT, TERMINATION};
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{FaultBudget, SearchTarget, VerdictStatus, phrase};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{FaultBudget, SearchTarget};
 
 /// Identifies a search. A paused search resumes only for an equal query.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,6 +24,12 @@ pub(super) struct Query {
     pub faults: FaultBudget,
     /// The name of a property whose goal is the target, in place of `sought`.
     pub goal: Option<&'static str>,
+}
+
+/// Converts the model checker's counts of faults to the budget that reports name.
+pub(super) fn fault_budget(counts: FaultCounts) -> FaultBudget {
+    let FaultCounts { crashes, timeouts, duplicates, byzantine: lies } = counts;
+    FaultBudget { crashes, timeouts, duplicates, lies }
 }
 
 impl Query {
@@ -78,11 +85,8 @@ impl Driver<'_> {
     fn replay_error(&self) -> Phrase {
         let engine = self.start().engine();
         let mut processes = engine.configuration().process_ids();
-        if processes.any(|p| engine.planned_crash(p).is_some()) {
-            CRASH_IS_PENDING
-        } else {
-            REPLAY_FAILED
-        }
+        let is_crash_pending = processes.any(|p| engine.planned_crash(p).is_some());
+        if is_crash_pending { CRASH_IS_PENDING } else { REPLAY_FAILED }
     }
 
     /// Creates the search for `query`. See [`ModelChecker::new`] for `own_first`.
@@ -94,59 +98,19 @@ impl Driver<'_> {
         let start = self.searchable_start()?;
         let named = |name| start.monitors().iter().find(|it| it.name() == name);
         let decides = named(TERMINATION).and(named(AGREEMENT).or(named("one-leader"))).is_some();
+        let budget = query.fault_counts();
+        let awaiting = |monitor| {
+            ModelChecker::for_liveness_goal(&start.with_only_monitor(monitor), budget, own_first)
+        };
         let search = match query.target {
-            _ if let Some(monitor) = query.goal.and_then(named) => ModelChecker::for_liveness_goal(
-                &start.with_only_monitor(monitor.clone()),
-                query.fault_counts(),
-                own_first,
-            ),
-            SearchTarget::DecisionOtherThan(_) if !decides => {
-                return Err(NO_DECISIONS);
-            }
-            SearchTarget::Violation => ModelChecker::new(start, query.fault_counts(), own_first),
+            _ if let Some(monitor) = query.goal.and_then(named) => awaiting(monitor.clone()),
+            SearchTarget::DecisionOtherThan(_) if !decides => return Err(NO_DECISIONS),
+            SearchTarget::Violation => ModelChecker::new(start, budget, own_first),
             SearchTarget::DecisionOtherThan(value) => {
-                let monitor =
-                    OtherDecision { protocol: *start.protocol(), value, is_reached: false };
-                ModelChecker::for_liveness_goal(
-                    &start.with_only_monitor(Box::new(monitor)),
-                    query.fault_counts(),
-                    own_first,
-                )
+                awaiting(Box::new(Decision::other_than(*start.protocol(), Value(value))))
             }
         };
+
         search.map(|search| self.apply_assumptions(search)).ok_or(NO_PROPERTY)
-    }
-}
-
-/// A monitor that waits for a decision other than `value`.
-#[derive(Clone)]
-struct OtherDecision {
-    protocol: AnyProtocol,
-    value: u32,
-    is_reached: bool,
-}
-
-impl Monitor<AnyProcess> for OtherDecision {
-    fn property(&self) -> (&'static str, Phrase) {
-        ("decision", phrase!("another decision", "另一个决定"))
-    }
-
-    fn on_output(&mut self, _: u32, _: ProcessId, output: &<AnyProcess as Process>::Output) {
-        self.is_reached |=
-            self.protocol.values(output).0.is_some_and(|value| value.0 != self.value);
-    }
-
-    fn is_goal_reached(&self) -> Option<bool> {
-        Some(self.is_reached)
-    }
-
-    fn verdict(&self, _: &dyn GlobalState<AnyProcess>, language: Language) -> PropertyVerdict {
-        let status = if self.is_reached { VerdictStatus::Holds } else { VerdictStatus::Pending };
-        let (_, title) = Monitor::<AnyProcess>::property(self);
-        PropertyVerdict { status, why: title.say(language).to_owned(), witness: Vec::new() }
-    }
-
-    fn fingerprint(&self) -> u128 {
-        u128::from(self.is_reached)
     }
 }

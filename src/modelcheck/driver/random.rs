@@ -8,9 +8,10 @@ use crate::explore::{EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{KeyedRng, Timing};
 use bivalent_portfolio::tuning::{
-    EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS, LOCKSTEP_PER_MILLE,
-    MAX_BOUNDED_SEARCH_BYTES, MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS,
-    MAX_REQUESTS_PER_PROCESS, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,
+    GUIDED_EPISODE_STEPS, LOCKSTEP_PER_MILLE, MAX_BOUNDED_SEARCH_BYTES,
+    MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS, MAX_REQUESTS_PER_PROCESS,
+    OPERATIONS_PER_WORK, REQUESTS_PER_MILLE, SAMPLED_CRASHES, SAMPLED_DUPLICATES, SAMPLED_LIES,
+    SAMPLED_TIMEOUTS, WORK_PER_SAMPLE,
 };
 use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::words::{Language, Phrase};
@@ -83,16 +84,13 @@ impl Driver<'_> {
         let query = Query { goal: query.goal, ..self.query(query.target, faults) };
         let mut search = self.new_search(query, false)?;
         let guidance = *rng.pick(GUIDANCE_CHOICES);
-        let has_requests = guidance == Guidance::FeatureCoverage
-            || rng.chance(EPISODE_FAULT_DISTRIBUTIONS.requests_per_mille);
+        let has_requests = guidance == Guidance::FeatureCoverage || rng.chance(REQUESTS_PER_MILLE);
         // Needless requests only slow the search down, unless a property checks the replies.
         let info = self.run.protocol().info();
         let inputs = if info.is_store { info.inputs.to_vec() } else { self.needed_requests() };
         if has_requests && query.target == SearchTarget::Violation && !inputs.is_empty() {
-            search = search.with_client_requests(
-                &inputs,
-                (guidance != Guidance::FeatureCoverage).then_some(seed),
-            );
+            let sample = (guidance != Guidance::FeatureCoverage).then_some(seed);
+            search = search.with_client_requests(&inputs, sample);
         }
         if has_requests && !self.buttons().is_empty() {
             search = search.with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS);
@@ -125,7 +123,7 @@ impl Driver<'_> {
     /// little else.
     fn sample_faults(&self, limits: FaultBudget, rng: &mut KeyedRng) -> FaultBudget {
         let model = self.system_model();
-        let mut faults = draw_faults(EPISODE_FAULT_DISTRIBUTIONS, limits, rng);
+        let mut faults = draw_faults(limits, rng);
         let is_timely = model.timing != Timing::Undeclared && limits.timeouts == 0;
         if is_timely || model.crashes.is_some_and(|it| !it.recovers) {
             faults.crashes = limits.crashes;
@@ -232,19 +230,15 @@ impl Driver<'_> {
 }
 
 /// Draws a fault budget within `limits`. The largest count of a distribution stands for the limit.
-fn draw_faults(
-    sampling: FaultDistributions,
-    limits: FaultBudget,
-    rng: &mut KeyedRng,
-) -> FaultBudget {
+fn draw_faults(limits: FaultBudget, rng: &mut KeyedRng) -> FaultBudget {
     let mut draw = |counts: &[u8], limit: u8| match rng.pick(counts) {
         count if Some(count) == counts.iter().max() => limit,
         count => limit.min(*count),
     };
     FaultBudget {
-        crashes: draw(sampling.crashes, limits.crashes),
-        timeouts: draw(sampling.timeouts, limits.timeouts),
-        duplicates: draw(sampling.duplicates, limits.duplicates),
-        lies: draw(sampling.lies, limits.lies),
+        crashes: draw(SAMPLED_CRASHES, limits.crashes),
+        timeouts: draw(SAMPLED_TIMEOUTS, limits.timeouts),
+        duplicates: draw(SAMPLED_DUPLICATES, limits.duplicates),
+        lies: draw(SAMPLED_LIES, limits.lies),
     }
 }

@@ -169,10 +169,9 @@ impl Driver<'_> {
                 CounterexampleKind::Loop { .. } => FindingKind::Loop,
                 CounterexampleKind::Stall { .. } => FindingKind::Stall,
             },
-            broken_assumption: None,
-            background: String::new(),
             demonstration_steps,
             assumptions: self.describe_assumptions(language),
+            ..Counterexample::default()
         }
     }
 

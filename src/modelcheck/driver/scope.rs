@@ -11,6 +11,7 @@ use bivalent_wire::{
     DiagnosticView, LossBound, Observations, PropertyResult, PropertyRow, RunWarning, SearchScope,
 };
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 impl Driver<'_> {
     /// True if a search from the current step can make any process Byzantine.
@@ -43,6 +44,11 @@ impl Driver<'_> {
         python::is_user_program(scenario).then(|| scenario.settings.text_value(&python::CODE))
     }
 
+    /// The user's program, if the run has one and it compiles.
+    pub(super) fn compiled_program(&self) -> Option<Arc<python::Program>> {
+        python::compiled(self.program()?)
+    }
+
     /// The requests that clients can make.
     pub(super) fn inputs(&self) -> &'static [InputSpec] {
         self.run.protocol().inputs(&self.run.tree().current_branch().scenario.settings)
@@ -62,9 +68,8 @@ impl Driver<'_> {
             && self.start().engine().is_quiescent()
             && self.start().monitors().iter().any(|it| it.is_goal_reached() == Some(false));
         let is_scripted = |input: &InputSpec| {
-            self.run.scenario().interventions.iter().any(
-                |it| matches!(&it.action, Action::Input(_, text) if text.starts_with(input.name)),
-            )
+            let mut actions = self.run.scenario().interventions.iter().map(|it| &it.action);
+            actions.any(|it| matches!(it, Action::Input(_, text) if text.starts_with(input.name)))
         };
         // Small values have names.
         let high = self.run.scenario().processes;
@@ -122,7 +127,7 @@ impl Driver<'_> {
             clients: self.client_count(),
             omits_commands: !is_program && self.goal().purpose.is_service(),
             tolerated: self.tolerated_faults(),
-            has_cuts: !self.start().engine().network().cuts.is_empty(),
+            has_cuts: self.has_cuts(),
             leader_change_timeouts: self.leader_change_timeouts(),
             has_bug: self.run.scenario().settings.has_bug(),
             has_assertions: self.start().has_assertions(),

@@ -9,6 +9,7 @@ use bivalent_portfolio::tuning::{
     MAX_FAIR_STATES, RANDOM_SEARCHES_PER_SIMULATED_ROUND, SIMULATED_ROUND_STEPS,
 };
 use bivalent_wire::DEFAULT_FAULT_BUDGET;
+use bivalent_wire::intervention::Intervention;
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{
@@ -21,6 +22,12 @@ impl Driver<'_> {
         let mut scenario = Scenario { at: self.run.current_step(), ..self.run.scenario().clone() };
         scenario.interventions.retain(|it| it.step <= scenario.at);
         scenario
+    }
+
+    /// Returns the interventions up to the current step.
+    pub(super) fn past_interventions(&self) -> impl Iterator<Item = &Intervention> {
+        let step = self.run.current_step();
+        self.run.scenario().interventions.iter().filter(move |it| it.step <= step)
     }
 
     /// Returns the guarantees that simulated rounds check. All are of one kind, safety or liveness.

@@ -143,9 +143,8 @@ impl Driver<'_> {
         counterexample: &CounterexampleTrace,
         language: Language,
     ) -> Vec<SuggestedAssumption> {
-        let Some(declared) = self.program().and_then(python::declarations) else {
-            return Vec::new();
-        };
+        let Some(program) = self.compiled_program() else { return Vec::new() };
+        let declared = &program.declarations;
         let mut faults = self.faults_in(counterexample);
         faults.reordering = faults.reordering && !self.survives_fifo(counterexample);
         let suggest = |faults: &[Phrase], line: String| {

@@ -73,9 +73,7 @@ impl Driver<'_> {
 
     /// True if the run has set a timer or read a clock.
     fn uses_time(&self) -> bool {
-        let log = self.run.tree().current_run().log();
-        let mut effects = (0..=self.run.current_step()).flat_map(|step| log.effects(step));
-        self.has_read_clock() || effects.any(|it| matches!(it, LoggedEffect::TimerSet { .. }))
+        self.has_read_clock() || self.has_effect(&|it| matches!(it, LoggedEffect::TimerSet { .. }))
     }
 }
 

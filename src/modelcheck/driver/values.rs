@@ -1,7 +1,7 @@
 //! Replaces the values that a search has made up by letters or small numbers.
 
 use super::Driver;
-use crate::explore::CounterexampleTrace;
+use crate::explore::{CounterexampleTrace, TracedRun};
 use bivalent_engine::run::{Intervention, Protocol, ProtocolText};
 use bivalent_engine::sim::Action;
 use bivalent_wire::words::VALUE_LETTERS;
@@ -48,19 +48,15 @@ impl Driver<'_> {
 
     /// Returns the values that the messages of a trace carry, if it violates the property.
     fn values_in(&self, trace: &[Intervention], property: &str) -> Option<BTreeSet<u32>> {
-        let (protocol, mut run) = (self.run.protocol(), self.start().clone());
+        let (protocol, mut replay) = (self.run.protocol(), TracedRun::new(self.start()));
         let mut values = BTreeSet::new();
         for one in trace {
-            let messages = run.engine().configuration().buffer.iter();
-            values.extend(
-                messages.filter_map(|(_, sent)| Some(protocol.proposed_value(&sent.message)?.0)),
-            );
-            let action =
-                one.action.clone().try_map_input(|text| protocol.parse_input(&text)).ok()?;
-            run.engine().check_action(&action).ok()?;
-            run.intervene(action);
+            let messages = replay.run.engine().configuration().buffer.iter();
+            let proposed = messages.filter_map(|(_, sent)| protocol.proposed_value(&sent.message));
+            values.extend(proposed.map(|value| value.0));
+            replay.apply(one.action.clone())?;
         }
-        let monitor = run.monitors().iter().find(|monitor| monitor.name() == property)?;
+        let monitor = replay.run.monitors().iter().find(|monitor| monitor.name() == property)?;
         (monitor.is_violated() == Some(true)).then_some(values)
     }
 }

@@ -13,6 +13,7 @@ use bivalent_wire::words::Phrase;
 use std::collections::BTreeSet;
 
 type MoveOf<P> = Move<<P as Protocol>::Process>;
+type Timer<P> = <<P as Protocol>::Process as Process>::Timer;
 type Message<P> = <<P as Protocol>::Process as Process>::Message;
 
 /// A run together with the actions applied to it so far.
@@ -65,9 +66,8 @@ fn replay_without<P: Protocol>(
     found: &CounterexampleTrace,
     index: usize,
 ) -> Option<CounterexampleTrace> {
-    let mut shorter = TracedRun::new(start);
-    let mut rest = found.trace.iter().enumerate().filter(|(nth, _)| *nth != index);
-    rest.try_for_each(|(_, one)| shorter.apply(one.action.clone()))?;
+    let rest = found.trace.iter().enumerate().filter(|(nth, _)| *nth != index);
+    let shorter = TracedRun::after(start, rest.map(|(_, one)| &one.action))?;
     to_counterexample(start, target, &shorter)
 }
 
@@ -96,13 +96,8 @@ pub(super) fn to_counterexample<P: Protocol>(
     let keeps_timing = is_untimely(start) || !is_untimely(&replay.run);
     let is_timely = keeps_timing && !needs_still_clocks(start, target, &replay.trace);
     let kind = CounterexampleKind::Safety { demonstration_steps: 0 };
-    Some(CounterexampleTrace {
-        trace: replay.trace.clone(),
-        property,
-        is_timely,
-        kind,
-        simulated: None,
-    })
+    let found = CounterexampleTrace::new(replay.trace.clone(), property, kind);
+    Some(CounterexampleTrace { is_timely, ..found })
 }
 
 /// True if a trace no longer reaches the target when each timer fires at its deadline or later.
@@ -131,6 +126,16 @@ fn needs_still_clocks<P: Protocol>(
 impl<P: Protocol> TracedRun<P> {
     pub fn new(start: &RunState<P>) -> Self {
         Self { run: start.clone(), trace: Vec::new() }
+    }
+
+    /// Returns the run after some actions, or `None` if one of them is impossible.
+    pub fn after<'a>(
+        start: &RunState<P>,
+        mut actions: impl Iterator<Item = &'a Action>,
+    ) -> Option<Self> {
+        let mut replay = Self::new(start);
+        actions.try_for_each(|action| replay.apply(action.clone()))?;
+        Some(replay)
     }
 
     /// Returns the runs in which to try a trace. A search assumes that clocks stand still, but an
@@ -169,11 +174,7 @@ impl<P: Protocol> TracedRun<P> {
                 }
                 Action::Deliver(id)
             }
-            MoveKind::Fire(timer) => {
-                let timers = &self.run.engine().configuration().state_of(process).timers;
-                let nth = timers.iter().find(|pending| pending.timer == *timer)?.nth;
-                Action::Fire(TimerId { process, nth })
-            }
+            MoveKind::Fire(timer) => Action::Fire(self.find_timer(process, *timer)?),
             MoveKind::Choose(option) => Action::Choose(process, *option),
             MoveKind::Reboot => {
                 self.apply(Action::Crash(process))?;
@@ -229,6 +230,12 @@ impl<P: Protocol> TracedRun<P> {
             let id = self.in_transit(link, &forgery.original).max()?;
             self.apply(Action::Forge(id, forgery.field.to_owned(), forgery.value))
         })
+    }
+
+    /// Returns the id of a pending timer.
+    pub fn find_timer(&self, process: ProcessId, timer: Timer<P>) -> Option<TimerId> {
+        let timers = &self.run.engine().configuration().state_of(process).timers;
+        Some(TimerId { process, nth: timers.iter().find(|it| it.timer == timer)?.nth })
     }
 
     /// Returns the ids of the messages in transit on `link` that equal `message`.

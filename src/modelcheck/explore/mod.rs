@@ -40,9 +40,7 @@ pub use shrinking::{ShrinkableMove, shrink_list};
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{InputSpec, Intervention, Protocol, RunState, format_actions};
 use bivalent_engine::sim::{Action, KeyedRng, Process, ProcessId};
-use bivalent_portfolio::tuning::{
-    MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP, WORK_PER_GLOBAL_STATE,
-};
+use bivalent_portfolio::tuning::{MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_GLOBAL_STATE};
 use bivalent_protocols::python;
 use bivalent_statespace::{Explorer, InitialState, Progress, TransitionTables};
 use bivalent_wire::intervention::format_continuation;
@@ -176,6 +174,15 @@ pub struct RandomSearchResult {
 }
 
 impl CounterexampleTrace {
+    /// Creates a timely counterexample whose trace names every step.
+    pub(crate) fn new(
+        trace: Vec<Intervention>,
+        property: (&'static str, Phrase),
+        kind: CounterexampleKind,
+    ) -> Self {
+        Self { trace, property, is_timely: true, kind, simulated: None }
+    }
+
     /// Returns the trace's actions as text that a run can apply, and undo, all at once.
     pub fn actions_text(&self) -> String {
         if let Some(steps) = &self.simulated {
@@ -372,11 +379,8 @@ impl<P: Protocol> ModelChecker<P> {
             environment.is_lossy_fifo &= rules.is_lossy;
             environment.may_be_byzantine = rules.may_be_byzantine;
         } else if budget.byzantine > 0 {
-            environment.may_be_byzantine = environment
-                .may_be_byzantine
-                .iter()
-                .filter(|p| tolerates_byzantine(start, *p))
-                .collect();
+            let all = environment.may_be_byzantine.iter();
+            environment.may_be_byzantine = all.filter(|p| tolerates_byzantine(start, *p)).collect();
         }
         let mut model = TableModel::new(Cache::new(start, environment, rules.clone()), budget);
         let initial_state = model.initial_state(&mut tables, start)?;
@@ -412,8 +416,7 @@ impl<P: Protocol> ModelChecker<P> {
         if let Some(initial_state) = self.model.initial_state(&mut self.tables, &self.start) {
             self.initial_state = initial_state;
         }
-        self.explorer =
-            Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
+        self.explorer = self.new_explorer();
     }
 
     fn compute_reductions(&mut self, reductions: Reductions, max_calls: usize) {
@@ -443,16 +446,18 @@ impl<P: Protocol> ModelChecker<P> {
         }
         let symmetry = reductions.symmetry && tables.is_symmetric();
         self.reductions = Reductions { symmetry, ..reductions };
-        self.explorer =
-            Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
+        self.explorer = self.new_explorer();
     }
 
     /// Restarts the search as a depth-first search.
     pub fn switch_to_depth_first(&mut self) {
         self.declared = self.declared.take().map(|search| Box::new(search.into_depth_first()));
-        let explorer =
-            Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
-        (self.explorer, self.is_depth_first) = (explorer.into_depth_first(), true);
+        (self.explorer, self.is_depth_first) = (self.new_explorer().into_depth_first(), true);
+    }
+
+    /// Returns a breadth-first search of the tables that has not begun.
+    fn new_explorer(&self) -> Explorer {
+        Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first)
     }
 
     /// True if processes receive the messages they sent to themselves first.
@@ -493,22 +498,12 @@ impl<P: Protocol> ModelChecker<P> {
         }
         let played = episodes.search(self.direct_run(), seed);
         let counterexample = played.found.map(|run| self.shrink_and_replay(run.rollout.trace));
-        RandomSearchResult {
-            steps: played.steps,
-            work: WORK_PER_EPISODE_STEP * played.effort,
-            counterexample,
-        }
+        RandomSearchResult { steps: played.steps, work: played.work, counterexample }
     }
 
     /// Returns whether episodes reach the target within about `steps` steps, and the steps taken.
     pub fn reaches_target_at_random(&self, steps: u64) -> (bool, u64) {
-        let episodes = EpisodeConfig {
-            guidance: Guidance::None,
-            steps,
-            is_program: false,
-            is_lockstep: false,
-        };
-        let played = episodes.search(self.direct_run(), 0);
+        let played = EpisodeConfig::unguided(steps).search(self.direct_run(), 0);
         (played.found.is_some(), played.steps)
     }
 
@@ -588,10 +583,8 @@ impl<P: Protocol> ModelChecker<P> {
         // A counterexample drops messages only if it needs to.
         if environment.is_lossy_fifo {
             environment.is_lossy_fifo = false;
-            match replay_without_loss(
-                Rollout::from_run(&self.start, &environment, self.budget),
-                &trace,
-            ) {
+            let start = Rollout::from_run(&self.start, &environment, self.budget);
+            match replay_without_loss(start, &trace) {
                 Some(lossless) => trace = lossless,
                 None => environment.is_lossy_fifo = true,
             }

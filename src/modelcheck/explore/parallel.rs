@@ -2,7 +2,7 @@
 
 use super::{ModelChecker, Reductions};
 use bivalent_engine::run::Protocol;
-use bivalent_statespace::{Cluster, Explorer};
+use bivalent_statespace::Cluster;
 use std::sync::Arc;
 
 /// The approximate memory of one cached transition, in bytes.
@@ -35,8 +35,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Restarts the search as a breadth-first search with the same reductions.
     pub(crate) fn switch_to_breadth_first(&mut self) {
-        self.explorer =
-            Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
+        self.explorer = self.new_explorer();
         self.is_depth_first = false;
     }
 

@@ -104,12 +104,7 @@ impl Rules {
         let (engine, configuration) = (start.engine(), start.engine().configuration());
         let all = || configuration.process_ids();
         let max_faults = max_faults(start);
-        let budget = FaultCounts {
-            crashes: budget.crashes.min(max_faults.crashes),
-            timeouts: budget.timeouts.min(max_faults.timeouts),
-            duplicates: budget.duplicates.min(max_faults.duplicates),
-            byzantine: budget.byzantine.min(max_faults.byzantine),
-        };
+        let budget = budget.min_each(max_faults);
         let recovers = system_model(start).crashes.is_none_or(|it| it.recovers);
         let has_behaviours = !configuration.byzantine_behaviours().is_empty();
         let has_crashed = all().any(|p| configuration.state_of(p).status == ProcessStatus::Crashed);

@@ -2,7 +2,7 @@
 
 use super::coverage::{first_fault, has_reliable_links};
 use super::moves::{Label, Move, delivery_label, possible_moves, timeout_label};
-use super::valency::{State, TIMEOUTS, Valencies, without_properties};
+use super::valency::{State, TIMEOUTS, Valencies};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{ProtocolText, TimeMachine, Trigger};
 use bivalent_engine::sim::{Action, Event, ProcessId};
@@ -155,7 +155,8 @@ impl Walk {
         if let Ok(mut machine) = TimeMachine::new(*run.protocol(), scenario) {
             for ((_, label), step) in starts.iter().zip(ends).skip(earlier) {
                 machine.seek(step);
-                let state = without_properties(machine.state());
+                // The properties would only slow down hypothetical moves.
+                let state = machine.state().with_monitors(Vec::new());
                 let proposed = proposals.iter().filter(|(at, _)| *at <= step);
                 let values: BTreeSet<Value> = proposed.map(|(_, value)| *value).collect();
                 let (values, moves) = (Vec::from_iter(values), possible_moves(&state, language));

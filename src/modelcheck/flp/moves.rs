@@ -1,6 +1,7 @@
 //! The adversary's moves: the edges of the graph of configurations.
 
 use super::valency::State;
+use crate::explore::TracedRun;
 use bivalent_engine::run::{Protocol, ProtocolText, format_actions};
 use bivalent_engine::sim::{
     Action, Event, MessageId, ObservedEffect, Observer, Process, ProcessId, Time, TimerId,
@@ -46,24 +47,17 @@ impl Move {
     }
 
     fn new(state: &State, first: Action<String>, at: ProcessId, label: Label) -> Option<Self> {
-        let mut made = Self { actions: Vec::new(), label, after: state.clone() };
+        let mut made = TracedRun::new(state);
         made.apply(first)?;
-        while made.actions.len() < MAX_ACTIONS {
-            let waiting = deliverable(&made.after);
+        while made.trace.len() < MAX_ACTIONS {
+            let waiting = deliverable(&made.run);
             let own = waiting.iter().find(|(id, to, _)| id.from == at && *to == at);
-            let next = own.or_else(|| waiting.iter().find(|it| is_ignored(&made.after, it.0)));
+            let next = own.or_else(|| waiting.iter().find(|it| is_ignored(&made.run, it.0)));
             let Some(&(id, ..)) = next else { break };
             made.apply(Action::Deliver(id))?;
         }
-        Some(made)
-    }
-
-    fn apply(&mut self, action: Action<String>) -> Option<()> {
-        let typed = action.clone().try_map_input(|_| Err(())).ok()?;
-        self.after.engine().check_action(&typed).ok()?;
-        self.after.intervene(typed);
-        self.actions.push(action);
-        Some(())
+        let actions = made.trace.into_iter().map(|it| it.action).collect();
+        Some(Self { actions, label, after: made.run })
     }
 }
 

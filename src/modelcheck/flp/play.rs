@@ -71,11 +71,8 @@ pub fn play_adversary(
     if trace.iter().any(|act| matches!(act, Action::Choose(..))) {
         text += COINS.say(language);
     }
-    let acts: Result<Vec<Action<String>>, ()> = trace
-        .into_iter()
-        .take(MAX_LINK_ACTIONS)
-        .map(|act| act.try_map_input(|_| Err(())))
-        .collect();
+    let shown = trace.into_iter().take(MAX_LINK_ACTIONS);
+    let acts: Result<Vec<Action>, ()> = shown.map(|it| it.try_map_input(|_| Err(()))).collect();
     let trace = acts.map_or_default(|acts| format_actions(&acts));
     Ok(AdversaryResult { stages, steps, longest_wait, description: text, trace })
 }

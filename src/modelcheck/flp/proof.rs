@@ -89,8 +89,8 @@ impl<I> GameRecord<I> {
             let pairs = moves.iter().rev().zip(moves.iter().rev().skip(length));
             pairs.take_while(|(later, earlier)| later == earlier).count()
         };
-        let all = (1..=moves.len() / 3).map(|length| (length, repeated(length) / length + 1));
-        all.map(|(length, times)| MoveCycle { length, times }).find(|it| it.times >= 3)
+        let cycle = |length| MoveCycle { length, times: repeated(length) / length + 1 };
+        (1..=moves.len() / 3).map(cycle).find(|it| it.times >= 3)
     }
 }
 

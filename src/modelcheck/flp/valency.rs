@@ -3,14 +3,15 @@
 //! A value is reachable once a run that decides it is found. Random runs usually find one at
 //! once. Only an exhaustive search rules a value out.
 
+use crate::decision::Decision;
 use crate::explore::{FaultCounts, ModelChecker, Reductions, SearchStatus};
-use bivalent_engine::check::{Monitor, PropertyVerdict, Value};
-use bivalent_engine::run::{ProtocolText, RunState};
-use bivalent_engine::sim::{GlobalState, Process, ProcessId, Recovery, digest_of};
-use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_engine::check::Value;
+use bivalent_engine::run::RunState;
+use bivalent_engine::sim::{Recovery, digest_of};
+use bivalent_protocols::AnyProtocol;
 use bivalent_session::process_summaries;
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Valency, VerdictStatus, phrase};
+use bivalent_wire::Valency;
+use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
 /// The number of further timeouts that the searches allow.
@@ -192,45 +193,8 @@ fn new_search(state: &State, value: Value) -> Option<ModelChecker<AnyProtocol>> 
     if configuration.process_count() > MAX_SIZE.0 || configuration.buffer.len() > MAX_SIZE.1 {
         return None;
     }
-    let monitor = Decision { protocol: *state.protocol(), value, is_reached: false };
+    let monitor = Decision::on(*state.protocol(), value);
     let budget = FaultCounts { timeouts: TIMEOUTS, ..FaultCounts::NONE };
     let start = state.with_only_monitor(Box::new(monitor));
     Some(ModelChecker::for_liveness_goal(&start, budget, false)?.with_memory_limit(MAX_BYTES))
-}
-
-/// A monitor that waits for a decision on `value`.
-#[derive(Clone)]
-struct Decision {
-    protocol: AnyProtocol,
-    value: Value,
-    is_reached: bool,
-}
-
-impl Monitor<AnyProcess> for Decision {
-    fn property(&self) -> (&'static str, Phrase) {
-        ("decision", phrase!("decision", "决定"))
-    }
-
-    fn on_output(&mut self, _: u32, _: ProcessId, output: &<AnyProcess as Process>::Output) {
-        self.is_reached |= self.protocol.values(output).0 == Some(self.value);
-    }
-
-    fn is_goal_reached(&self) -> Option<bool> {
-        Some(self.is_reached)
-    }
-
-    fn verdict(&self, _: &dyn GlobalState<AnyProcess>, _: Language) -> PropertyVerdict {
-        let status = if self.is_reached { VerdictStatus::Holds } else { VerdictStatus::Pending };
-        PropertyVerdict { status, why: String::new(), witness: Vec::new() }
-    }
-
-    fn fingerprint(&self) -> u128 {
-        u128::from(self.is_reached)
-    }
-}
-
-/// Returns a copy of `state` without its properties, which only slow down hypothetical moves.
-pub(super) fn without_properties(state: &State) -> State {
-    let unused = Decision { protocol: *state.protocol(), value: Value(0), is_reached: false };
-    state.with_only_monitor(Box::new(unused))
 }

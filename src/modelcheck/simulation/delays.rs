@@ -7,7 +7,7 @@
 
 pub(crate) use super::changes::DeclaredFaults;
 use super::changes::{Change, FAST_MS, Generator, Plan, disturb_messages};
-use crate::explore::{CounterexampleKind, CounterexampleTrace, TracedRun, system_model};
+use crate::explore::{CounterexampleKind, CounterexampleTrace, Deadlock, TracedRun, system_model};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{
@@ -88,8 +88,7 @@ struct Found {
 #[derive(Default)]
 pub(crate) struct DelayResult {
     pub counterexample: Option<CounterexampleTrace>,
-    /// The actions of a run that deadlocks, and the line at which a task waits.
-    pub deadlock: Option<(String, u32)>,
+    pub deadlock: Option<Deadlock>,
     pub steps: u64,
     /// The first line of each handler that has run.
     pub handlers: BTreeSet<u32>,
@@ -232,20 +231,15 @@ impl<'a> DelaySearch<'a> {
             Failure::Deadlock { line } => {
                 let end = run.run.engine().step_count();
                 let actions = bivalent_wire::intervention::format_continuation(&run.trace, end);
-                self.result.deadlock = Some((actions, line));
+                self.result.deadlock = Some(Deadlock { actions, line });
                 return false;
             }
         };
 
         let monitor = &run.run.monitors()[monitor];
         let property = (monitor.name(), monitor.title());
-        self.result.counterexample = Some(CounterexampleTrace {
-            trace: run.trace,
-            property,
-            is_timely: true,
-            kind,
-            simulated,
-        });
+        let found = CounterexampleTrace::new(run.trace, property, kind);
+        self.result.counterexample = Some(CounterexampleTrace { simulated, ..found });
         // Any failure refutes a task's solution.
         matches!(failure, Failure::Violation { .. }) || self.options.effort == DelayEffort::Task
     }

@@ -39,12 +39,8 @@ pub fn find_cause(run: &Run<'_>, language: Language) -> Option<Cause> {
                     Faults { crashed: run.down.contains(p), byzantine: run.byzantine.contains(p) };
                 let is_left_out = is_exempt(program, property, faults)
                     && property.scope.covers(p.0, &script.inner);
-                Some((
-                    p.0,
-                    state_after(run, last, p)
-                        .filter(|_| !is_left_out)?
-                        .view_with_faults(property, faults),
-                ))
+                let state = state_after(run, last, p).filter(|_| !is_left_out)?;
+                Some((p.0, state.view_with_faults(property, faults)))
             };
             let views: Vec<_> = (0..run.processes).map(ProcessId).filter_map(view).collect();
             let values = views.iter().map(|(_, view)| view.clone()).collect();
@@ -75,20 +71,11 @@ pub fn find_cause(run: &Run<'_>, language: Language) -> Option<Cause> {
         } else {
             let witnesses = offending_calls(run, &graph)?;
             let call = |it: &Witness| {
-                describe_event(
-                    it.process,
-                    &FlowEvent::Calls(it.name.clone(), it.value.clone()),
-                    language,
-                )
+                let event = FlowEvent::Calls(it.name.clone(), it.value.clone());
+                describe_event(it.process, &event, language)
             };
-            (
-                witnesses.iter().map(call).collect::<Vec<_>>().join(&say!(
-                    language,
-                    ", then ",
-                    "，随后 "
-                )),
-                witnesses,
-            )
+            let calls: Vec<_> = witnesses.iter().map(call).collect();
+            (calls.join(&say!(language, ", then ", "，随后 ")), witnesses)
         };
     let events = [graph.key_events(&witnesses, last), waits].concat();
     let text = |it: &KeyEvent| describe_event(it.process, &it.event, language);
@@ -139,12 +126,8 @@ fn endless_waits(run: &Run<'_>, last: u32) -> Vec<KeyEvent> {
     for (p, state) in processes.zip(&states).filter(|(p, _)| !run.down.contains(*p)) {
         let is_deadlocked = deadlocked.iter().any(|(owner, _)| *owner == p.0);
         let line = if is_deadlocked { state.lock_wait_line() } else { state.stuck_line(p.0) };
-        all.extend(line.map(|line| KeyEvent {
-            step: last,
-            process: p.0,
-            line,
-            event: FlowEvent::StillWaits,
-        }));
+        let event = FlowEvent::StillWaits;
+        all.extend(line.map(|line| KeyEvent { step: last, process: p.0, line, event }));
     }
     all.truncate(MAX_FOLLOWED);
     all
@@ -176,13 +159,10 @@ fn replay(run: &Run<'_>, program: &Arc<Program>) -> Option<FlowGraph> {
                 send_step(run, step, from, message),
             ),
             Trigger::Timer(timer) => (Stimulus::Timer(timer.name.0.into(), timer.keys()), 0),
-            Trigger::Input(input) => (
-                Stimulus::Input(
-                    input.name.0.into(),
-                    input.number.or(program.responds.then_some(0)),
-                ),
-                0,
-            ),
+            Trigger::Input(input) => {
+                let number = input.number.or(program.responds.then_some(0));
+                (Stimulus::Input(input.name.0.into(), number), 0)
+            }
             Trigger::Choice(option) => (Stimulus::Chosen(option), 0),
             Trigger::Crash => continue,
         };
@@ -211,11 +191,11 @@ fn replay(run: &Run<'_>, program: &Arc<Program>) -> Option<FlowGraph> {
             let is_match = state.variables() == after.variables() && has_all_sends(step, &effects);
             (is_match || is_cut_short(run, step, &effects)).then_some((before, effects))
         })?;
-        disks.extend(
-            effects
-                .into_iter()
-                .filter_map(|it| if let Effect::Persist(disk) = it { Some(disk) } else { None }),
-        );
+        for effect in effects {
+            if let Effect::Persist(disk) = effect {
+                disks.push(disk);
+            }
+        }
         graph.add_step(number, p.0, &before, &stimulus, sent);
         if graph.is_abandoned() {
             return None;

@@ -1,6 +1,6 @@
 //! The labels of a program's events in the space-time diagram.
 
-use super::messages::{Output, Reason, Timer};
+use super::messages::{Output, Reason, ScriptInput, Timer};
 use super::picture::in_language;
 use super::process::ScriptProcess;
 use super::program::{identifier_title, title};
@@ -18,15 +18,19 @@ pub fn labels(step: &Step<'_, ScriptProcess>, language: Language) -> Vec<EventLa
     let mut labels: Vec<EventLabel> =
         step.outputs.iter().filter_map(|output| of_output(output, language)).collect();
     if let Trigger::Input(input) = step.trigger {
-        let name = verbatim(identifier_title(input.name.0).say(language));
-        let text = input.number.map_or_else(|| name.clone(), |number| format!("{name} {number}"));
-        labels.push(EventLabel::start(text));
+        labels.push(EventLabel::start(input_title(input, language)));
     }
     let is_idle = matches!(step.trigger, Trigger::Start | Trigger::Timer(_))
         && step.sent.is_empty()
         && step.outputs.is_empty();
     labels.extend((!is_idle && !step.is_ignored).then(EventLabel::default));
     labels
+}
+
+/// Returns the name of a button, with its argument.
+pub fn input_title(input: &ScriptInput, language: Language) -> String {
+    let name = verbatim(identifier_title(input.name.0).say(language));
+    input.number.map_or_else(|| name.clone(), |number| format!("{name} {number}"))
 }
 
 /// Returns the label of an event that the program ignores with `ignore("why")`.

@@ -83,12 +83,8 @@ fn read_value(program: &Program, words: &mut Split<'_, char>, depth: u32) -> Opt
     let word = words.next()?;
     let (tag, rest) = word.split_once('-').unwrap_or((word, ""));
     let mut items = |each: usize| {
-        read_values(
-            program,
-            words,
-            each * usize::from(rest.parse::<u8>().ok()?),
-            depth.checked_sub(1)?,
-        )
+        let count = each * usize::from(rest.parse::<u8>().ok()?);
+        read_values(program, words, count, depth.checked_sub(1)?)
     };
     let find_class = |index: &str| program.classes.get(index.parse::<usize>().ok()?);
     let character = |digits| char::from_u32(u32::from_str_radix(digits, 16).ok()?);

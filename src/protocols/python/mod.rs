@@ -63,15 +63,15 @@ use bivalent_wire::{phrase, say};
 use errors::NoErrors;
 use limits::UpToLimit;
 use messages::{InternedName, Message, Output, Reason, ScriptInput, Timer};
-use process::{Disk, FORGED_BY_HAND, ScriptProcess};
+use process::{Disk, FORGED_BY_HAND, ScriptProcess, as_number};
 use program::{identifier_title, kind_title, load_program, setting_warnings, title, word_title};
 use properties::{UserProperty, describe_diagnostic};
 use std::collections::BTreeSet;
 
 pub use assumptions::{changed_assumption, scenario_of};
 pub use bivalent_python::{
-    Difference, Value as ProgramValue, Wait, in_language as source_in_language, operation_count,
-    speculate,
+    Difference, Program, Value as ProgramValue, Wait, in_language as source_in_language,
+    operation_count, speculate,
 };
 pub use labels::label_of_ignored;
 pub use late_start::LATE_START;
@@ -79,7 +79,7 @@ pub use limits::LimitReached;
 pub use observations::{
     has_read_clock, is_at_limit, met_limits, observe, run_warning, scripts, warning_line,
 };
-pub use program::is_changeable_setting;
+pub use program::{compiled, is_changeable_setting};
 pub use programs::{exercise_on, in_language, with_equivalent_program};
 pub use task_inputs::{
     FAST_CLOCK, RACING_CLOCK, STOPPED_CLOCK, TASK_ABSENT, TASK_CLOCK, TASK_PROPOSALS,
@@ -236,15 +236,11 @@ pub fn heading(scenario: &Scenario, language: Language) -> Option<(String, Strin
         return None;
     }
     let loaded = load_program(scenario.settings.text_value(&CODE));
-    let shown =
-        loaded.program.as_ref().ok().and_then(|it| it.show_line(language::Shown::Title)).and_then(
-            |_| {
-                picture::title(
-                    &Python.process(ProcessId(0), scenario.processes, &scenario.settings).inner,
-                    language,
-                )
-            },
-        );
+    let program = loaded.program.as_ref();
+    let has_title = program.is_ok_and(|it| it.show_line(language::Shown::Title).is_some());
+    let first =
+        has_title.then(|| Python.process(ProcessId(0), scenario.processes, &scenario.settings));
+    let shown = first.and_then(|it| picture::title(&it.inner, language));
     let comments = loaded.source.lines().map_while(|line| line.strip_prefix("# "));
     let mut lines = comments
         .take(MAX_HEADING_LINES)
@@ -279,43 +275,28 @@ const MAX_HEADING_CHARS: usize = 160;
 /// Returns the name and the source of each function that defines the program's properties, or `None`
 /// if it has errors.
 pub fn property_sources(code: &str) -> Option<BTreeSet<(String, String)>> {
-    load_program(code).program.as_ref().ok().map(|program| program.property_sources())
+    compiled(code).map(|program| program.property_sources())
 }
 
 /// Returns the handlers that run only when their message, timer or input occurs, as (first line,
 /// function name).
 pub fn event_handlers(code: &str) -> Vec<(u32, String)> {
-    let Ok(program) = &load_program(code).program else { return Vec::new() };
-    let all = program.messages.iter().chain(&program.timers).chain(&program.inputs);
-    all.filter(|it| !it.is_called).map(|it| (it.at.line, format!("on_{}", it.name))).collect()
-}
-
-/// True if the program compiles, and has no handler of any kind.
-pub fn has_no_handler(code: &str) -> bool {
-    load_program(code).program.as_ref().is_ok_and(|program| program.has_no_handler())
+    let Some(program) = &compiled(code) else { return Vec::new() };
+    let all = program.handlers().filter(|it| !it.is_called);
+    all.map(|it| (it.at.line, format!("on_{}", it.name))).collect()
 }
 
 /// True if the program handles messages, timers or inputs, and no such handler starts at one of the
 /// `reached` lines.
 pub fn misses_all_handlers(code: &str, reached: &BTreeSet<u32>) -> bool {
-    let Ok(program) = &load_program(code).program else { return false };
-    let mut all = program.messages.iter().chain(&program.timers).chain(&program.inputs).peekable();
+    let Some(program) = &compiled(code) else { return false };
+    let mut all = program.handlers().peekable();
     all.peek().is_some() && all.all(|handler| !reached.contains(&handler.at.line))
-}
-
-/// True if the program has a `wait_until`, a lock or a task.
-pub fn waits_for_conditions(code: &str) -> bool {
-    load_program(code).program.as_ref().is_ok_and(|program| program.waits_for_conditions())
-}
-
-/// Returns the declarations of a user-written program, or `None` if it has errors.
-pub fn declarations(code: &str) -> Option<bivalent_python::Declarations> {
-    load_program(code).program.as_ref().ok().map(|program| program.declarations.clone())
 }
 
 /// Returns the warnings of the compiler about a user-written program. Empty if it has errors.
 pub fn compile_warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
-    let Ok(program) = &load_program(code).program else { return Vec::new() };
+    let Some(program) = &compiled(code) else { return Vec::new() };
     let warnings = program.warnings.iter().map(|it| diagnostic_view(it, language));
     warnings
         .chain(assumptions::warnings(program, language))
@@ -325,12 +306,12 @@ pub fn compile_warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
 
 /// Returns the lines that the named settings affect. Empty if the program has errors.
 pub fn excerpt(code: &str, settings: &[&str]) -> language::Excerpt {
-    load_program(code).program.as_ref().map_or_default(|program| program.excerpt(settings))
+    compiled(code).map_or_default(|program| program.excerpt(settings))
 }
 
 /// Returns the program without comments, for comparisons, or `None` if it has errors.
 pub fn without_comments(code: &str) -> Option<String> {
-    load_program(code).program.as_ref().ok().map(|program| program.source_without_comments())
+    compiled(code).map(|program| program.source_without_comments())
 }
 
 /// The maximum number of characters of a value in a process's short summary.
@@ -349,12 +330,7 @@ fn entry(name: &str, value: &language::Value) -> StateEntry {
         language::Value::None => "–".to_owned(),
         other => verbatim(other),
     };
-    let mark = match value {
-        language::Value::Int(number) if name == "value" || name == "decided" => {
-            u32::try_from(*number).ok().map(Value)
-        }
-        _ => None,
-    };
+    let mark = as_number(value).filter(|_| name == "value" || name == "decided");
     StateEntry::new(identifier_title(name), text).with_proposed_value(mark)
 }
 
@@ -434,13 +410,8 @@ impl ProtocolText for Python {
         let highlights = failed.iter().chain(first).chain(rest).take(count).map(short).collect();
         let quorum =
             script.inner.quorums().into_iter().next().map(|Quorum { name, have, need }| {
-                run::quorum_progress(
-                    identifier_title(&name),
-                    have.into_iter().map(ProcessId),
-                    need,
-                    None,
-                    language,
-                )
+                let have = have.into_iter().map(ProcessId);
+                run::quorum_progress(identifier_title(&name), have, need, None, language)
             });
         ProcessSummary {
             highlights,
@@ -506,10 +477,8 @@ impl ProtocolText for Python {
     }
 
     fn proposed_value(&self, message: &Message) -> Option<Value> {
-        match message.arguments().find(|(name, _)| *name == "value")? {
-            (_, language::Value::Int(number)) => u32::try_from(*number).ok().map(Value),
-            _ => None,
-        }
+        let (_, value) = message.arguments().find(|(name, _)| *name == "value")?;
+        as_number(value)
     }
 
     fn lie(&self, _: &ScriptProcess, message: &Message) -> Option<(&'static str, u32)> {
@@ -536,11 +505,7 @@ impl ProtocolText for Python {
     }
 
     fn describe_input(&self, p: ProcessId, request: &ScriptInput, language: Language) -> String {
-        let name = verbatim(identifier_title(request.name.0).say(language));
-        let what = match request.number {
-            Some(number) => format!("{name} {number}"),
-            None => name,
-        };
+        let what = labels::input_title(request, language);
         say!(language, "{p} is asked to {what}", "要求 {p} 执行“{what}”")
     }
 
@@ -599,6 +564,7 @@ impl ProtocolText for Python {
         warnings
             .extend(observations::run_warnings(&scripts, language).iter().map(RunWarning::view));
         warnings.extend(picture::errors(all).iter().map(|it| diagnostic_view(it, language)));
+        let crashes = all.state_of(ProcessId(0)).process.system_model().crashes;
         Some(ProgramView {
             source: displayed_source(&loaded.source, language),
             diagnostics: diagnostics
@@ -607,18 +573,12 @@ impl ProtocolText for Python {
             warnings,
             difference_line: warning_line(&scripts),
             ran,
-            rules_out_crashes: all
-                .state_of(ProcessId(0))
-                .process
-                .system_model()
-                .crashes
-                .is_some_and(|it| it.max == 0),
+            rules_out_crashes: crashes.is_some_and(|it| it.max == 0),
         })
     }
 
     fn goal(&self, scenario: &Scenario, _: &dyn GlobalState<Self::Process>) -> Goal {
-        let loaded = load_program(scenario.settings.text_value(&CODE));
-        let decides = loaded.program.as_ref().is_ok_and(|program| program.decides);
+        let decides = compiled(scenario.settings.text_value(&CODE)).is_some_and(|it| it.decides);
         Goal::new(if decides { Purpose::Decision } else { Purpose::Properties })
     }
 

@@ -111,7 +111,7 @@ impl ScriptProcess {
         let script =
             Self::from(language::Process::with_inputs(&program, p.0, n, &values, supplied));
         let starts_late =
-            settings.is_on(&LATE_START) && script.may_fail() && script.has_lasting_start();
+            settings.is_on(&LATE_START) && script.may_crash() && script.has_lasting_start();
         Self { starts_late, circumstances: Circumstances::of(settings, p), ..script }
     }
 
@@ -259,12 +259,6 @@ impl ScriptProcess {
             _ => None,
         }
     }
-
-    /// True unless the program declares this process `correct`.
-    fn may_fail(&self) -> bool {
-        let me = self.inner.variables().first().and_then(as_number);
-        me.is_none_or(|Value(me)| !self.program().declarations.correct.contains(&me))
-    }
 }
 
 /// Returns, for each effect, the kind of event that a timestamp there belongs to. The first
@@ -351,8 +345,10 @@ impl Process for ScriptProcess {
         self.model
     }
 
+    /// True unless the program declares this process `correct`.
     fn may_crash(&self) -> bool {
-        self.may_fail()
+        let me = self.inner.variables().first().and_then(as_number);
+        me.is_none_or(|Value(me)| !self.program().declarations.correct.contains(&me))
     }
 
     fn input(&mut self, cx: Context, request: &ScriptInput, fx: &mut Effects<Self>) {
@@ -412,7 +408,7 @@ impl Process for ScriptProcess {
     }
 
     fn supports_behaviour(&self, _: u8) -> bool {
-        self.may_fail()
+        self.may_crash()
     }
 
     fn parse_message(&self, text: &str) -> Option<Message> {
@@ -439,7 +435,7 @@ impl Process for ScriptProcess {
 }
 
 /// Converts a non-negative integer to the value of a decision or a register.
-fn as_number(value: &language::Value) -> Option<Value> {
+pub(super) fn as_number(value: &language::Value) -> Option<Value> {
     match value {
         language::Value::Int(number) => u32::try_from(*number).ok().map(Value),
         _ => None,

@@ -54,27 +54,28 @@ pub fn load_program(code: &str) -> Arc<LoadedProgram> {
     loaded
 }
 
+/// Returns the program in a `code` parameter, or `None` if it has errors.
+pub fn compiled(code: &str) -> Option<Arc<Program>> {
+    load_program(code).program.as_ref().ok().cloned()
+}
+
 fn compile(source: String) -> LoadedProgram {
     let program = language::compile(&source);
-    let mut parameters = Vec::new();
-    let mut inputs = Vec::new();
-    let mut kinds = Vec::new();
-    if let Ok(program) = &program {
-        parameters =
-            program.settings().filter_map(|(one, value)| parameter(&one.name, &value)).collect();
-        inputs = program.inputs.iter().map(|one| input(&one.name, one.fields.first())).collect();
-        kinds = program
-            .messages
-            .iter()
-            .map(|one| {
-                (InternedName::new(&one.name).0, kind_title(program, &one.name, str::to_owned))
-            })
-            .collect();
+    let Ok(compiled) = &program else {
+        return LoadedProgram { source, program, parameters: &[], inputs: &[], kinds: &[] };
+    };
+
+    let parameters = compiled.settings().filter_map(|(one, value)| parameter(&one.name, &value));
+    let inputs = compiled.inputs.iter().map(|one| input(&one.name, one.fields.first()));
+    let kind = |name| (InternedName::new(name).0, kind_title(compiled, name, str::to_owned));
+    let kinds = compiled.messages.iter().map(|one| kind(&one.name));
+    LoadedProgram {
+        parameters: intern(&PARAMETERS, parameters.collect()),
+        inputs: intern(&INPUTS, inputs.collect()),
+        kinds: intern(&KINDS, kinds.collect()),
+        source,
+        program,
     }
-    let parameters = intern(parameters);
-    let inputs = intern(inputs);
-    let kinds = intern(kinds);
-    LoadedProgram { source, program, parameters, inputs, kinds }
 }
 
 /// Converts an identifier to a display title by replacing underscores with spaces. The title is not
@@ -175,8 +176,8 @@ fn input(name: &str, field: Option<&String>) -> InputSpec {
 }
 
 /// Interns a list, which is never freed. Most versions of a program share the same lists.
-fn intern<T: Intern>(list: Vec<T>) -> &'static [T] {
-    let mut known = T::interned().lock().unwrap_or_else(PoisonError::into_inner);
+fn intern<T: PartialEq>(lists: &Lists<T>, list: Vec<T>) -> &'static [T] {
+    let mut known = lists.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(same) = known.iter().find(|one| ***one == *list) {
         return same;
     }
@@ -187,20 +188,6 @@ fn intern<T: Intern>(list: Vec<T>) -> &'static [T] {
 
 type Lists<T> = Mutex<Vec<&'static [T]>>;
 
-/// A metadata type whose lists can be interned.
-trait Intern: PartialEq + Sized + 'static {
-    fn interned() -> &'static Lists<Self>;
-}
-
-macro_rules! impl_intern {
-    ($($Type:ty),*) => {$(
-        impl Intern for $Type {
-            fn interned() -> &'static Lists<Self> {
-                static KNOWN: Lists<$Type> = Mutex::new(Vec::new());
-                &KNOWN
-            }
-        }
-    )*};
-}
-
-impl_intern!(Parameter, InputSpec, MessageKind);
+static PARAMETERS: Lists<Parameter> = Mutex::new(Vec::new());
+static INPUTS: Lists<InputSpec> = Mutex::new(Vec::new());
+static KINDS: Lists<MessageKind> = Mutex::new(Vec::new());

@@ -27,12 +27,11 @@ pub fn describe_diagnostic(diagnostic: &Diagnostic, language: Language) -> Strin
 /// Returns an author's title for a property. It is in quotes, because it appears in sentences such as
 /// `You broke agreement`.
 pub fn quoted_title(title: &str) -> Phrase {
-    let [en, zh] = [Language::English, Language::Chinese].map(|language| {
+    super::program::title(|language| {
         let text = translation(title, language);
         let text = text.trim_end_matches(['.', '。']).replace(char::is_control, " ");
-        InternedName::new(&format!("“{}”", truncated(&text, MAX_TITLE_CHARS))).0
-    });
-    Phrase { en, zh }
+        format!("“{}”", truncated(&text, MAX_TITLE_CHARS))
+    })
 }
 
 /// True if a process has a fault that the property does not test for. A crashed process still counts
@@ -300,15 +299,12 @@ impl Monitor<ScriptProcess> for UserProperty {
                 TemporalOperator::Reachable => GoalKind::Reachable,
                 _ => GoalKind::Recurring,
             },
-            is_on_request: false,
-            is_precursor: false,
-            has_assertions: false,
-            exceeded_capacity: None,
             reads_crashes: scope.reads.crashed && !self.is_eventual(),
             is_suspended_by_crashes: reaches_faulty && !scope.reads.crashed && self.is_eventual(),
             is_suspended_by_byzantine: reaches_faulty
                 && !scope.reads.byzantine
                 && (self.is_eventual() || scope.is_positional),
+            ..SearchTraits::default()
         }
     }
 
@@ -393,11 +389,8 @@ impl Monitor<ScriptProcess> for UserProperty {
             }
             (None, _) => say!(language, "It has held at every step.", "到目前为止，每一步都成立。"),
         };
-        PropertyVerdict {
-            status,
-            why,
-            witness: self.violation.iter().map(|(step, _)| *step).collect(),
-        }
+        let witness = self.violation.iter().map(|(step, _)| *step).collect();
+        PropertyVerdict { status, why, witness }
     }
 
     fn fingerprint(&self) -> u128 {

@@ -281,7 +281,7 @@ impl<P: Protocol> Cache<P> {
     /// Returns the [id of a step](Self::step_id), which it computes if it is missing.
     pub fn step_process(&mut self, local: Id, event: Event) -> Id {
         self.step_id(local, event).unwrap_or_else(|miss| {
-            self.insert(miss, self.compute(miss));
+            self.fill(miss);
             self.step_process(local, event)
         })
     }

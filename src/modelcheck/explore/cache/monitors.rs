@@ -35,7 +35,7 @@ impl<P: Protocol> Cache<P> {
     /// Returns the [next monitor set](Self::observe), which it computes if it is missing.
     pub fn step_monitors(&mut self, monitors: Id, observation: Id) -> Id {
         self.observe(monitors, observation).unwrap_or_else(|miss| {
-            self.insert(miss, self.compute(miss));
+            self.fill(miss);
             self.step_monitors(monitors, observation)
         })
     }

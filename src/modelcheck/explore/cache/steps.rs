@@ -158,6 +158,11 @@ impl<P: Protocol> Cache<P> {
         StepResult { state, effects, observation, is_silent }
     }
 
+    /// Computes a missing result, and stores it.
+    pub fn fill(&mut self, miss: Miss) {
+        self.insert(miss, self.compute(miss));
+    }
+
     pub fn insert(&mut self, miss: Miss, computed: Computed<P>) {
         self.evaluations += 1;
         match (miss, computed) {

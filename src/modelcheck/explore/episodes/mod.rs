@@ -21,6 +21,7 @@ pub(super) mod tests;
 pub(super) use direct::DirectRun;
 
 use bivalent_engine::sim::KeyedRng;
+use bivalent_portfolio::tuning::WORK_PER_EPISODE_STEP;
 use generator::EpisodeGenerator;
 use run::{Run, RunStatus};
 
@@ -55,16 +56,20 @@ pub enum Guidance {
 /// The result of [`EpisodeConfig::search`]: its cost, and the run to the target if one was found.
 pub(super) struct EpisodeResult<R> {
     pub steps: u64,
-    /// The number of steps, plus the cost of sending messages and cloning states, converted to
-    /// steps.
-    pub effort: u64,
+    /// The cost of the steps, of sending messages and of cloning states, in cached steps.
+    pub work: u64,
     pub found: Option<R>,
 }
 
 impl EpisodeConfig {
+    /// Returns the parameters for episodes of a built-in protocol without guidance.
+    pub(super) fn unguided(steps: u64) -> Self {
+        Self { guidance: Guidance::None, steps, is_program: false, is_lockstep: false }
+    }
+
     /// Returns the parameters for runs of a program in lockstep.
     pub fn lockstep(steps: u64) -> Self {
-        Self { guidance: Guidance::None, steps, is_program: true, is_lockstep: true }
+        Self { is_program: true, is_lockstep: true, ..Self::unguided(steps) }
     }
 
     /// Generates random runs until one reaches the search target or the step limit. Deterministic
@@ -83,7 +88,7 @@ impl EpisodeConfig {
         }
         EpisodeResult {
             steps: generator.steps,
-            effort: generator.effort(),
+            work: WORK_PER_EPISODE_STEP * generator.effort(),
             found: Some(generator.state.run).filter(|run| run.status() == RunStatus::Found),
         }
     }

@@ -144,15 +144,15 @@ impl<P: Protocol> TableModel<P> {
         self.cache.environment.processes().iter().any(|p| self.cache.environment.can_crash(p))
     }
 
+    fn can_any_lie(&self) -> bool {
+        !self.cache.environment.may_be_byzantine.is_empty()
+    }
+
     /// Returns the budget without the faults that cannot occur in this model.
     pub fn effective_budget(&self, budget: FaultCounts) -> FaultCounts {
         FaultCounts {
             crashes: if self.can_any_crash() { budget.crashes } else { 0 },
-            byzantine: if self.cache.environment.may_be_byzantine.is_empty() {
-                0
-            } else {
-                budget.byzantine
-            },
+            byzantine: if self.can_any_lie() { budget.byzantine } else { 0 },
             ..budget
         }
     }
@@ -167,11 +167,7 @@ impl<P: Protocol> TableModel<P> {
         FaultCounts {
             crashes: if crashes_matter { budget.crashes } else { u8::MAX },
             timeouts: if self.cache.has_timeouts { budget.timeouts } else { u8::MAX },
-            byzantine: if self.cache.environment.may_be_byzantine.is_empty() {
-                u8::MAX
-            } else {
-                budget.byzantine
-            },
+            byzantine: if self.can_any_lie() { budget.byzantine } else { u8::MAX },
             ..budget
         }
     }
@@ -201,10 +197,8 @@ impl<P: Protocol> TableModel<P> {
             let kind = event.map(|event| match event {
                 Event::Receive(_) => {
                     let id = self.messages[message.expect("something is received") as usize];
-                    MoveKind::Receive {
-                        envelope: Rc::new(self.cache.envelope(id).clone()),
-                        is_duplicate,
-                    }
+                    let envelope = Rc::new(self.cache.envelope(id).clone());
+                    MoveKind::Receive { envelope, is_duplicate }
                 }
                 Event::Fire(timer) => MoveKind::Fire(self.cache.timer(timer)),
                 Event::Choose(option) => MoveKind::Choose(option),
@@ -298,10 +292,8 @@ impl<P: Protocol> TableModel<P> {
             all.extend(behaviours.map(|it| (Event::BecomeByzantine(it), cost)));
         }
         for timer in &local.timers {
-            all.push((
-                Event::Fire(timer.id),
-                FaultCounts { timeouts: u8::from(!timer.is_routine), ..free },
-            ));
+            let cost = FaultCounts { timeouts: u8::from(!timer.is_routine), ..free };
+            all.push((Event::Fire(timer.id), cost));
         }
         if state.request_count < self.max_requests {
             let requests = self.requests.for_process(p).iter().flatten();
@@ -384,11 +376,8 @@ impl<P: Protocol> TableModel<P> {
                     let mut draft = base.clone();
                     for (id, &to) in group.iter().zip(&to) {
                         if let Some(latest) = draft.sent.iter_mut().rfind(|it| **it == *id) {
-                            *latest = cache.intern_message(LinkMessage {
-                                from,
-                                to,
-                                message: forged.clone(),
-                            });
+                            let message = forged.clone();
+                            *latest = cache.intern_message(LinkMessage { from, to, message });
                         }
                     }
                     draft.transition.forgery =

@@ -128,9 +128,7 @@ impl<P: Protocol> StateSpace<Move> for Space<P> {
             });
         }
         if let Some(edges) = edges {
-            let is_cut_off = has_timeout
-                && state.usage.timeouts >= system.rules().budget.timeouts
-                && system.is_quiet(&state);
+            let is_cut_off = has_timeout && budget_left.timeouts == 0 && system.is_quiet(&state);
             self.graph().insert(&state, words, edges, is_cut_off);
         }
     }
@@ -187,13 +185,10 @@ impl<P: Protocol> GlobalSearch<P> {
         let mut start = Vec::new();
         system.start.write(&mut start);
         let search = Search::new(start, system.start.fingerprint(), usize::MAX);
+        let checks_liveness = system.rules().checks_liveness;
         Self {
             search: if is_depth_first { search.into_depth_first() } else { search },
-            next_loop_check: if system.rules().checks_liveness {
-                FIRST_LOOP_CHECK
-            } else {
-                usize::MAX
-            },
+            next_loop_check: if checks_liveness { FIRST_LOOP_CHECK } else { usize::MAX },
             found: system.ending(&system.start).map(|ending| Trace { moves: Vec::new(), ending }),
             is_exhausted: false,
             space: Space {
@@ -266,10 +261,8 @@ impl<P: Protocol> GlobalSearch<P> {
         let (system, path) = (&self.space.system, self.search.path_to(&self.space, index));
         let (before, last) = path.last()?;
         let end = self.space.apply(&State::read(before), *last, drop).ok()??.state;
-        Some(Trace {
-            moves: path.iter().map(|(_, one)| *one).collect(),
-            ending: system.ending(&end)?,
-        })
+        let moves = path.iter().map(|(_, one)| *one).collect();
+        Some(Trace { moves, ending: system.ending(&end)? })
     }
 
     /// Returns the reason why an exhausted search without a counterexample does not prove liveness.

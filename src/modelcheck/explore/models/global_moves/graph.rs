@@ -144,10 +144,8 @@ impl Graph {
             }
             let cycle = cycle?;
             let ending = Ending::Loop { monitor: goal.monitor, length: cycle.len() };
-            Some(Trace {
-                moves: prefix.iter().chain(&cycle).map(|edge| edge.one).collect(),
-                ending,
-            })
+            let moves = prefix.iter().chain(&cycle).map(|edge| edge.one).collect();
+            Some(Trace { moves, ending })
         })
     }
 

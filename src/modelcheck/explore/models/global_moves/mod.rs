@@ -43,8 +43,7 @@ use crate::explore::{
 };
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_portfolio::tuning::{
-    MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, STATES_PER_MEMORY_CHECK, WORK_PER_EPISODE_STEP,
-    liveness_bytes,
+    MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, STATES_PER_MEMORY_CHECK, liveness_bytes,
 };
 use bivalent_protocols::python;
 use bivalent_statespace::Progress;
@@ -204,11 +203,9 @@ impl<P: Protocol> ModelChecker<P> {
         let system = RefCell::new(self.system(rules));
         let result = episodes.search(self.global_run(&system), seed);
         let trace = result.found.and_then(|run| run.path.to_trace());
-        RandomSearchResult {
-            steps: result.steps,
-            work: WORK_PER_EPISODE_STEP * result.effort,
-            counterexample: trace.map(|it| Self::finish(&self.start, &mut system.borrow_mut(), it)),
-        }
+        let counterexample =
+            trace.map(|it| Self::finish(&self.start, &mut system.borrow_mut(), it));
+        RandomSearchResult { steps: result.steps, work: result.work, counterexample }
     }
 
     fn global_run<'a>(&'a self, system: &'a RefCell<System<P>>) -> GlobalRun<'a, P> {
@@ -230,26 +227,19 @@ impl<P: Protocol> ModelChecker<P> {
         let limit = |count: u8, is_possible: bool| if is_possible { count } else { UNLIMITED };
         let exhausted = self.declared.as_ref().filter(|it| it.is_exhausted);
         let has = |mark| exhausted.is_none_or(|it| it.progress().marks & mark != 0);
+        let may_crash = !rules.may_crash.is_empty() && (budget.crashes == 0 || has(HAS_CRASH));
         let (crashes, timeouts) = match rules.has_global_moves {
-            true => (
-                limit(
-                    budget.crashes,
-                    !rules.may_crash.is_empty() && (budget.crashes == 0 || has(HAS_CRASH)),
-                ),
-                limit(budget.timeouts, has(HAS_TIMEOUT)),
-            ),
+            true => (limit(budget.crashes, may_crash), limit(budget.timeouts, has(HAS_TIMEOUT))),
             false if rules.model.crashes.is_some() => (budget.crashes, covered.timeouts),
             false => (covered.crashes, covered.timeouts),
         };
+        let allows_lies = max.byzantine > 0 || !rules.model.is_declared();
+        let may_lie = allows_lies && !rules.may_be_byzantine.is_empty();
         FaultCounts {
             crashes: limit(crashes, max.crashes > 0),
             timeouts: limit(timeouts, max.timeouts > 0),
             duplicates: limit(budget.duplicates, max.duplicates > 0),
-            byzantine: limit(
-                budget.byzantine,
-                (max.byzantine > 0 || !rules.model.is_declared())
-                    && !rules.may_be_byzantine.is_empty(),
-            ),
+            byzantine: limit(budget.byzantine, may_lie),
         }
     }
 }

@@ -69,13 +69,7 @@ fn follow_trace<P: Protocol>(
     let mut all = replay.run.monitors().iter();
     let unmet = all.find(|it| it.name() == name && it.is_goal_reached() == Some(false))?;
     let property = (name, unmet.title());
-    Some(CounterexampleTrace {
-        trace: replay.trace,
-        property,
-        is_timely: true,
-        kind,
-        simulated: None,
-    })
+    Some(CounterexampleTrace::new(replay.trace, property, kind))
 }
 
 /// Returns the actions that take these moves in an ordinary run, or `None` if it diverges.
@@ -164,9 +158,7 @@ fn apply_move<P: Protocol>(replay: &mut TracedRun<P>, system: &System<P>, one: M
             replay.apply(Action::Deliver(id))
         }
         MoveKind::Fire { timer, .. } => {
-            let timers = &replay.run.engine().configuration().state_of(process).timers;
-            let nth = timers.iter().find(|it| it.timer == cache.timer(timer))?.nth;
-            replay.apply(Action::Fire(TimerId { process, nth }))
+            replay.apply(Action::Fire(replay.find_timer(process, cache.timer(timer))?))
         }
         MoveKind::Choose(option) => replay.apply(Action::Choose(process, option)),
         MoveKind::Request(id) => replay.apply(Action::Input(process, cache.request(id).0.clone())),
@@ -191,11 +183,7 @@ fn with_losses_at_crashes<P: Protocol>(start: &RunState<P>, replay: TracedRun<P>
         };
         actions.insert(crash.map_or(actions.len(), |index| index + 1), action);
     }
-    let mut reordered = TracedRun::new(start);
-    match actions.into_iter().try_for_each(|action| reordered.apply(action)) {
-        Some(()) => reordered,
-        None => replay,
-    }
+    TracedRun::after(start, actions.iter()).unwrap_or(replay)
 }
 
 /// Appends the request that shows the effect of a violation, if its monitor names one, and the steps

@@ -53,11 +53,8 @@ impl<P: Protocol> System<P> {
                 // The run has drawn a duration, but nothing has depended on it unless it is over.
                 let left = timer.due.since(engine.now()).0;
                 let [below, above] = timer.slack.map(|it| if left > 0 { it.into() } else { 0 });
-                pending.push((
-                    (p, cache.intern_timer(timer.timer)),
-                    left.saturating_sub(below),
-                    left + above,
-                ));
+                let key = (p, cache.intern_timer(timer.timer));
+                pending.push((key, left.saturating_sub(below), left + above));
             }
             let texts = requests.for_process(p).iter().flatten();
             buttons.push(texts.filter_map(|it| cache.intern_request(&it.0)).collect());
@@ -410,10 +407,7 @@ impl<P: Protocol> System<P> {
         loop {
             match self.try_apply(state, one) {
                 Ok(successor) => return successor,
-                Err(miss) => {
-                    let computed = self.cache.compute(miss);
-                    self.cache.insert(miss, computed);
-                }
+                Err(miss) => self.cache.fill(miss),
             }
         }
     }
@@ -504,10 +498,8 @@ impl<P: Protocol> System<P> {
                 let is_ahead =
                     |it: &&InTransit| self.rules().fifo && self.link(**it) == self.link(message);
                 let ahead = state.messages[..index].iter().rev().take_while(is_ahead).count();
-                (
-                    state.messages.drain(index - ahead..index).map(|it| it.id).collect(),
-                    Repetition::Forever,
-                )
+                let lost = state.messages.drain(index - ahead..index);
+                (lost.map(|it| it.id).collect(), Repetition::Forever)
             }
             MoveKind::Invent(id) => {
                 state.deadlines.assume_none_due(up);

@@ -205,18 +205,12 @@ impl<'a, P: Process> Rollout<'a, P> {
             if let Effect::Send { to, message, .. } = effect
                 && self.environment.is_connected(p, *to)
             {
-                self.in_transit.push(Rc::new(LinkMessage {
-                    from: p,
-                    to: *to,
-                    message: message.clone(),
-                }));
+                let envelope = LinkMessage { from: p, to: *to, message: message.clone() };
+                self.in_transit.push(Rc::new(envelope));
             }
         }
-        self.update_monitors(
-            p,
-            &effects,
-            matches!(move_kind, MoveKind::BecomeByzantine(_) | MoveKind::Forge(_)),
-        );
+        let is_byzantine = matches!(move_kind, MoveKind::BecomeByzantine(_) | MoveKind::Forge(_));
+        self.update_monitors(p, &effects, is_byzantine);
         self.trace.push(Move { process: p, kind: move_kind, crashed_after });
         effects
     }
@@ -270,12 +264,8 @@ impl<'a, P: Process> Rollout<'a, P> {
         original: &P::Message,
         (field, value): (&str, u32),
     ) -> Option<P::Message> {
-        let forged = self.process_state(byzantine).process.forge(
-            self.environment.context(byzantine),
-            original,
-            field,
-            value,
-        );
+        let sender = &self.process_state(byzantine).process;
+        let forged = sender.forge(self.environment.context(byzantine), original, field, value);
         forged.ok().filter(|forged| forged != original)
     }
 
