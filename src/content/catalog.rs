@@ -1,7 +1,7 @@
 //! The format of `catalog.toml`: an algorithm's place in the app and in the manual.
 
 use crate::exercises::Exercises;
-use crate::file::{Content, Error, Text, check_names, read};
+use crate::file::{Content, Error, Text, check_names, read, read_or_default};
 use crate::rules::Rules;
 use crate::rust::{option, slice};
 use serde::Deserialize;
@@ -71,8 +71,8 @@ impl Content for Entry {
 /// Returns the first fault in these files.
 pub fn algorithm_to_rust(folder: &Path, name: &str) -> Result<String, Error> {
     let listing = read::<Entry>(&folder.join("catalog.toml"))?.to_rust();
-    let exercises = Exercises::of_folder(folder)?.to_rust();
-    let rules = Rules::of_folder(folder)?.to_rust();
+    let exercises = read_or_default::<Exercises>(&folder.join("exercises.toml"))?.to_rust();
+    let rules = read_or_default::<Rules>(&folder.join("rules.toml"))?.to_rust();
     Ok(format!(
         "AlgorithmContent {{ folder: {name:?}, listing: {listing}, exercises: {exercises}, \
          rules: {rules} }}"

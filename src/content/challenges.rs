@@ -11,11 +11,10 @@
 //! The picture explains the first consistency model that the goal or the `unmet` names.
 //! `pictures`, `then`, `stop`, `ring`, `repair`, `guided` and `callout` do not apply.
 
-use crate::file::{Content, Error, LinkText, Text, check_names, read};
+use crate::file::{Content, LinkText, Text, check_names};
 use crate::rust::{included, option, slice};
 use crate::scenarios::{Settings, View};
 use serde::Deserialize;
-use std::path::Path;
 
 /// The budget of a guided challenge, which the page does not show. No order of clicks reaches it.
 const GUIDED_BUDGET: u32 = 12;
@@ -158,7 +157,7 @@ enum Ring {
     Undecided,
     Witnesses,
     #[serde(untagged)]
-    Process(u32),
+    Process(#[expect(dead_code, reason = "the generated source has it from `Debug`")] u32),
 }
 
 #[derive(Debug, Deserialize)]
@@ -195,15 +194,6 @@ impl Repair {
             "crate::shared::challenge::RepairSpec {{ settings: &{settings:?}, \
              label: {label}, stop: {stop:?}, result: ({headline}, {text}) }}"
         )
-    }
-}
-
-impl Ring {
-    fn to_rust(&self) -> String {
-        match self {
-            Self::Process(id) => format!("Ring::Process({id})"),
-            rule => format!("Ring::{rule:?}"),
-        }
     }
 }
 
@@ -248,7 +238,7 @@ impl Challenge {
         let result_pictures = slice(self.result_pictures.iter().map(|view| view.to_rust()));
         let gestures = slice(self.gestures.iter().map(|it| format!("Gesture::{it:?}")));
         let click = option(self.click.as_ref().map(Click::to_rust));
-        let ring = slice(self.ring.iter().map(Ring::to_rust));
+        let ring = slice(self.ring.iter().map(|it| format!("Ring::{it:?}")));
         let unmet = slice(self.unmet.iter().map(|it| format!("({:?}, {})", it.condition, it.text)));
         let repair = option(self.repair.as_ref().map(Repair::to_rust));
 
@@ -261,17 +251,6 @@ impl Challenge {
              stop: {stop:?}, moves: &{moves:?}, hint: {hint}, ring: {ring}, \
              callout: {callout}, solved: ({headline}, {text}), unmet: {unmet}, repair: {repair} }}"
         )
-    }
-}
-
-impl Challenges {
-    /// Reads the `challenges.toml` of a folder, which is optional.
-    ///
-    /// # Errors
-    /// Returns the first fault in the file.
-    pub fn of_folder(folder: &Path) -> Result<Self, Error> {
-        let path = folder.join("challenges.toml");
-        if path.exists() { read(&path) } else { Ok(Self::default()) }
     }
 }
 

@@ -1,9 +1,8 @@
 //! The format of `exercises.toml`: the quizzes and tasks about an algorithm.
 
-use crate::file::{Content, Error, LinkText, Text, check_names, read};
+use crate::file::{Content, LinkText, Text, check_names};
 use crate::rust::slice;
 use serde::Deserialize;
-use std::path::Path;
 
 /// A file of exercises. It becomes a `&[Exercise]`.
 #[derive(Debug, Default, Deserialize)]
@@ -151,17 +150,6 @@ impl Exercise {
             "Exercise {{ name: {name:?}, group: {group:?}, position: {position}, \
              minutes: {minutes}, title: {title}, text: {text}, start: {start:?}, kind: {kind} }}"
         )
-    }
-}
-
-impl Exercises {
-    /// Reads the `exercises.toml` of a folder, which is optional.
-    ///
-    /// # Errors
-    /// Returns the first fault in the file.
-    pub fn of_folder(folder: &Path) -> Result<Self, Error> {
-        let path = folder.join("exercises.toml");
-        if path.exists() { read(&path) } else { Ok(Self::default()) }
     }
 }
 

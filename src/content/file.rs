@@ -48,6 +48,14 @@ pub fn read<T: Content>(path: &Path) -> Result<T, Error> {
     parse(&text).map_err(|message| Error::new(path, message))
 }
 
+/// Works like [`read`] for a file that is optional.
+///
+/// # Errors
+/// Returns the first fault, with the file's name.
+pub fn read_or_default<T: Content + Default>(path: &Path) -> Result<T, Error> {
+    if path.exists() { read(path) } else { Ok(T::default()) }
+}
+
 /// Parses and validates the text of a content file.
 ///
 /// # Errors

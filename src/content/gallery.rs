@@ -87,11 +87,10 @@ impl Content for Histories {
         slice(self.all.iter().map(|history| {
             let History { name, title, about, operations, linearizable, sequential, what_if } =
                 history;
-            let what_if = option(
-                what_if
-                    .as_ref()
-                    .map(|it| format!("({}, {}, {:?})", it.question, it.fork, it.operations.0)),
-            );
+            let to_rust = |it: &OtherHistory| {
+                format!("({}, {}, {:?})", it.question, it.fork, it.operations.0)
+            };
+            let what_if = option(what_if.as_ref().map(to_rust));
             format!(
                 "BuiltInHistory {{ name: {name:?}, title: {title}, about: {about}, \
                  operations: {:?}, expected: [{linearizable}, {sequential}], what_if: {what_if} }}",

@@ -32,5 +32,5 @@ mod rust;
 pub mod scenarios;
 pub mod screen;
 
-pub use file::{Content, Error, Text, folders_with, parse, read};
+pub use file::{Content, Error, Text, folders_with, parse, read, read_or_default};
 pub use rust::{generate, translate};

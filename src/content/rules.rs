@@ -7,12 +7,11 @@
 //! The tests check the quotations, that each switch causes a failure, and that the replay with the
 //! rule pauses at the step in `tests/courses/first_differences.txt`.
 
-use crate::file::{Content, Error, Text, check_names, read};
+use crate::file::{Content, Text, check_names};
 use crate::rust::{option, slice};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
-use std::path::Path;
 
 /// The number of rules that fit beside the picture, and still say how an algorithm works.
 const RULE_COUNT: RangeInclusive<usize> = 3..=9;
@@ -78,15 +77,6 @@ pub struct SettingSwitch {
 }
 
 impl Rules {
-    /// Reads the rules of a protocol's folder. Most protocols have none.
-    ///
-    /// # Errors
-    /// Returns the first fault in the file.
-    pub fn of_folder(folder: &Path) -> Result<Self, Error> {
-        let path = folder.join("rules.toml");
-        if path.exists() { read(&path) } else { Ok(Self::default()) }
-    }
-
     /// Formats the switches that are settings as a `&[SwitchSpec]`.
     pub fn switches_to_rust(&self) -> String {
         slice(self.switches.iter().map(|SettingSwitch { name, title, zero, quorums }| {

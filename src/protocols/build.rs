@@ -7,7 +7,7 @@ use bivalent_content::ladder::Ladders;
 use bivalent_content::rules::Rules;
 use bivalent_content::scenarios::Scenarios;
 use bivalent_content::screen::Screen;
-use bivalent_content::{Content, folders_with, generate, read, translate};
+use bivalent_content::{Content, folders_with, generate, read, read_or_default, translate};
 
 fn main() {
     translate::<Groups>("cases/groups.toml", "case_groups.rs");
@@ -20,10 +20,11 @@ fn main() {
             let folder = root.join(&name);
             let scenarios = read::<Scenarios>(&folder.join("scenarios.toml"))?.to_rust();
             let algorithm = algorithm_to_rust(&folder, &format!("src/protocols/{name}"))?;
-            let switches = Rules::of_folder(&folder)?.switches_to_rust();
+            let switches = read_or_default::<Rules>(&folder.join("rules.toml"))?.switches_to_rust();
             let screen = match folder.join("screen.toml") {
                 path if path.exists() => {
-                    let challenges = Challenges::of_folder(&folder)?.to_rust();
+                    let challenges =
+                        read_or_default::<Challenges>(&folder.join("challenges.toml"))?.to_rust();
                     let screen = read::<Screen>(&path)?.to_rust();
                     format!(
                         "{{ const CHALLENGES: &[ChallengeSpec] = {challenges}; Some({screen}) }}"
