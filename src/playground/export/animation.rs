@@ -6,8 +6,8 @@
 //! it is the last. `bivalent_raster` reads these to make a GIF. Without CSS, or if the reader prefers
 //! reduced motion, the file shows the poster frame.
 
-use super::{ExportError, Film};
-use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent};
+use super::{ExportError, Film, text_file};
+use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile};
 use std::ops::Range;
 
 /// The maximum size of the drawings in an animation, in bytes.
@@ -20,12 +20,8 @@ pub(super) fn animate(film: &Film, theme: ColourTheme) -> Result<ExportedFile, E
     }
 
     let format = ExportFormat::AnimatedSvg;
-    Ok(ExportedFile {
-        name: format!("{}.{}", film.name, format.extension()),
-        media: format.media().to_owned(),
-        content: FileContent::Text(animation.svg(film.poster)),
-        remark: None,
-    })
+    let name = format!("{}.{}", film.name, format.extension());
+    Ok(text_file(name, format, animation.svg(film.poster)))
 }
 
 /// A top-level element of consecutive frames.

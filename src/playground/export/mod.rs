@@ -146,25 +146,21 @@ pub fn export(
     };
     let session = if let Some(Document::Run(run)) = &mut shown { run.as_mut() } else { session };
 
-    let content = match format {
-        ExportFormat::Json => FileContent::Text(session.json_with(figure.clocks, language)),
-        ExportFormat::Text => {
-            FileContent::Text(text::render_text(&RunReport::of(session, figure, language)))
-        }
+    let text = match format {
+        ExportFormat::Json => session.json_with(figure.clocks, language),
+        ExportFormat::Text => text::render_text(&RunReport::of(session, figure, language)),
         ExportFormat::Mermaid => {
             let report = RunReport::of(session, figure, language);
             // Writing timestamps would turn the branches into one history.
             let keeps_text =
                 !report.timestamps.is_any_shown() || report.view.outline.has_branches();
             let trace = session.trace().filter(|_| keeps_text);
-            FileContent::Text(
-                trace.map_or_else(|| mermaid::render_mermaid(&report), |it| it.source.clone()),
-            )
+            trace.map_or_else(|| mermaid::render_mermaid(&report), |it| it.source.clone())
         }
         ExportFormat::Plantuml => {
-            FileContent::Text(plantuml::render_plantuml(&RunReport::of(session, figure, language)))
+            plantuml::render_plantuml(&RunReport::of(session, figure, language))
         }
-        ExportFormat::Html => FileContent::Text(figure::render_report(session, figure, language)),
+        ExportFormat::Html => figure::render_report(session, figure, language),
         ExportFormat::AnimatedSvg | ExportFormat::Panels => {
             return export_figure(&session.link().write(), format, figure, language);
         }
@@ -173,15 +169,14 @@ pub fn export(
             if history.is_empty() {
                 return Err(ExportError::NoHistory);
             }
-            FileContent::Text(lab::to_recorded_history(history).edn())
+            lab::to_recorded_history(history).edn()
         }
         ExportFormat::Svg | ExportFormat::Png => {
             let link = picture::link_so_far(session);
             return export_poster(&link, format, figure, language, raster);
         }
     };
-    let name = file_name(&session.view(language), format);
-    Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None })
+    Ok(text_file(file_name(&session.view(language), format), format, text))
 }
 
 /// Exports the picture of a run's link as SVG or PNG.
@@ -214,13 +209,11 @@ pub fn export_figure<'a>(
     language: Language,
 ) -> Result<ExportedFile, ExportError> {
     let film = Film::record(source, language)?;
-    match format {
-        ExportFormat::Panels => Ok(film.panels_file(options.shade)),
-        _ => animation::animate(
-            &if options.small { film.into_narrow() } else { film },
-            options.shade,
-        ),
+    if format == ExportFormat::Panels {
+        return Ok(film.panels_file(options.shade));
     }
+    let film = if options.small { film.into_narrow() } else { film };
+    animation::animate(&film, options.shade)
 }
 
 /// Exports a slide for each caption of the figure that a link describes: as SVG, and with `raster`
@@ -292,13 +285,17 @@ pub fn export_history(
             let refusal = NotationError::new(None, |it| lab::ONLY_EXCERPT.say(it).to_owned());
             return Err(OpenError::from(refusal).into());
         }
-        let content = FileContent::Text(lab.record().edn());
-        return Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None });
+        return Ok(text_file(name, format, lab.record().edn()));
     }
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
     image_file(poster_svg(source, figure, language)?, name, format, language, raster)
+}
+
+fn text_file(name: String, format: ExportFormat, text: String) -> ExportedFile {
+    let content = FileContent::Text(text);
+    ExportedFile { name, media: format.media().to_owned(), content, remark: None }
 }
 
 /// Wraps an SVG in a file, rasterizing it if the format is PNG.
@@ -309,13 +306,14 @@ fn image_file(
     language: Language,
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
-    let (content, remark) = if format == ExportFormat::Png {
-        let raster = raster.ok_or(ExportError::NoRaster)?;
-        let drawn = raster(&svg, PNG_SCALE).map_err(ExportError::Raster)?;
-        (FileContent::Bytes(drawn.png), missing_glyphs_warning(drawn.missing, language))
-    } else {
-        (FileContent::Text(svg), None)
-    };
+    if format != ExportFormat::Png {
+        return Ok(text_file(name, format, svg));
+    }
+
+    let raster = raster.ok_or(ExportError::NoRaster)?;
+    let drawn = raster(&svg, PNG_SCALE).map_err(ExportError::Raster)?;
+    let content = FileContent::Bytes(drawn.png);
+    let remark = missing_glyphs_warning(drawn.missing, language);
     Ok(ExportedFile { name, media: format.media().to_owned(), content, remark })
 }
 

@@ -108,15 +108,10 @@ fn changed_verdicts(
 ) -> Vec<VerdictChange> {
     let now = verdicts.iter().map(|property| (property.verdict, property.why.clone())).collect();
     let before = std::mem::replace(known, now);
-    let changed = (0..verdicts.len()).filter(|nth| before.get(*nth) != known.get(*nth));
-    let change = |nth: usize| {
-        let property = &verdicts[nth];
-        (
-            nth,
-            property.shown_verdict(),
-            property.shown_verdict_title(language),
-            property.why.clone(),
-        )
+    let changed =
+        verdicts.iter().enumerate().filter(|(nth, _)| before.get(*nth) != known.get(*nth));
+    let change = |(nth, it): (usize, &PropertyStatus)| {
+        (nth, it.shown_verdict(), it.shown_verdict_title(language), it.why.clone())
     };
     changed.map(change).collect()
 }

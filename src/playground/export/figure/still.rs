@@ -68,11 +68,9 @@ impl Frame {
         let bugs = film.bugs.iter().map(|text| (text, SMALL_FONT_SIZE, "violated", ""));
         let mut heading = Vec::new();
         for (text, size, colour, more) in title.into_iter().chain(about).chain(bugs) {
-            heading.extend(
-                wrap_text(text, if more == BOLD { size * BOLD_WIDTH } else { size }, room)
-                    .into_iter()
-                    .map(|line| (line, size, colour, more)),
-            );
+            let measured_size = if more == BOLD { size * BOLD_WIDTH } else { size };
+            let lines = wrap_text(text, measured_size, room);
+            heading.extend(lines.into_iter().map(|line| (line, size, colour, more)));
         }
         let rule = wrap_rule(&film.rule_parts(), room);
         let below = 14.0 + LINE * (heading.len() + rule.len()) as f64;
@@ -391,13 +389,8 @@ impl<'a> Still<'a> {
 
     fn heading(&mut self, frame: &Frame) {
         for (row, (text, size, colour, attributes)) in (0..).zip(&frame.heading) {
-            self.text(
-                Point::new(frame.padding, 29.0 + LINE * f64::from(row)),
-                *size,
-                colour,
-                attributes,
-                text,
-            );
+            let baseline = Point::new(frame.padding, 29.0 + LINE * f64::from(row));
+            self.text(baseline, *size, colour, attributes, text);
         }
         for (row, line) in (frame.heading.len()..).zip(&frame.rule) {
             self.rule_line(Point::new(frame.padding, 29.0 + LINE * row as f64), line);
@@ -464,31 +457,26 @@ impl<'a> Still<'a> {
 
         // Without room for all letters, only the current stop has one.
         for (offset, _) in &wanted {
-            self.dot(Point::new(left + offset, y));
+            self.circle(Point::new(left + offset, y), 5.0, "highlight", "sheet");
         }
         if let Some(number) = current {
             self.stop(Point::new(left + wanted[number].0, y), number, true);
         }
     }
 
-    fn dot(&mut self, Point { x, y }: Point) {
+    fn circle(&mut self, Point { x, y }: Point, radius: f64, fill: &str, stroke: &str) {
         self.svg += &format!(
-            "<circle cx=\"{}\" cy=\"{y}\" r=\"5\" fill=\"{}\" stroke=\"{}\" stroke-width=\"1.5\"/>\n",
+            "<circle cx=\"{}\" cy=\"{y}\" r=\"{radius}\" fill=\"{}\" stroke=\"{}\" stroke-width=\"1.5\"/>\n",
             round_to_tenths(x),
-            self.cascade.colour("highlight"),
-            self.cascade.colour("sheet"),
+            self.cascade.colour(fill),
+            self.cascade.colour(stroke),
         );
     }
 
     fn stop(&mut self, Point { x, y }: Point, number: usize, is_current: bool) {
         let (fill, letter) =
             if is_current { ("highlight", "sheet") } else { ("sheet", "highlight") };
-        self.svg += &format!(
-            "<circle cx=\"{}\" cy=\"{y}\" r=\"9.3\" fill=\"{}\" stroke=\"{}\" stroke-width=\"1.5\"/>\n",
-            round_to_tenths(x),
-            self.cascade.colour(fill),
-            self.cascade.colour("highlight"),
-        );
+        self.circle(Point::new(x, y), 9.3, fill, "highlight");
         let centred = " text-anchor=\"middle\" font-weight=\"600\"";
         self.text(Point::new(x, y + 4.0), 12.0, letter, centred, &Stop::letter(number).to_string());
     }
