@@ -119,17 +119,14 @@ impl Document {
             }
             return Ok(opened);
         }
-        match is_link(text) {
-            true => Self::open(text),
-            false
-                if !text.trim().is_empty()
-                    && !text.contains("\"bivalent-run\"")
-                    && lab::is_history(text) =>
-            {
-                Ok(Self::History(Box::new(HistoryEditor::import(text)?)))
-            }
-            false => import(text).map(Self::Run).map_err(|error| unrecognized(text, error)),
+        if is_link(text) {
+            return Self::open(text);
         }
+        let may_be_history = !text.trim().is_empty() && !text.contains("\"bivalent-run\"");
+        if may_be_history && lab::is_history(text) {
+            return Ok(Self::History(Box::new(HistoryEditor::import(text)?)));
+        }
+        import(text).map(Self::Run).map_err(|error| unrecognized(text, error))
     }
 
     fn overlay(overlay: OverlaySession) -> Self {
@@ -188,6 +185,13 @@ impl Document {
                 .set(parameter, value)
                 .map_err(|error| error.explain(language)),
             Self::History(_) => Err(NO_PARAMETERS.say(language).to_owned()),
+        }
+    }
+
+    /// Completes the pending work of an overlay network. The other documents have none.
+    pub(crate) fn run_until_idle(&mut self) {
+        if let Self::Overlay(overlay) = self {
+            overlay.run_until_idle();
         }
     }
 

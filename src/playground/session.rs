@@ -3,6 +3,7 @@
 use crate::course::challenge::Challenge;
 use crate::error::OpenError;
 use crate::undelivered::undelivered;
+use crate::what_if::failure;
 use bivalent_draw::Timestamps;
 use bivalent_engine::check::PropertyVerdict;
 use bivalent_engine::run::{ProtocolText, RunError, Scenario, TimeMachine};
@@ -120,7 +121,7 @@ impl Session {
         if let Some(trace) = self.trace() {
             return trace.step(self.current_step()).map(|step| (step.line, step.line));
         }
-        if let Some(line) = crate::what_if::failure::blocked_line(self) {
+        if let Some(line) = failure::blocked_line(self) {
             return Some((line, line));
         }
         let (machine, settings) = (self.machine(), &self.run.scenario().settings);
@@ -318,11 +319,10 @@ impl Session {
 
     /// Returns the runtime error of a goal that still cannot be evaluated, if the run has ended.
     pub fn goal_error(&self, language: Language) -> Option<DiagnosticView> {
-        let machine = self.machine();
-        if !machine.is_over() || !machine.engine().is_quiescent() {
+        if !failure::has_ended(self) {
             return None;
         }
-        machine.state().monitors().iter().find_map(|monitor| monitor.goal_error(language))
+        self.machine().state().monitors().iter().find_map(|monitor| monitor.goal_error(language))
     }
 }
 

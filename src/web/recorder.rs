@@ -41,15 +41,8 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
         0 => message,
         _ => say!(language, "line {line}: {message}", "第 {line} 行：{message}"),
     };
-    let ResolvedBlock {
-        block,
-        source_link: link,
-        outgoing_link,
-        history_file,
-        language: own_language,
-        warnings,
-        ..
-    } = resolve_block(text, language, &|_| without_files(language)).map_err(located)?;
+    let resolved = resolve_block(text, language, &|_| without_files(language)).map_err(located)?;
+    let ResolvedBlock { block, source_link: link, history_file, warnings, .. } = resolved;
     let mut recording = Recording {
         attributes: block.attributes.clone(),
         warnings: warnings.into_iter().map(located).collect(),
@@ -59,7 +52,7 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
     // Only the engine can check the answer to a question.
     if without_question(&link) == link {
         let source = FigureSource { link: &link, file: history_file.as_deref() };
-        match Film::record(source, own_language) {
+        match Film::record(source, resolved.language) {
             Ok(film) => {
                 let is_dark = block.attribute("theme") == Some("dark");
                 let theme = if is_dark { ColourTheme::Dark } else { ColourTheme::Light };
@@ -75,7 +68,7 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
         }
     }
     recording.attributes.extend(title.map(|title| ("label", title)));
-    Ok(Recording { link: outgoing_link, ..recording })
+    Ok(Recording { link: resolved.outgoing_link, ..recording })
 }
 
 fn text_of(file: &ExportedFile) -> String {

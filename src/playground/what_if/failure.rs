@@ -59,7 +59,8 @@ pub fn blocked_line(run: &Session) -> Option<u32> {
     running.find_map(|it| python::script_of(&it.process)?.inner.lock_wait_line())
 }
 
-fn has_ended(run: &Session) -> bool {
+/// True if nothing more happens in a run.
+pub fn has_ended(run: &Session) -> bool {
     run.machine().is_over() && run.machine().engine().is_quiescent()
 }
 

@@ -9,8 +9,8 @@ mod record;
 mod wording;
 
 pub(crate) use fix::{
-    Effort, FailureSearch, FixError, OnProgress, SearchEnd, judge, judge_all, search_for_failure,
-    with_what_ifs,
+    Effort, FailureSearch, FixError, OnProgress, SearchEnd, at_start, judge, judge_all,
+    search_for_failure, with_what_ifs,
 };
 pub use fix::{fix_verdicts, judge_fixes, with_late_start};
 pub(crate) use invite::invite;

@@ -28,13 +28,8 @@ pub(crate) fn record(original: &str, changed: &str, language: Language) -> Resul
     let (fork, question) = difference
         .filter(|_| before.name() == after.name())
         .ok_or_else(|| UNCHANGED.say(language).to_owned())?;
-    fix::judge(
-        &link,
-        WhatIf::between(&before, &after, fork, &question),
-        fix::Effort::Search,
-        &|_| {},
-        language,
-    )
+    let what_if = WhatIf::between(&before, &after, fork, &question);
+    fix::judge(&link, what_if, fix::Effort::Search, &|_| {}, language)
 }
 
 /// Returns the fork and a question, and moves `changed` to the what-if's last step.

@@ -24,7 +24,7 @@ impl Attempt {
     /// Reads a run. Returns `None` unless it extends the challenge's start, and only by allowed moves.
     pub fn read(challenge: &Challenge, scenario: &Scenario) -> Option<Self> {
         let (spec, start) = (challenge.spec, &challenge.start);
-        let settings = |of: &Scenario| LinkInterventions::of_scenario(of.clone()).settings;
+        let settings = |of: &Scenario| LinkInterventions::of_scenario(of).settings;
         let is_repaired = settings(scenario) != settings(start);
         if is_repaired && settings(scenario) != settings(&challenge.with_repair(start)?) {
             return None;

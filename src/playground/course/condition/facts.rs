@@ -106,16 +106,12 @@ impl ConditionFacts {
                 let both = self.value(left).zip(self.value(right));
                 both.is_some_and(|(left, right)| relation.holds(left, right))
             }
-            (Fact::Property(name, verdict), Subject::Run(run)) => {
-                let properties = &run.view.properties;
-                properties
-                    .iter()
-                    .any(|property| property.name == *name && property.verdict == *verdict)
+            (Fact::Property(name, status), Subject::Run(run)) => {
+                run.view.properties.iter().any(|it| it.name == *name && it.verdict == *status)
             }
-            (Fact::Property(name, status), Subject::Overlay(view)) => view
-                .properties
-                .iter()
-                .any(|property| is_named(&property.name, name) && property.status == *status),
+            (Fact::Property(name, status), Subject::Overlay(view)) => {
+                view.properties.iter().any(|it| is_named(&it.name, name) && it.status == *status)
+            }
             (Fact::Property(name, status), Subject::Properties(properties)) => {
                 properties.iter().any(|property| property.0 == *name && property.1 == *status)
             }
@@ -180,9 +176,9 @@ impl RunFacts {
             NamedQuantity::Paused => with(|status| status == ProcessStatus::Paused),
             NamedQuantity::Decided => processes.iter().filter(|p| p.decided.is_some()).count(),
             NamedQuantity::Values => {
-                let values: BTreeSet<u32> = self.events.iter().filter_map(|e| e.decided).collect();
+                let earlier = self.events.iter().filter_map(|e| e.decided);
                 let now = processes.iter().filter_map(|p| p.decided);
-                values.into_iter().chain(now).collect::<BTreeSet<u32>>().len()
+                earlier.chain(now).collect::<BTreeSet<u32>>().len()
             }
             NamedQuantity::Messages => self.view.in_flight as usize,
             NamedQuantity::Cuts => self.view.cuts.len(),

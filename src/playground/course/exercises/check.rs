@@ -41,7 +41,7 @@ fn check_exercise(exercise: &Exercise) -> Result<(), String> {
             }
             for act in interventions.iter().flat_map(|acts| acts.split(';')) {
                 opened.act(act, language)?;
-                run_until_idle(&mut opened);
+                opened.run_until_idle();
             }
             let condition: Condition = expected.parse().map_err(|error| format!("{error}"))?;
             let facts = opened.facts(language);
@@ -66,12 +66,6 @@ fn check_exercise(exercise: &Exercise) -> Result<(), String> {
 /// Opens a link and completes any pending work.
 fn open(link: &str) -> Result<Document, String> {
     let mut opened = Document::open(link).map_err(|error| format!("{link}: {error}"))?;
-    run_until_idle(&mut opened);
+    opened.run_until_idle();
     Ok(opened)
-}
-
-fn run_until_idle(opened: &mut Document) {
-    if let Document::Overlay(overlay) = opened {
-        overlay.run_until_idle();
-    }
 }

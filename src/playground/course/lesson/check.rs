@@ -117,23 +117,18 @@ fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<Stri
     if left.sections.len() != right.sections.len() || left.minutes != right.minutes {
         problems.push("the languages differ in the number of sections or in minutes".to_owned());
     }
-    let pairs = left.sections.iter().zip(&right.sections);
-    let differ = pairs.filter(|(one, other)| structure(one) != structure(other));
-    let say = |(one, other): (&LessonSection, &LessonSection)| {
-        format!(
-            "{}: the languages differ in structure: {:?}, {:?}",
-            one.id,
-            structure(one),
-            structure(other)
-        )
-    };
-    problems.extend(differ.map(say));
-    let steps = left
-        .sections
-        .iter()
-        .zip(&right.sections)
-        .filter(|(a, b)| a.linked_steps() != b.linked_steps());
-    problems.extend(steps.map(|(a, _)| format!("{}: the languages link to different steps", a.id)));
+    let pairs = || left.sections.iter().zip(&right.sections);
+    for (one, other) in pairs() {
+        let (id, one, other) = (&one.id, structure(one), structure(other));
+        if one != other {
+            problems.push(format!("{id}: the languages differ in structure: {one:?}, {other:?}"));
+        }
+    }
+    for (one, other) in pairs() {
+        if one.linked_steps() != other.linked_steps() {
+            problems.push(format!("{}: the languages link to different steps", one.id));
+        }
+    }
     if english.shows != chinese.shows || english.order != chinese.order {
         problems.push("the languages differ in `shows` or `order`".to_owned());
     }
@@ -235,11 +230,9 @@ fn overlay_facts(link: &str, does: Option<&str>) -> Result<ConditionFacts, Strin
         session.run_until_idle();
     }
     // The page uses this suffix to detect that the interventions were applied.
-    if !session.link().write().ends_with(does.unwrap_or_default()) {
-        return Err(format!(
-            "{link}: {} is not in the form that a link uses",
-            does.unwrap_or_default()
-        ));
+    let suffix = does.unwrap_or_default();
+    if !session.link().write().ends_with(suffix) {
+        return Err(format!("{link}: {suffix} is not in the form that a link uses"));
     }
     Ok(ConditionFacts::of_overlay(session.view(Language::English)))
 }

@@ -30,10 +30,8 @@ pub fn markdown_to_html(text: &str, line: usize) -> Result<String, LessonError> 
             Event::DisplayMath(formula) => events.push(math(&formula, DisplayMode::Block, at)?),
             Event::Start(Tag::Link { dest_url, .. }) => events.push(link(&dest_url, at)?),
             Event::Start(Tag::Image { .. }) => {
-                return Err(LessonError::at(
-                    at,
-                    "images are not supported; use the run as the illustration",
-                ));
+                let what = "images are not supported; use the run as the illustration";
+                return Err(LessonError::at(at, what));
             }
             Event::Text(ref text) if text.contains(SYNTAX_CHARS) => {
                 let what = "stray Markdown syntax character: *, `, $ or [";

@@ -71,10 +71,8 @@ pub fn read(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
     for part in split(rest, "## ") {
         let (section, condition) = read_section(part)?;
         if lesson.sections.iter().any(|other| other.id == section.id) {
-            return Err(LessonError::at(
-                part[0].0,
-                format!("duplicate section name {}", section.id),
-            ));
+            let what = format!("duplicate section name {}", section.id);
+            return Err(LessonError::at(part[0].0, what));
         }
         lesson.sections.push(section);
         shows.push(condition);
@@ -311,12 +309,8 @@ fn diagram<'a, 'b>(
     line: usize,
     lines: &'b [Line<'a>],
 ) -> Result<(String, &'b [Line<'a>]), LessonError> {
-    let missing = || {
-        LessonError::at(
-            line,
-            "expected a `run`, or text that begins with a Mermaid sequence diagram",
-        )
-    };
+    let what = "expected a `run`, or text that begins with a Mermaid sequence diagram";
+    let missing = || LessonError::at(line, what);
     let start = diagram_start(lines).ok_or_else(missing)?;
     let end = lines.iter().position(|(_, text)| *text == "```").ok_or_else(missing)?;
 
@@ -414,12 +408,8 @@ fn task(line: usize, lines: &[Line<'_>]) -> Result<LessonTask, LessonError> {
 fn goal(lines: &[Line<'_>]) -> Result<TaskGoal, LessonError> {
     let (line, _) = lines[0];
     let (whole, _) = text(lines);
-    let (condition, words) =
-        whole.strip_prefix("- `").and_then(|rest| rest.split_once("` ")).ok_or_else(|| {
-            LessonError::at(
-                line,
-                "expected a condition and its description: - `decided = 5` description",
-            )
-        })?;
+    let parts = whole.strip_prefix("- `").and_then(|rest| rest.split_once("` "));
+    let what = "expected a condition and its description: - `decided = 5` description";
+    let (condition, words) = parts.ok_or_else(|| LessonError::at(line, what))?;
     Ok(TaskGoal { condition: condition.to_owned(), text: inline_html(words, line)? })
 }

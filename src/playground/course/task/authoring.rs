@@ -2,7 +2,7 @@
 //! so every task is known to be solvable.
 
 use super::goals::candidate_goals;
-use super::interventions::{self, LinkInterventions};
+use super::interventions::{LinkInterventions, count_crashes, first_beyond_timing};
 use crate::{Condition, ConditionFacts, Document, Link};
 use bivalent_engine::run::Scenario;
 use bivalent_history::lab;
@@ -32,8 +32,7 @@ pub fn propose_tasks(
     language: Language,
 ) -> Result<TaskSuggestions, String> {
     let link = opened.link(LinkEncoding::Readable);
-    let interventions =
-        LinkInterventions::from_link(&link).map_err(|error| error.explain(language))?;
+    let interventions = LinkInterventions::read(&link, language)?;
     let has_steps = matches!(opened, Document::Run(_));
     let before = |(index, (step, _)): (usize, &(u32, String))| {
         if has_steps { step.saturating_sub(1) } else { index as u32 }
@@ -80,8 +79,8 @@ pub fn propose_tasks(
         from,
         begins,
         acts: own.len() as u32,
-        crashes: own.iter().filter(|(_, act)| interventions::is_crash(act)).count() as u32,
-        only_timing: has_steps && own.iter().all(|(_, act)| interventions::is_timing(act)),
+        crashes: count_crashes(&own),
+        only_timing: has_steps && first_beyond_timing(&own).is_none(),
     })
 }
 
@@ -124,9 +123,7 @@ fn facts_without_interventions(
             [Some(first), Some(then), Some(ConditionFacts::of(&mut run))]
         }
         Some(mut other) => {
-            if let Document::Overlay(overlay) = &mut other {
-                overlay.run_until_idle();
-            }
+            other.run_until_idle();
             [Some(other.facts(language)), None, None]
         }
     }

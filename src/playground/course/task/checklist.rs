@@ -1,6 +1,6 @@
 //! Every condition that a task checks, and whether each holds now.
 
-use super::interventions::{self, LinkInterventions};
+use super::interventions::{LinkInterventions, count_crashes, first_beyond_timing};
 use super::{assignment, grade_run, parse_condition, program};
 use crate::{Document, Link};
 use bivalent_engine::run::Parameter;
@@ -54,20 +54,23 @@ pub fn checklist(
 
     let facts = opened.facts(language);
     let goals = condition.checklist(&facts, opened, language);
-    let read =
-        |link: &str| LinkInterventions::from_link(link).map_err(|error| error.explain(language));
-    let begin = read(&start)?;
-    let now = read(&link)?;
+    let begin = LinkInterventions::read(&start, language)?;
+    let now = LinkInterventions::read(&link, language)?;
     let rules = run_rules(set.means, &begin, &now, language);
     let run = opened.run(language).ok().map(|run| &*run);
     let TaskAttempt { solved, refused, .. } =
-        grade_run(set.means, condition.judge(&facts), &begin, now, run, language);
+        grade_run(set.means, condition.holds(&facts), &begin, now, run, language);
     Ok(TaskChecklist { goals, rules, solved, refused })
 }
 
 fn rule(text: impl Into<String>, is_kept: bool) -> ChecklistItem {
     let status = if is_kept { VerdictStatus::Holds } else { VerdictStatus::Violated };
     ChecklistItem { text: text.into(), status, current: None }
+}
+
+/// Returns a rule that only the grader checks.
+fn pending_rule(text: String) -> ChecklistItem {
+    ChecklistItem { text, status: VerdictStatus::Pending, current: None }
 }
 
 fn run_rules(
@@ -78,30 +81,22 @@ fn run_rules(
 ) -> Vec<ChecklistItem> {
     let own = now.added_since(begin);
     let interventions = own.as_deref().unwrap_or(&now.acts);
-    let limit = |text: String, count: usize, max: u32| ChecklistItem {
-        current: Some(count as u32),
-        ..rule(text, count <= max as usize)
+    let limit = |text: String, count: u32, max: u32| ChecklistItem {
+        current: Some(count),
+        ..rule(text, count <= max)
     };
     let mut rules = Vec::new();
     if means.only_timing {
-        let is_kept =
-            interventions.iter().all(|(_, intervention)| interventions::is_timing(intervention));
+        let is_kept = first_beyond_timing(interventions).is_none();
         rules.push(rule(ONLY_TIMING.say(language), is_kept));
     }
     if let Some(max) = means.crashes {
-        let count = interventions
-            .iter()
-            .filter(|(_, intervention)| interventions::is_crash(intervention))
-            .count();
-        rules.push(limit(
-            say!(language, "crashes: at most {max}", "崩溃：至多 {max} 次"),
-            count,
-            max,
-        ));
+        let text = say!(language, "crashes: at most {max}", "崩溃：至多 {max} 次");
+        rules.push(limit(text, count_crashes(interventions), max));
     }
     if let Some(max) = means.acts {
         let text = say!(language, "interventions: at most {max}", "干预：至多 {max} 次");
-        rules.push(limit(text, interventions.len(), max));
+        rules.push(limit(text, interventions.len() as u32, max));
     }
     let has_same_settings = begin.settings == now.settings;
     // A history has no settings, and all its operations may be edited.
@@ -129,11 +124,7 @@ fn world_rule(worlds: TaskWorlds, language: Language) -> Option<ChecklistItem> {
 
     let all = list(language, &changes);
     let text = say!(language, "it also works with {all}", "在这些情况下同样正确：{all}");
-    (!changes.is_empty()).then_some(ChecklistItem {
-        text,
-        status: VerdictStatus::Pending,
-        current: None,
-    })
+    (!changes.is_empty()).then(|| pending_rule(text))
 }
 
 fn program_rules(
@@ -175,7 +166,7 @@ fn search_rule(faults: FaultBudget, language: Language) -> ChecklistItem {
     let bounds = faults.describe_limits(language);
     let text =
         say!(language, "a search {bounds} finds no counterexample", "搜索（{bounds}）找不到反例");
-    ChecklistItem { text, status: VerdictStatus::Pending, current: None }
+    pending_rule(text)
 }
 
 #[cfg(test)]

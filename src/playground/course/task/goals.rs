@@ -2,89 +2,75 @@
 //! document.
 
 use crate::Document;
+use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::property::VALIDITY;
-use bivalent_wire::say;
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ProcessStatus, ProcessView, RunView, VerdictStatus};
+use bivalent_wire::{phrase, say};
 
 /// The maximum number of processes whose timestamps are offered as goals.
 const MAX_CLOCKS: usize = 5;
 /// The maximum number of processes for which a goal lists every process's state.
 const MAX_NAMED_PROCESSES: usize = 9;
 
+const RIGHT_NODE: Phrase = phrase!("The lookup ended at the right node", "查找到达了正确的节点");
+const WRONG_NODE: Phrase = phrase!("The lookup ended at the wrong node", "查找到达了错误的节点");
+
 /// Returns candidate goals for the open document as (condition, description).
 pub fn candidate_goals(opened: &mut Document, language: Language) -> Vec<(String, String)> {
     match opened {
         Document::Run(run) => run_goals(&run.view(language), language),
-        Document::Overlay(overlay) => {
-            let view = overlay.view(language);
-            let properties = view
-                .properties
-                .iter()
-                .map(|property| (&*property.name, &*property.title, property.status));
-            let mut goals = property_goals(properties, language);
-            let silent = view.silent();
-            goals.push((
-                format!("silent <= {silent}"),
-                say!(language, "At most {silent} nodes are down", "最多 {silent} 个节点崩溃"),
-            ));
-            if let Some(route) = view.ended() {
-                let (word, title) = match route.right {
-                    true => (
-                        "delivered",
-                        say!(
-                            language,
-                            "The lookup ended at the right node",
-                            "查找到达了正确的节点"
-                        ),
-                    ),
-                    false => (
-                        "astray",
-                        say!(
-                            language,
-                            "The lookup ended at the wrong node",
-                            "查找到达了错误的节点"
-                        ),
-                    ),
-                };
-                goals.push((format!("lookup is {word}"), title));
-            }
-            goals
-        }
+        Document::Overlay(overlay) => overlay_goals(&overlay.view(language), language),
         Document::History(editor) => {
-            let view = editor.view(language);
-            let properties = view
-                .properties
-                .iter()
-                .map(|property| (&*property.name, &*property.title, property.status));
-            property_goals(properties, language)
+            let models = editor.view(language).properties.into_iter();
+            models
+                .filter_map(|it| property_goal(&it.name, &it.title, it.status, language))
+                .collect()
         }
     }
 }
 
-fn property_goals<'a>(
-    properties: impl Iterator<Item = (&'a str, &'a str, VerdictStatus)>,
+/// Returns the goal that a property has its current verdict, if that is settled.
+fn property_goal(
+    name: &str,
+    title: &str,
+    now: VerdictStatus,
     language: Language,
-) -> Vec<(String, String)> {
-    let settled = properties
-        .filter(|(.., now)| !matches!(now, VerdictStatus::Pending | VerdictStatus::Unknown));
-    let goal = |(name, title, now): (&str, &str, VerdictStatus)| {
-        let word = now.title().say(language);
-        (format!("{name} is {now}"), say!(language, "{title}: {word}", "{title}：{word}"))
-    };
-    settled.map(goal).collect()
+) -> Option<(String, String)> {
+    if matches!(now, VerdictStatus::Pending | VerdictStatus::Unknown) {
+        return None;
+    }
+    let word = now.title().say(language);
+    Some((format!("{name} is {now}"), say!(language, "{title}: {word}", "{title}：{word}")))
+}
+
+fn overlay_goals(view: &OverlayView, language: Language) -> Vec<(String, String)> {
+    let mut goals = Vec::new();
+    for property in &view.properties {
+        goals.extend(property_goal(&property.name, &property.title, property.status, language));
+    }
+
+    let silent = view.silent();
+    let title = say!(language, "At most {silent} nodes are down", "最多 {silent} 个节点崩溃");
+    goals.push((format!("silent <= {silent}"), title));
+
+    if let Some(route) = view.ended() {
+        let (word, title) = match route.right {
+            true => ("delivered", RIGHT_NODE),
+            false => ("astray", WRONG_NODE),
+        };
+        goals.push((format!("lookup is {word}"), title.say(language).to_owned()));
+    }
+    goals
 }
 
 fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
-    let properties = view
-        .properties
-        .iter()
-        .map(|property| (&*property.name, &*property.title, property.verdict));
-
     // This goal comes first, because the form preselects the first one that needs an intervention.
     let blocked = say!(language, "Some or all processes are blocked", "部分或全部进程阻塞");
     let mut goals = vec![("outcome is stuck".to_owned(), blocked)];
-    goals.extend(property_goals(properties, language));
+    for property in &view.properties {
+        goals.extend(property_goal(&property.name, &property.title, property.verdict, language));
+    }
 
     let mut offer = |condition: String, title: String| goals.push((condition, title));
     let count =
@@ -98,19 +84,16 @@ fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
         );
         offer(format!("decided >= {decided}"), title);
     } else if view.properties.iter().any(|property| property.name == VALIDITY) {
-        offer(
-            "decided = 0".to_owned(),
-            say!(language, "No process has decided", "没有进程做出决定"),
-        );
+        let title = say!(language, "No process has decided", "没有进程做出决定");
+        offer("decided = 0".to_owned(), title);
     }
-    match count(|it| it.status.is_down()) {
-        0 => {
-            offer("down = 0".to_owned(), say!(language, "Every process is up", "所有进程都在运行"))
-        }
-        down => offer(
-            format!("down <= {down}"),
-            say!(language, "Processes that are down: at most {down}", "最多 {down} 个进程崩溃"),
-        ),
+    let down = count(|it| it.status.is_down());
+    if down == 0 {
+        offer("down = 0".to_owned(), say!(language, "Every process is up", "所有进程都在运行"));
+    } else {
+        let title =
+            say!(language, "Processes that are down: at most {down}", "最多 {down} 个进程崩溃");
+        offer(format!("down <= {down}"), title);
     }
     offer("losses = 0".to_owned(), say!(language, "No message was lost", "没有丢失任何消息"));
     if !view.behaviours.is_empty() {
@@ -124,14 +107,12 @@ fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
     }
     let stamped = view.processes.iter().take(MAX_CLOCKS).filter(|_| view.protocol == "lamport");
     for ProcessView { id, name, .. } in stamped {
-        offer(
-            format!("clock(p{id}) = CLOCK"),
-            say!(
-                language,
-                "The latest event of {name} has its current Lamport timestamp",
-                "{name} 最近事件的 Lamport 时间戳与现在相同"
-            ),
+        let title = say!(
+            language,
+            "The latest event of {name} has its current Lamport timestamp",
+            "{name} 最近事件的 Lamport 时间戳与现在相同"
         );
+        offer(format!("clock(p{id}) = CLOCK"), title);
     }
     let step = view.step;
     offer(format!("step <= {step}"), say!(language, "At most {step} steps", "最多 {step} 步"));

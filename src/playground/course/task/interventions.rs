@@ -1,13 +1,14 @@
 //! Extracts the user actions (interventions), such as injected faults, from a scenario link as
 //! text.
 
+use crate::what_if::at_start;
 use crate::{Link, LinkError, OpenError};
 use bivalent_engine::run::Scenario;
 use bivalent_history::lab;
 use bivalent_overlay::open::OverlayLink;
 use bivalent_wire::link::fragment::LinkFragment;
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{TaskRestrictions, phrase};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::{TaskRestrictions, phrase, say};
 
 /// A scenario link's settings, and its user actions (such as injected faults) up to the step at
 /// which it opens.
@@ -41,30 +42,33 @@ fn verb(act: &str) -> &str {
     act.split('.').next().unwrap_or_default()
 }
 
-/// True if a user action changes only the timing of events, as a delay or a pause does.
-pub fn is_timing(act: &str) -> bool {
-    TaskRestrictions::TIMING_VERBS.contains(&verb(act))
+/// Returns the first user action that changes more than the timing of events, which is all that a
+/// delay or a pause changes.
+pub fn first_beyond_timing(acts: &[(u32, String)]) -> Option<&(u32, String)> {
+    acts.iter().find(|(_, act)| !TaskRestrictions::TIMING_VERBS.contains(&verb(act)))
 }
 
-pub fn is_crash(act: &str) -> bool {
-    TaskRestrictions::CRASH_VERBS.contains(&verb(act))
+pub fn count_crashes(acts: &[(u32, String)]) -> u32 {
+    count_with_verbs(acts, &TaskRestrictions::CRASH_VERBS)
+}
+
+fn count_with_verbs(acts: &[(u32, String)], verbs: &[&str]) -> u32 {
+    acts.iter().filter(|(_, act)| verbs.contains(&verb(act))).count() as u32
 }
 
 /// Counts the user actions in each category, such as crashes or partitions.
 pub fn count_by_category(acts: &[(u32, String)], language: Language) -> Vec<(String, u32)> {
-    let count = |verbs: &[&str]| acts.iter().filter(|(_, act)| verbs.contains(&verb(act))).count();
-    let mut all: Vec<(String, u32)> = KINDS
-        .iter()
-        .map(|(verbs, title)| (title.say(language).to_owned(), count(verbs) as u32))
-        .filter(|(_, count)| *count > 0)
-        .collect();
-    let drawn =
-        acts.iter().filter(|(_, act)| KINDS.iter().all(|(verbs, _)| !verbs.contains(&verb(act))));
-    let drawn = drawn.count() as u32;
-    if drawn > 0 {
-        all.push((phrase!("operations", "操作").say(language).to_owned(), drawn));
+    let mut counts = Vec::new();
+    for (verbs, title) in KINDS {
+        counts.push((title.say(language).to_owned(), count_with_verbs(acts, verbs)));
     }
-    all
+
+    let has_category = |act: &str| KINDS.iter().any(|(verbs, _)| verbs.contains(&verb(act)));
+    let drawn = acts.iter().filter(|(_, act)| !has_category(act)).count() as u32;
+    counts.push((say!(language, "operations", "操作"), drawn));
+
+    counts.retain(|(_, count)| *count > 0);
+    counts
 }
 
 impl LinkInterventions {
@@ -84,22 +88,18 @@ impl LinkInterventions {
             let acts = numbered(link, "ops")?;
             return Ok(Self { settings: lab::NAME.to_owned(), acts, fixed: 0 });
         }
-        Ok(Self::of_scenario(Link::of_fragment(&fragment)?.scenario))
+        Ok(Self::of_scenario(&Link::of_fragment(&fragment)?.scenario))
     }
 
-    pub(crate) fn of_scenario(scenario: Scenario) -> Self {
+    /// Works like [`Self::from_link`], with its error in `language`.
+    pub(super) fn read(link: &str, language: Language) -> Result<Self, String> {
+        Self::from_link(link).map_err(|error| error.explain(language))
+    }
+
+    pub(crate) fn of_scenario(scenario: &Scenario) -> Self {
         let done = scenario.interventions.iter().filter(|act| act.step <= scenario.at);
         let acts: Vec<(u32, String)> = done.map(|act| (act.step, act.action.to_string())).collect();
-        let plain = Scenario {
-            name: None,
-            interventions: Vec::new(),
-            notes: std::collections::BTreeMap::new(),
-            clocks: bivalent_wire::ShownClocks::default(),
-            figure: bivalent_wire::link::figure::Figure::default(),
-            at: 0,
-            ..scenario
-        };
-        let settings = Link { scenario: plain, checks: Vec::new() }.write();
+        let settings = Link { scenario: at_start(scenario), checks: Vec::new() }.write();
         Self { settings, fixed: acts.len(), acts }
     }
 

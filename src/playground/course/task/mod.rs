@@ -18,13 +18,13 @@ pub use checklist::checklist;
 pub use interventions::{LinkInterventions, count_by_category};
 pub use outcome::outcome;
 
+use self::interventions::{count_crashes, first_beyond_timing};
 use self::program::ProgramTask;
-use crate::{Condition, Document, OpenError, Session};
+use crate::{Condition, Document, Session};
 use bivalent_wire::link::fragment::{LinkEncoding, unseal};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
-    ConditionResult, Question, QuestionKind, TaskAttempt, TaskRestrictions, TaskSpec, TaskWorlds,
-    without_question,
+    Question, QuestionKind, TaskAttempt, TaskRestrictions, TaskSpec, TaskWorlds, without_question,
 };
 use bivalent_wire::{phrase, say};
 
@@ -68,10 +68,8 @@ fn assignment(task: &str, language: Language) -> Result<(TaskSpec, String), Stri
     let Some(Question { asks: QuestionKind::Task(assignment), solution, .. }) = question else {
         return Err(NO_TASK.say(language).to_owned());
     };
-    Ok((
-        assignment,
-        solution.map_or_else(|| without_question(&unseal(task)).to_owned(), |it| it.start),
-    ))
+    let start = solution.map_or_else(|| without_question(&unseal(task)).to_owned(), |it| it.start);
+    Ok((assignment, start))
 }
 
 /// Grades the open document as a solution of `assignment`, whose starting scenario is the URL
@@ -90,21 +88,18 @@ pub fn grade(
         let task = ProgramTask::new(&condition, assignment.means, start, language)?;
         return task.grade(&opened.link(LinkEncoding::Readable));
     }
-    let read = |link: &str| {
-        LinkInterventions::from_link(link).map_err(|error: OpenError| error.explain(language))
-    };
-    let begin = read(start)?;
-    let now = read(&opened.link(LinkEncoding::Readable))?;
-    let judgement = condition.judge(&opened.facts(language));
+    let begin = LinkInterventions::read(start, language)?;
+    let now = LinkInterventions::read(&opened.link(LinkEncoding::Readable), language)?;
+    let is_met = condition.holds(&opened.facts(language));
     let run = opened.run(language).ok().map(|run| &*run);
-    Ok(grade_run(assignment.means, judgement, &begin, now, run, language))
+    Ok(grade_run(assignment.means, is_met, &begin, now, run, language))
 }
 
 /// Grades a run by whether it meets the task's goal and uses only the user actions that the task
 /// allows. `run` describes those actions, unless the document is of another kind.
 pub(super) fn grade_run(
     means: TaskRestrictions,
-    ConditionResult { met, .. }: ConditionResult,
+    is_met: bool,
     begin: &LinkInterventions,
     now: LinkInterventions,
     run: Option<&Session>,
@@ -120,14 +115,11 @@ pub(super) fn grade_run(
     };
     let own = own.unwrap_or(now.acts);
     TaskAttempt {
-        solved: met && refused.is_none(),
+        solved: is_met && refused.is_none(),
         refused,
         acts: own.len() as u32,
         means: count_by_category(&own, language),
-        bounds: None,
-        failure: None,
-        is_refuted_by_search: false,
-        worlds: TaskWorlds::NONE,
+        ..TaskAttempt::default()
     }
 }
 
@@ -139,8 +131,7 @@ fn violated_restriction(
     language: Language,
 ) -> Option<String> {
     if means.only_timing
-        && let Some((step, intervention)) =
-            own.iter().find(|(_, intervention)| !interventions::is_timing(intervention))
+        && let Some((step, intervention)) = first_beyond_timing(own)
     {
         let event = run.and_then(|run| run.events(*step, step + 1, language).events.pop());
         let text = event.map_or_else(|| intervention.clone(), |event| event.text);
@@ -150,8 +141,7 @@ fn violated_restriction(
             "只允许推迟、暂停和改变顺序，而第 {step} 步是：{text}"
         ));
     }
-    let crashes =
-        own.iter().filter(|(_, intervention)| interventions::is_crash(intervention)).count() as u32;
+    let crashes = count_crashes(own);
     if let Some(most) = means.crashes.filter(|most| crashes > *most) {
         return Some(say!(
             language,

@@ -188,11 +188,9 @@ impl Resolver {
         let run = open_at_end(&mut self.block.clone(), self.language)?;
         if !has_property(&run) {
             self.pending.search = None;
-            self.block
-                .figure
-                .what_ifs
-                .iter_mut()
-                .for_each(|all| all.retain(|it| !it.changes_settings()));
+            if let Some(what_ifs) = &mut self.block.figure.what_ifs {
+                what_ifs.retain(|it| !it.changes_settings());
+            }
             return Ok(());
         }
 

@@ -6,7 +6,7 @@
 
 use super::failure;
 use crate::Session;
-use bivalent_protocols::AnyProcess;
+use bivalent_protocols::python;
 use std::collections::BTreeSet;
 
 /// Returns the variables of the property that fails at the current step, if the run changes one of
@@ -29,11 +29,8 @@ pub fn working_variables(original: &mut Session) -> Option<BTreeSet<usize>> {
 /// Returns the indexes of the variables that the failed property or assertion reads.
 fn variables_of_failure(run: &Session) -> Option<BTreeSet<usize>> {
     let name = failure::property(run)?;
-    let all = run.machine().engine().configuration();
-    let AnyProcess::Python(script) = &all.state_of(all.process_ids().next()?).process else {
-        return None;
-    };
-    let program = script.process.program();
+    let scripts = python::scripts(run.machine().engine());
+    let program = scripts.first()?.program();
 
     if let Some(property) = program.properties.iter().find(|it| *it.name == *name) {
         return Some(property.reads.iter().copied().collect());
@@ -45,9 +42,6 @@ fn variables_of_failure(run: &Session) -> Option<BTreeSet<usize>> {
 
 /// True if one of the variables lacks its initial value in some process.
 fn has_changed(run: &Session, variables: &BTreeSet<usize>) -> bool {
-    let all = run.machine().engine().configuration();
-    all.process_ids().any(|p| {
-        let AnyProcess::Python(script) = &all.state_of(p).process else { return false };
-        variables.iter().any(|index| !script.process.inner.has_initial_value(*index))
-    })
+    let scripts = python::scripts(run.machine().engine());
+    scripts.iter().any(|it| variables.iter().any(|index| !it.inner.has_initial_value(*index)))
 }

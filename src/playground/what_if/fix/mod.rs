@@ -302,8 +302,8 @@ pub(super) fn valid_check(what_if: &WhatIf, original: &str, run: &Session) -> Op
     (check.is_current() && is_about_run && !is_contradicted).then_some(check)
 }
 
-/// Returns the program and its settings, without a run or a figure.
-fn at_start(scenario: &Scenario) -> Scenario {
+/// Returns the protocol and its settings, without a run or a figure.
+pub(crate) fn at_start(scenario: &Scenario) -> Scenario {
     Scenario {
         name: None,
         interventions: Vec::new(),

@@ -195,7 +195,7 @@ fn earlier_timer(timers: &[PendingTimer], id: TimerId) -> Option<TimerId> {
     earlier.min_by_key(|pending| pending.due).map(|pending| pending.id)
 }
 
-fn system_model(run: &Session) -> SystemModel {
+pub fn system_model(run: &Session) -> SystemModel {
     run.machine().engine().configuration().state_of(ProcessId(0)).process.system_model()
 }
 

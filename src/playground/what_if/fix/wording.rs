@@ -1,10 +1,10 @@
 //! Describes the result for a fix, with the bounds and assumptions of its search.
 
-use super::replay::has_timers_on_time;
+use super::replay::{has_timers_on_time, system_model};
 use super::{at_start, failure, handlers};
 use crate::{Link, Session, link_of, open_at_start};
 use bivalent_engine::run::Protocol;
-use bivalent_engine::sim::{Process, ProcessId, Recovery};
+use bivalent_engine::sim::Recovery;
 use bivalent_portfolio::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_protocols::{parts, python};
 use bivalent_wire::link::what_if::{FixCheck, FixResult, JudgedFix};
@@ -76,15 +76,12 @@ pub fn describe(
     let warning_line =
         run.difference_line().or((check.warning_line > 0).then_some(check.warning_line));
     let difference = warning_line.map(|line| describe_difference(line, language));
+    let bounds = has_bounds.then(|| describe_bounds(check, run, language));
     JudgedFix {
         status: result.status(),
         headline: headline.say(language).to_owned(),
         text: join_sentences(&[&unread, &text, &timing], language),
-        bounds: if has_bounds {
-            with_call(describe_bounds(check, run, language))
-        } else {
-            String::new()
-        },
+        bounds: bounds.map_or_default(with_call),
         tick: result.is_proved().then(|| {
             let (claim, condition) = describe_tick(check, run, language);
             (claim, with_call(condition))
@@ -266,28 +263,20 @@ fn bounds_of(check: FixCheck, run: &Session) -> Vec<Bound> {
     let scenario = run.link().scenario;
     let is_on_time = has_timers_on_time(run);
     let bound = |most, singular, plural, measure| Bound { most, singular, plural, measure };
-    let crashes = match recovery(run, scenario.crashes.recovery) {
-        _ if check.crashes == 0 => bound(0, "crash", phrase!("crashes", "崩溃"), "次"),
-        Recovery::Never => {
-            bound(check.crashes, "permanent crash", phrase!("permanent crashes", "永久崩溃"), "次")
+    let (crash, crashes) = match recovery(run, scenario.crashes.recovery) {
+        _ if check.crashes == 0 => ("crash", phrase!("crashes", "崩溃")),
+        Recovery::Never => ("permanent crash", phrase!("permanent crashes", "永久崩溃")),
+        Recovery::Stable => {
+            ("crash with recovery", phrase!("crashes with recovery", "可恢复的崩溃"))
         }
-        Recovery::Stable => bound(
-            check.crashes,
-            "crash with recovery",
-            phrase!("crashes with recovery", "可恢复的崩溃"),
-            "次",
-        ),
-        Recovery::Amnesia => bound(
-            check.crashes,
-            "crash with disk loss",
-            phrase!("crashes with disk loss", "丢失磁盘数据的崩溃"),
-            "次",
-        ),
+        Recovery::Amnesia => {
+            ("crash with disk loss", phrase!("crashes with disk loss", "丢失磁盘数据的崩溃"))
+        }
     };
     let mut bounds = vec![
         bound(check.losses, "loss of messages", phrase!("lost messages", "消息丢失"), "次"),
         bound(check.duplicates, "duplicate", phrase!("duplicates", "消息重复"), "次"),
-        crashes,
+        bound(check.crashes, crash, crashes, "次"),
     ];
     // A timer that is on time is no fault, and has no bound.
     if !is_on_time {
@@ -300,17 +289,24 @@ fn bounds_of(check: FixCheck, run: &Session) -> Vec<Bound> {
     bounds
 }
 
+fn describe_process_count(count: u32, language: Language) -> String {
+    match count {
+        1 => say!(language, "1 process", "1 个进程"),
+        _ => say!(language, "{count} processes", "{count} 个进程"),
+    }
+}
+
+/// Describes the bounds that neither exclude a fault nor allow any number of it.
+fn describe_limits(bounds: &[Bound], language: Language) -> Vec<String> {
+    let limited = bounds.iter().filter(|bound| (1..FixCheck::UNBOUNDED).contains(&bound.most));
+    limited.map(|bound| bound.describe(language)).collect()
+}
+
 /// Returns, for example, "No run breaks it" and "with 2 processes, if nothing crashes."
 fn describe_tick(check: FixCheck, run: &Session, language: Language) -> (String, String) {
     let scenario = run.link().scenario;
-    let bounds = bounds_of(check, run);
-    let limited = bounds.iter().filter(|bound| (1..FixCheck::UNBOUNDED).contains(&bound.most));
-    let processes = match scenario.processes {
-        1 => say!(language, "1 process", "1 个进程"),
-        count => say!(language, "{count} processes", "{count} 个进程"),
-    };
-    let size: Vec<_> =
-        [processes].into_iter().chain(limited.map(|it| it.describe(language))).collect();
+    let mut size = vec![describe_process_count(scenario.processes, language)];
+    size.extend(describe_limits(&bounds_of(check, run), language));
 
     let network = match (check.losses, check.duplicates) {
         (0, 0) => Some(phrase!("no message is lost or duplicated", "消息不丢失、不重复")),
@@ -346,16 +342,12 @@ fn describe_bounds(check: FixCheck, run: &Session, language: Language) -> String
     let is_on_time = has_timers_on_time(run);
     let bounds = bounds_of(check, run);
 
-    let mut system = vec![match scenario.processes {
-        1 => say!(language, "1 process", "1 个进程"),
-        count => say!(language, "{count} processes", "{count} 个进程"),
-    }];
+    let mut system = vec![describe_process_count(scenario.processes, language)];
     system.extend(scenario.fifo.then(|| say!(language, "FIFO links", "FIFO 链路")));
     system.extend(is_on_time.then(|| {
         say!(language, "timers on time, messages take no time", "定时器准时，消息传递不耗时")
     }));
-    let limited = bounds.iter().filter(|bound| (1..FixCheck::UNBOUNDED).contains(&bound.most));
-    system.extend(limited.map(|bound| bound.describe(language)));
+    system.extend(describe_limits(&bounds, language));
     let system = system.join(phrase!(", ", "，").say(language));
     let excluded = bounds.iter().filter(|bound| bound.most == 0);
     let excluded = one_of(language, excluded.map(|bound| bound.plural.say(language)));
@@ -376,7 +368,6 @@ fn describe_bounds(check: FixCheck, run: &Session, language: Language) -> String
 
 /// Returns what follows a crash in a search, given the link's setting.
 fn recovery(run: &Session, setting: Recovery) -> Recovery {
-    let first = run.machine().engine().configuration().state_of(ProcessId(0));
-    let may_recover = first.process.system_model().crashes.is_none_or(|crashes| crashes.recovers);
+    let may_recover = system_model(run).crashes.is_none_or(|crashes| crashes.recovers);
     if may_recover { setting } else { Recovery::Never }
 }

@@ -69,22 +69,20 @@ pub fn with_result(
         return TextCheck { detail, ..with_errors(check, vec![error.clone()], language) };
     }
     let Some(figure) = &check.figure else { return check };
+    let fixes = of_fixes(&figure.files.what_ifs, language).filter(|_| !check.has_more);
 
     let status = match (finding, open_at_its_step(&figure.tracks[0].link)) {
         (Some(Finding::Stuck(cause)), _) => {
-            let fixes = of_fixes(&figure.files.what_ifs, language).filter(|_| !check.has_more);
             of_stuck_run(cause, &fixes.unwrap_or_default(), resolver, language)
         }
         (Some(Finding::NoFailure(result)), Some(run)) => {
             let status = of_search(result, &run, resolver, language);
-            let fixes = of_fixes(&figure.files.what_ifs, language).filter(|_| !check.has_more);
             let detail = join_sentences(&[&status.detail, &fixes.unwrap_or_default()], language);
             Status { detail, ..status }
         }
         (_, Some(mut run)) => {
             let is_failure = matches!(finding, Some(Finding::Failure));
-            let fixes = of_fixes(&figure.files.what_ifs, language);
-            let status = of_run(&mut run, is_failure, fixes.filter(|_| !check.has_more), language);
+            let status = of_run(&mut run, is_failure, fixes, language);
             qualify_counterexample(status, &run, resolver, language)
         }
         // Histories and large overlay networks are no runs.
