@@ -173,8 +173,8 @@ fn format_verdict(
         let cells = row.position(language).into_iter().chain([client.clone(), action.clone()]);
         cells.chain(key).map(|cell| text::replace_controls(&cell)).collect()
     };
-    let evidence = record.evidence(&conflict(answer), language);
-    let order = record.order_evidence(&order(answer), language);
+    let evidence = record.evidence(&indexes(&answer.conflict), language);
+    let order = record.order_evidence(&indexes(&answer.order), language);
     let numbered = |(nth, one)| [vec![format!("{nth}.")], row(one)].concat();
     let rows: Vec<Vec<String>> =
         evidence.iter().map(row).chain((1..).zip(&order).map(numbered)).collect();
@@ -185,12 +185,8 @@ fn format_verdict(
     ) + &text::align_columns(2, &rows)
 }
 
-fn conflict(answer: &ConsistencyVerdictView) -> Vec<usize> {
-    answer.conflict.iter().map(|operation| *operation as usize).collect()
-}
-
-fn order(answer: &ConsistencyVerdictView) -> Vec<usize> {
-    answer.order.iter().map(|operation| *operation as usize).collect()
+fn indexes(operations: &[u32]) -> Vec<usize> {
+    operations.iter().map(|operation| *operation as usize).collect()
 }
 
 fn as_json(
@@ -208,11 +204,10 @@ fn as_json(
         })
     };
     for answer in answers {
-        let listed: Vec<Value> =
-            record.evidence(&conflict(answer), language).into_iter().map(row).collect();
-        let ordered: Vec<Value> =
-            record.order_evidence(&order(answer), language).into_iter().map(row).collect();
         let ConsistencyVerdictView { name, status, why, order, conflict, .. } = answer;
+        let rows = |evidence: Vec<Evidence>| evidence.into_iter().map(row).collect::<Value>();
+        let listed = rows(record.evidence(&indexes(conflict), language));
+        let ordered = rows(record.order_evidence(&indexes(order), language));
         let holds = match status {
             VerdictStatus::Holds => json!(true),
             VerdictStatus::Violated => json!(false),

@@ -30,17 +30,11 @@ pub fn list_protocols(arguments: &Arguments, language: Language) -> CommandResul
         scenarios: gallery.scenarios(&entry.name).into_iter().cloned().collect(),
         ..entry.clone()
     };
-    let text = match (&arguments.name, arguments.format.json) {
-        (Some(name), is_json) if name == EXERCISES => {
-            let exercises = exercises(language);
-            if is_json {
-                text::format_json(&exercises)?
-            } else {
-                format_exercises(&exercises, language)
-            }
-        }
-        (Some(name), true) if name == CASE_LIST => text::format_json(&cases_as_json(language))?,
-        (Some(name), false) if name == CASE_LIST => format_cases(language),
+    let text = match (arguments.name.as_deref(), arguments.format.json) {
+        (Some(EXERCISES), true) => text::format_json(&exercises(language))?,
+        (Some(EXERCISES), false) => format_exercises(&exercises(language), language),
+        (Some(CASE_LIST), true) => text::format_json(&cases_as_json(language))?,
+        (Some(CASE_LIST), false) => format_cases(language),
         (None, true) => {
             let mut all = serde_json::to_value(&gallery)?;
             all[EXERCISES] = serde_json::to_value(exercises(language))?;
@@ -48,19 +42,15 @@ pub fn list_protocols(arguments: &Arguments, language: Language) -> CommandResul
             text::format_json(&all)?
         }
         (None, false) => {
-            let protocols: Vec<String> = gallery
-                .all()
-                .map(|it| format_protocol(&with_all_scenarios(it), language))
-                .collect();
+            let protocols =
+                gallery.all().map(|it| format_protocol(&with_all_scenarios(it), language));
             let others = [format_cases(language), format_exercises(&exercises(language), language)];
-            [&protocols[..], &others].concat().join("\n")
+            protocols.chain(others).collect::<Vec<_>>().join("\n")
         }
         (Some(name), is_json) => {
-            let names = || gallery.all().map(|it| it.name.as_str()).chain([EXERCISES, CASE_LIST]);
-            let known = || names().collect::<Vec<_>>().join(", ");
-            let one = gallery.all().find(|it| it.name == *name).ok_or_else(|| {
-                let name = clip(name);
-                let known = known();
+            let one = gallery.all().find(|it| it.name == name).ok_or_else(|| {
+                let names = gallery.all().map(|it| it.name.as_str()).chain([EXERCISES, CASE_LIST]);
+                let (name, known) = (clip(name), names.collect::<Vec<_>>().join(", "));
                 say!(
                     language,
                     "unknown name `{name}`; available: {known}",

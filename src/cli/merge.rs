@@ -25,15 +25,7 @@ enum ResultFile {
     Searched(RandomSearchResult),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-enum MergeError {
-    #[error("{0} is not a result of `sweep --json` or `explore --random --json`")]
-    NoResult(String),
-    #[error(
-        "these results come from different commands, links or options, or some seeds are missing or duplicated"
-    )]
-    Mismatch,
-}
+const MISMATCH: &str = "these results come from different commands, links or options, or some seeds are missing or duplicated";
 
 /// Merges the result files of all shards and reports what a single command over all seeds would
 /// print.
@@ -41,9 +33,11 @@ pub fn merge_results(arguments: &Arguments, language: Language) -> CommandResult
     let mut swept = Vec::new();
     let mut searched = Vec::new();
     for file in &arguments.files {
-        let name = file.display().to_string();
+        let name = file.display();
+        let no_result =
+            |_| format!("{name} is not a result of `sweep --json` or `explore --random --json`");
         let text = files::read_text(file, language)?;
-        match serde_json::from_str(&text).map_err(|_| MergeError::NoResult(name))? {
+        match serde_json::from_str(&text).map_err(no_result)? {
             ResultFile::Swept(one) => swept.push(one),
             ResultFile::Searched(one) => searched.push(one),
         }
@@ -51,7 +45,7 @@ pub fn merge_results(arguments: &Arguments, language: Language) -> CommandResult
     match (merge_all(swept), merge_all(searched)) {
         (Some(Some(whole)), None) => whole.report(&arguments.format, language),
         (None, Some(Some(whole))) => whole.report(&arguments.format, language),
-        _ => Err(MergeError::Mismatch.into()),
+        _ => Err(MISMATCH.into()),
     }
 }
 

@@ -1,7 +1,7 @@
 //! `refute`: tests Bivalent itself, by looking for random runs on which it reports a wrong verdict.
 #![allow(clippy::disallowed_types, reason = "the time limit does not affect a run")]
 
-use super::seeds::interrupt_flag;
+use super::seeds::{CURRENT_RUN, install_panic_hook, interrupt_flag};
 use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};
 use bivalent_engine::run::Scenario;
 use bivalent_playground::Link;
@@ -11,7 +11,6 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
-use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -43,11 +42,6 @@ pub struct Arguments {
 
 /// Evidence that a verdict is wrong, and the seed of the run that produced it.
 type SeededRefutation = (u64, Box<Refutation>);
-
-thread_local! {
-    /// The run that this thread is generating or checking, for the message of a panic.
-    static CURRENT_RUN: RefCell<String> = const { RefCell::new(String::new()) };
-}
 
 /// The results of the checks that did not confirm their runs.
 #[derive(Default)]
@@ -141,11 +135,7 @@ pub fn fuzz_verdicts(arguments: &Arguments, language: Language) -> CommandResult
         found.record(scenario.seed, &scenario, check_verdicts(&scenario, &|| false));
         return report(1, &found, arguments, language);
     }
-    let hook = std::panic::take_hook();
-    std::panic::set_hook(Box::new(move |info| {
-        hook(info);
-        CURRENT_RUN.with_borrow(|run| print_notice(&format!("this happened with {run}")));
-    }));
+    install_panic_hook();
     let time = Duration::from_secs(arguments.minutes.saturating_mul(60));
     let until = Instant::now().checked_add(time).filter(|_| arguments.runs.is_none());
     let tracker = ProgressTracker::new(until, language);
@@ -158,9 +148,9 @@ pub fn fuzz_verdicts(arguments: &Arguments, language: Language) -> CommandResult
     let work = |_: rayon::BroadcastContext<'_>| {
         let mut found = Findings::default();
         while let Some(seed) = seeds() {
-            CURRENT_RUN.set(format!("seed {seed}"));
+            CURRENT_RUN.set(Some(format!("seed {seed}")));
             let scenario = random_run(seed);
-            CURRENT_RUN.set(link(&scenario));
+            CURRENT_RUN.set(Some(link(&scenario)));
             let result = check_verdicts(&scenario, &|| tracker.is_over());
             if result == CheckResult::Stopped {
                 break;

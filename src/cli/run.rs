@@ -30,11 +30,8 @@ pub struct Arguments {
 pub fn replay_run(arguments: &Arguments, language: Language) -> CommandResult {
     let link = match Link::read(&arguments.link) {
         Err(LinkError::Overlay { .. } | LinkError::History) if arguments.to.is_none() => {
-            return report_overlay_or_history(
-                Document::open(&arguments.link)?,
-                &arguments.format,
-                language,
-            );
+            let document = Document::open(&arguments.link)?;
+            return report_overlay_or_history(document, &arguments.format, language);
         }
         link => link?,
     };

@@ -119,7 +119,7 @@ impl SeedRange {
         run_seed: impl Fn(&mut S, u64) -> Result<T, E> + Sync + Send,
         merge: impl Fn(T, T) -> T + Sync + Send,
     ) -> Result<(Self, T), E> {
-        install_seed_panic_hook();
+        install_panic_hook();
         let stop = interrupt_flag();
         let bar = progress_bar(self, language);
         // Seeds are taken in order, so the started seeds always form a prefix of the range.
@@ -135,7 +135,8 @@ impl SeedRange {
             let mut sum = T::default();
             let mut last = self.first;
             while let Some(seed) = take() {
-                let result = with_seed(seed, || run_seed(state.get_or_insert_with(&init), seed));
+                CURRENT_RUN.set(Some(format!("seed {seed}")));
+                let result = run_seed(state.get_or_insert_with(&init), seed);
                 bar.inc(1);
                 let result = result.inspect_err(|_| stop.store(true, Ordering::Relaxed))?;
                 (sum, last) = (merge(sum, result), seed);
@@ -175,26 +176,18 @@ pub fn interrupt_flag() -> Arc<AtomicBool> {
 }
 
 thread_local! {
-    /// The seed that this thread is running.
-    static SEED: Cell<Option<u64>> = const { Cell::new(None) };
+    /// The seed or the link of this thread's run, for the message of a panic.
+    pub static CURRENT_RUN: Cell<Option<String>> = const { Cell::new(None) };
 }
 
-/// Calls `run` with `seed` recorded as this thread's current seed.
-pub fn with_seed<T>(seed: u64, run: impl FnOnce() -> T) -> T {
-    SEED.set(Some(seed));
-    let result = run();
-    SEED.set(None);
-    result
-}
-
-/// Installs a panic hook that prints the current seed, which is needed to reproduce a failed
+/// Installs a panic hook that prints the current run, which is needed to reproduce a failed
 /// assertion.
-pub fn install_seed_panic_hook() {
+pub fn install_panic_hook() {
     let hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
         hook(info);
-        if let Some(seed) = SEED.get() {
-            print_notice(&format!("this happened with seed {seed}"));
+        if let Some(run) = CURRENT_RUN.take() {
+            print_notice(&format!("this happened with {run}"));
         }
     }));
 }

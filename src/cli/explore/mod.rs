@@ -208,8 +208,10 @@ pub fn run_model_checker(
         print_notice(NO_BYZANTINE_PROCESS_WARNING.say(language));
     }
 
+    let target = arguments.target(&run, language)?;
+    let search = Search { run: &run, start: &start, target, arguments, language };
     let mut of_search = Vec::new();
-    let mut report = match search(&run, &start, arguments, language)? {
+    let mut report = match search.explore()? {
         Searched::Randomly(report) => report,
         Searched::Systematically(result) => {
             of_search
@@ -241,158 +243,226 @@ impl From<SearchReport> for Searched {
     }
 }
 
-/// Runs the search that the options select.
-fn search(
-    run: &Session,
-    start: &SearchStart,
-    arguments: &Arguments,
+/// A search from the current step of `run`, which was opened from `start`.
+#[derive(Clone, Copy)]
+struct Search<'a> {
+    run: &'a Session,
+    start: &'a SearchStart,
+    target: SearchTarget,
+    arguments: &'a Arguments,
     language: Language,
-) -> Result<Searched, Box<dyn Error>> {
-    let (faults, target) = (arguments.faults(), arguments.target(run, language)?);
-    if target == SearchTarget::Violation
-        && let description @ Some(_) = run.driver().describe_breach(language)
-    {
-        let status = ExplorationStatus { description, ..ExplorationStatus::default() };
-        return Ok(SearchReport::new(status, target).into());
+}
+
+impl Search<'_> {
+    /// Runs the search that the options select.
+    fn explore(self) -> Result<Searched, Box<dyn Error>> {
+        let Self { run, start, target, arguments, language } = self;
+        let faults = arguments.faults();
+        let without_search = |description| {
+            let status = ExplorationStatus { description, ..ExplorationStatus::default() };
+            Ok(SearchReport::new(status, target).into())
+        };
+
+        if target == SearchTarget::Violation
+            && let breach @ Some(_) = run.driver().describe_breach(language)
+        {
+            return without_search(breach);
+        }
+        if target == SearchTarget::Violation && run.driver().needs_simulation() {
+            let has_limits = arguments.crashes.or(arguments.lies).is_some();
+            let mut portfolio = SearchPortfolio::simulation_only(has_limits.then_some(faults));
+            if arguments.has_state_search_option() {
+                print_notice(&say!(
+                    language,
+                    "This search simulates runs. Of its options, only --crashes, --lies and --seconds apply.",
+                    "这项搜索通过模拟运行来进行，只有 --crashes、--lies 和 --seconds 选项有效。"
+                ));
+            }
+            if arguments.is_manual() || arguments.shortest {
+                portfolio = portfolio.with_max_searches(MIN_SIMULATED_ROUNDS);
+            }
+            return Ok(self.explore_automatically(portfolio)?.into());
+        }
+
+        let violated = run.driver().describe_existing_violations(language);
+        let is_refuted = violated.is_some() && target == SearchTarget::Violation;
+        if is_refuted && run.driver().describe_search_limits(faults, language).is_err() {
+            return without_search(violated);
+        }
+
+        // More faults cannot change a decision or a chosen value.
+        let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
+            if run.driver().is_final(value) || run.driver().describe_other_decision(value, language).is_some());
+        if !arguments.is_manual() && !is_settled {
+            let mut portfolio = SearchPortfolio::new(target, None)
+                .with_simulated_rounds()
+                .with_early_proof(run.driver().early_proof());
+            if let Some(rounds) = arguments.rounds {
+                portfolio = portfolio.with_max_searches(rounds);
+            }
+            let mut report = self.explore_automatically(portfolio)?;
+            if arguments.shortest {
+                report = self.shorten(report)?;
+            }
+            return Ok(report.into());
+        }
+        if let Some(count) = arguments.random {
+            if let Some(threads) = arguments.workers {
+                rayon::ThreadPoolBuilder::new().num_threads(threads.into()).build_global()?;
+            }
+            let seeds =
+                SeedRange::starting_at(arguments.from, count)?.select_shard(arguments.shard)?;
+            let searched = explore_randomly(start, faults, seeds, language)?;
+            let is_part = searched.seeds() != seeds;
+            let report = searched.print(&arguments.format, arguments.details, language)?;
+            return Ok(Searched::Randomly(report.interrupted(is_part)));
+        }
+        Ok(self.explore_exhaustively(faults)?.into())
     }
-    if target == SearchTarget::Violation && run.driver().needs_simulation() {
-        let has_limits = arguments.crashes.or(arguments.lies).is_some();
-        let mut portfolio = SearchPortfolio::simulation_only(has_limits.then_some(faults));
-        if arguments.has_state_search_option() {
+
+    /// Replaces the counterexample of the automatic search by a shortest one within the same budget.
+    fn shorten(self, mut found: SearchReport) -> Result<SearchReport, Box<dyn Error>> {
+        let Self { run, language, .. } = self;
+        let ExplorationStatus { finding: Some(first), table: Some(table), .. } = &found.status
+        else {
+            return Ok(found);
+        };
+        let Some(&FaultBudget { crashes, timeouts, duplicates, lies }) = table.budgets.first()
+        else {
+            return Ok(found);
+        };
+        // The largest count marks a fault that cannot occur.
+        let [crashes, timeouts, duplicates, lies] = [crashes, timeouts, duplicates, lies]
+            .map(|count| if count == u8::MAX { 0 } else { count });
+        let faults = FaultBudget { crashes, timeouts, duplicates, lies };
+        let budget = faults.label_in(&run.driver().scope(language), language);
+        let budget = say!(language, "Fault budget: {budget}.", "故障上限：{budget}。");
+
+        // This search may run out of memory, and it omits some runs of the random and simulated rounds.
+        let mut shortest = self.explore_exhaustively(faults)?;
+        let finding = shortest.status.finding.as_ref();
+        if finding.is_some_and(|it| it.is_conclusive() && it.steps <= first.steps) {
+            shortest.notes = join_sentences(&[&budget, &shortest.notes], language);
+            return Ok(shortest);
+        }
+        let doubt = say!(
+            language,
+            "No shorter run was found, but one may exist.",
+            "没有找到更短的运行，但不能排除它存在。"
+        );
+        found.notes = join_sentences(&[&budget, &found.notes, &doubt], language);
+        Ok(found)
+    }
+
+    /// Searches all runs within the fault budget.
+    fn explore_exhaustively(self, faults: FaultBudget) -> Result<SearchReport, Box<dyn Error>> {
+        let Self { start, target, arguments, language, .. } = self;
+        let strategy = (arguments.depth_first || !arguments.reduce.is_empty()).then(|| {
+            SearchStrategy { reductions: arguments.reductions(), is_deep: arguments.depth_first }
+        });
+        let max_bytes = arguments.memory.unwrap_or(DEFAULT_MEMORY_BYTES);
+        let finds_shortest = arguments.shortest;
+        let options = ParallelOptions { target, faults, strategy, finds_shortest, max_bytes };
+        #[cfg(feature = "cluster")]
+        let cluster = arguments.cluster.connect(
+            &start.link.write(),
+            &format_options(options, arguments.property.as_deref()),
+            language,
+        )?;
+        #[cfg(not(feature = "cluster"))]
+        let cluster = bivalent_playground::Cluster::default();
+        let threads = arguments.workers.map(usize::from);
+        let result = exhaustive::search(start, options, threads, cluster, language)?;
+        let keys = json!({
+            "distinct_states": result.distinct_states,
+            "reductions": exhaustive::reduction_names(result.reductions),
+            "stopped": result.early_stop.map(|reason| match reason {
+                EarlyStop::MemoryLimit => "memory",
+                EarlyStop::Interrupted => "interrupted",
+            }),
+            "completed_depth": result.completed_depth,
+            "omits_runs": result.omits_runs,
+            "exchanged_bytes": result.exchanged_bytes,
+        });
+        Ok(SearchReport {
+            keys,
+            is_inconclusive: result.early_stop.is_some(),
+            is_interrupted: result.early_stop == Some(EarlyStop::Interrupted),
+            ..SearchReport::new(result.status, target)
+        })
+    }
+
+    /// Tries several search strategies with growing fault budgets, and reports the result.
+    fn explore_automatically(
+        self,
+        portfolio: SearchPortfolio,
+    ) -> Result<SearchReport, Box<dyn Error>> {
+        let Self { start, target, arguments, language, .. } = self;
+        if arguments.memory.is_some_and(|bytes| bytes < MAX_BOUNDED_SEARCH_BYTES) {
+            let megabytes = MAX_BOUNDED_SEARCH_BYTES / 1_000_000;
             print_notice(&say!(
                 language,
-                "This search simulates runs. Of its options, only --crashes, --lies and --seconds apply.",
-                "这项搜索通过模拟运行来进行，只有 --crashes、--lies 和 --seconds 选项有效。"
+                "The automatic search may use {megabytes} MB, which exceeds --memory. To keep to that limit, set bounds such as --timeouts 1.",
+                "自动搜索可能占用 {megabytes} MB 内存，超过 --memory 的上限。要遵守这个上限，请指定搜索范围，例如 --timeouts 1。"
             ));
         }
-        if arguments.is_manual() || arguments.shortest {
-            portfolio = portfolio.with_max_searches(MIN_SIMULATED_ROUNDS);
-        }
-        return Ok(explore_automatically(start, portfolio, target, arguments, language)?.into());
+        let run = start.open()?;
+        let resources = arguments.resources(run.driver().scope(language).is_program);
+        let search = run_portfolio_search(start, portfolio, target, resources, language)?;
+        let stall = search.simulated().and_then(|it| it.stall.as_ref());
+        let refined = search
+            .counterexample()
+            .map(|found| run.driver().refine(found.clone(), language).finding);
+        let finding = refined.as_ref();
+        let trace =
+            finding.map(|finding| &*finding.trace).or(search.stuck_trace()).map(str::to_owned);
+        let description = match finding {
+            Some(finding) => finding.full_description(language),
+            None => Some(search.describe(language))
+                .filter(|description| !description.is_empty())
+                .unwrap_or_else(|| search.describe_early_stop(language)),
+        };
+        let violations = run.driver().describe_existing_violations(language);
+        let violations =
+            violations.filter(|_| target == SearchTarget::Violation).unwrap_or_default();
+        let status = ExplorationStatus {
+            configurations: search.visited_state_count(),
+            steps: finding.map_or(0, |finding| finding.steps),
+            description: Some(join_sentences(&[&violations, &description], language)),
+            is_stuck: finding.map_or(trace.is_some(), |it| {
+                it.is_liveness && search.scope().has_liveness_assumptions
+            }),
+            finding: finding.or(stall).cloned().map(Box::new),
+            simulated: search.simulated().cloned().map(Box::new),
+            trace,
+            table: search.table(language).map(Box::new),
+            stuck_cause: search.stuck_cause().cloned(),
+        };
+        let is_interrupted = interrupt_flag().load(Ordering::Relaxed);
+        // Scripts that pass these options may read the keys of a search within fixed bounds.
+        let has_all_keys = arguments.other_than.is_some()
+            || arguments.workers.is_some()
+            || arguments.memory.is_some()
+            || arguments.shortest;
+        let keys = match has_all_keys {
+            false => json!({}),
+            true => json!({
+                "distinct_states": status.configurations,
+                "reductions": [],
+                "stopped": is_interrupted.then_some("interrupted"),
+                "completed_depth": null,
+                "omits_runs": true,
+                "exchanged_bytes": 0,
+            }),
+        };
+        let is_unchecked =
+            run.driver().needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
+        let summary =
+            Some(finding.map_or_else(|| search.summary(language), SearchSummary::of_finding));
+        let notes = if finding.is_some() { description } else { search.describe_notes(language) };
+        let is_inconclusive = start.property.is_some() && (stall.is_some() || is_unchecked);
+        Ok(SearchReport { status, target, summary, notes, keys, is_inconclusive, is_interrupted })
     }
-    let violated = run
-        .driver()
-        .describe_existing_violations(language)
-        .filter(|_| arguments.other_than.is_none());
-    if let Some(description) =
-        violated.clone().filter(|_| run.driver().describe_search_limits(faults, language).is_err())
-    {
-        let explored =
-            ExplorationStatus { description: Some(description), ..ExplorationStatus::default() };
-        return Ok(SearchReport::new(explored, target).into());
-    }
-    // More faults cannot change a decision or a chosen value.
-    let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
-        if run.driver().is_final(value) || run.driver().describe_other_decision(value, language).is_some());
-    if !arguments.is_manual() && !is_settled {
-        let mut portfolio = SearchPortfolio::new(target, None)
-            .with_simulated_rounds()
-            .with_early_proof(run.driver().early_proof());
-        if let Some(rounds) = arguments.rounds {
-            portfolio = portfolio.with_max_searches(rounds);
-        }
-        let mut report = explore_automatically(start, portfolio, target, arguments, language)?;
-        if arguments.shortest {
-            report = shorten(report, run, start, arguments, language)?;
-        }
-        return Ok(report.into());
-    }
-    if let Some(count) = arguments.random {
-        if let Some(threads) = arguments.workers {
-            rayon::ThreadPoolBuilder::new().num_threads(threads.into()).build_global()?;
-        }
-        let seeds = SeedRange::starting_at(arguments.from, count)?.select_shard(arguments.shard)?;
-        let searched = explore_randomly(start, faults, seeds, language)?;
-        let is_part = searched.seeds() != seeds;
-        let report = searched.print(&arguments.format, arguments.details, language)?;
-        return Ok(Searched::Randomly(report.interrupted(is_part)));
-    }
-    Ok(explore_exhaustively(run, start, faults, arguments, language)?.into())
-}
-
-/// Replaces the counterexample of the automatic search by a shortest one within the same budget.
-fn shorten(
-    mut found: SearchReport,
-    run: &Session,
-    start: &SearchStart,
-    arguments: &Arguments,
-    language: Language,
-) -> Result<SearchReport, Box<dyn Error>> {
-    let ExplorationStatus { finding: Some(first), table: Some(table), .. } = &found.status else {
-        return Ok(found);
-    };
-    let Some(&FaultBudget { crashes, timeouts, duplicates, lies }) = table.budgets.first() else {
-        return Ok(found);
-    };
-    // The largest count marks a fault that cannot occur.
-    let [crashes, timeouts, duplicates, lies] =
-        [crashes, timeouts, duplicates, lies].map(|count| if count == u8::MAX { 0 } else { count });
-    let faults = FaultBudget { crashes, timeouts, duplicates, lies };
-    let budget = faults.label_in(&run.driver().scope(language), language);
-    let budget = say!(language, "Fault budget: {budget}.", "故障上限：{budget}。");
-
-    // This search may run out of memory, and it omits some runs of the random and simulated rounds.
-    let mut shortest = explore_exhaustively(run, start, faults, arguments, language)?;
-    if shortest
-        .status
-        .finding
-        .as_ref()
-        .is_some_and(|it| it.is_conclusive() && it.steps <= first.steps)
-    {
-        shortest.notes = join_sentences(&[&budget, &shortest.notes], language);
-        return Ok(shortest);
-    }
-    let doubt = say!(
-        language,
-        "No shorter run was found, but one may exist.",
-        "没有找到更短的运行，但不能排除它存在。"
-    );
-    found.notes = join_sentences(&[&budget, &found.notes, &doubt], language);
-    Ok(found)
-}
-
-/// Searches all runs within the fault budget.
-fn explore_exhaustively(
-    run: &Session,
-    start: &SearchStart,
-    faults: FaultBudget,
-    arguments: &Arguments,
-    language: Language,
-) -> Result<SearchReport, Box<dyn Error>> {
-    let target = arguments.target(run, language)?;
-    let strategy = (arguments.depth_first || !arguments.reduce.is_empty()).then(|| {
-        SearchStrategy { reductions: arguments.reductions(), is_deep: arguments.depth_first }
-    });
-    let max_bytes = arguments.memory.unwrap_or(DEFAULT_MEMORY_BYTES);
-    let options =
-        ParallelOptions { target, faults, strategy, finds_shortest: arguments.shortest, max_bytes };
-    #[cfg(feature = "cluster")]
-    let cluster = arguments.cluster.connect(
-        &start.link.write(),
-        &format_options(options, arguments.property.as_deref()),
-        language,
-    )?;
-    #[cfg(not(feature = "cluster"))]
-    let cluster = bivalent_playground::Cluster::default();
-    let threads = arguments.workers.map(usize::from);
-    let result = exhaustive::search(start, options, threads, cluster, language)?;
-    let keys = json!({
-        "distinct_states": result.distinct_states,
-        "reductions": exhaustive::reduction_names(result.reductions),
-        "stopped": result.early_stop.map(|reason| match reason {
-            EarlyStop::MemoryLimit => "memory",
-            EarlyStop::Interrupted => "interrupted",
-        }),
-        "completed_depth": result.completed_depth,
-        "omits_runs": result.omits_runs,
-        "exchanged_bytes": result.exchanged_bytes,
-    });
-    Ok(SearchReport {
-        keys,
-        is_inconclusive: result.early_stop.is_some(),
-        is_interrupted: result.early_stop == Some(EarlyStop::Interrupted),
-        ..SearchReport::new(result.status, target)
-    })
 }
 
 /// Writes the options on which the result of a search depends, as flags.
@@ -441,82 +511,4 @@ fn warnings(
     let mut all = run.driver().program_warnings(language);
     all.retain(|warning| !of_runs.contains(warning));
     all.into_iter().chain(of_runs).map(format).collect()
-}
-
-/// Tries several search strategies with growing fault budgets, and reports the result.
-fn explore_automatically(
-    start: &SearchStart,
-    portfolio: SearchPortfolio,
-    target: SearchTarget,
-    arguments: &Arguments,
-    language: Language,
-) -> Result<SearchReport, Box<dyn Error>> {
-    if arguments.memory.is_some_and(|bytes| bytes < MAX_BOUNDED_SEARCH_BYTES) {
-        let megabytes = MAX_BOUNDED_SEARCH_BYTES / 1_000_000;
-        print_notice(&say!(
-            language,
-            "The automatic search may use {megabytes} MB, which exceeds --memory. To keep to that limit, set bounds such as --timeouts 1.",
-            "自动搜索可能占用 {megabytes} MB 内存，超过 --memory 的上限。要遵守这个上限，请指定搜索范围，例如 --timeouts 1。"
-        ));
-    }
-    let run = start.open()?;
-    let resources = arguments.resources(run.driver().scope(language).is_program);
-    let search = run_portfolio_search(start, portfolio, target, resources, language)?;
-    let stall = search.simulated().and_then(|it| it.stall.as_ref());
-    let refined =
-        search.counterexample().map(|found| run.driver().refine(found.clone(), language).finding);
-    let finding = refined.as_ref();
-    let trace = finding.map(|finding| &*finding.trace).or(search.stuck_trace()).map(str::to_owned);
-    let description = match finding {
-        Some(finding) => finding.full_description(language),
-        None => Some(search.describe(language))
-            .filter(|description| !description.is_empty())
-            .unwrap_or_else(|| search.describe_early_stop(language)),
-    };
-    let violations = run.driver().describe_existing_violations(language);
-    let violations = violations.filter(|_| target == SearchTarget::Violation).unwrap_or_default();
-    let explored = ExplorationStatus {
-        configurations: search.visited_state_count(),
-        steps: finding.map_or(0, |finding| finding.steps),
-        description: Some(join_sentences(&[&violations, &description], language)),
-        is_stuck: finding.map_or(trace.is_some(), |it| {
-            it.is_liveness && search.scope().has_liveness_assumptions
-        }),
-        finding: finding.or(stall).cloned().map(Box::new),
-        simulated: search.simulated().cloned().map(Box::new),
-        trace,
-        table: search.table(language).map(Box::new),
-        stuck_cause: search.stuck_cause().cloned(),
-    };
-    let is_interrupted = interrupt_flag().load(Ordering::Relaxed);
-    // Scripts that pass these options may read the keys of a search within fixed bounds.
-    let has_all_keys = arguments.other_than.is_some()
-        || arguments.workers.is_some()
-        || arguments.memory.is_some()
-        || arguments.shortest;
-    let keys = match has_all_keys {
-        false => json!({}),
-        true => json!({
-            "distinct_states": explored.configurations,
-            "reductions": [],
-            "stopped": is_interrupted.then_some("interrupted"),
-            "completed_depth": null,
-            "omits_runs": true,
-            "exchanged_bytes": 0,
-        }),
-    };
-    let is_unchecked =
-        run.driver().needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
-    let summary = Some(finding.map_or_else(|| search.summary(language), SearchSummary::of_finding));
-    let notes = if finding.is_some() { description } else { search.describe_notes(language) };
-    let is_inconclusive = start.property.is_some() && (stall.is_some() || is_unchecked);
-    Ok(SearchReport {
-        status: explored,
-        target,
-        summary,
-        notes,
-        keys,
-        is_inconclusive,
-        is_interrupted,
-    })
 }

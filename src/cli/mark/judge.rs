@@ -5,9 +5,9 @@ use bivalent_playground::course::task::{LinkInterventions, grade};
 use bivalent_playground::{Document, Link};
 use bivalent_protocols::python;
 use bivalent_wire::link::fragment::seal;
-use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, join_sentences, list};
+use bivalent_wire::{AnswerKey, TaskSpec, phrase};
 use bivalent_wire::{Question, QuestionKind, Submission, TaskAttempt, without_question};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
@@ -44,12 +44,13 @@ const NOT_MET: Phrase =
     phrase!("The run ends before the task is solved.", "运行结束时任务尚未完成。");
 
 /// The result of grading a submitted solution.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Grade {
     Solved,
     NotSolved,
     /// The submitted URL is not a solution, or cannot be parsed.
+    #[default]
     Unread,
 }
 
@@ -64,7 +65,7 @@ impl Grade {
 }
 
 /// The grade of a submitted solution URL, with the details shown in the report.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct GradedSolution {
     pub result: Grade,
     /// The task that the solution's link names.
@@ -82,22 +83,8 @@ pub struct GradedSolution {
 }
 
 impl GradedSolution {
-    pub fn from_parse_error(why: String) -> Self {
-        let answer = String::new();
-        let canonical_form = Arc::default();
-        let task = None;
-        let means = Vec::new();
-        Self {
-            result: Grade::Unread,
-            task,
-            steps: 0,
-            interventions: 0,
-            means,
-            answer,
-            canonical_form,
-            why: Some(why),
-            failing_run: None,
-        }
+    fn unread(why: String) -> Self {
+        Self { why: Some(why), ..Self::default() }
     }
 }
 
@@ -113,7 +100,7 @@ pub fn signature_and_hash(link: &str) -> (String, [u8; 32]) {
 /// Grades a solution URL against the `assigned` edition of the task that it contains, or else
 /// against that task itself.
 pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> GradedSolution {
-    let unread = |why: Phrase| GradedSolution::from_parse_error(why.say(language).to_owned());
+    let unread = |why: Phrase| GradedSolution::unread(why.say(language).to_owned());
     let question = match Question::of_link(link) {
         Err(_) => return unread(TRUNCATED),
         Ok(None) => return unread(NO_QUESTION),
@@ -125,9 +112,8 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
     let way = without_question(link);
     let parsed = match LinkInterventions::from_link(way) {
         Ok(parsed) => parsed,
-        Err(error) => return GradedSolution::from_parse_error(error.explain(language)),
+        Err(error) => return GradedSolution::unread(error.explain(language)),
     };
-    let mut judged = GradedSolution::from_parse_error(String::new());
 
     // The answer to a question refers to the options that the student saw.
     let named = Task::new(question, &start);
@@ -135,53 +121,12 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
     let edition = named.position_in(assigned).filter(|_| is_task).map(|index| &assigned[index]);
     let Task { question, start, key, .. } = edition.unwrap_or(&named);
 
-    match &question.asks {
-        QuestionKind::Answers(answers) => {
-            let given = answers.given(&answer);
-            let is_right = answers.is_right(&given);
-            judged.result = if is_right { Grade::Solved } else { Grade::NotSolved };
-            let texts =
-                given.iter().filter_map(|index| answers.options.get(*index)).map(|it| &it.text);
-            judged.answer = if answers.is_typed { answer } else { list(language, texts) };
-            judged.why = None;
+    let mut judged = match &question.asks {
+        QuestionKind::Answers(answers) => grade_answer(answers, answer, language),
+        QuestionKind::Task(task) => {
+            grade_run(task, start, way, &parsed, language).unwrap_or_else(GradedSolution::unread)
         }
-        QuestionKind::Task(task) => match open(way).and_then(|mut opened| {
-            let steps = if let Document::Run(run) = &opened { run.current_step() } else { 0 };
-            let limit = if let Document::Run(run) = &opened {
-                run.memory_limit_warning(language)
-            } else {
-                None
-            };
-            // Grading a program would run it to the limit a second time.
-            let mut attempt = match limit.is_some() && task.means.program.is_some() {
-                true => TaskAttempt::default(),
-                false => grade(task, start, &mut opened, language)?,
-            };
-            attempt.refused = attempt.refused.or(limit.filter(|_| !attempt.solved));
-            let warning = opened.facts(language).warning().map(str::to_owned);
-            Ok((steps, attempt, warning))
-        }) {
-            Err(why) if why.is_empty() => judged.why = Some(TOO_LONG.say(language).to_owned()),
-            Err(why) => judged.why = Some(why),
-            Ok((
-                steps,
-                TaskAttempt {
-                    solved, refused, acts: interventions, means, bounds, failure, ..
-                },
-                warning,
-            )) => {
-                judged.result = if solved { Grade::Solved } else { Grade::NotSolved };
-                (judged.steps, judged.interventions, judged.means) = (steps, interventions, means);
-                let unmet = (!solved).then(|| NOT_MET.say(language).to_owned());
-                judged.why = refused.or(unmet).or(bounds.map(|it| it.description)).or(warning);
-                judged.failing_run = failure.map(|it| seal(&it.link));
-                judged.canonical_form = match task.means.program {
-                    Some(_) => program(way).unwrap_or_default().into(),
-                    None => format!("{} {:?}", parsed.settings, parsed.acts).into(),
-                };
-            }
-        },
-    }
+    };
 
     if *key != named.key {
         let why = judged.why.unwrap_or_default();
@@ -191,15 +136,64 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
     judged
 }
 
+fn grade_answer(answers: &AnswerKey, answer: String, language: Language) -> GradedSolution {
+    let given = answers.given(&answer);
+    let texts = given.iter().filter_map(|index| answers.options.get(*index)).map(|it| &it.text);
+    GradedSolution {
+        result: if answers.is_right(&given) { Grade::Solved } else { Grade::NotSolved },
+        answer: if answers.is_typed { answer } else { list(language, texts) },
+        ..GradedSolution::default()
+    }
+}
+
+/// Grades the link `way`, which has the `parsed` interventions, by a task that begins at `start`.
+fn grade_run(
+    task: &TaskSpec,
+    start: &str,
+    way: &str,
+    parsed: &LinkInterventions,
+    language: Language,
+) -> Result<GradedSolution, String> {
+    let mut opened = open(way, language)?;
+    let (steps, limit) = match &opened {
+        Document::Run(run) => (run.current_step(), run.memory_limit_warning(language)),
+        _ => (0, None),
+    };
+
+    // Grading a program would run it to the limit a second time.
+    let attempt = match limit.is_some() && task.means.program.is_some() {
+        true => TaskAttempt::default(),
+        false => grade(task, start, &mut opened, language)?,
+    };
+    let unmet =
+        (!attempt.solved).then(|| limit.unwrap_or_else(|| NOT_MET.say(language).to_owned()));
+    let bounds = attempt.bounds.map(|it| it.description);
+    let warning = opened.facts(language).warning().map(str::to_owned);
+
+    Ok(GradedSolution {
+        result: if attempt.solved { Grade::Solved } else { Grade::NotSolved },
+        steps,
+        interventions: attempt.acts,
+        means: attempt.means,
+        canonical_form: match task.means.program {
+            Some(_) => program(way).unwrap_or_default().into(),
+            None => format!("{} {:?}", parsed.settings, parsed.acts).into(),
+        },
+        why: attempt.refused.or(unmet).or(bounds).or(warning),
+        failing_run: attempt.failure.map(|it| seal(&it.link)),
+        ..GradedSolution::default()
+    })
+}
+
 /// Returns the source of the user-defined protocol in a scenario URL, without comments.
 fn program(link: &str) -> Option<String> {
     python::without_comments(Link::read(link).ok()?.scenario.settings.text_value(&python::CODE))
 }
 
-/// Opens a solution URL for grading. The error is an empty string if the run is too long.
-fn open(link: &str) -> std::result::Result<Document, String> {
+/// Opens a solution URL for grading, unless its run is too long.
+fn open(link: &str, language: Language) -> Result<Document, String> {
     if Link::read(link).is_ok_and(|link| link.scenario.at > MAX_GRADED_STEPS) {
-        return Err(String::new());
+        return Err(TOO_LONG.say(language).to_owned());
     }
     let mut opened = Document::open(link).map_err(|error| error.to_string())?;
     if let Document::Overlay(overlay) = &mut opened {
@@ -207,7 +201,7 @@ fn open(link: &str) -> std::result::Result<Document, String> {
             overlay.advance(100_000);
         }
         if !overlay.is_idle() {
-            return Err(String::new());
+            return Err(TOO_LONG.say(language).to_owned());
         }
     }
     Ok(opened)

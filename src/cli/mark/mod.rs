@@ -33,6 +33,7 @@ use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use std::error::Error;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -67,7 +68,7 @@ pub struct Arguments {
 }
 
 /// The grade of one submission, or of a row without a submission.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct GradedSubmission {
     file: String,
@@ -191,11 +192,8 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
     }
     let totals = arguments.totals.then(|| count_solved_tasks(&class.students, &marks, tasks.len()));
     let text = if arguments.format.json {
-        text::format_json(&JsonOutput {
-            solutions: &marks,
-            tasks: &tasks,
-            totals: totals.as_deref(),
-        })?
+        let output = JsonOutput { solutions: &marks, tasks: &tasks, totals: totals.as_deref() };
+        text::format_json(&output)?
     } else {
         let rows = table_rows(&marks, totals.as_deref(), arguments.csv, language);
         match (arguments.csv, arguments.totals) {
@@ -296,30 +294,24 @@ fn grade_all(
         let name = [entry.name.as_str(), student.name].into_iter().find(|name| !name.is_empty());
         let name = name.filter(|_| student.is_listed()).map_or_else(|| student.id(), str::to_owned);
         let missing = if entry.has_text { NO_LINK } else { NO_SUBMISSION };
+        let missing = link.is_empty().then(|| missing.say(language).to_owned());
         let mut mark = GradedSubmission {
             file: file.to_owned(),
             place: location.clone(),
             line: entry.line,
             name,
             owner,
-            task: None,
             result: judged.result,
             steps: judged.steps,
             acts: judged.interventions,
             means: judged.means.iter().cloned().collect(),
             answer: judged.answer.clone(),
-            same_as: Vec::new(),
-            group: None,
-            same: String::new(),
-            why: if link.is_empty() {
-                Some(missing.say(language).to_owned())
-            } else {
-                judged.why.clone()
-            },
+            why: missing.or_else(|| judged.why.clone()),
             trace: judged.canonical_form.clone(),
             signed: signed.clone(),
             link: link.clone(),
             failing_run: judged.failing_run.clone(),
+            ..GradedSubmission::default()
         };
         if let Some(task) = &judged.task {
             mark.task = *numbers.entry(&task.key).or_insert_with(|| {
@@ -505,9 +497,7 @@ fn escape_formula(cell: String) -> String {
     text::replace_controls(&cell).split(';').map(guarded).collect::<Vec<_>>().join(";")
 }
 
-fn spreadsheet(
-    rows: impl Iterator<Item = Vec<String>>,
-) -> std::result::Result<String, Box<dyn std::error::Error>> {
+fn spreadsheet(rows: impl Iterator<Item = Vec<String>>) -> Result<String, Box<dyn Error>> {
     // Without a byte order mark Excel reads the file in the system's code page.
     let mut writer = csv::Writer::from_writer("\u{feff}".as_bytes().to_vec());
     for row in rows {

@@ -4,12 +4,11 @@ use super::folder::{Entry, Output};
 use super::{Arguments, Format, program_file};
 use crate::export::gif;
 use crate::replaced::hash;
-use bivalent_history::lab::HistoryEditor;
 use bivalent_playground::export::{
     FigureSource, Film, HOMEPAGE, ResolvedBlock, export_figure, locate_figure_error,
     located_figure_warnings, resolve_block,
 };
-use bivalent_wire::link::block::{Block, BlockError, BlockLines};
+use bivalent_wire::link::block::BlockError;
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::link::snippet::Recording;
 use bivalent_wire::words::Language;
@@ -21,22 +20,12 @@ use std::path::Path;
 
 /// A block with the options that its files depend on.
 pub struct Figure {
-    pub block: Block,
-    /// The link to publish.
-    pub link: String,
-    /// The link with all that the author wrote.
-    source_link: String,
-    /// The file of a history of which the links hold only an excerpt.
-    history_file: Option<Box<HistoryEditor>>,
-    pub lines: BlockLines,
+    pub resolved: ResolvedBlock,
     /// The hash of each file that the block names, by that name.
     pub programs: BTreeMap<String, String>,
-    /// The warnings about the block's program.
-    program_warnings: Vec<BlockError>,
     format: Format,
     is_narrow: bool,
     theme: ColourTheme,
-    language: Language,
 }
 
 /// A figure with the contents of its files.
@@ -60,27 +49,14 @@ impl Figure {
             programs.borrow_mut().insert(file.to_owned(), hash(program.as_bytes()));
             Ok(program)
         };
-        let ResolvedBlock {
-            mut block,
-            lines,
-            source_link,
-            outgoing_link,
-            history_file,
-            language,
-            warnings,
-            ..
-        } = resolve_block(text, default, &read_file)?;
+        let mut resolved = resolve_block(text, default, &read_file)?;
+        let block = &mut resolved.block;
         if block.attribute("lang").is_none() {
             block.attributes.push(("lang", default.tag().to_owned()));
         }
         block.attributes.push(("data-markdown", String::new()));
         Ok(Self {
-            link: outgoing_link,
-            source_link,
-            history_file,
-            lines,
             programs: programs.take(),
-            program_warnings: warnings,
             format: arguments.format,
             is_narrow: arguments.narrow,
             theme: match block.attribute("theme") {
@@ -88,19 +64,19 @@ impl Figure {
                 Some("light") => ColourTheme::Light,
                 _ => arguments.theme,
             },
-            language,
-            block,
+            resolved,
         })
     }
 
     /// Returns the name of the files, which changes whenever their content may change.
     pub fn name(&self) -> String {
-        let Self { link, format, is_narrow, theme, language, .. } = self;
+        let Self { resolved, format, is_narrow, theme, .. } = self;
+        let ResolvedBlock { outgoing_link: link, history_file, language, .. } = resolved;
         let inputs = (env!("CARGO_PKG_VERSION"), link, format, is_narrow, theme, language);
         let mut inputs = format!("{inputs:?}{HOMEPAGE}");
 
         // Two files can have the same excerpt, but other verdicts.
-        if let Some(file) = &self.history_file {
+        if let Some(file) = history_file {
             inputs += &format!("{:?}", file.view(*language));
         }
         let digest = Sha256::digest(inputs);
@@ -111,9 +87,11 @@ impl Figure {
 
     /// Records the figure. Messages are in `language`.
     pub fn record(&self, language: Language) -> Result<Recorded, BlockError> {
-        let locate = |error| locate_figure_error(&self.block, &self.lines, &error, language);
-        let source = FigureSource { link: &self.source_link, file: self.history_file.as_deref() };
-        let film = Film::record(source, self.language).map_err(locate)?;
+        let ResolvedBlock { block, lines, source_link, history_file, .. } = &self.resolved;
+        let locate = |error| locate_figure_error(block, lines, &error, language);
+        let source = FigureSource { link: source_link, file: history_file.as_deref() };
+        let own_language = self.resolved.language;
+        let film = Film::record(source, own_language).map_err(locate)?;
         let all = film.files(self.theme, None);
         let recording = Recording { name: self.name(), ..Recording::from(&all) };
         let files = match self.format {
@@ -123,7 +101,7 @@ impl Figure {
             Format::Gif => {
                 let (shade, small) = (self.theme, self.is_narrow);
                 let options = FigureOptions { shade, small, ..FigureOptions::default() };
-                let svg = export_figure(source, ExportFormat::AnimatedSvg, options, self.language);
+                let svg = export_figure(source, ExportFormat::AnimatedSvg, options, own_language);
                 let file = gif(svg.map_err(locate)?, language);
                 vec![("gif", file.map_err(|why| BlockError { line: 0, message: why.to_string() })?)]
             }
@@ -143,14 +121,9 @@ impl Figure {
 
     /// Returns the problems that do not prevent the figure from being shown.
     pub fn warnings(&self, entry: &Entry, language: Language) -> Vec<BlockError> {
-        let of_figure = located_figure_warnings(
-            &self.block,
-            &self.lines,
-            &self.source_link,
-            entry.steps,
-            language,
-        );
+        let ResolvedBlock { block, lines, source_link, warnings, .. } = &self.resolved;
+        let of_figure = located_figure_warnings(block, lines, source_link, entry.steps, language);
         let remark = entry.remark.clone().map(|message| BlockError { line: 0, message });
-        self.program_warnings.iter().cloned().chain(of_figure).chain(remark).collect()
+        warnings.iter().cloned().chain(of_figure).chain(remark).collect()
     }
 }

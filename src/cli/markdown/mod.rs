@@ -16,7 +16,7 @@ use super::draw::theme_parser;
 use super::fixes::FixVerdict;
 use super::replaced::hash;
 use super::{BAD_INPUT, CommandResult, NOT_WRITTEN, Report, text};
-use bivalent_playground::export::{ProgramDiagnostics, block_diagnostics};
+use bivalent_playground::export::{ProgramDiagnostics, ResolvedBlock, block_diagnostics};
 use bivalent_playground::notation::fences::{Blocks, Fence};
 use bivalent_wire::link::block::BlockError;
 use bivalent_wire::link::snippet::{FIGURES, Snippet, is_local_address};
@@ -233,9 +233,8 @@ impl Conversion<'_> {
                     for warning in figure.warnings(&entry, language) {
                         self.warn(&located(warning));
                     }
-                    for verdict in
-                        FixVerdict::all(&figure.link, &figure.lines, fence.line, language)
-                    {
+                    let ResolvedBlock { outgoing_link, lines, .. } = &figure.resolved;
+                    for verdict in FixVerdict::all(outgoing_link, lines, fence.line, language) {
                         self.report.text += &verdict.format(&path.to_string_lossy(), language);
                     }
                     new_figures.extend(self.recorded.get(&entry.recording.name).cloned());
@@ -398,7 +397,7 @@ impl Conversion<'_> {
         }
 
         let is_gif = self.arguments.format == Format::Gif;
-        let addresses = figures.iter().map(|(_, figure, _)| &figure.block.address);
+        let addresses = figures.iter().map(|(_, figure, _)| &figure.resolved.block.address);
         let mut named = addresses.filter(|address| !address.is_empty());
         // A link that was copied from `make play` names the author's own computer.
         if let Some(address) = named.find(|address| is_gif || !is_local_address(address)) {
@@ -433,9 +432,9 @@ impl Conversion<'_> {
         for (fence, figure, entry) in figures {
             let snippet = Snippet {
                 home: home.unwrap_or(DEFAULT_HOME),
-                link: &figure.link,
+                link: &figure.resolved.outgoing_link,
                 title: &entry.title,
-                attributes: &figure.block.attributes,
+                attributes: &figure.resolved.block.attributes,
                 folder: &folder,
                 recording: Some(&entry.recording),
             };

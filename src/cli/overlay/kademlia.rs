@@ -7,7 +7,10 @@ use bivalent_overlay::dht::Workload;
 use bivalent_overlay::kademlia::Kademlia;
 use bivalent_overlay::kademlia::node::Config;
 use bivalent_wire::phrase;
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, Phrase};
+
+const MEAN_DEPTH: Phrase = phrase!("mean lookup depth", "平均查找深度");
+const MEAN_QUERIES: Phrase = phrase!("mean queries", "平均询问数");
 
 #[derive(clap::Args)]
 pub struct Arguments {
@@ -42,11 +45,7 @@ fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
     let mut measurements = result.node_counts();
     let hops = &result.lookups.hops;
     let questions = &result.lookups.messages;
-    measurements.add_thousandths(
-        "mean_depth",
-        phrase!("mean lookup depth", "平均查找深度"),
-        hops.mean(),
-    );
+    measurements.add_thousandths("mean_depth", MEAN_DEPTH, hops.mean());
     measurements.add("depth_p99", phrase!("99th percentile", "第 99 百分位"), hops.percentile(99));
     measurements.add(
         "bound",
@@ -58,11 +57,7 @@ fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
         phrase!("lookups by depth from 0", "按深度（从 0 起）的查找数"),
         hops.counts().to_vec(),
     );
-    measurements.add_thousandths(
-        "mean_questions",
-        phrase!("mean queries", "平均询问数"),
-        questions.mean(),
-    );
+    measurements.add_thousandths("mean_questions", MEAN_QUERIES, questions.mean());
     result.add_cost_measurements(&mut measurements, &network);
     measurements.report(&usual.format, language, result.format_elapsed_times(language))
 }
@@ -74,16 +69,8 @@ fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> C
     let (mut measurements, elapsed) = usual.run_with_churn(&mut network, language);
     let stats = network.stats();
 
-    measurements.add_thousandths(
-        "mean_depth",
-        phrase!("mean lookup depth", "平均查找深度"),
-        stats.lookups.hops.mean(),
-    );
-    measurements.add_thousandths(
-        "mean_questions",
-        phrase!("mean queries", "平均询问数"),
-        stats.lookups.messages.mean(),
-    );
+    measurements.add_thousandths("mean_depth", MEAN_DEPTH, stats.lookups.hops.mean());
+    measurements.add_thousandths("mean_questions", MEAN_QUERIES, stats.lookups.messages.mean());
     measurements.add(
         "evicted_silent",
         phrase!("unresponsive contacts dropped", "剔除的无响应联系人"),

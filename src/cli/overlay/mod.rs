@@ -13,6 +13,7 @@ mod shared;
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::Progress;
+use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use clap::Subcommand;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -50,6 +51,8 @@ pub fn simulate_overlay(arguments: &Arguments, language: Language) -> CommandRes
     }
 }
 
+const BYTES_PER_NODE: Phrase = phrase!("bytes per node", "每节点字节数");
+
 /// A list of measurements, each with a JSON key, a label and a value.
 #[derive(Default)]
 struct Measurements {
@@ -64,6 +67,12 @@ impl Measurements {
     /// Adds a measurement whose value is given in thousandths.
     fn add_thousandths(&mut self, key: &'static str, name: Phrase, value: u64) {
         self.add(key, name, format_fixed_point(value, 3));
+    }
+
+    /// Adds the memory that the tables of all nodes take, and that of one node.
+    fn add_memory(&mut self, bytes: u64, nodes: u32) {
+        self.add("table_bytes", phrase!("bytes for all tables", "全部表的字节数"), bytes);
+        self.add("bytes_per_node", BYTES_PER_NODE, bytes / u64::from(nodes.max(1)));
     }
 
     fn json(&self) -> Value {

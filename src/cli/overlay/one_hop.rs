@@ -160,16 +160,7 @@ fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
         phrase!("messages between slice leaders", "切片领导者间消息"),
         across,
     );
-    measurements.add(
-        "table_bytes",
-        phrase!("bytes for all tables", "全部表的字节数"),
-        system.table_bytes(),
-    );
-    measurements.add(
-        "bytes_per_node",
-        phrase!("bytes per node", "每节点字节数"),
-        system.table_bytes() / u64::from(system.live().max(1)),
-    );
+    measurements.add_memory(system.table_bytes(), system.live());
     measurements.add(
         "table_entries",
         phrase!("entries without table sharing", "若各节点自存的表项数"),
@@ -179,7 +170,7 @@ fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
 }
 
 fn bandwidth(measurements: &mut Measurements, system: &OneHop, role: Role, rate: u64) {
-    let (keys, sends) = match role {
+    let ([sent, predicted, received], sends) = match role {
         Role::Ordinary => (
             ["ordinary_sent", "ordinary_formula", "ordinary_received"],
             phrase!("ordinary node sends, B/s", "普通节点发送（字节/秒）"),
@@ -193,21 +184,13 @@ fn bandwidth(measurements: &mut Measurements, system: &OneHop, role: Role, rate:
             phrase!("slice leader sends, B/s", "切片领导者发送（字节/秒）"),
         ),
     };
-    let names = [
-        sends,
-        phrase!("  by this project's formula", "  按本项目公式"),
-        phrase!("  receives", "  接收"),
-    ];
-    let settings = system.settings();
-    let traffic = system.traffic();
-    let values = [
-        traffic.rate(role, true, settings),
-        formula(role, settings, rate),
-        traffic.rate(role, false, settings),
-    ];
-    for ((key, name), value) in keys.into_iter().zip(names).zip(values) {
-        measurements.add_thousandths(key, name, value);
-    }
+    let by_formula = phrase!("  by this project's formula", "  按本项目公式");
+    let receives = phrase!("  receives", "  接收");
+
+    let (settings, traffic) = (system.settings(), system.traffic());
+    measurements.add_thousandths(sent, sends, traffic.rate(role, true, settings));
+    measurements.add_thousandths(predicted, by_formula, formula(role, settings, rate));
+    measurements.add_thousandths(received, receives, traffic.rate(role, false, settings));
 }
 
 /// Formats how a join or failure notification spread through the network, one line per message.
@@ -227,17 +210,11 @@ fn format_event_path(system: &OneHop, event: u32, language: Language) -> String 
             say!(language, "\n{at} ms: node #{node} fails\n", "\n{at} 毫秒：节点 #{node} 失效\n")
         }
     };
-    let rows: Vec<Vec<String>> = system
-        .path(event)
-        .iter()
-        .map(|step| {
-            vec![
-                step.arrived.to_string(),
-                step.kind.name().to_owned(),
-                format!("{} -> {}", step.from, step.to),
-            ]
-        })
-        .collect();
+    let mut rows = Vec::new();
+    for step in system.path(event) {
+        let link = format!("{} -> {}", step.from, step.to);
+        rows.push(vec![step.arrived.to_string(), step.kind.name().to_owned(), link]);
+    }
     text += &super::text::align_columns(2, &rows);
     text
 }

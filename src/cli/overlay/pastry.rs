@@ -1,7 +1,7 @@
 //! `overlay pastry`: measures Pastry.
 
 use super::super::{CommandResult, OutputFormat, VIOLATED};
-use super::{Measurements, run_with_progress, seconds};
+use super::{BYTES_PER_NODE, Measurements, run_with_progress, seconds};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_overlay::dht::{Lookup, Workload};
 use bivalent_overlay::pastry::{
@@ -172,11 +172,7 @@ fn build_tables(pastry: &mut Pastry, arguments: &Arguments) -> f64 {
 
 fn add_costs(measurements: &mut Measurements, pastry: &Pastry) {
     let nodes = u64::from(pastry.members().len()).max(1);
-    measurements.add(
-        "bytes_per_node",
-        phrase!("bytes per node", "每节点字节数"),
-        pastry.bytes() / nodes,
-    );
+    measurements.add("bytes_per_node", BYTES_PER_NODE, pastry.bytes() / nodes);
     if pastry.join_requests() > 0 {
         measurements.add(
             "requests_per_join",

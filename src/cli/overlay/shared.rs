@@ -150,10 +150,7 @@ impl StaticNetworkResult {
             phrase!("routing entries per node", "每个节点的路由表项"),
             overlay.known(0),
         );
-        let bytes = overlay.bytes();
-        measurements.add("table_bytes", phrase!("bytes for all tables", "全部表的字节数"), bytes);
-        let each = bytes / u64::from(self.nodes.max(1));
-        measurements.add("bytes_per_node", phrase!("bytes per node", "每节点字节数"), each);
+        measurements.add_memory(overlay.bytes(), self.nodes);
     }
 
     /// Formats the time taken to build the tables and to run the lookups.
