@@ -1,10 +1,12 @@
 //! Generates random user actions of every kind: faults, client requests and changes to the network.
 
-use bivalent_engine::run::{InputSpec, Protocol, RunState};
+use super::State;
+use bivalent_engine::run::{InputSpec, Protocol};
 use bivalent_engine::sim::{
     Action, CrashSemantics, FailureModel, KeyedRng, LinkQuality, LocalClock, Process, ProcessId,
     RecoveredState, Recovery, Schedule, Time, TimerId,
 };
+use bivalent_protocols::{AnyProcess, AnyProtocol};
 
 /// The maximum number of random draws to find an action that is possible in the current state.
 const MAX_TRIES: u32 = 8;
@@ -13,9 +15,12 @@ const MAX_TRIES: u32 = 8;
 /// these are its buttons.
 pub type RequestSpecs = &'static [InputSpec];
 
+/// An action whose client request has been parsed.
+pub type TypedAction = Action<<AnyProcess as Process>::Input>;
+
 /// Returns a random fault, request or other user action that is possible in the current state.
-pub fn random_possible_action<P: Protocol>(
-    run_state: &RunState<P>,
+pub fn random_possible_action(
+    run_state: &State,
     inputs: RequestSpecs,
     rng: &mut KeyedRng,
 ) -> Option<Action> {
@@ -33,16 +38,21 @@ pub fn random_request(inputs: RequestSpecs, p: u32, rng: &mut KeyedRng) -> Optio
     Some(Action::Input(ProcessId(p), format!("{}{}", form.name, number.unwrap_or_default())))
 }
 
+/// True if an action changes which faults may happen, instead of being one of them.
+pub fn changes_fault_model(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::SetCrashSemantics(_) | Action::SetFailures(..) | Action::SetBehaviour(..)
+    )
+}
+
 /// Converts an action whose client request is still text into the protocol's typed action.
-pub fn to_typed_action<P: Protocol>(
-    protocol: &P,
-    intervention: &Action,
-) -> Option<Action<<P::Process as Process>::Input>> {
+pub fn to_typed_action(protocol: &AnyProtocol, intervention: &Action) -> Option<TypedAction> {
     intervention.clone().try_map_input(|text| protocol.parse_input(&text)).ok()
 }
 
-fn random_intervention<P: Protocol>(
-    run_state: &RunState<P>,
+fn random_intervention(
+    run_state: &State,
     inputs: RequestSpecs,
     rng: &mut KeyedRng,
 ) -> Option<Action> {
@@ -117,7 +127,7 @@ fn random_intervention<P: Protocol>(
         }
         _ => {
             let message = message?;
-            let parts = P::Process::forgeable_fields(message.id.from, &message.message);
+            let parts = AnyProcess::forgeable_fields(message.id.from, &message.message);
             let part = parts.get(rng.below(parts.len() as u32) as usize)?;
             Action::Forge(message.id, part.name.to_owned(), number % 5)
         }

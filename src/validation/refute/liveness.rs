@@ -1,9 +1,9 @@
 //! Checks liveness verdicts by simulating many possible futures (continuations) of a run.
 
-use super::interventions::RequestSpecs;
-use super::{Budget, CheckAborted, FalseClaim, interventions};
+use super::interventions::{RequestSpecs, TypedAction, changes_fault_model};
+use super::{Budget, CheckAborted, FalseClaim, Machine, State, interventions};
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{Protocol, ProtocolText, RunState, TimeMachine};
+use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{
     Action, Event, KeyedRng, LinkQuality, LocalClock, ProcessId, ProcessStatus, RecoveredState,
     Recovery, RngStream, Schedule, Time, TimerId,
@@ -67,10 +67,7 @@ impl<'a> LivenessOracle<'a> {
     }
 
     /// Tries to refute the liveness verdicts of the current step.
-    pub fn check_step<P: Protocol + ProtocolText>(
-        &mut self,
-        machine: &TimeMachine<P>,
-    ) -> Result<(), CheckAborted> {
+    pub fn check_step(&mut self, machine: &Machine) -> Result<(), CheckAborted> {
         for (property, status) in machine.state().statuses() {
             let before = self.previous.insert(property, status);
             let asked = matches!(
@@ -94,10 +91,7 @@ impl<'a> LivenessOracle<'a> {
     }
 
     /// Tries to refute the liveness verdicts of the last step.
-    pub fn check_last_step<P: Protocol + ProtocolText>(
-        &self,
-        machine: &TimeMachine<P>,
-    ) -> Result<(), CheckAborted> {
+    pub fn check_last_step(&self, machine: &Machine) -> Result<(), CheckAborted> {
         for (property, status) in machine.state().statuses() {
             if status == VerdictStatus::Impossible {
                 self.check_impossible(machine, property)?;
@@ -133,11 +127,7 @@ impl<'a> LivenessOracle<'a> {
 
     /// Checks that each liveness property that is not yet satisfied holds in at least one of
     /// `count` simulated futures.
-    pub fn check_still_satisfiable<P: Protocol>(
-        &self,
-        now: &RunState<P>,
-        count: u32,
-    ) -> Result<(), CheckAborted> {
+    pub fn check_still_satisfiable(&self, now: &State, count: u32) -> Result<(), CheckAborted> {
         // Timeliness can depend on the distances between processes, which no continuation here changes.
         let is_pending =
             |(property, status): &_| *status == VerdictStatus::Pending && *property != ASSUMPTIONS;
@@ -151,9 +141,9 @@ impl<'a> LivenessOracle<'a> {
         Ok(())
     }
 
-    fn check_impossible<P: Protocol + ProtocolText>(
+    fn check_impossible(
         &self,
-        machine: &TimeMachine<P>,
+        machine: &Machine,
         property: &'static str,
     ) -> Result<(), CheckAborted> {
         if property == TERMINATION
@@ -171,15 +161,13 @@ impl<'a> LivenessOracle<'a> {
         }
         // The model checker issues no client requests, and some runs are too large for it.
         let continuations = (0..IMPOSSIBLE_CONTINUATIONS).step_by(3);
-        let Some(continuation) = self.find_continuation(
+        let found = self.find_continuation(
             machine.state(),
             property,
             continuations,
             VerdictStatus::Impossible,
-        )?
-        else {
-            return Ok(());
-        };
+        )?;
+        let Some(continuation) = found else { return Ok(()) };
         let properties = machine.properties(Language::English);
         let why = properties.into_iter().find(|it| it.name == property).map(|it| it.verdict.why);
         let description =
@@ -189,9 +177,9 @@ impl<'a> LivenessOracle<'a> {
 
     /// Simulates the futures numbered by `continuations` and returns the first in which `property`
     /// holds at some step.
-    fn find_continuation<P: Protocol>(
+    fn find_continuation(
         &self,
-        now: &RunState<P>,
+        now: &State,
         property: &str,
         continuations: impl Iterator<Item = u32>,
         verdict: VerdictStatus,
@@ -216,34 +204,38 @@ impl<'a> LivenessOracle<'a> {
     }
 }
 
-fn status<P: Protocol>(run_state: &RunState<P>, property: &str) -> Option<VerdictStatus> {
+fn status(run_state: &State, property: &str) -> Option<VerdictStatus> {
     let monitor = run_state.monitors().iter().find(|monitor| monitor.name() == property)?;
     Some(monitor.status(run_state.engine()))
 }
 
 /// Returns a copy of the state in which only `property` is monitored, which makes steps faster.
-pub fn with_single_monitor<P: Protocol>(
-    run_state: &RunState<P>,
-    property: &str,
-) -> Option<RunState<P>> {
+pub fn with_single_monitor(run_state: &State, property: &str) -> Option<State> {
     let monitor = run_state.monitors().iter().find(|monitor| monitor.name() == property)?;
     Some(run_state.with_only_monitor(monitor.clone()))
 }
 
 /// True if the only monitored property is satisfied.
-fn is_satisfied<P: Protocol>(run_state: &RunState<P>) -> bool {
+fn is_satisfied(run_state: &State) -> bool {
     run_state.monitors().first().is_some_and(|monitor| {
         let is_awaited = monitor.is_goal_reached();
         is_awaited.unwrap_or_else(|| monitor.status(run_state.engine()) == VerdictStatus::Holds)
     })
 }
 
-pub fn apply_if_possible<P: Protocol>(run_state: &mut RunState<P>, intervention: &Action) {
-    if let Some(action) = interventions::to_typed_action(run_state.protocol(), intervention)
-        && run_state.engine().check_action(&action).is_ok()
-    {
+pub fn apply_if_possible(run_state: &mut State, intervention: &Action) {
+    if let Some(action) = interventions::to_typed_action(run_state.protocol(), intervention) {
+        try_action(run_state, action);
+    }
+}
+
+/// Applies an action. Returns false if it is not possible.
+fn try_action(run_state: &mut State, action: TypedAction) -> bool {
+    let is_possible = run_state.engine().check_action(&action).is_ok();
+    if is_possible {
         run_state.intervene(action);
     }
+    is_possible
 }
 
 /// Simulates one future that the failure model allows. Returns true if the only monitored property
@@ -254,25 +246,22 @@ pub fn apply_if_possible<P: Protocol>(run_state: &mut RunState<P>, intervention:
 ///
 /// No process fails permanently in that future, since liveness would then hold for it vacuously. If
 /// a protocol has Byzantine faults, losing the disk counts as one.
-fn try_continuation<P: Protocol>(
-    now: &RunState<P>,
+fn try_continuation(
+    now: &State,
     inputs: RequestSpecs,
     continuation: u32,
     verdict: VerdictStatus,
 ) -> bool {
     let mut run_state = now.clone();
-    let mut rng = KeyedRng::keyed(
-        u64::from(continuation),
-        RngStream::Workload,
-        8,
-        u64::from(now.engine().step_count()),
-    );
+    let start = u64::from(now.engine().step_count());
+    let mut rng = KeyedRng::keyed(continuation.into(), RngStream::Workload, 8, start);
+    let has_byzantine_faults = !now.engine().configuration().byzantine_behaviours().is_empty();
     let before = stopped_count(now);
-    let waiting = |run_state: &RunState<P>| run_state.monitors()[0].waiting_processes();
+    let waiting = |run_state: &State| run_state.monitors()[0].waiting_processes();
     let unserved = Cell::new(
         Some(waiting(now)).filter(|it| verdict == VerdictStatus::Pending && !it.is_empty()),
     );
-    let goal_reached = |run_state: &RunState<P>| {
+    let goal_reached = |run_state: &State| {
         unserved.update(|it| it.map(|it| it.intersection(waiting(run_state))));
         (is_satisfied(run_state) || unserved.get().is_some_and(|it| it.is_empty()))
             && stopped_count(run_state) == before
@@ -291,15 +280,8 @@ fn try_continuation<P: Protocol>(
             Action::Recover(_, memory) => is_amnesia || *memory == Some(RecoveredState::Nothing),
             _ => false,
         };
-        let has_byzantine_faults =
-            !run_state.engine().configuration().byzantine_behaviours().is_empty();
-        let is_allowed = |intervention: &Action| {
-            let is_of_the_model = matches!(
-                intervention,
-                Action::SetCrashSemantics(_) | Action::SetFailures(..) | Action::SetBehaviour(..)
-            );
-            !(is_of_the_model || has_byzantine_faults && forgets(intervention))
-        };
+        let is_allowed =
+            |it: &Action| !(changes_fault_model(it) || has_byzantine_faults && forgets(it));
         if let Some(intervention) = intervention.filter(is_allowed) {
             apply_if_possible(&mut run_state, &intervention);
         }
@@ -310,8 +292,6 @@ fn try_continuation<P: Protocol>(
             return true;
         }
     }
-    let has_byzantine_faults =
-        !run_state.engine().configuration().byzantine_behaviours().is_empty();
     if continuation % 8 == 7 && !has_byzantine_faults {
         restart_with_empty_disks(&mut run_state, &mut rng, continuation / 8);
 
@@ -373,11 +353,7 @@ fn try_continuation<P: Protocol>(
 
 /// Runs an overlay's maintenance on timely links, after healing all faults if `heals` is true.
 /// Returns true if the only monitored property holds at some step.
-fn converges_by_maintenance<P: Protocol>(
-    mut run_state: RunState<P>,
-    inputs: RequestSpecs,
-    heals: bool,
-) -> bool {
+fn converges_by_maintenance(mut run_state: State, inputs: RequestSpecs, heals: bool) -> bool {
     if heals {
         heal_all(&mut run_state);
     }
@@ -403,8 +379,8 @@ fn converges_by_maintenance<P: Protocol>(
 }
 
 /// Sends the same request to almost all processes.
-fn request_at_most_processes<P: Protocol>(
-    run_state: &mut RunState<P>,
+fn request_at_most_processes(
+    run_state: &mut State,
     inputs: RequestSpecs,
     nth: u32,
     rng: &mut KeyedRng,
@@ -417,7 +393,7 @@ fn request_at_most_processes<P: Protocol>(
 }
 
 /// Crashes and recovers every process that can recover, keeping its disk.
-fn reboot<P: Protocol>(run_state: &mut RunState<P>) {
+fn reboot(run_state: &mut State) {
     for p in run_state.engine().configuration().process_ids() {
         apply_if_possible(run_state, &Action::Resume(p));
         if run_state.engine().crash_semantics_of(p).recovery != Recovery::Never {
@@ -429,11 +405,7 @@ fn reboot<P: Protocol>(run_state: &mut RunState<P>) {
 
 /// Restarts processes with an empty disk: either all that can recover, dropping all messages in
 /// transit, or a random subset, keeping the oldest messages.
-fn restart_with_empty_disks<P: Protocol>(
-    run_state: &mut RunState<P>,
-    rng: &mut KeyedRng,
-    nth: u32,
-) {
+fn restart_with_empty_disks(run_state: &mut State, rng: &mut KeyedRng, nth: u32) {
     let all = || run_state.engine().configuration().process_ids();
     let can_return = |p: &ProcessId| {
         let is_down =
@@ -464,7 +436,7 @@ fn restart_with_empty_disks<P: Protocol>(
 
 /// Drops the messages of permanently crashed processes, since their receivers might wait for more
 /// from them.
-fn drop_messages_of_stopped<P: Protocol>(run_state: &mut RunState<P>) {
+fn drop_messages_of_stopped(run_state: &mut State) {
     let configuration = run_state.engine().configuration();
     let is_dead = |p: ProcessId| configuration.state_of(p).status == ProcessStatus::Stopped;
     let messages = configuration.buffer.iter().map(|(_, envelope)| envelope.id);
@@ -473,62 +445,49 @@ fn drop_messages_of_stopped<P: Protocol>(run_state: &mut RunState<P>) {
 }
 
 /// Makes every coin flip that a process is waiting for come out as `side`.
-fn force_coins<P: Protocol>(run_state: &mut RunState<P>, side: u32) {
+fn force_coins(run_state: &mut State, side: u32) {
     for p in run_state.engine().configuration().process_ids() {
-        let action = Action::Choose(p, side);
-        if run_state.engine().check_action(&action).is_ok() {
-            run_state.intervene(action);
-        }
+        try_action(run_state, Action::Choose(p, side));
     }
 }
 
 /// Returns the number of permanently crashed processes.
-fn stopped_count<P: Protocol>(run_state: &RunState<P>) -> usize {
+fn stopped_count(run_state: &State) -> usize {
     let configuration = run_state.engine().configuration();
-    configuration
-        .process_ids()
-        .filter(|p| configuration.state_of(*p).status == ProcessStatus::Stopped)
-        .count()
+    let is_stopped = |p: &ProcessId| configuration.state_of(*p).status == ProcessStatus::Stopped;
+    configuration.process_ids().filter(is_stopped).count()
 }
 
 /// Delivers the oldest message in transit. Returns false if that is not possible.
-fn deliver_oldest<P: Protocol>(run_state: &mut RunState<P>) -> bool {
+fn deliver_oldest(run_state: &mut State) -> bool {
     let engine = run_state.engine();
     let in_transit = engine.configuration().buffer.iter();
     let first =
         in_transit.min_by_key(|(key, envelope)| (engine.delivery_state(*key).sent, envelope.id));
-    let Some(action) = first.map(|(_, envelope)| Action::Deliver(envelope.id)) else {
-        return false;
-    };
-    let is_possible = engine.check_action(&action).is_ok();
-    if is_possible {
-        run_state.intervene(action);
-    }
-    is_possible
+    let action = first.map(|(_, envelope)| Action::Deliver(envelope.id));
+    action.is_some_and(|it| try_action(run_state, it))
 }
 
 /// Fires a random timer of `p`. Returns false if that is not possible.
-fn fire_timer<P: Protocol>(run_state: &mut RunState<P>, p: ProcessId, rng: &mut KeyedRng) -> bool {
+fn fire_timer(run_state: &mut State, p: ProcessId, rng: &mut KeyedRng) -> bool {
     let timers = &run_state.engine().configuration().state_of(p).timers;
     let timer = timers.get(rng.below(timers.len().max(1) as u32) as usize);
     let action = timer.map(|it| Action::Fire(TimerId { process: p, nth: it.nth }));
-    let action = action.filter(|it| run_state.engine().check_action(it).is_ok());
-    action.map(|it| run_state.intervene(it)).is_some()
+    action.is_some_and(|it| try_action(run_state, it))
 }
 
 /// Heals all faults: makes the network reliable and timely, stops clock drift and brings back the
 /// processes.
-pub fn heal_all<P: Protocol>(run_state: &mut RunState<P>) {
+pub fn heal_all(run_state: &mut State) {
     let engine = run_state.engine();
-    let mut interventions = Vec::new();
     let network = engine.network();
     let reliable = LinkQuality::default();
-    interventions.extend([
+    let mut interventions = vec![
         Action::HealAll,
         Action::SetLink(None, reliable),
         Action::Slow(None, Time(0)),
         Action::SetSchedule(Schedule::Timed),
-    ]);
+    ];
     interventions.extend(network.links.keys().map(|link| Action::SetLink(Some(*link), reliable)));
     interventions
         .extend(network.link_extra_latency.keys().map(|link| Action::Slow(Some(*link), Time(0))));
@@ -542,7 +501,7 @@ pub fn heal_all<P: Protocol>(run_state: &mut RunState<P>) {
 }
 
 /// Resumes or recovers every process that can come back.
-pub fn recover_all<P: Protocol>(run_state: &mut RunState<P>) {
+pub fn recover_all(run_state: &mut State) {
     for p in run_state.engine().configuration().process_ids() {
         if run_state.engine().configuration().state_of(p).status != ProcessStatus::Up {
             apply_if_possible(run_state, &Action::Resume(p));

@@ -1,12 +1,12 @@
 //! Reads the logs of Raft and Multi-Paxos from their servers, because a view has only the last rows.
 
+use super::State;
 use bivalent_engine::check::Value;
-use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_protocols::AnyProcess;
 
 /// Returns the servers of Raft whose logs are more up to date than the candidate's.
-pub fn servers_ahead_of(state: &RunState<AnyProtocol>, candidate: ProcessId) -> ProcessSet {
+pub fn servers_ahead_of(state: &State, candidate: ProcessId) -> ProcessSet {
     let all = state.engine().configuration();
     let last_entry = |p: ProcessId| match &all.state_of(p).process {
         AnyProcess::Raft(server) => Some(server.process.disk.log.last()),
@@ -17,7 +17,7 @@ pub fn servers_ahead_of(state: &RunState<AnyProtocol>, candidate: ProcessId) -> 
 
 /// True if some log holds the command at an index at which no server has committed it. An older
 /// entry may have the same number.
-pub fn is_waiting(state: &RunState<AnyProtocol>, command: u32) -> bool {
+pub fn is_waiting(state: &State, command: u32) -> bool {
     let all = state.engine().configuration();
     let of_server = |p| copies(&all.state_of(p).process, Value(command));
     let copies: Vec<(u32, bool)> = all.process_ids().flat_map(of_server).collect();

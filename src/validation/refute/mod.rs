@@ -32,7 +32,7 @@ mod tests;
 mod unchanged;
 
 use bivalent_engine::run::{
-    Parameter, ParameterKind, Protocol, ProtocolText, RunTree, Scenario, TimeMachine,
+    MonitoredProperty, Parameter, ParameterKind, Protocol, RunState, RunTree, Scenario, TimeMachine,
 };
 use bivalent_engine::sim::{KeyedRng, RngStream, digest_of};
 use bivalent_modelcheck::explore::shrink_list;
@@ -42,6 +42,9 @@ use budget::Budget;
 use liveness::LivenessOracle;
 use safety::SafetyOracle;
 use statements::StatementChecker;
+
+type Machine = TimeMachine<AnyProtocol>;
+type State = RunState<AnyProtocol>;
 
 /// A false claim that a property monitor makes about a run, with the run that shows it to be false.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -124,7 +127,7 @@ pub fn check_verdicts(scenario: &Scenario, stop: &(dyn Fn() -> bool + Sync)) -> 
 }
 
 /// Generates a scenario with random parameters and random injected faults and requests.
-fn random_scenario<P: Protocol>(protocol: &P, rng: &mut KeyedRng) -> Scenario {
+fn random_scenario(protocol: &AnyProtocol, rng: &mut KeyedRng) -> Scenario {
     let mut scenario = protocol.default_scenario();
     scenario.processes = rng.between(1, 8) as u32;
     scenario.seed = rng.next_u32().into();
@@ -159,7 +162,7 @@ fn random_scenario<P: Protocol>(protocol: &P, rng: &mut KeyedRng) -> Scenario {
             let _ = scenario.set(name, value);
         }
     }
-    let Ok(mut tree) = RunTree::new(protocol.clone(), scenario.clone(), Vec::new()) else {
+    let Ok(mut tree) = RunTree::new(*protocol, scenario.clone(), Vec::new()) else {
         return scenario;
     };
     let inputs = protocol.inputs(&scenario.settings);
@@ -178,7 +181,7 @@ fn random_scenario<P: Protocol>(protocol: &P, rng: &mut KeyedRng) -> Scenario {
 }
 
 /// Returns a random value for a parameter. Text values are taken from a built-in scenario.
-fn random_value<P: Protocol>(protocol: &P, parameter: &Parameter, rng: &mut KeyedRng) -> String {
+fn random_value(protocol: &AnyProtocol, parameter: &Parameter, rng: &mut KeyedRng) -> String {
     match parameter.kind.options().len() {
         _ if matches!(parameter.kind, ParameterKind::Text(_)) => {
             let all = protocol.scenarios();
@@ -196,7 +199,7 @@ fn random_value<P: Protocol>(protocol: &P, parameter: &Parameter, rng: &mut Keye
 
 /// True if the scenario runs an algorithm as published, without an injected bug and not one that is
 /// known to be incorrect.
-fn is_correct<P: Protocol>(protocol: &P, scenario: &Scenario) -> bool {
+fn is_correct(protocol: &AnyProtocol, scenario: &Scenario) -> bool {
     let has_variants =
         protocol.info().parameters.iter().any(|p| matches!(p.kind, ParameterKind::Variant(_)));
     has_variants && !scenario.settings.has_bug() && quorums_intersect(scenario)
@@ -214,12 +217,12 @@ fn quorums_intersect(scenario: &Scenario) -> bool {
 
 /// Checks every step of a run. The error holds the step at which a claim was refuted or checking
 /// was stopped.
-fn check_run<P: Protocol + ProtocolText>(
-    protocol: &P,
+fn check_run(
+    protocol: &AnyProtocol,
     scenario: &Scenario,
     budget: &Budget<'_>,
 ) -> Result<(), (u32, CheckAborted)> {
-    let Ok(mut machine) = TimeMachine::new(protocol.clone(), scenario) else { return Ok(()) };
+    let Ok(mut machine) = TimeMachine::new(*protocol, scenario) else { return Ok(()) };
     let mut truth = SafetyOracle::new(is_correct(protocol, scenario));
     let inputs = protocol.inputs(&scenario.settings);
     let mut futures = LivenessOracle::new(is_correct(protocol, scenario), inputs, budget);
@@ -233,12 +236,8 @@ fn check_run<P: Protocol + ProtocolText>(
             if step % TEXT_CHECK_INTERVAL == 0 || step >= scenario.at {
                 let properties = machine.properties(Language::English);
                 sentences::check_explanations(&machine, &properties)?;
-                for property in &properties {
-                    statements.check_current_statements(
-                        &machine,
-                        property.name,
-                        &property.verdict.why,
-                    )?;
+                for MonitoredProperty { name, verdict, .. } in &properties {
+                    statements.check_current_statements(&machine, name, &verdict.why)?;
                 }
             }
             futures.check_step(&machine)
@@ -248,13 +247,9 @@ fn check_run<P: Protocol + ProtocolText>(
             let end = || {
                 futures.check_last_step(&machine)?;
                 reasons::check_claims(machine.state(), inputs, budget)?;
-                for property in machine.properties(Language::English) {
-                    statements::check_predictions(
-                        machine.state(),
-                        property.name,
-                        &property.verdict.why,
-                        budget,
-                    )?;
+                for MonitoredProperty { name, verdict, .. } in machine.properties(Language::English)
+                {
+                    statements::check_predictions(machine.state(), name, &verdict.why, budget)?;
                 }
                 sentences::check_page_texts(scenario)?;
                 outcomes::check_outcome(scenario, budget)?;
@@ -266,8 +261,8 @@ fn check_run<P: Protocol + ProtocolText>(
 }
 
 /// Shrinks a run that shows a false claim, until no simpler one shows it or the budget is spent.
-fn shrink<P: Protocol + ProtocolText>(
-    protocol: &P,
+fn shrink(
+    protocol: &AnyProtocol,
     mut scenario: Scenario,
     mut found: FalseClaim,
     budget: &Budget<'_>,

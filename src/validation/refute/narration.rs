@@ -437,13 +437,18 @@ impl Facts<'_> {
     }
 
     fn running(&self) -> impl Iterator<Item = &ProcessView> {
-        self.view.processes.iter().filter(|it| it.status == ProcessStatus::Up && !it.is_byzantine)
+        self.view.processes.iter().filter(|it| is_running(it))
     }
 
     fn running_servers(&self) -> ProcessSet {
         let running: ProcessSet = self.running().map(|process| ProcessId(process.id)).collect();
         running.intersection(self.goal.quorum.map_or_default(|quorum| quorum.servers))
     }
+}
+
+/// True for a process that is up and follows its protocol.
+pub fn is_running(process: &ProcessView) -> bool {
+    process.status == ProcessStatus::Up && !process.is_byzantine
 }
 
 fn is_leader(standing: Standing) -> bool {

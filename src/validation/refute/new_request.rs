@@ -1,13 +1,12 @@
 //! Compares two runs of a service by making a new request at each process.
 
+use super::State;
 use super::interventions::to_typed_action;
 use super::outcomes::waiting_in;
-use bivalent_engine::run::{OverlayEvent, Protocol, ProtocolText, Purpose, RunState, Scenario};
+use bivalent_engine::run::{OverlayEvent, Protocol, ProtocolText, Purpose, Scenario};
 use bivalent_engine::sim::{Action, ObservedEffect, ProcessId};
-use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_protocols::AnyProcess;
 use bivalent_session::network_repairs;
-
-type State = RunState<AnyProtocol>;
 
 /// The number of steps within which a request must succeed.
 const MAX_STEPS: u32 = 2000;

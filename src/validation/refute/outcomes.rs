@@ -3,11 +3,11 @@
 //! the run's story in the same way.
 
 use super::budget::Budget;
-use super::narration::{Facts, Pattern, Reading};
-use super::{CheckAborted, FalseClaim, forecasts, sentences, unchanged};
-use bivalent_engine::run::{Goal, ProtocolText, Purpose, RunState, Scenario};
-use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus};
-use bivalent_protocols::AnyProtocol;
+use super::narration::{Facts, Pattern, Reading, is_running};
+use super::{CheckAborted, FalseClaim, State, forecasts, sentences, unchanged};
+use bivalent_engine::run::{Goal, ProtocolText, Purpose, Scenario};
+use bivalent_engine::sim::{Action, ObservedEffect, ProcessId, ProcessSet};
+use bivalent_protocols::AnyProcess;
 use bivalent_session::{Link, OpenRun, OutcomeClaims, open_at_link_step, story};
 use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::property::{NO_FAULT, PROGRESS, TERMINATION, is_assumption};
@@ -162,31 +162,17 @@ impl ReplayedOutcome {
         let mut run = open(Link::read(&outcome.link).ok()?.scenario)?;
         let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
         let view = run.view_without_outcome(English);
-        Some(Self {
-            outcome,
-            claims,
-            action_step: original.outcomes().outcome_action_step()?,
-            goal,
-            run,
-            view,
-        })
+        let action_step = original.outcomes().outcome_action_step()?;
+        Some(Self { outcome, claims, action_step, goal, run, view })
     }
 
     fn require(&self, is_true: bool, claim: &'static str, truth: &str) -> Result<(), FalseClaim> {
-        match is_true {
-            true => Ok(()),
-            false => Err(FalseClaim {
-                claim,
-                description: format!("{truth}: {}", self.outcome.text(English)),
-            }),
-        }
+        let description = || format!("{truth}: {}", self.outcome.text(English));
+        is_true.ok_or_else(|| FalseClaim { claim, description: description() })
     }
 
     fn running(&self) -> impl Iterator<Item = &ProcessView> {
-        self.view
-            .processes
-            .iter()
-            .filter(|process| process.status == ProcessStatus::Up && !process.is_byzantine)
+        self.view.processes.iter().filter(|it| is_running(it))
     }
 
     fn check_link(&self) -> Result<(), FalseClaim> {
@@ -195,13 +181,9 @@ impl ReplayedOutcome {
             && again.assumed.is_none()
             && again.step == self.view.step;
         self.require(is_same, "an outcome's link", "the link has another outcome")?;
-        let gap = sentences::gap(&self.outcome.text(English))
-            .or_else(|| sentences::gap(&again.text(Chinese)));
-        self.require(
-            gap.is_none(),
-            "an outcome's text",
-            &format!("{gap:?} in {}", again.text(Chinese)),
-        )
+        let (english, chinese) = (self.outcome.text(English), again.text(Chinese));
+        let gap = sentences::gap(&english).or_else(|| sentences::gap(&chinese));
+        self.require(gap.is_none(), "an outcome's text", &format!("{gap:?} in {chinese}"))
     }
 
     fn check_kind(&self) -> Result<(), FalseClaim> {
@@ -209,17 +191,12 @@ impl ReplayedOutcome {
         let require = |is_true, truth| self.require(is_true, "an outcome's kind", truth);
         let lookup =
             view.overlay.as_ref().and_then(|overlay| Some(overlay.lookup.as_ref()?.status));
-        let guarantees = view
-            .properties
-            .iter()
-            .filter(|property| !is_assumption(&property.name) && property.name != NO_FAULT);
-        let mut violated =
-            guarantees.filter(|property| property.verdict == VerdictStatus::Violated);
+        let is_guarantee = |it: &&PropertyStatus| !is_assumption(&it.name) && it.name != NO_FAULT;
+        let guarantees = view.properties.iter().filter(is_guarantee);
+        let mut violated = guarantees.filter(|it| it.verdict == VerdictStatus::Violated);
         if kind == OutcomeKind::Violated {
-            return require(
-                violated.next().is_some() || lookup == Some(LookupStatus::Misdelivered),
-                "nothing is violated",
-            );
+            let is_misdelivered = lookup == Some(LookupStatus::Misdelivered);
+            return require(violated.next().is_some() || is_misdelivered, "nothing is violated");
         }
         // An unpromised property that failed earlier does not decide the outcomes that follow. In a
         // service, no earlier failure does.
@@ -228,10 +205,8 @@ impl ReplayedOutcome {
             let mut earlier = property.timeline.iter().filter(|(step, _)| *step < self.action_step);
             self.goal.purpose.is_service() && earlier.any(|(_, it)| *it == VerdictStatus::Violated)
         };
-        require(
-            !violated.any(|property| state.promises(&property.name) && !is_old(property)),
-            "a property is violated",
-        )?;
+        let is_violated = violated.any(|it| state.promises(&it.name) && !is_old(it));
+        require(!is_violated, "a property is violated")?;
         if !matches!(kind, OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::TooLate) {
             return Ok(());
         }
@@ -243,14 +218,12 @@ impl ReplayedOutcome {
                 "the lookup has not succeeded",
             ),
             purpose if purpose.decides_once() => {
-                let waiting = waiting_in(self.run.tree().current_run().state());
+                let waiting = waiting_in(state);
                 let mut undecided = self.running().filter(|it| waiting.contains(ProcessId(it.id)));
                 // The result need not wait for a slow process, but it must admit that.
                 let is_admitted = self.outcome.reason.contains(" still wait");
-                require(
-                    undecided.all(|process| process.lag > 0 && is_admitted),
-                    "a running process has not decided",
-                )
+                let is_excused = undecided.all(|process| process.lag > 0 && is_admitted);
+                require(is_excused, "a running process has not decided")
             }
             purpose if purpose.is_service() && view.warnings.is_empty() => {
                 let has_fault =
@@ -302,26 +275,7 @@ impl ReplayedOutcome {
         let apply = |act: &str| {
             let mut run = open(self.run.scenario().clone())?;
             run.act(act).ok()?;
-            Self::of(&run)
-                .filter(|after| match after.outcome.kind {
-                    OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::Safe => true,
-                    OutcomeKind::Violated => false,
-                    _ => {
-                        self.goal.purpose.decides_once()
-                            && !self.claims.waiting.is_empty()
-                            && self
-                                .claims
-                                .waiting
-                                .iter()
-                                .all(|p| after.view.processes[p.0 as usize].decided.is_some())
-                    }
-                })
-                .filter(|after| {
-                    self.claims
-                        .waiting
-                        .iter()
-                        .all(|p| after.running().any(|process| process.id == p.0))
-                })
+            Self::of(&run).filter(|after| self.is_repaired_in(after))
         };
         let repaired = apply(&remedy.act);
         self.require(repaired.is_some(), "a remedy", &format!("`{}` does not help", remedy.act))?;
@@ -329,13 +283,25 @@ impl ReplayedOutcome {
         let parts: Vec<&str> = remedy.act.split(';').collect();
         for (index, part) in parts.iter().enumerate() {
             let others = [&parts[..index], &parts[index + 1..]].concat().join(";");
-            self.require(
-                apply(&others).is_none(),
-                "a remedy",
-                &format!("`{part}` is needless in `{}`", remedy.act),
-            )?;
+            let truth = format!("`{part}` is needless in `{}`", remedy.act);
+            self.require(apply(&others).is_none(), "a remedy", &truth)?;
         }
         Ok(())
+    }
+
+    /// True if the outcome `after` a remedy serves every process that waits in this one.
+    fn is_repaired_in(&self, after: &Self) -> bool {
+        let waiting = self.claims.waiting;
+        let process = |p: ProcessId| &after.view.processes[p.0 as usize];
+        let is_served = match after.outcome.kind {
+            OutcomeKind::Survived | OutcomeKind::Unchanged | OutcomeKind::Safe => true,
+            OutcomeKind::Violated => false,
+            _ => {
+                let have_decided = waiting.iter().all(|p| process(p).decided.is_some());
+                self.goal.purpose.decides_once() && !waiting.is_empty() && have_decided
+            }
+        };
+        is_served && waiting.iter().all(|p| is_running(process(p)))
     }
 
     /// Checks the actions that are offered where an overlay's maintenance is paused.
@@ -377,10 +343,7 @@ impl ReplayedOutcome {
             return Ok(self.require(is_lost, "blocked", "the lookup ends later")?);
         }
         let state = self.run.tree().current_run().state();
-        let goals = state
-            .monitors()
-            .iter()
-            .filter(|monitor| matches!(monitor.name(), TERMINATION | PROGRESS));
+        let goals = state.monitors().iter().filter(|it| is_goal(it.name()));
         let state = state.with_monitors(goals.cloned().collect());
         // A log without a quorum commits nothing, although its followers may have nothing to wait for.
         let is_blocked_log =
@@ -394,38 +357,37 @@ impl ReplayedOutcome {
                 work += later.engine().configuration().buffer.len();
                 let is_flooded = work > MAX_MEAN_WORK * steps as usize
                     || later.engine().memory_overrun().is_some();
-                if is_served
-                    || is_flooded
-                    || !later.step_with(|engine, observer| engine.step(observer), &mut |_| {
-                        work += WORK_PER_EFFECT
-                    })
-                {
+                if is_served || is_flooded {
                     break;
                 }
-                is_served = !is_blocked_log
-                    && waiting
-                        .without(waiting_in(&later))
-                        .iter()
-                        .any(|p| !later.engine().configuration().state_of(p).status.is_down());
+                let add_work = &mut |_: &ObservedEffect<'_, AnyProcess>| work += WORK_PER_EFFECT;
+                if !later.step_with(|engine, observer| engine.step(observer), add_work) {
+                    break;
+                }
+
+                let is_down = |p| later.engine().configuration().state_of(p).status.is_down();
+                let no_longer_waiting = waiting.without(waiting_in(&later));
+                is_served = !is_blocked_log && !no_longer_waiting.iter().all(is_down);
             }
             is_served |= is_blocked_log && commit_index(&later) > commit_index(&state);
-            self.require(
-                !is_served,
-                "blocked",
-                &format!("a waiting process is served by step {}", later.engine().step_count()),
-            )?;
+            let truth =
+                format!("a waiting process is served by step {}", later.engine().step_count());
+            self.require(!is_served, "blocked", &truth)?;
         }
         Ok(())
     }
 }
 
-pub(super) fn waiting_in(state: &RunState<AnyProtocol>) -> ProcessSet {
-    let goal =
-        state.monitors().iter().find(|monitor| matches!(monitor.name(), TERMINATION | PROGRESS));
+fn is_goal(property: &str) -> bool {
+    matches!(property, TERMINATION | PROGRESS)
+}
+
+pub(super) fn waiting_in(state: &State) -> ProcessSet {
+    let goal = state.monitors().iter().find(|it| is_goal(it.name()));
     goal.map_or_default(|goal| goal.waiting_processes())
 }
 
-fn commit_index(state: &RunState<AnyProtocol>) -> Option<u32> {
+fn commit_index(state: &State) -> Option<u32> {
     let log = state.protocol().replicated_log(state.engine(), English)?;
     log.holders.iter().map(|replica| replica.commit_index).max()
 }

@@ -1,16 +1,15 @@
 //! Tests the claims behind verdicts: a message that a process waits for must let it progress, and a
 //! value that is claimed to be fixed must stay fixed under faults.
 
-use super::interventions::RequestSpecs;
+use super::interventions::{RequestSpecs, changes_fault_model};
 use super::liveness::{apply_if_possible, heal_all, recover_all, with_single_monitor};
-use super::{Budget, CheckAborted, FalseClaim, interventions};
+use super::safety::decision;
+use super::{Budget, CheckAborted, FalseClaim, State, interventions};
 use bivalent_engine::check::{Value, VerdictClaim, VerdictStatus};
-use bivalent_engine::run::{Protocol, ProtocolText, RunState};
 use bivalent_engine::sim::{
     Action, HONEST_BEHAVIOUR, KeyedRng, LinkQuality, MessageId, ProcessId, ProcessSet,
     ProcessStatus, RecoveredState, RngStream, digest_of,
 };
-use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
 /// The number of possible futures simulated to test each claim of a monitor. Each runs for `STEPS`
@@ -26,8 +25,8 @@ const RECOVERY_INTERVAL: u32 = 30;
 const INTERVENTIONS: u32 = 12;
 
 /// Tries to refute the monitors' current claims about the future.
-pub fn check_claims<P: Protocol + ProtocolText>(
-    now: &RunState<P>,
+pub fn check_claims(
+    now: &State,
     inputs: RequestSpecs,
     budget: &Budget<'_>,
 ) -> Result<(), CheckAborted> {
@@ -56,23 +55,22 @@ pub fn check_claims<P: Protocol + ProtocolText>(
 
 /// Refutes the claim that `who` waits for `from`, if messages from them arrive but never end the
 /// wait.
-fn refute_awaits<P: Protocol>(
-    start: &RunState<P>,
+fn refute_awaits(
+    start: &State,
     claim: VerdictClaim,
     who: ProcessId,
     from: ProcessSet,
     inputs: RequestSpecs,
     budget: &Budget<'_>,
 ) -> Result<Option<String>, CheckAborted> {
-    let is_still_claimed = |run_state: &RunState<P>| {
+    let is_still_claimed = |run_state: &State| {
         let monitors = run_state.monitors().iter();
         monitors.flat_map(|monitor| monitor.claims(run_state.engine())).any(|other| other == claim)
     };
     // With an injected bug, only messages without effect may ever arrive. That does not refute the
     // claim.
     let mut had_effect = false;
-    let state =
-        |run_state: &RunState<P>| digest_of(run_state.engine().configuration().state_of(who));
+    let state = |run_state: &State| digest_of(run_state.engine().configuration().state_of(who));
     for continuation in 0..CONTINUATIONS {
         let mut run_state = start.clone();
         heal_all(&mut run_state);
@@ -129,7 +127,7 @@ fn refute_awaits<P: Protocol>(
 
 /// Makes a quorum of copies of each new message between running processes, which is what a minority
 /// needs if an injected bug counts duplicates. `done` holds the messages that have their copies.
-fn multiply_messages<P: Protocol>(run_state: &mut RunState<P>, done: &mut BTreeSet<MessageId>) {
+fn multiply_messages(run_state: &mut State, done: &mut BTreeSet<MessageId>) {
     let configuration = run_state.engine().configuration();
     let is_up = |p: ProcessId| configuration.state_of(p).status == ProcessStatus::Up;
     let n = configuration.process_count();
@@ -143,7 +141,7 @@ fn multiply_messages<P: Protocol>(run_state: &mut RunState<P>, done: &mut BTreeS
 }
 
 /// Makes all Byzantine processes follow the protocol again.
-fn make_all_honest<P: Protocol>(run_state: &mut RunState<P>) {
+fn make_all_honest(run_state: &mut State) {
     let configuration = run_state.engine().configuration();
     let is_byzantine = |p: &ProcessId| configuration.state_of(*p).behaviour().is_some();
     let byzantine: Vec<ProcessId> = configuration.process_ids().filter(is_byzantine).collect();
@@ -153,9 +151,8 @@ fn make_all_honest<P: Protocol>(run_state: &mut RunState<P>) {
 }
 
 /// True if a process has no timer and its state does not change within `STEPS` steps.
-fn is_idle<P: Protocol>(start: &RunState<P>, who: ProcessId) -> bool {
-    let state =
-        |run_state: &RunState<P>| digest_of(run_state.engine().configuration().state_of(who));
+fn is_idle(start: &State, who: ProcessId) -> bool {
+    let state = |run_state: &State| digest_of(run_state.engine().configuration().state_of(who));
     let mut run_state = start.clone();
     let before = state(start);
     let has_timer = !start.engine().configuration().state_of(who).timers.is_empty();
@@ -164,12 +161,12 @@ fn is_idle<P: Protocol>(start: &RunState<P>, who: ProcessId) -> bool {
 
 /// Disproves the claim that process `who` is stuck, if it finishes unaided under some random
 /// schedule.
-fn refute_stuck<P: Protocol>(
-    start: &RunState<P>,
+fn refute_stuck(
+    start: &State,
     who: ProcessId,
     budget: &Budget<'_>,
 ) -> Result<Option<String>, CheckAborted> {
-    let is_awaited = |run_state: &RunState<P>| {
+    let is_awaited = |run_state: &State| {
         let monitors = run_state.monitors().iter();
         // The claim does not cover a process that crashes meanwhile.
         run_state.engine().configuration().state_of(who).status != ProcessStatus::Up
@@ -194,51 +191,35 @@ fn refute_stuck<P: Protocol>(
 
 /// Disproves the claim that only `value` can be decided, if a process decides another value
 /// although no disk is lost.
-fn refute_binds<P: Protocol + ProtocolText>(
-    start: &RunState<P>,
+fn refute_binds(
+    start: &State,
     value: Value,
     inputs: RequestSpecs,
     budget: &Budget<'_>,
 ) -> Result<Option<String>, CheckAborted> {
     let n = start.engine().configuration().process_count();
+    let is_allowed = |it: &Action| {
+        !changes_fault_model(it) && !matches!(it, Action::Forge(..) | Action::Recover(..))
+    };
     for continuation in 0..CONTINUATIONS {
         budget.spend(STEPS)?;
         let mut rng = KeyedRng::keyed(continuation.into(), RngStream::Workload, 10, 0);
         let mut run_state = start.clone();
         for _ in 0..INTERVENTIONS {
-            let intervention = interventions::random_possible_action(&run_state, inputs, &mut rng)
-                .filter(|intervention| {
-                    !matches!(
-                        intervention,
-                        Action::SetCrashSemantics(_)
-                            | Action::SetFailures(..)
-                            | Action::SetBehaviour(..)
-                            | Action::Forge(..)
-                            | Action::Recover(..)
-                    )
-                });
-            intervention
-                .iter()
-                .for_each(|intervention| apply_if_possible(&mut run_state, intervention));
-            apply_if_possible(
-                &mut run_state,
-                &Action::Recover(ProcessId(rng.below(n)), Some(RecoveredState::Stable)),
-            );
+            let intervention = interventions::random_possible_action(&run_state, inputs, &mut rng);
+            if let Some(intervention) = intervention.filter(is_allowed) {
+                apply_if_possible(&mut run_state, &intervention);
+            }
+            let recovery = Action::Recover(ProcessId(rng.below(n)), Some(RecoveredState::Stable));
+            apply_if_possible(&mut run_state, &recovery);
             (0..rng.below(20)).for_each(|_| _ = run_state.step());
         }
         heal_all(&mut run_state);
         (0..STEPS).for_each(|_| _ = run_state.step());
-        let configuration = run_state.engine().configuration();
-        let other = configuration.process_ids().find_map(|p| {
-            let slot = configuration.state_of(p);
-            let decided = run_state
-                .protocol()
-                .process_summary(&slot.process, &slot.stable, n, Language::English)
-                .decided;
-            decided.filter(|other| *other != value).map(|other| (p, other))
-        });
-        if let Some((p, other)) = other {
-            return Ok(Some(format!("{p} decides {other} on way {continuation}")));
+        for p in run_state.engine().configuration().process_ids() {
+            if let Some(other) = decision(&run_state, p).filter(|other| *other != value) {
+                return Ok(Some(format!("{p} decides {other} on way {continuation}")));
+            }
         }
     }
     Ok(None)

@@ -1,12 +1,11 @@
 //! An independent oracle for safety properties. It uses only the processes' states, inputs and
 //! outputs, never the monitors' state.
 
-use super::FalseClaim;
+use super::{FalseClaim, Machine, State};
 use bivalent_engine::check::{Value, VerdictStatus};
-use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText, TimeMachine};
-use bivalent_engine::sim::{
-    Action, Event, MessageId, Process, ProcessId, RecoveredState, Recovery,
-};
+use bivalent_engine::run::{LoggedEffect, ProtocolText};
+use bivalent_engine::sim::{Action, Event, MessageId, ProcessId, RecoveredState, Recovery};
+use bivalent_protocols::AnyProcess;
 use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS, TERMINATION, VALIDITY, is_assumption};
 use bivalent_wire::words::{Language, VALUE_MARK};
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,10 +40,7 @@ impl SafetyOracle {
     }
 
     /// Records the current step and compares the oracle's verdicts with the monitors'.
-    pub fn check_step<P: Protocol + ProtocolText>(
-        &mut self,
-        machine: &TimeMachine<P>,
-    ) -> Result<(), FalseClaim> {
+    pub fn check_step(&mut self, machine: &Machine) -> Result<(), FalseClaim> {
         self.record_event(machine)?;
         self.record_states(machine);
         let status = |wanted: &str| {
@@ -86,21 +82,18 @@ impl SafetyOracle {
                 });
             }
         }
-        match (self.is_correct && self.assumptions_held).then(|| violated_safety(machine)).flatten()
+        if self.is_correct
+            && self.assumptions_held
+            && let Some(property) = violated_safety(machine)
         {
-            Some(property) => Err(FalseClaim {
-                claim: "the algorithm of the paper",
-                description: format!("{property} is violated, though no rule is broken"),
-            }),
-            None => Ok(()),
+            let description = format!("{property} is violated, though no rule is broken");
+            return Err(FalseClaim { claim: "the algorithm of the paper", description });
         }
+        Ok(())
     }
 
     /// Records the event and the outputs of the current step.
-    fn record_event<P: Protocol + ProtocolText>(
-        &mut self,
-        machine: &TimeMachine<P>,
-    ) -> Result<(), FalseClaim> {
+    fn record_event(&mut self, machine: &Machine) -> Result<(), FalseClaim> {
         let log = machine.log();
         let step = machine.step();
         let outputs = log.effects(step).iter().filter_map(|done| match done {
@@ -149,12 +142,10 @@ impl SafetyOracle {
                 Action::SetCrashSemantics(semantics) if semantics.recovery == Recovery::Amnesia => {
                     self.record_lost_disk(machine)
                 }
-                Action::Recover(p, monitor_state) => {
+                Action::Recover(p, disk) => {
                     let usual =
                         machine.engine().crash_semantics_of(*p).recovery == Recovery::Amnesia;
-                    if monitor_state
-                        .map_or(usual, |monitor_state| monitor_state == RecoveredState::Nothing)
-                    {
+                    if disk.map_or(usual, |disk| disk == RecoveredState::Nothing) {
                         self.lost_disk.insert(*p);
                         self.record_lost_disk(machine);
                     }
@@ -168,21 +159,15 @@ impl SafetyOracle {
 
     /// Records a lost disk. This voids the guarantees, unless the protocol monitors its assumptions
     /// itself.
-    fn record_lost_disk<P: Protocol>(&mut self, machine: &TimeMachine<P>) {
+    fn record_lost_disk(&mut self, machine: &Machine) {
         let mut properties = machine.state().statuses();
         self.assumptions_held &= properties.any(|(name, _)| name == ASSUMPTIONS);
     }
 
-    fn record_states<P: Protocol + ProtocolText>(&mut self, machine: &TimeMachine<P>) {
+    fn record_states(&mut self, machine: &Machine) {
         let configuration = machine.engine().configuration();
-        let n = configuration.process_count();
         for p in configuration.process_ids() {
-            let slot = configuration.state_of(p);
-            let shown = machine
-                .protocol()
-                .process_summary(&slot.process, &slot.stable, n, Language::English)
-                .decided;
-            self.decided.extend(shown.map(|value| (p, value)));
+            self.decided.extend(decision(machine.state(), p).map(|value| (p, value)));
         }
         let Some(log) = machine.protocol().replicated_log(machine.engine(), Language::English)
         else {
@@ -202,10 +187,15 @@ impl SafetyOracle {
     }
 }
 
+/// Returns the decision that the state of a process shows.
+pub fn decision(state: &State, p: ProcessId) -> Option<Value> {
+    let configuration = state.engine().configuration();
+    let (slot, n) = (configuration.state_of(p), configuration.process_count());
+    state.protocol().process_summary(&slot.process, &slot.stable, n, Language::English).decided
+}
+
 /// The first violated safety property, unless a lost disk explains the violation.
-pub fn violated_safety<P: Protocol + ProtocolText>(
-    machine: &TimeMachine<P>,
-) -> Option<&'static str> {
+pub fn violated_safety(machine: &Machine) -> Option<&'static str> {
     let mut properties = machine.state().statuses();
     let (property, _) = properties.find(|(name, status)| {
         *status == VerdictStatus::Violated
@@ -217,10 +207,7 @@ pub fn violated_safety<P: Protocol + ProtocolText>(
 
 /// True if the steps cited as evidence for a violation of `property` include one at which a process
 /// lost its disk.
-fn is_due_to_lost_disk<P: Protocol + ProtocolText>(
-    machine: &TimeMachine<P>,
-    property: &str,
-) -> bool {
+fn is_due_to_lost_disk(machine: &Machine, property: &str) -> bool {
     let forgotten = machine.engine().storage_losses();
     let mut properties =
         machine.properties(Language::English).into_iter().filter(|one| one.name == property);
@@ -229,6 +216,6 @@ fn is_due_to_lost_disk<P: Protocol + ProtocolText>(
             .any(|one| forgotten.iter().any(|(step, _)| one.verdict.witness.contains(step)))
 }
 
-fn is_ignored<P: Process>(done: &[LoggedEffect<P>]) -> bool {
+fn is_ignored(done: &[LoggedEffect<AnyProcess>]) -> bool {
     done.iter().any(|one| matches!(one, LoggedEffect::Ignored(..)))
 }

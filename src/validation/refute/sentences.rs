@@ -1,8 +1,8 @@
 //! Checks generated text: sentences must be complete, and both languages must mention the same
 //! numbers.
 
-use super::FalseClaim;
-use bivalent_engine::run::{MonitoredProperty, Protocol, ProtocolText, Scenario, TimeMachine};
+use super::{FalseClaim, Machine};
+use bivalent_engine::run::{MonitoredProperty, Scenario};
 use bivalent_playground::{Link, open_at_link_step};
 use bivalent_wire::words::Language;
 
@@ -13,8 +13,8 @@ const GAPS: [&str; 16] = [
 ];
 
 /// Checks the explanation of each property at the current step.
-pub fn check_explanations<P: Protocol + ProtocolText>(
-    machine: &TimeMachine<P>,
+pub fn check_explanations(
+    machine: &Machine,
     english: &[MonitoredProperty<'_>],
 ) -> Result<(), FalseClaim> {
     let chinese = machine.properties(Language::Chinese);

@@ -6,9 +6,8 @@
 
 use super::liveness::{heal_all, with_single_monitor};
 use super::safety::violated_safety;
-use super::{Budget, CheckAborted, FalseClaim};
+use super::{Budget, CheckAborted, FalseClaim, Machine, State};
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{Protocol, ProtocolText, RunState, TimeMachine};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::Language;
 
@@ -89,7 +88,7 @@ pub struct StatementChecker {
 
 impl StatementChecker {
     /// Records which processes are down at the current step. Must be called at every step.
-    pub fn record_crashes<P: Protocol>(&mut self, machine: &TimeMachine<P>) {
+    pub fn record_crashes(&mut self, machine: &Machine) {
         let configuration = machine.engine().configuration();
         let down =
             configuration.process_ids().filter(|p| configuration.state_of(*p).status.is_down());
@@ -97,9 +96,9 @@ impl StatementChecker {
     }
 
     /// Checks what a property's explanation says about the current step.
-    pub fn check_current_statements<P: Protocol + ProtocolText>(
+    pub fn check_current_statements(
         &self,
-        machine: &TimeMachine<P>,
+        machine: &Machine,
         property: &str,
         why: &str,
     ) -> Result<(), FalseClaim> {
@@ -115,7 +114,7 @@ impl StatementChecker {
         flaw.map_or(Ok(()), |flaw| Err(false_statement(property, why, &flaw)))
     }
 
-    fn false_state<P: Protocol>(&self, machine: &TimeMachine<P>, why: &str) -> Option<String> {
+    fn false_state(&self, machine: &Machine, why: &str) -> Option<String> {
         let configuration = machine.engine().configuration();
         STATES.iter().find_map(|(subjects, holds)| {
             let named = subjects.named_in(why);
@@ -128,8 +127,8 @@ impl StatementChecker {
 }
 
 /// Checks what a property's explanation predicts.
-pub fn check_predictions<P: Protocol>(
-    now: &RunState<P>,
+pub fn check_predictions(
+    now: &State,
     property: &str,
     why: &str,
     budget: &Budget<'_>,
@@ -148,12 +147,8 @@ pub fn check_predictions<P: Protocol>(
         let steps = (0..steps).take_while(|_| run_state.step()).count();
         let later = run_state.monitors()[0].verdict(run_state.engine(), Language::English);
         if has_bound && later.status == VerdictStatus::Violated {
-            return Err(false_statement(
-                property,
-                why,
-                &format!("it is violated within {steps} steps"),
-            )
-            .into());
+            let flaw = format!("it is violated within {steps} steps");
+            return Err(false_statement(property, why, &flaw).into());
         }
         let configuration = run_state.engine().configuration();
         let freed = blocked_now.without(blocked(&later.why));
@@ -179,7 +174,7 @@ fn blocked(why: &str) -> ProcessSet {
 }
 
 /// Refutes "Some servers have ...; not yet p0 and p1" if no other process is running.
-fn check_some_have<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<String> {
+fn check_some_have(machine: &Machine, why: &str) -> Option<String> {
     let configuration = machine.engine().configuration();
     let named = laggards(why)?;
     let is_other = |p: ProcessId| !named.contains(p) && !configuration.state_of(p).status.is_down();
@@ -201,7 +196,7 @@ fn around_timeliness(why: &str) -> Option<(&str, &str)> {
 
 /// Disproves the statement "messages arrive in time" by finding a lossy network link between two of
 /// the processes that it is about.
-fn untimely_link<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<String> {
+fn untimely_link(machine: &Machine, why: &str) -> Option<String> {
     let (before, after) = around_timeliness(why)?;
     let configuration = machine.engine().configuration();
     let network = machine.engine().network();

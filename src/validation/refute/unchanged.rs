@@ -1,10 +1,10 @@
 //! Checks the claim that an action made no difference, against a replay without that action.
 
-use super::new_request;
+use super::narration::is_running;
 use super::outcomes::{open, waiting_in};
-use bivalent_engine::run::{Intervention, LoggedEffect, ProtocolText, Purpose, RunState, Scenario};
+use super::{State, new_request};
+use bivalent_engine::run::{Intervention, LoggedEffect, ProtocolText, Purpose, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus, Time};
-use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language::English;
@@ -20,7 +20,7 @@ const MIN_DELAY: Time = Time::millis(1);
 /// A run after some steps.
 struct Ending {
     view: RunView,
-    state: RunState<AnyProtocol>,
+    state: State,
     /// The time at which each process that waited at the start has stopped waiting.
     served: BTreeMap<ProcessId, Time>,
     /// The time at which each replica first executes each sequence number after the start.
@@ -46,9 +46,7 @@ pub fn find_difference(
     }
 
     for (key @ (p, sequence), time) in &ours.executed {
-        let process = &ours.view.processes[p.0 as usize];
-        let counts =
-            process.status == ProcessStatus::Up && !process.is_byzantine && Some(*p) != excused;
+        let counts = is_running(&ours.view.processes[p.0 as usize]) && Some(*p) != excused;
         if counts && usual.executed.get(key).is_some_and(|usual| time.since(*usual) >= MIN_DELAY) {
             return Some(format!("{p} executes number {sequence} later"));
         }
@@ -100,9 +98,8 @@ fn changed_table<'a>(ours: &'a RunView, usual: &RunView) -> Option<&'a str> {
         let cells = node.tables.iter().flat_map(|table| &table.rows).flatten();
         Some(cells.map(|cell| (cell.node, cell.text.clone())).collect::<Vec<_>>())
     };
-    let mut running = ours.processes.iter().filter(|it| it.status == ProcessStatus::Up);
-    let changed =
-        running.find(|it| !it.is_byzantine && entries(ours, it.id) != entries(usual, it.id))?;
+    let mut running = ours.processes.iter().filter(|it| is_running(it));
+    let changed = running.find(|it| entries(ours, it.id) != entries(usual, it.id))?;
     Some(&changed.name)
 }
 
