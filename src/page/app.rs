@@ -4,7 +4,7 @@ use crate::context::PageContext;
 use crate::editor::{EditorScreen, recording_bar};
 use crate::glossary::TermDefinition;
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::platform::{browser, focus, listeners, location, media, press};
+use crate::platform::{browser, focus, listeners, media, press};
 use crate::run::announcer::Narrator;
 use crate::screen;
 use crate::session::search::{SearchOptions, search_with};
@@ -20,7 +20,6 @@ use crate::shell::storage::StorageBanner;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
 use crate::state::{Dialog, LayoutAction, LayoutState, PageState, Screen};
-use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
 /// The window event that tells www/boot.js that the visitor has made a move or left the home page.
@@ -34,8 +33,8 @@ pub fn App() -> Html {
         session: (*session).clone(),
         language: state.language,
         values: state.value_names(),
-        catalog: state.navigation.catalog.clone(),
-        is_catalog_unavailable: state.navigation.is_catalog_unavailable,
+        catalog: state.catalog.clone(),
+        is_catalog_unavailable: state.is_catalog_unavailable,
     };
     use_effect_with(page.session.clone(), |session| {
         keyboard::install_shortcuts(session);
@@ -52,7 +51,7 @@ pub fn App() -> Html {
     use_effect_with(state.layout.is_side_by_side, |is_on| LayoutState::save_side_by_side(*is_on));
     let needs_examples = state.run_view().is_some_and(|view| view.program.is_some())
         && state.open_challenge().is_none()
-        && state.navigation.catalog.as_ref().is_some_and(|catalog| catalog.lacks_examples);
+        && state.catalog.as_ref().is_some_and(|catalog| catalog.lacks_examples);
     use_effect_with((page.session.clone(), needs_examples), |(session, is_needed)| {
         if *is_needed {
             session.load_examples();
@@ -131,7 +130,7 @@ pub fn App() -> Html {
             }
             if state.layout.dialog.is_none() { { render_error_toast(&state) } }
             if let Some(failure) = state.failure.clone() {
-                <EngineFailureAlert {failure} link={link(&state)} />
+                <EngineFailureAlert {failure} link={session.current_scenario_url()} />
             }
             if state.layout.is_blacked_out { <div class="black" onclick={light} /> }
             // This comes last because it may be empty. Yew panics if a node is inserted before an
@@ -150,21 +149,12 @@ fn side(state: &PageState) -> Html {
     html! { <SidePanel state={state.clone()} /> }
 }
 
-fn link(state: &PageState) -> AttrValue {
-    // Until a run is open, the scenario that failed is the one in the URL fragment.
-    state.scenario_url().cloned().unwrap_or_else(location::url_fragment).into()
-}
-
 /// Restores the normal layout when the user leaves full screen with the browser's own key.
 fn listen_to_fullscreen(session: &SessionHandle) {
     let session = session.clone();
-    let hear = Closure::<dyn Fn()>::new(move || {
+    listeners::add_permanent_listener("fullscreenchange", move |_: Event| {
         if !media::is_fullscreen() {
             session.dispatch(LayoutAction::Maximize(None));
         }
     });
-    if let Some(document) = browser::document() {
-        document.set_onfullscreenchange(Some(hear.as_ref().unchecked_ref()));
-        hear.forget();
-    }
 }

@@ -19,7 +19,7 @@ pub fn use_answer<I: PartialEq + 'static, T: Clone + PartialEq + 'static>(
     let set_latest = latest.setter();
     use_effect_with(inputs, move |_| {
         let Some(command) = command else { return };
-        session.send_request_then(command, move |answer| {
+        session.send_request_then(command, move |_, answer| {
             if let Some(value) = read(answer) {
                 set_latest.set(Some(value));
             }

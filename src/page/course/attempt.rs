@@ -1,6 +1,6 @@
 //! Grades a program in a worker of its own, which leaves the open run as it is.
 
-use crate::platform::client::WorkerConnection;
+use crate::platform::job::use_worker_result;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, TaskAttempt, TaskWorlds};
 use yew::prelude::*;
@@ -13,38 +13,12 @@ pub fn use_attempt_result(
     task: Option<String>,
     language: Language,
 ) -> Option<Result<TaskWorlds, String>> {
-    let commands = program
-        .clone()
-        .zip(task.clone())
-        .map(|(link, task)| vec![Command::Open { link }, Command::GradeTask { task }]);
-    use_worker_result(program.zip(task), commands, language, |answer, _| match answer {
+    let attempt = program.zip(task);
+    let grade = |(link, task)| vec![Command::Open { link }, Command::GradeTask { task }];
+    let commands = attempt.clone().map(grade);
+    use_worker_result(attempt, commands, language, |answer, _| match answer {
         Answer::TaskGraded(TaskAttempt { solved: true, worlds, .. }) => Some(Ok(worlds)),
         Answer::TaskGraded(attempt) => Some(Err(attempt.refused.unwrap_or_default())),
         _ => None,
     })
-}
-
-/// Runs `commands` in a worker of their own whenever `inputs` or the language change. Returns what
-/// `read` makes of the last answer, or the worker's error, and `None` until then.
-#[hook]
-pub fn use_worker_result<I: PartialEq + 'static, T: Clone + PartialEq + 'static>(
-    inputs: I,
-    commands: Option<Vec<Command>>,
-    language: Language,
-    read: fn(Answer, Language) -> Option<Result<T, String>>,
-) -> Option<Result<T, String>> {
-    let result = use_state_eq(|| None);
-
-    let set_result = result.setter();
-    use_effect_with((inputs, language), move |_| {
-        set_result.set(None);
-        let receive = move |answer| match answer {
-            Ok(answer) => set_result.set(read(answer, language)),
-            Err(why) => set_result.set(Some(Err(why))),
-        };
-        let worker = commands
-            .and_then(|commands| WorkerConnection::for_commands(language, commands, receive));
-        move || drop(worker)
-    });
-    (*result).clone()
 }

@@ -1,11 +1,10 @@
 //! The list of exercises, and the editor of a worksheet made from them or from the user's own
 //! tasks.
 
+use super::authoring::update_draft_callback;
+use super::line_field;
 use super::print::{PrintableWorksheet, short_worksheet_url};
-use crate::components::{
-    Collapsible, IconButton, LinkField, ProtocolProps, event_value, icons, state_setter,
-    text_button,
-};
+use crate::components::{Collapsible, IconButton, LinkField, ProtocolProps, icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::{catalog_notice, use_data};
 use crate::gallery::scenarios::{exercise_button, list_button};
@@ -13,13 +12,13 @@ use crate::gallery::switcher::{ALL_EXERCISES, dialog_link};
 use crate::platform::{location, scroll};
 use crate::session::lesson;
 use crate::share::is_app_local;
-use crate::state::worksheet::WorksheetDraft;
+use crate::state::worksheet::{load_draft, save_draft, toggle_task};
 use crate::state::{Dialog, progress};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ExerciseList, ExerciseTopic, ExerciseView, MAX_TASKS, Question};
+use bivalent_wire::{ExerciseList, ExerciseTopic, ExerciseView, MAX_TASKS, Question, Worksheet};
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
@@ -78,8 +77,8 @@ pub fn AlgorithmExercises(props: &ProtocolProps) -> Html {
 
 /// A button that opens an exercise, and shows its kind, its duration and whether it is done.
 fn open_button(page: &PageContext, exercise: &ExerciseView) -> Html {
-    let (session, opened) = (page.session.clone(), exercise.clone());
-    let onclick = Callback::from(move |_| lesson::open_exercise(&session, &opened));
+    let opened = exercise.clone();
+    let onclick = page.session.callback(move |session| lesson::open_exercise(session, &opened));
     let (kind, minutes) = (exercise.kind_title().say(page.language), exercise.minutes);
     let status = html! {
         <span class="scenario-expect">
@@ -98,11 +97,7 @@ pub fn ExerciseIndex() -> Html {
     let page = &use_page_context();
     let language = page.language;
     let loaded = use_data::<ExerciseList>("exercises", language.tag());
-    let composed = use_state_eq(WorksheetDraft::load);
-    let onchange = state_setter(&composed).reform(|now: WorksheetDraft| {
-        now.save();
-        now
-    });
+    let composed = use_state_eq(load_draft);
     let all: &ExerciseList = match &loaded {
         Ok(all) => all,
         Err(notice) => return notice.clone(),
@@ -112,7 +107,7 @@ pub fn ExerciseIndex() -> Html {
             <section key={title.clone()}>
                 <h3>{ title }</h3>
                 <ul class="plain exercise-list">
-                    { for exercises.iter().map(|one| exercise(page, one, &composed, &onchange)) }
+                    { for exercises.iter().map(|one| exercise(page, one, &composed)) }
                 </ul>
             </section>
         }
@@ -121,7 +116,7 @@ pub fn ExerciseIndex() -> Html {
         <div class="exercises">
             <p class="quiet">{ ABOUT.say(language) }</p>
             if !composed.tasks.is_empty() {
-                { worksheet_editor(language, &composed, all, &onchange) }
+                { worksheet_editor(language, &composed, all) }
             }
             { for all.topics.iter().map(topic) }
             if !composed.tasks.is_empty() { { scroll_to_draft_button(language, composed.tasks.len()) } }
@@ -137,24 +132,33 @@ fn scroll_to_draft_button(language: Language, count: usize) -> Html {
     html! { <p class="to-sheet">{ text_button("button primary", &label, onclick) }</p> }
 }
 
+/// Returns a callback that applies `change` to the worksheet draft, and saves it.
+fn on_change<T>(
+    composed: &UseStateHandle<Worksheet>,
+    change: impl Fn(&mut Worksheet, T) + 'static,
+) -> Callback<T> {
+    update_draft_callback(composed, move |draft, value| {
+        change(draft, value);
+        save_draft(draft);
+    })
+}
+
 /// An exercise's row: a checkbox that adds it to the worksheet and a button that opens it.
 fn exercise(
     page: &PageContext,
     exercise: &ExerciseView,
-    composed: &WorksheetDraft,
-    onchange: &Callback<WorksheetDraft>,
+    draft: &UseStateHandle<Worksheet>,
 ) -> Html {
     let language = page.language;
     let ExerciseView { name, title, link, .. } = exercise;
-    let is_on = composed.tasks.contains(link);
-    let (before, task) = (composed.clone(), link.clone());
-    let ontick = onchange.reform(move |_: Event| before.clone().toggle_task(&task));
+    let (is_on, task) = (draft.tasks.contains(link), link.clone());
+    let ontick = on_change(draft, move |draft, _: Event| toggle_task(draft, &task));
     let label = say!(language, "Put on your sheet: {title}", "加入练习卷：{title}");
     html! {
         <li key={name.clone()}>
             <label class="choice">
                 <input type="checkbox" checked={is_on} aria-label={label} onchange={ontick}
-                    disabled={!is_on && composed.tasks.len() >= MAX_TASKS} />
+                    disabled={!is_on && draft.tasks.len() >= MAX_TASKS} />
             </label>
             { open_button(page, exercise) }
         </li>
@@ -165,22 +169,15 @@ fn exercise(
 /// print view.
 fn worksheet_editor(
     language: Language,
-    composed: &WorksheetDraft,
+    composed: &UseStateHandle<Worksheet>,
     all: &ExerciseList,
-    onchange: &Callback<WorksheetDraft>,
 ) -> Html {
-    let titled = composed.clone();
-    let oninput = onchange.reform(move |event: InputEvent| WorksheetDraft {
-        title: event_value(&event),
-        ..titled.clone()
-    });
+    let ontitle = on_change(composed, |draft, title| draft.title = title);
     let count = composed.tasks.len();
     let task = |(index, link): (usize, &String)| {
-        let up = composed.clone();
-        let gone = composed.clone();
         let removed = link.clone();
-        let onup = onchange.reform(move |_| up.clone().move_task_up(index));
-        let onremove = onchange.reform(move |()| gone.clone().toggle_task(&removed));
+        let onup = on_change(composed, move |draft, _| draft.tasks.swap(index, index - 1));
+        let onremove = on_change(composed, move |draft, ()| toggle_task(draft, &removed));
         html! {
             <li key={link.clone()}>
                 <span>{ question_text(link) }</span>
@@ -197,20 +194,16 @@ fn worksheet_editor(
         composed.title.trim()
     };
     let short = short_worksheet_url(all, &composed.tasks, composed.title.trim());
-    let address =
-        composed.to_url(title).map(|link| short.unwrap_or_else(|| location::page_url() + &link));
+    let link = Worksheet { title: title.to_owned(), tasks: composed.tasks.clone() }.link();
+    let address = link.map(|link| short.unwrap_or_else(|| location::page_url() + &link));
     html! {
         <section class="your-sheet">
             <h3>{ YOUR_SHEET.say(language) }{ " " }<span class="quiet">{ count }</span></h3>
-            <label class="ask-text">
-                { NAME.say(language) }
-                <input type="text" maxlength="100" placeholder={NAME_PLACEHOLDER.say(language)}
-                    value={composed.title.clone()} {oninput} />
-            </label>
+            { line_field(NAME.say(language), &composed.title, Some("100"), Some(NAME_PLACEHOLDER.say(language)), ontitle) }
             <ol>{ for composed.tasks.iter().enumerate().map(task) }</ol>
             if let Some(address) = address {
                 <LinkField title={title.to_owned()} address={address.clone()} />
-                <LocalAddressNotice />
+                { local_address_notice(language) }
                 <Collapsible title={ON_PAPER.say(language)}>
                     <PrintableWorksheet title={title.to_owned()} tasks={composed.tasks.clone()} {address} all={all.clone()} />
                 </Collapsible>
@@ -219,10 +212,8 @@ fn worksheet_editor(
     }
 }
 
-/// The warning that students cannot reach this copy of the app, if that is so.
-#[component]
-pub fn LocalAddressNotice() -> Html {
-    let language = use_page_context().language;
+/// Renders the warning that students cannot reach this copy of the app, if that is so.
+pub fn local_address_notice(language: Language) -> Html {
     html! { if is_app_local() { <p class="share-local">{ LOCAL.say(language) }</p> } }
 }
 
@@ -235,22 +226,16 @@ fn question_text(link: &str) -> String {
 #[component]
 pub fn AddToWorksheet(props: &AddToWorksheetProps) -> Html {
     let language = use_page_context().language;
-    let composed = use_state_eq(WorksheetDraft::load);
+    let composed = use_state_eq(load_draft);
     let is_on = composed.tasks.contains(&props.link);
-    let onclick = {
-        let composed = composed.clone();
-        let link = props.link.clone();
-        Callback::from(move |_: MouseEvent| {
-            let now = WorksheetDraft::load().toggle_task(&link);
-            now.save();
-            composed.set(now);
-        })
-    };
-    html! {
-        <p class="ways-out">
-            <button type="button" class="text-link" {onclick}>{ toggle_label(language, is_on, composed.tasks.len()) }</button>
-        </p>
-    }
+    let label = toggle_label(language, is_on, composed.tasks.len());
+    let link = props.link.clone();
+    let onclick = on_change(&composed, move |draft, _| {
+        // Another tab may have changed the draft.
+        *draft = load_draft();
+        toggle_task(draft, &link);
+    });
+    html! { <p class="ways-out">{ text_button("text-link", &label, onclick) }</p> }
 }
 
 fn toggle_label(language: Language, is_on: bool, count: usize) -> String {

@@ -11,3 +11,18 @@ mod print;
 pub mod proof_figure;
 pub mod question;
 mod worksheet;
+
+use crate::components::on_text;
+use yew::prelude::*;
+
+/// Renders a labelled field for one line of text.
+fn line_field(
+    label: &str,
+    text: &str,
+    maxlength: Option<&'static str>,
+    placeholder: Option<&'static str>,
+    onedit: Callback<String>,
+) -> Html {
+    let oninput = on_text(move |text| onedit.emit(text));
+    html! { <label class="ask-text">{ label }<input type="text" {maxlength} {placeholder} value={text.to_owned()} {oninput} /></label> }
+}

@@ -8,7 +8,7 @@ use crate::platform::{boot, timers};
 use crate::session::SessionHandle;
 use crate::state::{Edit, EditorState, IdentityRc};
 use bivalent_wire::worker::check::{CheckedFigure, TextCheck};
-use bivalent_wire::{Answer, Command, Request};
+use bivalent_wire::{Answer, Command, Request, Response};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -195,25 +195,23 @@ impl Checker {
         let language = self.session.state().language;
         let (answered, failed) = (Rc::downgrade(self), Rc::downgrade(self));
         let progressed = Rc::downgrade(self);
-        WorkerConnection::open_with_progress(
-            language,
-            move |response| {
-                if let Some(checker) = answered.upgrade().filter(|it| it.is_awaited(response.id)) {
-                    checker.receive(response.answer);
-                }
-            },
-            move |percent| {
-                if let Some(checker) = progressed.upgrade().filter(|it| it.is_busy.get()) {
-                    checker.report.dispatch(Progress::Searched(percent));
-                    checker.restart_watchdog();
-                }
-            },
-            move |message| {
-                let is_missing = message == WORKER_NOT_LOADED.say(language);
-                let phase = if is_missing { Phase::Unavailable } else { Phase::Stopped };
-                failed.upgrade().inspect(|checker| checker.end(phase));
-            },
-        )
+        let on_response = Callback::from(move |response: Response| {
+            if let Some(checker) = answered.upgrade().filter(|it| it.is_awaited(response.id)) {
+                checker.receive(response.answer);
+            }
+        });
+        let on_progress = Callback::from(move |percent| {
+            if let Some(checker) = progressed.upgrade().filter(|it| it.is_busy.get()) {
+                checker.report.dispatch(Progress::Searched(percent));
+                checker.restart_watchdog();
+            }
+        });
+        let on_error = Callback::from(move |message: String| {
+            let is_missing = message == WORKER_NOT_LOADED.say(language);
+            let phase = if is_missing { Phase::Unavailable } else { Phase::Stopped };
+            failed.upgrade().inspect(|checker| checker.end(phase));
+        });
+        WorkerConnection::open(language, on_response, on_progress, on_error)
     }
 
     fn is_awaited(&self, request: u32) -> bool {

@@ -1,7 +1,7 @@
 //! The menu of the title: the user's drafts, and files.
 
 use crate::components::text_button;
-use crate::context::use_page_context;
+use crate::context::PageContext;
 use crate::platform::files::download_file;
 use crate::session::{SessionHandle, import};
 use crate::state::drafts::Draft;
@@ -49,15 +49,7 @@ pub fn title(text: &str, language: Language) -> String {
     }
 }
 
-#[derive(PartialEq, Properties)]
-pub struct DraftMenuProps {
-    pub editor: EditorState,
-    pub onclose: Callback<()>,
-}
-
-#[component]
-pub fn DraftMenu(DraftMenuProps { editor, onclose }: &DraftMenuProps) -> Html {
-    let page = &use_page_context();
+pub fn draft_menu(page: &PageContext, editor: &EditorState, onclose: Callback<()>) -> Html {
     let language = page.language;
     let action = |act: Box<dyn Fn(&SessionHandle)>| {
         let session = page.session.clone();

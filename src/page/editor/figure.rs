@@ -35,7 +35,7 @@ impl Position {
     /// Opens the run in the workbench, at this step.
     pub fn open_in_workbench(self, session: &SessionHandle, figure: &CheckedFigure) {
         session.open_in_workbench(&self.track_of(figure).link);
-        session.send_request_quietly(Command::Seek { step: self.step }, |_| {});
+        session.send_request_quietly(Command::Seek { step: self.step }, |_, _| {});
     }
 }
 

@@ -31,7 +31,7 @@ pub fn start(session: &SessionHandle, figure: &CheckedFigure, position: Position
 
     session.open_in_workbench(&original);
     // A history has no steps, and refuses this.
-    session.send_request_quietly(Command::WhatIf(WhatIfCommand::Rewind { step }), |_| {});
+    session.send_request_quietly(Command::WhatIf(WhatIfCommand::Rewind { step }), |_, _| {});
     let recording = Recording { original, inherited: inherited.collect() };
     session.dispatch(FigureAction::Record(Some(recording)));
 }
@@ -39,16 +39,15 @@ pub fn start(session: &SessionHandle, figure: &CheckedFigure, position: Position
 fn finish(session: &SessionHandle, recording: Recording) {
     session.pause();
     let record = WhatIfCommand::Record { original: recording.original };
-    let editing = session.clone();
-    session.send_request_then(Command::WhatIf(record), move |answer| {
+    session.send_request_then(Command::WhatIf(record), move |session, answer| {
         let Answer::WhatIf(what_if) = answer else { return };
         let lines: String =
             recording.inherited.iter().chain([what_if]).map(what_if_lines).collect();
-        editing.return_to_editor();
+        session.return_to_editor();
 
-        let text = editing.state().editor.text.clone();
+        let text = session.state().editor.text.clone();
         let (text, selection) = insertions::what_if(&text, &lines, &what_if.question);
-        editing.edit_text(text, Edit::Inserted(selection));
+        session.edit_text(text, Edit::Inserted(selection));
     });
 }
 

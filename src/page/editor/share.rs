@@ -6,8 +6,8 @@ use crate::components::Dialog;
 use crate::context::use_page_context;
 use crate::platform::client::WORKER_NOT_LOADED;
 use crate::platform::location;
-use crate::share::preview::{address_at, find_case_page, use_preview_page};
-use crate::share::{FilePanel, OfferedLink, Recorded, SharePanel, SharedFigure, state_checkbox};
+use crate::share::preview::{address_at, use_case_page, use_preview_page};
+use crate::share::{OfferedLink, Recorded, SharePanel, SharedFigure, file_panel, state_checkbox};
 use crate::state::{EditorState, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
@@ -60,18 +60,16 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
     // An edited case keeps its title, but its poster would show another program.
     let preview = use_preview_page(start, None, language);
     let has_case_page = *is_case && !location::is_single_file();
-    let case_page = use_case_page(has_case_page.then(|| editor.text.clone()), language);
+    let case_text = has_case_page.then(|| editor.text.to_string());
+    let case_page = use_case_page(case_text, str::eq, language);
     let app_address = |link: &str| address_at(preview, location::page_url() + link);
 
     let title_with_fix = title_with_fix(&figure.title, editor, check, language);
     let (title, address, about) = if *is_case {
         let fix = editor.fix.as_ref().map_or_default(|fix| format!("#{fix}"));
         let address = case_page.map(|page| format!("{}{page}{fix}", location::base_url()));
-        (
-            title_with_fix,
-            address.unwrap_or_else(|| app_address(&page.session.editor_link())),
-            ABOUT_CASE,
-        )
+        let address = address.unwrap_or_else(|| app_address(&page.session.editor_link()));
+        (title_with_fix, address, ABOUT_CASE)
     } else if *omits_editor && !figure.link.is_empty() {
         (figure.title.clone(), app_address(&figure.link), ABOUT_FIGURE)
     } else {
@@ -82,11 +80,9 @@ pub fn EditorShare(EditorShareProps { editor, check, is_case }: &EditorShareProp
     let choice =
         html! { if has_choice { { state_checkbox(ONLY_FIGURE.say(language), &omits_editor) } } };
 
-    let data = html! {
-        <FilePanel result={Some(Ok(text_file(editor.text.to_string())))}>
-            <p>{ ABOUT_TEXT.say(language) }</p>
-        </FilePanel>
-    };
+    let result = Some(Ok(text_file(editor.text.to_string())));
+    let options = html! { <p>{ ABOUT_TEXT.say(language) }</p> };
+    let data = file_panel(&result, None, options, Html::default(), language);
     let is_case = *is_case;
     let onclose = move |()| {
         page.session.dispatch(LayoutAction::Close);
@@ -145,16 +141,4 @@ fn title_with_fix(
         }
         _ => title.clone(),
     }
-}
-
-/// Returns the path of the page of the case with this text, once the list of cases has arrived.
-#[hook]
-fn use_case_page(text: Option<AttrValue>, language: Language) -> Option<String> {
-    let page = use_state_eq(|| None);
-    let set_page = page.setter();
-    use_effect_with((text, language), move |(text, _)| {
-        let Some(text) = text.clone() else { return };
-        find_case_page(language, move |case| *case.text == *text, set_page);
-    });
-    (*page).clone()
 }

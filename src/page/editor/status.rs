@@ -3,10 +3,11 @@
 use super::check::{Check, Checker, Phase};
 use super::figure::search_longer;
 use super::insertions;
+use super::toolbar::inserting;
 use crate::components::{icons, text_button, with_code};
 use crate::context::PageContext;
 use crate::session::SessionHandle;
-use crate::state::{Edit, EditorAction, EditorState, Storage};
+use crate::state::{EditorAction, EditorState, Storage};
 use bivalent_wire::link::fragment::FragmentError;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, capitalize};
 use bivalent_wire::worker::check::{CheckResult, TextCheck};
@@ -139,14 +140,13 @@ fn of_answer(session: &SessionHandle, answer: &TextCheck, language: Language) ->
         CheckResult::NoProperty | CheckResult::Shown => ("", icons::play()),
         CheckResult::Pending => return Status::default(),
     };
-    let editing = session.clone();
     let button = match (answer.result, answer.line, &answer.start) {
         (_, Some(line), _) => {
-            let go = move |_| {
-                let text = editing.state().editor.text.clone();
-                editing.dispatch(EditorAction::Select(insertions::end_of_line(&text, line)));
-            };
-            Some((GO_TO_LINE, Callback::from(go)))
+            let go = session.callback(move |session| {
+                let end = insertions::end_of_line(&session.state().editor.text, line);
+                session.dispatch(EditorAction::Select(end));
+            });
+            Some((GO_TO_LINE, go))
         }
         (CheckResult::NotProved, _, Some(start)) if !answer.is_exhausted => {
             let start = start.clone();
@@ -155,12 +155,8 @@ fn of_answer(session: &SessionHandle, answer: &TextCheck, language: Language) ->
         (CheckResult::NoProperty, ..)
             if answer.converted.is_none() && has_listed_program(session) =>
         {
-            let add = move |_| {
-                let (text, selection) =
-                    insertions::property(&editing.state().editor.text, language);
-                editing.edit_text(text, Edit::Inserted(selection));
-            };
-            Some((ADD_PROPERTY, Callback::from(add)))
+            let add = move |text: &str| insertions::property(text, language);
+            Some((ADD_PROPERTY, inserting(session, add)))
         }
         _ => None,
     };

@@ -1,7 +1,7 @@
 //! The row above the editor: the title with its drafts, and the way to the workbench.
 
 use super::check::Check;
-use super::drafts::{DraftMenu, title};
+use super::drafts::{draft_menu, title};
 use super::figure::Position;
 use super::text::EditorPaneProps;
 use crate::components::{Popover, icons, state_setter, text_button};
@@ -35,7 +35,7 @@ pub fn TitleRow(EditorPaneProps { editor, check, position }: &EditorPaneProps) -
         <div class="editor-title">
             <h1 class="hidden" tabindex="-1">{ &title }</h1>
             <Popover class="tool editor-drafts has-menu" icon={icons::chevron_down()} label={title} is_open={*is_open} ontoggle={ontoggle.clone()}>
-                <DraftMenu editor={editor.clone()} onclose={ontoggle.reform(|()| false)} />
+                if *is_open { { draft_menu(page, editor, ontoggle.reform(|()| false)) } }
             </Popover>
             <p class="editor-saved">{ (editor.storage == Storage::Saved).then(|| SAVED.say(language)) }</p>
             { workbench_button(page, check, *position) }

@@ -4,7 +4,7 @@ use super::check::Check;
 use super::figure::Position;
 use super::insertions::{self, Inserted};
 use super::{directives, recording, text};
-use crate::components::{Popover, icons, state_setter};
+use crate::components::{Popover, icons, state_setter, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::{ManualPage, manual_links};
 use crate::session::SessionHandle;
@@ -92,20 +92,21 @@ fn add_button(page: &PageContext, label: Phrase, onclick: Option<Callback<MouseE
     }
 }
 
-fn inserting(
+/// Returns a handler that replaces the editor's text with what `insert` makes of it.
+pub fn inserting(
     session: &SessionHandle,
-    insert: impl Fn() -> Inserted + 'static,
+    insert: impl Fn(&str) -> Inserted + 'static,
 ) -> Callback<MouseEvent> {
     session.callback(move |session| {
-        let (text, selection) = insert();
+        let (text, selection) = insert(&session.state().editor.text);
         session.edit_text(text, Edit::Inserted(selection));
     })
 }
 
 fn add_fix(page: &PageContext, props: &ToolbarProps) -> Option<Callback<MouseEvent>> {
-    let (text, language) = (props.text.clone(), page.language);
-    let has_program = insertions::has_program(&text);
-    has_program.then(|| inserting(&page.session, move || insertions::fix(&text, language)))
+    let language = page.language;
+    let has_program = insertions::has_program(&props.text);
+    has_program.then(|| inserting(&page.session, move |text| insertions::fix(text, language)))
 }
 
 /// Returns the text as a block that has a place for further lines.
@@ -122,7 +123,7 @@ fn add_note(page: &PageContext, props: &ToolbarProps) -> Option<Callback<MouseEv
     let figure =
         props.check.current_figure().filter(|_| position.track == 0 && position.step > 0)?;
     let (name, text) = (position.step_of(figure)?.name.clone(), text_with_header(props)?);
-    Some(inserting(&page.session, move || insertions::note(&text, &name, language)))
+    Some(inserting(&page.session, move |_| insertions::note(&text, &name, language)))
 }
 
 fn add_caption(page: &PageContext, props: &ToolbarProps) -> Option<Callback<MouseEvent>> {
@@ -134,7 +135,7 @@ fn add_caption(page: &PageContext, props: &ToolbarProps) -> Option<Callback<Mous
     // A directive keeps the text valid Mermaid.
     if let Some((line, _)) = step.lines.filter(|_| answer.program.is_none() && position.track == 0)
     {
-        let insert = move || directives::insert(&text, Some(line), "@caption", language);
+        let insert = move |_: &str| directives::insert(&text, Some(line), "@caption", language);
         return Some(inserting(&page.session, insert));
     }
     // The what-ifs of a built-in scenario have no lines.
@@ -144,7 +145,7 @@ fn add_caption(page: &PageContext, props: &ToolbarProps) -> Option<Callback<Mous
 
     // Written captions replace all generated ones, unless these lines keep them.
     let text = insertions::with_lines(&text, position.track, &position.track_of(figure).generated);
-    let insert = move || insertions::caption(&text, position.track, &step.name, language);
+    let insert = move |_: &str| insertions::caption(&text, position.track, &step.name, language);
     Some(inserting(&page.session, insert))
 }
 
@@ -158,11 +159,10 @@ fn record_what_if(session: &SessionHandle, props: &ToolbarProps) -> Option<Callb
 fn directive_menu(page: &PageContext, close: &Callback<()>) -> Html {
     let language = page.language;
     let row = |(directive, about): (&'static str, Phrase)| {
-        let (session, close) = (page.session.clone(), close.clone());
-        let onclick = inserting(&page.session, move || {
+        let close = close.clone();
+        let onclick = inserting(&page.session, move |text| {
             close.emit(());
-            let text = session.state().editor.text.clone();
-            directives::insert(&text, text::cursor_line(), directive, language)
+            directives::insert(text, text::cursor_line(), directive, language)
         });
         html! { <button type="button" class="row" {onclick}><code translate="no">{ directive }</code><small>{ about.say(language) }</small></button> }
     };
@@ -190,7 +190,7 @@ fn Examples(ExamplesProps { onchoose }: &ExamplesProps) -> Html {
     let row = |title: String, text: String| {
         let session = page.session.clone();
         let onclick = onchoose.reform(move |_| session.open_text(&text));
-        html! { <button type="button" class="row" {onclick}>{ title }</button> }
+        text_button("row", &title, onclick)
     };
     let first = page.session.first_example().text;
     html! {

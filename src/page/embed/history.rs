@@ -26,14 +26,13 @@ pub fn history_parts(embed: &EmbedContext<'_>, view: &IdentityRc<HistoryView>) -
         (false, true) => figure.captions.last().map(|last| caption(&last.text)),
         (false, false) => None,
     };
+    let chips = shown().map(|verdict| verdict_chip((verdict.status, verdict.title.clone())));
     EmbedParts {
         pictures: vec![html! {
             <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
         }],
         caption: what_if_comparison(embed.state).or(sentence).unwrap_or_default(),
-        properties: shown()
-            .map(|verdict| verdict_chip((verdict.status, verdict.title.clone())))
-            .collect(),
+        properties: chips.collect(),
         ..EmbedParts::default()
     }
 }

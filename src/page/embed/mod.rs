@@ -69,11 +69,11 @@ impl EmbedControls {
         }
     }
 
-    fn name(self) -> &'static str {
+    fn class(self) -> &'static str {
         match self {
-            Self::None => "none",
-            Self::Min => "min",
-            Self::Full => "full",
+            Self::None => "controls-none",
+            Self::Min => "controls-min",
+            Self::Full => "controls-full",
         }
     }
 }
@@ -129,19 +129,16 @@ pub fn Embed() -> Html {
     use_effect_with((state.language, state.theme), |(language, theme)| {
         apply_preferences(*language, *theme)
     });
-    use_effect_with(session.clone(), {
-        let current_options = current_options.setter();
-        move |session| {
-            let session = session.clone();
-            listeners::add_permanent_listener(script::RELOAD_SETTINGS_EVENT, move |_: Event| {
-                let options = EmbedOptions::from_url();
-                current_options.set(options);
-                session.dispatch(PageAction::SetTheme(options.theme));
-                if session.state().language != preferred_language() {
-                    session.set_language(preferred_language());
-                }
-            });
-        }
+    use_effect_with(session.clone(), move |session| {
+        let session = session.clone();
+        listeners::add_permanent_listener(script::RELOAD_SETTINGS_EVENT, move |_: Event| {
+            let options = EmbedOptions::from_url();
+            current_options.set(options);
+            session.dispatch(PageAction::SetTheme(options.theme));
+            if session.state().language != preferred_language() {
+                session.set_language(preferred_language());
+            }
+        });
     });
 
     let place = use_node_ref();
@@ -186,30 +183,24 @@ pub fn Embed() -> Html {
     let in_view = use_in_view(&place);
     let waits = use_mut_ref(|| options.autoplay);
     let is_there = state.run_view().is_some();
-    use_effect_with((in_view, is_there), {
-        let session = session.clone();
-        move |(in_view, is_there)| {
-            if *in_view && *is_there && waits.take() {
-                session.play();
-            } else if !*in_view && !session.state().playback.is_paused() {
-                *waits.borrow_mut() = true;
-                session.pause();
-            }
+    use_effect_with((session.clone(), in_view, is_there), move |(session, in_view, is_there)| {
+        if *in_view && *is_there && waits.take() {
+            session.play();
+        } else if !*in_view && !session.state().playback.is_paused() {
+            *waits.borrow_mut() = true;
+            session.pause();
         }
     });
-
-    use_effect_with(state.toast.as_ref().map(|(number, _)| *number), {
-        let session = session.clone();
-        move |number| {
-            // If nothing could be opened, the error stays: it is the only content.
-            if let Some(number) = number.filter(|_| is_open) {
-                session.dismiss_toast_later(number);
-            }
+    let toast = state.toast.as_ref().map(|(number, _)| *number);
+    use_effect_with((session.clone(), toast), move |(session, toast)| {
+        // If nothing could be opened, the error stays: it is the only content.
+        if let Some(number) = toast.filter(|_| is_open) {
+            session.dismiss_toast_later(number);
         }
     });
 
     let embed = EmbedContext {
-        session: &session,
+        page: &context,
         state: &state,
         figure: &figure,
         story,
@@ -223,14 +214,13 @@ pub fn Embed() -> Html {
     let parts = state.document.as_ref().map(|document| {
         let parts = match document {
             Document::Run(view) => run::run_parts(&embed, view, &tab),
-            Document::Overlay(overlay) => overlay_parts(&context, &embed, overlay),
+            Document::Overlay(overlay) => overlay_parts(&embed, overlay),
             Document::History(view) => history::history_parts(&embed, view),
         };
         parts.render(&embed, document, first_version.borrow().clone())
     });
     let title = state.run_view().map(|view| view.title.clone());
-    let controls = format!("controls-{}", options.controls.name());
-    let class = classes!("embed", controls, options.readonly.then_some("readonly"));
+    let class = classes!("embed", options.controls.class(), options.readonly.then_some("readonly"));
     html! {
         <ContextProvider<PageContext> context={context.clone()}>
             <main ref={place} {class} aria-label={title}>
@@ -254,7 +244,7 @@ pub fn Embed() -> Html {
 /// The input of every part of an embed.
 #[derive(Clone, Copy)]
 struct EmbedContext<'a> {
-    session: &'a SessionHandle,
+    page: &'a PageContext,
     state: &'a PageState,
     figure: &'a Figure,
     /// The story of the author's run, while that run is open.
@@ -303,7 +293,7 @@ impl EmbedParts {
             && options.controls != EmbedControls::None
             && (embed.is_authors || question.is_some());
         let back = first.filter(|_| question.is_none()).map(|version| {
-            let onclick = embed.session.callback(move |session| {
+            let onclick = embed.page.session.callback(move |session| {
                 session.dispatch(PageAction::ResetSelection);
                 session.execute_command(version.restore());
                 start.inspect(|step| session.seek(*step));
@@ -311,7 +301,8 @@ impl EmbedParts {
             text_button("chip embed-back", BACK_TO_AUTHOR.say(language), onclick)
         });
         let to_fixes = options.attacked.map(|_| {
-            html! { <button type="button" class="chip embed-back" onclick={|_| script::emit_back()}>{ BACK_TO_FIXES.say(language) }</button> }
+            let onclick = Callback::from(|_| script::emit_back());
+            text_button("chip embed-back", BACK_TO_FIXES.say(language), onclick)
         });
         // The reader has seen the story already.
         let query =
@@ -319,19 +310,16 @@ impl EmbedParts {
         let layout = if self.is_side_by_side { "is-beside" } else { "is-upright" };
         let (head_tabs, card_tabs) =
             if self.has_one_row { (None, Some(self.tabs)) } else { (Some(self.tabs), None) };
+        let pictures = self.pictures.into_iter().map(|it| card::picture(it, options.readonly));
         let card = Card {
             class: classes!(
-                (self.pictures.len() > 1).then_some(layout),
+                (pictures.len() > 1).then_some(layout),
                 self.has_one_row.then_some("has-one-row"),
                 embed.figure.properties.is_some().then_some("has-named-properties")
             ),
             tools: html! { <>{ card_tabs }{ self.hints }</> },
             properties: self.properties,
-            pictures: self
-                .pictures
-                .into_iter()
-                .map(|it| card::picture(it, options.readonly))
-                .collect(),
+            pictures: pictures.collect(),
             warnings: self.warnings,
             sentence: self.caption,
             track: self.controls,
@@ -350,7 +338,7 @@ impl EmbedParts {
                 // The injected bugs may give away the answer.
                 if !state.course.has_unanswered_question() { { self.faults } }
                 { card.render() }
-                if has_what_ifs { { what_if_buttons(embed.session, state) } }
+                if has_what_ifs { { what_if_buttons(&embed.page.session, state) } }
             </>
         }
     }
@@ -360,12 +348,8 @@ fn caption(text: &str) -> Html {
     html! { <div aria-live="polite"><Sentence text={text.to_owned()} /></div> }
 }
 
-fn overlay_parts(
-    page: &PageContext,
-    embed: &EmbedContext<'_>,
-    overlay: &OverlayState,
-) -> EmbedParts {
-    let language = page.language;
+fn overlay_parts(embed: &EmbedContext<'_>, overlay: &OverlayState) -> EmbedParts {
+    let (page, language) = (embed.page, embed.page.language);
     let view = &overlay.view;
     let authors = embed.figure.captions.last().filter(|_| embed.is_authors);
     let text = authors.map_or_else(|| embedded::status_text(language, view), |it| it.text.clone());
@@ -375,11 +359,8 @@ fn overlay_parts(
     let replay = bug.map(|bug| {
         let restore =
             Command::Set { parameter: bug.parameter.clone(), value: bug.restored.clone() };
-        text_button(
-            "button primary",
-            REPLAY_WITH_RULE.say(language),
-            embed.session.on_command(restore),
-        )
+        let onclick = page.session.on_command(restore);
+        text_button("button primary", REPLAY_WITH_RULE.say(language), onclick)
     });
     EmbedParts {
         faults: fault_lines(None, &view.broken_rules, language),

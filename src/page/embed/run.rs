@@ -4,7 +4,7 @@ use super::attack::explain_failure;
 use super::{EmbedContext, EmbedControls, EmbedParts, NARROW_WIDTH, YOUR_TURN};
 use crate::components::fitted::look;
 use crate::components::sentence::Sentence;
-use crate::components::{IconButton, icons, session_button};
+use crate::components::{command_button, icons, session_button};
 use crate::figure::evidence::evidence;
 use crate::figure::faults::fault_lines;
 use crate::figure::picture::{PictureTab, picture_tabs, render_picture};
@@ -147,7 +147,7 @@ pub fn run_parts(
 }
 
 fn sentence(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> Option<Html> {
-    let EmbedContext { session, state, options, .. } = *embed;
+    let EmbedContext { page, state, options, .. } = *embed;
     let is_at_offers = state.figure.invitation.as_ref().is_some_and(|it| it.step == view.step);
     let place = Place {
         captions,
@@ -163,7 +163,7 @@ fn sentence(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> 
             // The outcome of a reader's move stays while an endless run plays on, so it gets its room.
             let stays = matches!(line, Line::Outcome(_)) && !embed.is_authors;
             let is_passing = state.playback.is_passing() && !stays;
-            let children = run_button(session, view, button);
+            let children = run_button(&page.session, view, button);
             Some(html! { <Sentence {is_passing} {children} ..wording(state, view, &line) /> })
         }
     }
@@ -190,7 +190,7 @@ fn invitation(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
         let accepted = offer.clone();
         let accept = move |session: &SessionHandle| session.accept_offer(&accepted);
         let label = html! { <>{ &offer.label }<small>{ &offer.difference }</small></> };
-        session_button(embed.session, "button what-if offer", label, accept)
+        session_button(&embed.page.session, "button what-if offer", label, accept)
     };
 
     // The invitation has gone back from the failure that the reader has just seen.
@@ -198,24 +198,22 @@ fn invitation(embed: &EmbedContext<'_>, view: &RunView) -> Option<Html> {
     Some(html! {
         <Sentence headline={YOUR_TURN.say(language)} text={hint.say(language)}>
             { for invitation.offers.iter().map(button) }
-            { run_button(embed.session, view, fails.then_some(Button::ReplayWithRule)) }
+            { run_button(&embed.page.session, view, fails.then_some(Button::ReplayWithRule)) }
         </Sentence>
     })
 }
 
 /// Renders the track, with the buttons that the attribute `controls` asks for.
 fn controls(embed: &EmbedContext<'_>, view: &RunView, captions: &[StepNote]) -> Html {
-    let (session, language) = (embed.session, embed.state.language);
+    let (session, language) = (&embed.page.session, embed.state.language);
     let steps = range(embed, view);
     let (first, last) = (*steps.start(), *steps.end());
     let (is_first, is_last) = (view.step <= first, view.step >= last);
     let is_over = view.quiescent || (is_last && embed.played_end.is_some());
     let is_full = embed.options.controls == EmbedControls::Full;
     let can_act = !embed.options.readonly;
-    let button = |icon: Html, label: Phrase, command: Command, disabled: bool| {
-        let onclick = session.on_command(command);
-        html! { <IconButton {icon} label={label.say(language)} {disabled} {onclick} /> }
-    };
+    let button =
+        |icon, label, command, is_off| command_button(embed.page, icon, label, command, is_off);
     html! {
         <>
             { play_button(session, language) }

@@ -18,7 +18,7 @@ pub fn use_story(
     let set_story = story.setter();
     use_effect_with((link, end, page.language), move |(link, ..)| {
         let Some(link) = link.clone() else { return set_story.set(None) };
-        page.session.send_request_then(Command::Story { link, end }, move |answer| {
+        page.session.send_request_then(Command::Story { link, end }, move |_, answer| {
             if let Answer::Story(story) = answer {
                 set_story.set(Some(IdentityRc::new((**story).clone())));
             }

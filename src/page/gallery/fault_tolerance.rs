@@ -1,8 +1,8 @@
 //! The table of which protocol tolerates which failure model. Each cell links to a run.
 
 use super::data::use_data;
-use super::scenarios::on_open_scenario;
-use crate::components::icons;
+use super::scenarios::{described, on_open_scenario};
+use crate::components::{icons, session_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
@@ -49,8 +49,7 @@ pub fn FailureTable(props: &FailureTableProps) -> Html {
     let theme = if shade == ColourTheme::Dark { "dark" } else { "light" };
     let thumbnails = use_data::<Vec<String>>("thumbnails", theme);
     let thumbnails = thumbnails.as_ref().map_or(&[][..], |all| all.as_slice());
-    let rows = use_data::<Vec<FailureRow>>("tolerance", language.tag());
-    let rows = match rows {
+    let rows = match use_data::<Vec<FailureRow>>("tolerance", language.tag()) {
         Ok(rows) => rows,
         Err(notice) => return notice,
     };
@@ -67,13 +66,10 @@ pub fn FailureTable(props: &FailureTableProps) -> Html {
 
 /// Renders a button that opens the table of which protocol tolerates which fault.
 pub fn open_table_button(page: &PageContext) -> Html {
-    let onclick = page.session.on_dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
-    html! {
-        <button type="button" class="scenario to-failures" {onclick}>
-            <span class="scenario-title">{ FAULT_TABLE_TITLE.say(page.language) }</span>
-            <span class="scenario-about">{ SHORT.say(page.language) }</span>
-        </button>
-    }
+    let content = described(FAULT_TABLE_TITLE.say(page.language), SHORT.say(page.language));
+    session_button(&page.session, "scenario to-failures", content, |session| {
+        session.dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
+    })
 }
 
 fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option<usize>>) -> Html {

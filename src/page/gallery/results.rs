@@ -2,7 +2,7 @@
 
 use super::data::use_data;
 use super::filter::{Found, Query};
-use super::scenarios::{list_button, open_scenario};
+use super::scenarios::{described, list_button, open_scenario};
 use super::switcher::open_dialog;
 use crate::components::{on_set, text_button};
 use crate::context::{PageContext, use_page_context};
@@ -136,10 +136,7 @@ fn result(page: &PageContext, entry: &SearchEntry) -> Html {
                     <span class="scenario-about">{ about }</span>
                 </div>
             } else if kind == EntryKind::Case {
-                <a class="scenario" href={case_address(&entry.target, page.language)}>
-                    <span class="scenario-title">{ title }</span>
-                    <span class="scenario-about">{ about }</span>
-                </a>
+                <a class="scenario" href={case_address(&entry.target, page.language)}>{ described(title, about) }</a>
             } else {
                 { list_button(title, about, context, false, onclick) }
             }

@@ -105,12 +105,8 @@ fn rows<'a>(
     if !props.only_bugs || bugs.is_empty() {
         for &scenario in &scenarios {
             let bug = bugs.iter().copied().find(|bug| shows(scenario, bug));
-            rows.push(Row {
-                topic: &scenario.idea,
-                title: &scenario.title,
-                scenario: Some(scenario),
-                bug,
-            });
+            let (topic, title) = (&scenario.idea, &scenario.title);
+            rows.push(Row { topic, title, scenario: Some(scenario), bug });
         }
     }
 
@@ -173,13 +169,8 @@ fn entry(page: &PageContext, props: &ScenarioListProps, row: &Row<'_>) -> Html {
             let onclick = on_open_scenario(page, &scenario.link);
             let verdicts =
                 html! { <span class="scenario-expect">{ expectations(page, scenario) }</span> };
-            list_button(
-                row.title,
-                &scenario.about,
-                verdicts,
-                row.is_scenario(&props.current),
-                onclick,
-            )
+            let is_current = row.is_scenario(&props.current);
+            list_button(row.title, &scenario.about, verdicts, is_current, onclick)
         }
         None => html! { <span class="bug-title">{ row.title }</span> },
     };
@@ -197,11 +188,14 @@ pub fn list_button(
 ) -> Html {
     html! {
         <button type="button" class="scenario" {onclick} aria-current={is_current.then_some("true")}>
-            <span class="scenario-title">{ title.to_owned() }</span>
-            <span class="scenario-about">{ about.to_owned() }</span>
-            { details }
+            { described(title, about) }{ details }
         </button>
     }
+}
+
+/// Renders the title and the description of a list's entry.
+pub(super) fn described(title: &str, about: &str) -> Html {
+    html! { <><span class="scenario-title">{ title }</span><span class="scenario-about">{ about }</span></> }
 }
 
 /// A button that opens the protocol's programming exercise, if it has one.
@@ -231,11 +225,8 @@ fn expectations(page: &PageContext, scenario: &ScenarioView) -> Html {
     let tag = |verdict: VerdictStatus, words: String| {
         html! { <span class="expected">{ icons::verdict(verdict) }{ words }</span> }
     };
-    let mut news = scenario
-        .expect
-        .iter()
-        .filter(|expected| expected.verdict != VerdictStatus::Holds)
-        .peekable();
+    let mut news =
+        scenario.expect.iter().filter(|it| it.verdict != VerdictStatus::Holds).peekable();
     if news.peek().is_none() {
         return tag(VerdictStatus::Holds, texts::ALL_PROPERTIES_HOLD_TEXT.say(language).to_owned());
     }

@@ -2,7 +2,7 @@
 
 use super::TERM_CLASS;
 use crate::context::use_page_context;
-use crate::platform::{browser, focus, media};
+use crate::platform::{browser, focus, media, press};
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -17,15 +17,12 @@ pub fn TermDefinition() -> Html {
     let open = use_state_eq(|| None::<Element>);
     let node = use_node_ref();
     let setter = open.setter();
-    use_effect_with((*open).clone(), {
-        let node = node.clone();
-        move |term| {
-            if let (Some(term), Some(popover)) = (term, node.cast::<HtmlElement>()) {
-                place(&popover, term);
-            }
-            let term = term.clone();
-            listen(Closure::new(move |event: Event| setter.set(next_term(&event, term.as_ref()))))
+    use_effect_with(((*open).clone(), node.clone()), move |(term, node)| {
+        if let (Some(term), Some(popover)) = (term, node.cast::<HtmlElement>()) {
+            place(&popover, term);
         }
+        let term = term.clone();
+        listen(Closure::new(move |event: Event| setter.set(next_term(&event, term.as_ref()))))
     });
     let index = open.as_ref().and_then(|term| term.get_attribute("data-term")?.parse().ok());
     let term = index.and_then(|index: usize| page.catalog.as_ref()?.terms.get(index));
@@ -63,9 +60,7 @@ fn next_term(event: &Event, open: Option<&Element>) -> Option<Element> {
         let stays = match event.type_() == "scroll" {
             // Lists elsewhere scroll during playback.
             true => target.is_some_and(|it| !it.contains(open.map(AsRef::as_ref))),
-            false => {
-                target.is_some_and(|it| it.closest(".definition").is_ok_and(|it| it.is_some()))
-            }
+            false => press::is_target_within(event, ".definition"),
         };
         return if stays { open.cloned() } else { term.filter(|term| Some(term) != open) };
     };

@@ -1,7 +1,7 @@
 //! The window, its document and the navigator.
 
 use std::cell::OnceCell;
-use wasm_bindgen::{JsValue, closure::Closure};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Document, Element, HtmlElement, Window};
 
 /// Returns the window. A page always has one, a native test has none, and workers never call this.
@@ -73,21 +73,15 @@ pub fn set_style(element: &HtmlElement, property: &str, value: &str) {
 }
 
 /// Copies `text` to the clipboard and calls `on_done` with true on success.
-pub fn copy_to_clipboard(text: &str, on_done: impl Fn(bool) + Clone + 'static) {
+pub fn copy_to_clipboard(text: &str, on_done: impl FnOnce(bool) + 'static) {
     let Some(window) = window() else { return };
     // The clipboard is undefined outside secure contexts, despite its type.
     let clipboard = js_sys::Reflect::get(&window.navigator(), &"clipboard".into());
     if clipboard.is_ok_and(|clipboard| clipboard.is_undefined()) {
         return on_done(false);
     }
-    let promise = window.navigator().clipboard().write_text(text);
-    let refuse = on_done.clone();
-    let done = Closure::once(move |_: JsValue| on_done(true));
-    let failed = Closure::once(move |_: JsValue| refuse(false));
-    let _ = promise.then2(&done, &failed);
-    // One of the two is called later, so both must outlive this function.
-    done.forget();
-    failed.forget();
+    let written = JsFuture::from(window.navigator().clipboard().write_text(text));
+    spawn_local(async move { on_done(written.await.is_ok()) });
 }
 
 /// Returns true if the browser supports the Web Share API.
@@ -102,9 +96,7 @@ pub fn share_url(title: &str, address: &str) {
     let data = web_sys::ShareData::new();
     data.set_title(title);
     data.set_url(address);
-    let promise = window.navigator().share_with_data(&data);
+    let shared = JsFuture::from(window.navigator().share_with_data(&data));
     // The promise is rejected if the user cancels, which needs no handling.
-    let ignore = Closure::once(|_: JsValue| {});
-    let _ = promise.catch(&ignore);
-    ignore.forget();
+    spawn_local(async move { _ = shared.await });
 }

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{ErrorEvent, Event, MessageEvent, Worker};
+use yew::Callback;
 
 /// The error message for a response that cannot be decoded.
 const UNREADABLE_RESPONSE: &str = "the worker answered with something that cannot be read";
@@ -23,6 +24,7 @@ pub const WORKER_NOT_LOADED: Phrase = phrase!(
 pub type AnswerCallback = Box<dyn FnOnce(&Answer)>;
 
 /// A request that has no response yet.
+#[derive(Default)]
 pub struct PendingRequest {
     pub listener: Option<AnswerCallback>,
     /// True if the request replaces the open document.
@@ -58,16 +60,9 @@ pub struct WorkerConnection {
 }
 
 impl EngineClient {
-    /// Starts the engine's worker. Requests may be sent immediately.
-    pub fn start(
-        language: Language,
-        on_response: impl Fn(Response) + 'static,
-        on_error: impl Fn(String) + Clone + 'static,
-    ) -> Self {
-        Self {
-            connection: WorkerConnection::open(language, on_response, on_error),
-            ..Self::default()
-        }
+    /// Creates the client of a worker that has just started. Requests may be sent immediately.
+    pub fn new(connection: Option<WorkerConnection>) -> Self {
+        Self { connection, ..Self::default() }
     }
 
     /// Sends a command to the engine and returns its request id. `events_from` is the first step
@@ -82,11 +77,9 @@ impl EngineClient {
         self.next_id = id.wrapping_add(1);
         let opens = command.opens();
         let edits = matches!(command, Command::Program { .. });
-        let is_stale = false;
-        let is_from_script = false;
         let help = ManualPage::for_command(&command);
-        self.pending
-            .insert(id, PendingRequest { listener, opens, edits, is_stale, is_from_script, help });
+        let request = PendingRequest { listener, opens, edits, help, ..PendingRequest::default() };
+        self.pending.insert(id, request);
         if let Some(connection) = &self.connection {
             connection.send(&Request { id, command, events_from: Some(events_from) });
         }
@@ -131,22 +124,13 @@ impl EngineClient {
 }
 
 impl WorkerConnection {
-    /// Starts a worker. Returns `None` if that fails.
+    /// Starts a worker. Returns `None` if that fails. `on_progress` receives the progress of
+    /// `checkFurther`, in percent.
     pub fn open(
         language: Language,
-        on_response: impl Fn(Response) + 'static,
-        on_error: impl Fn(String) + Clone + 'static,
-    ) -> Option<Self> {
-        Self::open_with_progress(language, on_response, |_| {}, on_error)
-    }
-
-    /// Works like [`Self::open`], and passes the progress of `checkFurther` to `on_progress`, in
-    /// percent.
-    pub fn open_with_progress(
-        language: Language,
-        on_response: impl Fn(Response) + 'static,
-        on_progress: impl Fn(u32) + 'static,
-        on_error: impl Fn(String) + Clone + 'static,
+        on_response: Callback<Response>,
+        on_progress: Callback<u32>,
+        on_error: Callback<String>,
     ) -> Option<Self> {
         // A small engine comes in a wrapper that has the same interface; see www/engines.js.
         let worker: Worker = boot::call_boot_script("engine", &[])?.unchecked_into();
@@ -155,18 +139,18 @@ impl WorkerConnection {
         let packet = last_packet.clone();
         let on_response = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
             if let Some(percent) = event.data().as_f64() {
-                return on_progress(percent as u32);
+                return on_progress.emit(percent as u32);
             }
             packet.replace(event.data());
             match decode_response(event.data()) {
-                Ok(response) => on_response(response),
-                Err(message) => refuse(message),
+                Ok(response) => on_response.emit(response),
+                Err(message) => refuse.emit(message),
             }
         });
         let on_error = Closure::<dyn Fn(Event)>::new(move |event: Event| {
             // A script that does not load fires a plain event.
             let message = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message);
-            on_error(message.unwrap_or_else(|| WORKER_NOT_LOADED.say(language).to_owned()));
+            on_error.emit(message.unwrap_or_else(|| WORKER_NOT_LOADED.say(language).to_owned()));
         });
         worker.set_onmessage(Some(on_response.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
@@ -178,16 +162,16 @@ impl WorkerConnection {
     pub fn for_commands(
         language: Language,
         commands: Vec<Command>,
-        then: impl Fn(Result<Answer, String>) + Clone + 'static,
+        then: Callback<Result<Answer, String>>,
     ) -> Option<Self> {
         let last = commands.len() as u32;
-        let failing = then.clone();
+        let on_error = then.reform(Err);
         let on_response = move |response: Response| match response.answer {
-            Answer::Error { message } => then(Err(message)),
-            answer if response.id == last => then(Ok(answer)),
+            Answer::Error { message } => then.emit(Err(message)),
+            answer if response.id == last => then.emit(Ok(answer)),
             _ => {}
         };
-        let engine = Self::open(language, on_response, move |message| failing(Err(message)))?;
+        let engine = Self::open(language, on_response.into(), Callback::noop(), on_error)?;
         let commands = [Command::SetLanguage { language }].into_iter().chain(commands);
         for (id, command) in (0..).zip(commands) {
             engine.send(&Request { id, command, events_from: None });

@@ -60,10 +60,6 @@ pub fn image_data_url(media: &str, bytes: &[u8]) -> String {
 pub fn format_size(language: Language, bytes: usize) -> String {
     match bytes {
         0..1000 => bivalent_wire::say!(language, "{bytes} bytes", "{bytes} 字节"),
-        _ => {
-            let whole = bytes / 1000;
-            let tenth = bytes % 1000 / 100;
-            format!("{whole}.{tenth} kB")
-        }
+        _ => format!("{}.{} kB", bytes / 1000, bytes % 1000 / 100),
     }
 }

@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{
     Element, Event, HtmlDialogElement, HtmlElement, KeyboardEvent, MouseEvent, SvgElement,
 };
+use yew::TargetCast;
 
 /// The regions whose controls are watched. Dialogs, menus and drawings move the focus themselves.
 const REGIONS: &str = ".top-tabs, .actions, .side, .status-line, .timeline, .hero-actions, \
@@ -62,7 +63,7 @@ fn is_in_overlay(event: &Event) -> bool {
 
 /// True if a pointer's press has focused the target of an event, outside any dialog or menu.
 pub fn is_from_pointer(event: &Event) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let target = event.target_dyn_into::<Element>();
     PRESSED.with_borrow(|pressed| pressed.is_some() && *pressed == target) && !is_in_overlay(event)
 }
 
@@ -78,7 +79,7 @@ pub fn pass_to(selector: &str) {
 /// Starts to record the controls that the user activates with the keyboard.
 pub fn watch_activations() {
     listeners::add_permanent_listener("keydown", |event: KeyboardEvent| {
-        let control = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let control = event.target_dyn_into::<Element>();
         let is_watched = |control: &Element| {
             matches!(event.key().as_str(), "Enter" | " ")
                 && control.closest(REGIONS).is_ok_and(|region| region.is_some())
@@ -173,9 +174,8 @@ pub fn blur_focused() {
 /// Closes the open dialog, if any, after a run was selected in it. The focus moves to the run's
 /// title instead of the button that opened the dialog, so that the space bar plays the run.
 pub fn close_open_dialog() {
-    if let Some(dialog) =
-        browser::find("dialog[open]").and_then(|it| it.dyn_into::<HtmlDialogElement>().ok())
-    {
+    let open = browser::find("dialog[open]");
+    if let Some(dialog) = open.and_then(|it| it.dyn_into::<HtmlDialogElement>().ok()) {
         dialog.close();
         focus("h1");
     }

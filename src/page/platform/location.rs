@@ -122,11 +122,6 @@ pub fn history_entry() -> Option<HistoryEntry> {
     Some(HistoryEntry { number, is_arrival: fields.get(1).is_truthy() })
 }
 
-/// Goes back one history entry.
-pub fn go_back() {
-    go_back_by(1);
-}
-
 /// Goes back in the browser's history. Does nothing if it has fewer earlier entries, or in an iframe.
 pub fn go_back_by(entries: i32) {
     if is_framed() {

@@ -6,6 +6,7 @@ pub mod canvas;
 pub mod client;
 pub mod files;
 pub mod focus;
+pub mod job;
 pub mod keys;
 pub mod listeners;
 pub mod location;

@@ -7,9 +7,7 @@ use bivalent_wire::ColourTheme;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, closure::Closure};
-use web_sys::{
-    Element, IntersectionObserver, IntersectionObserverEntry, MediaQueryList, ResizeObserver,
-};
+use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, ResizeObserver};
 use yew::prelude::*;
 
 /// A `ResizeObserver` that disconnects when dropped.
@@ -85,64 +83,27 @@ pub fn use_after_layout() -> AfterLayout {
     (*use_memo((), |()| AfterLayout::default())).clone()
 }
 
-/// An `IntersectionObserver` that disconnects when dropped.
-struct VisibilityObserver {
-    observer: IntersectionObserver,
-    // The browser calls this for as long as it observes.
-    _changed: Closure<dyn Fn(js_sys::Array)>,
-}
-
-impl Drop for VisibilityObserver {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
-}
-
-fn observe_visibility(
-    element: &Element,
-    notify: impl Fn(bool) + 'static,
-) -> Option<VisibilityObserver> {
-    let changed = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
-        let last = entries.pop().dyn_into::<IntersectionObserverEntry>();
-        notify(last.is_ok_and(|entry| entry.is_intersecting()));
-    });
-    let observer = IntersectionObserver::new(changed.as_ref().unchecked_ref()).ok()?;
-    observer.observe(element);
-    Some(VisibilityObserver { observer, _changed: changed })
-}
-
 /// Returns true while an element is in the viewport.
 #[hook]
 pub fn use_in_view(node: &NodeRef) -> bool {
     let in_view = use_state_eq(|| false);
     let notify = in_view.setter();
     use_effect_with(node.clone(), move |node| {
-        let observer =
-            node.cast::<Element>().and_then(|it| observe_visibility(&it, move |is| notify.set(is)));
-        move || drop(observer)
+        let changed = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
+            let last = entries.pop().dyn_into::<IntersectionObserverEntry>();
+            notify.set(last.is_ok_and(|entry| entry.is_intersecting()));
+        });
+        let observer = IntersectionObserver::new(changed.as_ref().unchecked_ref()).ok();
+        if let (Some(observer), Some(element)) = (&observer, node.cast::<Element>()) {
+            observer.observe(&element);
+        }
+        move || {
+            observer.inspect(IntersectionObserver::disconnect);
+            // The browser calls this for as long as it observes.
+            drop(changed);
+        }
     });
     *in_view
-}
-
-/// A media query listener that is removed when dropped.
-struct MediaListener {
-    list: MediaQueryList,
-    // The browser calls this for as long as it is set.
-    _changed: Closure<dyn Fn()>,
-}
-
-impl Drop for MediaListener {
-    fn drop(&mut self) {
-        self.list.set_onchange(None);
-    }
-}
-
-fn listen(query: &str, notify: impl Fn(bool) + 'static) -> Option<MediaListener> {
-    let list = media::media_query_list(query)?;
-    let heard = list.clone();
-    let changed = Closure::<dyn Fn()>::new(move || notify(heard.matches()));
-    list.set_onchange(Some(changed.as_ref().unchecked_ref()));
-    Some(MediaListener { list, _changed: changed })
 }
 
 /// Returns true while a media query matches.
@@ -150,14 +111,21 @@ fn listen(query: &str, notify: impl Fn(bool) + 'static) -> Option<MediaListener>
 fn use_media(query: &'static str) -> bool {
     let matches = use_state_eq(|| media::matches_media(query));
     let notify = matches.setter();
-    use_effect_with(query, move |query| {
-        let listening = listen(query, {
-            let notify = notify.clone();
-            move |matches| notify.set(matches)
-        });
-        // The result may have changed before the listener was added.
-        notify.set(media::matches_media(query));
-        move || drop(listening)
+    use_effect_with(query, move |&query| {
+        let update = move || notify.set(media::matches_media(query));
+        // The result may have changed since the component was rendered.
+        update();
+
+        let changed = Closure::<dyn Fn()>::new(update);
+        let list = media::media_query_list(query);
+        if let Some(list) = &list {
+            list.set_onchange(Some(changed.as_ref().unchecked_ref()));
+        }
+        move || {
+            list.inspect(|list| list.set_onchange(None));
+            // The browser calls this for as long as it is set.
+            drop(changed);
+        }
     });
     *matches
 }

@@ -1,7 +1,7 @@
 //! The row under a result, which leads back to the chapters of the latest move.
 
 use crate::session::SessionHandle;
-use crate::state::remark::marks;
+use crate::state::remark::{Mark, marks};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{RunView, StepNote, phrase};
@@ -43,13 +43,11 @@ pub(super) fn chapter_row(session: &SessionHandle, view: &RunView, captions: &[S
             </button>
         }
     };
-    let chapters: Vec<Html> = marks(view, captions)
-        .into_iter()
-        .filter_map(|mark| {
-            let (stop, chapter) = view.script.chapter_at(mark.step)?;
-            chapter.is_latest.then(|| button(mark.step, mark.letter, &stop.title))
-        })
-        .collect();
+    let chapter = |mark: Mark| {
+        let (stop, chapter) = view.script.chapter_at(mark.step)?;
+        chapter.is_latest.then(|| button(mark.step, mark.letter, &stop.title))
+    };
+    let chapters: Vec<Html> = marks(view, captions).into_iter().filter_map(chapter).collect();
 
     html! {
         if !chapters.is_empty() {

@@ -102,11 +102,11 @@ pub(super) fn PlayCard(props: &PlayCardProps) -> Html {
     let has_budget = state.open_challenge().is_some_and(|challenge| challenge.budget.is_some());
     let captions = if has_budget { Vec::new() } else { stop_captions(view) };
     let challenge = state.open_challenge().map(|challenge| challenge.index as usize);
-    let (restarting, opening) = (session.clone(), view.screen.opening.clone());
-    let start_over = move |()| match challenge {
-        Some(index) => restarting.go_to_challenge(index),
-        None => restarting.navigate_to(&opening, !is_game),
-    };
+    let opening = view.screen.opening.clone();
+    let start_over = session.callback(move |session| match challenge {
+        Some(index) => session.go_to_challenge(index),
+        None => session.navigate_to(&opening, !is_game),
+    });
     let is_free = challenge.is_none() && !is_game;
     let settings = html! { if is_free { { size_control(session, view, language) }{ clock_switch(page, view) } } };
     let track = html! {

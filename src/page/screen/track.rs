@@ -299,8 +299,8 @@ pub fn play_toggle(is_running: bool, language: Language, onclick: Callback<()>) 
 }
 
 pub fn play_button(session: &SessionHandle, language: Language) -> Html {
-    let (is_paused, session) = (session.state().playback.is_paused(), session.clone());
-    play_toggle(!is_paused, language, Callback::from(move |()| session.toggle_playback()))
+    let is_running = !session.state().playback.is_paused();
+    play_toggle(is_running, language, session.callback(SessionHandle::toggle_playback))
 }
 
 /// Renders the buttons that pause the run, and take it one step back or forward.

@@ -1,7 +1,7 @@
 //! Applies the user's actions, and plays on to their outcome, except in a paused workbench.
 
 use super::SessionHandle;
-use crate::platform::{media, timers};
+use crate::platform::media;
 use crate::state::playback::{AfterAnswer, Destination};
 use crate::state::{LayoutAction, PageAction, SelectionAction, direct_action, is_single_step};
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
@@ -46,8 +46,8 @@ impl SessionHandle {
             MoveRules::Paused => AfterAnswer::Resume,
         };
 
-        let session = self.clone();
-        let request = self.send_and_wait(Command::Perform { action, rules }, then, move |answer| {
+        let command = Command::Perform { action, rules };
+        let request = self.send_and_wait(command, then, |session, answer| {
             if let Answer::Error { message } = answer {
                 return session.dispatch(PageAction::ShowToast(message.clone()));
             }
@@ -72,8 +72,7 @@ impl SessionHandle {
     pub fn apply_at_step(&self, step: u32, action: Action) {
         // The seek pauses playback, so only the state before it shows what the user wants.
         let rules = self.move_rules();
-        let session = self.clone();
-        self.send_request_then(Command::Seek { step }, move |_| {
+        self.send_request_then(Command::Seek { step }, move |session, _| {
             session.apply_text(action.to_string(), rules);
         });
     }
@@ -125,8 +124,7 @@ impl SessionHandle {
         let task = state.course.open_lesson.as_ref().and_then(|it| it.section()?.task.as_ref());
         let solution = task.filter(|_| !is_single_step(act)).map(|task| task.solution.clone());
 
-        let session = self.clone();
-        self.send_request_then(command, move |answer| {
+        self.send_request_then(command, move |session, answer| {
             let Answer::View(view) = answer else { return };
             // A lesson's section ends at the same step, whatever the reader does on the way.
             let state = session.state();
@@ -138,7 +136,7 @@ impl SessionHandle {
             let is_last_move = view.timed
                 && solution.is_some_and(|it| count_actions(&view.link) >= count_actions(&it));
             if (resumes || is_last_move) && !view.quiescent {
-                timers::next_frame(move |_| session.play_from(None));
+                session.on_next_frame(|session| session.play_from(None));
             }
         });
     }

@@ -10,6 +10,7 @@ use bivalent_wire::link::fragment::{is_cut, seal};
 use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 /// The time for which the scenario URL must be unchanged before it is written to the address bar,
 /// in milliseconds.
@@ -26,8 +27,8 @@ const SEARCH: &str = "search";
 pub(super) struct UrlState {
     /// The address that the page wrote or opened last.
     shown: RefCell<Address>,
-    /// Counts scheduled writes to the address bar. Only the latest one takes effect.
-    writes: Cell<u32>,
+    /// The timer of the scheduled write to the address bar. Dropping it cancels the write.
+    scheduled_write: Cell<Option<Rc<()>>>,
     entry: Cell<HistoryEntry>,
     pub(super) cut: RefCell<Option<CutLink>>,
 }
@@ -78,25 +79,19 @@ impl SessionHandle {
     }
 
     fn write_later(&self, write: impl FnOnce(&Self) + 'static) {
-        let turn = self.next_write();
         // An embed has no visible address bar and no storage.
         if location::is_embedded() {
             return;
         }
         let session = self.clone();
-        timers::set_timeout(URL_DEBOUNCE_MS, move || {
+        let timer = timers::set_cancellable_timeout(URL_DEBOUNCE_MS, move || {
             // The user has just entered another address, which is about to be opened.
             let is_left = location::history_entry().is_none();
-            if session.address.writes.get() == turn && !is_left {
+            if !is_left {
                 write(&session);
             }
         });
-    }
-
-    fn next_write(&self) -> u32 {
-        let turn = self.address.writes.get().wrapping_add(1);
-        self.address.writes.set(turn);
-        turn
+        self.address.scheduled_write.set(Some(timer));
     }
 
     /// Remembers the link that `answer` has opened, if it was truncated.
@@ -154,7 +149,7 @@ impl SessionHandle {
 
     /// Writes an address into the current history entry.
     pub(super) fn replace_address(&self, address: &Address) {
-        self.next_write();
+        self.address.scheduled_write.take();
         let entry = HistoryEntry { is_arrival: false, ..self.address.entry.get() };
         self.address.entry.set(entry);
         location::replace_url(&url_of(address), entry);
@@ -184,7 +179,7 @@ impl SessionHandle {
     }
 
     fn push_entry(&self, url: &str, is_arrival: bool) {
-        self.next_write();
+        self.address.scheduled_write.take();
         let entry = HistoryEntry { number: self.screen_entry() + 2, is_arrival };
         self.address.entry.set(entry);
         location::push_url(url, entry);
@@ -199,7 +194,7 @@ impl SessionHandle {
     /// Updates the address bar and saves the open run at once. Call this before the worker opens
     /// anything else.
     pub(super) fn save_open_run(&self) {
-        self.next_write();
+        self.address.scheduled_write.take();
         let state = self.state();
         if state.screen == Screen::Editor {
             self.write_editor_address();
@@ -215,8 +210,7 @@ impl SessionHandle {
         if self.state().run_view().is_none() || is_cut(&link) {
             return;
         }
-        let session = self.clone();
-        self.send_request_then(Command::Save, move |answer| {
+        self.send_request_then(Command::Save, move |session, answer| {
             if let Answer::Saved(tree) = answer {
                 session.saved_runs.borrow_mut().save(&link, tree.clone());
             }
@@ -226,7 +220,7 @@ impl SessionHandle {
     /// Writes the address of a lesson's part. All parts of a lesson share one history entry.
     pub fn write_lesson_url(&self, mut part: LessonAddress) {
         // The lesson's own subject goes without saying.
-        let catalog = self.state().navigation.catalog.clone();
+        let catalog = self.state().catalog.clone();
         let own = catalog.as_ref().and_then(|catalog| catalog.subject_of(&part.id));
         part.algorithm.take_if(|name| own.is_some_and(|own| own.name == *name));
 
@@ -319,7 +313,7 @@ impl SessionHandle {
 
         let is_back = now.number < before.number;
         if is_back && !layout::close_topmost_view(self) {
-            return location::go_back();
+            return location::go_back_by(1);
         }
         // This is the same screen, but the entry's link may be out of date.
         self.remember_address();
@@ -328,7 +322,7 @@ impl SessionHandle {
 
     /// Shows what the address bar names.
     fn follow_address(&self) {
-        self.next_write();
+        self.address.scheduled_write.take();
         let address = self.read_address();
         let before = self.address.shown.replace(address.clone());
 

@@ -24,20 +24,16 @@ impl ScriptReply {
         let _ = self.reject.call1(&JsValue::NULL, &message.into());
     }
 
+    fn execute(self, session: &SessionHandle, command: Command) {
+        session.execute_for_script(command, move |_, answer| self.settle(answer));
+    }
+
     /// Resolves with the run's position, or rejects with the error message.
     fn settle(&self, answer: &Answer) {
         match answer {
             Answer::View(view) => self.resolve_with(&to_js(&RunPosition::from_view(view))),
             Answer::Error { message } => self.reject_with(message),
             _ => self.resolve_with(&JsValue::UNDEFINED),
-        }
-    }
-
-    /// Resolves with the response's packet, which www/script.js translates to JSON.
-    fn settle_with_packet(&self, answer: &Answer, packet: &JsValue) {
-        match answer {
-            Answer::Error { message } => self.reject_with(message),
-            _ => self.resolve_with(packet),
         }
     }
 }
@@ -67,52 +63,46 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
         }
         "invite" => {
             // The worker answers in order, so the link is open when this answer arrives.
-            let opened = session.clone();
-            return session.send_request_quietly(Command::Save, move |_| {
-                opened.invite(move |answer| reply.settle(answer));
+            return session.send_request_quietly(Command::Save, move |session, _| {
+                session.invite(move |answer| reply.settle(answer));
             });
         }
         "touch" => {
             let gesture = js_sys::Array::from(argument);
             let item = gesture.get(0).as_string().unwrap_or_default();
             let step = gesture.get(1).as_f64().unwrap_or_default() as u32;
-            let opened = session.clone();
-            return session.send_request_quietly(Command::Save, move |_| {
-                opened.touch(item, step, move |answer| reply.settle(answer));
+            return session.send_request_quietly(Command::Save, move |session, _| {
+                session.touch(item, step, move |answer| reply.settle(answer));
             });
         }
         "save" => {
-            return session.send_request_quietly(Command::Save, move |answer| match answer {
+            return session.send_request_quietly(Command::Save, move |_, answer| match answer {
                 Answer::Saved(saved) => reply.resolve_with(&saved.into()),
                 _ => reply.reject_with("nothing is open"),
             });
         }
         "restore" => {
             let saved = js_sys::Array::from(argument).get(0).as_string().unwrap_or_default();
-            let restore = Command::Restore { saved };
-            return session.execute_for_script(restore, move |answer| reply.settle(answer));
+            return reply.execute(session, Command::Restore { saved });
         }
         "settings" => listeners::dispatch_window_event(RELOAD_SETTINGS_EVENT),
         "link" => {
             let address = location::page_url() + &seal(&session.current_scenario_url());
             return reply.resolve_with(&address.into());
         }
-        "step" => {
-            let step = Command::Step { steps: number };
-            return session.execute_for_script(step, move |answer| reply.settle(answer));
-        }
-        "seek" => {
-            let seek = Command::Seek { step: number };
-            return session.execute_for_script(seek, move |answer| reply.settle(answer));
-        }
+        "step" => return reply.execute(session, Command::Step { steps: number }),
+        "seek" => return reply.execute(session, Command::Seek { step: number }),
         _ => {
             let Some(command) = unpack(&Uint8Array::new(argument).to_vec()) else {
                 return reply.reject_with("the command cannot be read");
             };
-            let receiver = session.clone();
-            return session.execute_for_script(command, move |answer| {
-                let packet = receiver.client.borrow().last_packet();
-                reply.settle_with_packet(answer, &packet);
+            return session.execute_for_script(command, move |session, answer| {
+                if let Answer::Error { message } = answer {
+                    return reply.reject_with(message);
+                }
+                // www/script.js translates the packet to JSON.
+                let packet = session.client.borrow().last_packet();
+                reply.resolve_with(&packet);
             });
         }
     }

@@ -1,9 +1,9 @@
 //! Loads the catalog and other static data, and opens algorithms and lessons by any of their names.
 
 use super::{SessionHandle, lesson};
-use crate::platform::{boot, focus, location, media, timers};
+use crate::platform::{boot, location, media};
 use crate::state::address::{Address, LESSON, LessonAddress};
-use crate::state::{IdentityRc, LayoutAction, OpenedText, PageAction, Screen};
+use crate::state::{IdentityRc, OpenedText, PageAction, Screen};
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::navigation::catalog::{Algorithm, Catalog};
 use bivalent_wire::words::{Language, Phrase, clip};
@@ -82,7 +82,7 @@ impl SessionHandle {
 
     pub(super) fn with_catalog(&self, then: CatalogCallback) {
         let state = self.state();
-        match &state.navigation.catalog {
+        match &state.catalog {
             Some(catalog) => then(self, Some(catalog)),
             None => self.fetch_catalog(CATALOG_FILE, state.language, then),
         }
@@ -116,20 +116,17 @@ impl SessionHandle {
         let name = name.to_owned();
         self.with_catalog(Box::new(move |session, catalog| {
             let Some((ladder, index)) = catalog.and_then(|it| it.challenge(&name)) else {
-                let language = session.state().language;
-                return session.report_error(CATALOG_UNAVAILABLE.say(language).to_owned());
+                return session.report(CATALOG_UNAVAILABLE);
             };
 
-            focus::close_open_dialog();
-            session.dispatch(LayoutAction::Close);
+            session.leave_dialog();
             session.start_challenge(ladder, index);
         }));
     }
 
     /// Opens the ladder, or else plays the link, in a new history entry.
     pub(super) fn go_to_page(&self, link: &str, ladder: Option<&Ladder>) {
-        focus::close_open_dialog();
-        self.dispatch(LayoutAction::Close);
+        self.leave_dialog();
         match ladder {
             Some(ladder) => {
                 self.push_address(&Address::default());
@@ -179,14 +176,13 @@ impl SessionHandle {
 
     /// Plays the run that is being opened, unless that fails.
     fn play_opening(&self, opened_before: u32) {
-        let player = self.clone();
         // The worker answers in order, so the run is open when this answer arrives.
-        self.send_request_then(Command::View, move |answer| {
+        self.send_request_then(Command::View, move |session, answer| {
             let Answer::View(view) = answer else { return };
             let can_play = !view.quiescent && !view.by_hand && !has_graph(view.scenario.as_deref());
-            let is_open = player.opened_count() > opened_before;
+            let is_open = session.opened_count() > opened_before;
             if is_open && can_play && !media::prefers_reduced_motion() {
-                timers::next_frame(move |_| player.play());
+                session.on_next_frame(Self::play);
             }
         });
     }
@@ -240,11 +236,10 @@ impl SessionHandle {
     pub fn go_to_lesson_of(&self, algorithm: &str) {
         let algorithm = algorithm.to_owned();
         self.with_catalog(Box::new(move |session, catalog| {
-            let language = session.state().language;
             let subject = catalog.and_then(|catalog| catalog.algorithm(&algorithm));
             match subject.and_then(|subject| subject.lesson_ids().next()) {
                 Some(id) => lesson::resume_lesson(session, id, subject),
-                None => session.report_error(LESSON_UNAVAILABLE.say(language).to_owned()),
+                None => session.report(LESSON_UNAVAILABLE),
             }
         }));
     }

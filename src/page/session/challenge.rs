@@ -61,8 +61,7 @@ impl SessionHandle {
 
     /// Awards the stars of the first `count` challenges of the ladder that is being opened.
     fn award_first(&self, count: usize) {
-        let session = self.clone();
-        self.send_request_then(Command::View, move |answer| {
+        self.send_request_then(Command::View, move |session, answer| {
             let Answer::View(view) = answer else { return };
             for step in view.screen.ladder.iter().flat_map(|it| &it.steps).take(count) {
                 session.dispatch(ChallengeAction::Award(step.name.clone()));
@@ -128,26 +127,24 @@ impl SessionHandle {
             return;
         };
         let has_branches = state.run_view().is_some();
-        self.send_request(if has_branches {
-            Command::Fork { link }
-        } else {
-            Command::OpenLeniently { link }
-        });
+        let reopen =
+            if has_branches { Command::Fork { link } } else { Command::OpenLeniently { link } };
+        self.send_request(reopen);
     }
 
     /// Ends the moment at which the open challenge waits, and plays on to the verdict.
     pub fn let_time_pass(&self) {
-        let session = self.clone();
-        self.send_and_wait(Command::Step { steps: 1 }, AfterAnswer::PlayToOutcome, move |answer| {
-            session.count_miss(answer);
-        });
+        self.send_and_wait(
+            Command::Step { steps: 1 },
+            AfterAnswer::PlayToOutcome,
+            Self::count_miss,
+        );
     }
 
     /// Makes a move in the open challenge about a history, given as an edit.
     pub fn make_history_move(&self, edit: String) {
-        let session = self.clone();
         let command = Command::Perform { action: Move::Gesture(edit), rules: MoveRules::FreePlay };
-        self.send_request_then(command, move |answer| session.count_move(answer));
+        self.send_request_then(command, Self::count_move);
     }
 
     /// Records a move in the open challenge, given the answer to it.
@@ -174,8 +171,7 @@ impl SessionHandle {
     pub fn show_solution(&self) {
         self.leave_run();
         self.dispatch(ChallengeAction::Enter(ChallengeStage::Demonstration));
-        let session = self.clone();
-        self.send_request_then(Command::Solve, move |answer| {
+        self.send_request_then(Command::Solve, |session, answer| {
             if let Answer::View(view) = answer {
                 session.replay_win(view);
             }
@@ -191,17 +187,15 @@ impl SessionHandle {
 
         let link = if let Entry::Link(link) = &entry { Some(link.clone()) } else { None };
         let command = Command::Challenge { ladder: ladder.to_owned(), index: index as u32, link };
-        let (session, enter) = (self.clone(), self.enter_when_opened(screen));
+        let enter = self.enter_when_opened(screen);
         let (is_home, history_entry) = (screen == Screen::Home, self.screen_entry());
-        self.send_request_then(command, move |answer| match answer {
+        self.send_request_then(command, move |session, answer| match answer {
             // The user has opened another address meanwhile, whose run must not be played.
             _ if is_home && session.screen_entry() != history_entry => {}
             Answer::View(view) => {
                 enter(answer);
-                session.begin_challenge(
-                    view.challenge.as_ref().zip(view.screen.ladder.as_ref()),
-                    &entry,
-                );
+                let opened = view.challenge.as_ref().zip(view.screen.ladder.as_ref());
+                session.begin_challenge(opened, &entry);
             }
             Answer::History(view) => {
                 enter(answer);
@@ -231,11 +225,9 @@ impl SessionHandle {
             let step = ladder.steps.get(challenge.index as usize);
             let has_star = step.is_some_and(|step| self.state().challenge.is_solved(step));
             let is_shown = is_win && !has_star;
-            return open(if is_shown {
-                ChallengeStage::Demonstration
-            } else {
-                ChallengeStage::Attempt
-            });
+            let stage =
+                if is_shown { ChallengeStage::Demonstration } else { ChallengeStage::Attempt };
+            return open(stage);
         }
 
         let can_play = !media::prefers_reduced_motion();
@@ -243,8 +235,8 @@ impl SessionHandle {
         open(if introduces { ChallengeStage::Introduction } else { ChallengeStage::Attempt });
         if introduces {
             // Playback needs the view, which is shown after this returns.
-            let (session, history_entry) = (self.clone(), self.screen_entry());
-            self.send_request_then(Command::Seek { step: 0 }, move |_| {
+            let history_entry = self.screen_entry();
+            self.send_request_then(Command::Seek { step: 0 }, move |session, _| {
                 if session.screen_entry() == history_entry {
                     session.play_from(None);
                 }

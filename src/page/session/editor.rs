@@ -89,13 +89,8 @@ impl SessionHandle {
                 let is_return = !self.is_arrival();
                 let draft = Draft::recall(fragment).filter(|_| is_return).map(|(draft, _)| draft);
                 let latest = draft.as_ref().and_then(Draft::text);
-                OpenedText {
-                    is_from_link: latest.is_none(),
-                    text: latest.unwrap_or(text),
-                    draft,
-                    fix,
-                    damaged: None,
-                }
+                let is_from_link = latest.is_none();
+                OpenedText { text: latest.unwrap_or(text), draft, fix, is_from_link, damaged: None }
             }
             Ok(_) => self.latest_text(),
             // The reader would take any other text for the sender's.
@@ -193,17 +188,15 @@ impl SessionHandle {
 
     /// Opens the editor on the text that the open run comes from, or else on the run's block.
     pub fn edit_source(&self) {
-        let Some((draft, text)) = self.origin_of_run() else { return self.edit_figure() };
+        let Some((draft, text)) = self.origin_of_run() else {
+            return self.edit_figure(str::to_owned);
+        };
         self.go_to_editor(OpenedText { text, draft: Some(draft), ..OpenedText::default() });
     }
 
     /// Opens the editor on a block that shows the open document, up to the end of its timeline.
-    pub fn edit_figure(&self) {
-        self.edit_figure_with(str::to_owned);
-    }
-
-    /// Like [`Self::edit_figure`], with the link that `change` makes of the document's.
-    pub fn edit_figure_with(&self, change: impl FnOnce(&str) -> String + 'static) {
+    /// The block has the link that `change` makes of the document's.
+    pub fn edit_figure(&self, change: impl FnOnce(&str) -> String + 'static) {
         self.pause();
         let state = self.state();
         let hides_end = state.course.open_question.is_some();
@@ -214,8 +207,7 @@ impl SessionHandle {
             }
             _ => link,
         };
-        let session = self.clone();
-        self.send_request_then(query, move |answer| {
+        self.send_request_then(query, move |session, answer| {
             if let Answer::Link(link) = answer {
                 session.open_text(&change(link));
             }

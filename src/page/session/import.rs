@@ -4,9 +4,9 @@ use super::SessionHandle;
 use crate::platform::files::read_text;
 use crate::platform::location::HistoryEntry;
 use crate::platform::press;
-use crate::platform::{focus, listeners, location};
+use crate::platform::{listeners, location};
 use crate::state::address::{Address, EXERCISE, LESSON, TAB};
-use crate::state::{ImportError, LayoutAction, PageAction, Screen};
+use crate::state::{ImportError, PageAction, Screen};
 use bivalent_wire as wire;
 use bivalent_wire::link::fragment::query_value;
 use bivalent_wire::words::Phrase;
@@ -77,8 +77,7 @@ fn follow_if_link(session: &SessionHandle, text: &str) -> bool {
 
     session.pause();
     session.save_open_run();
-    focus::close_open_dialog();
-    session.dispatch(LayoutAction::Close);
+    session.leave_dialog();
     let entry = HistoryEntry { number: session.screen_entry() + 2, is_arrival: true };
     location::push_url(&location::url_with_changes(&changes, fragment), entry);
     session.handle_navigation();

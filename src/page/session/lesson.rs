@@ -7,8 +7,7 @@ use crate::platform::{browser, focus, location, storage};
 use crate::state::address::{LessonAddress, TITLE};
 use crate::state::worksheet::import_legacy_progress;
 use crate::state::{
-    CourseAction, IdentityRc, LayoutAction, OpenLesson, Screen, Selection, SelectionAction,
-    progress,
+    CourseAction, IdentityRc, OpenLesson, Screen, Selection, SelectionAction, progress,
 };
 use crate::texts;
 use bivalent_wire::navigation::catalog::Algorithm;
@@ -215,8 +214,7 @@ pub fn gather_progress(tasks: Vec<String>, then: impl FnOnce() + 'static) {
 /// Opens a built-in exercise in a new history entry.
 pub fn open_exercise(session: &SessionHandle, exercise: &ExerciseView) {
     progress::migrate_exercise_progress(exercise);
-    focus::close_open_dialog();
-    session.dispatch(LayoutAction::Close);
+    session.leave_dialog();
     session.navigate_on(Screen::Play, &exercise.link, false);
 }
 
@@ -248,9 +246,8 @@ pub fn open_exercises(
         // revised.
         let previous =
             chosen.iter().map(|it| it.previous_link.as_ref().unwrap_or(&it.link).clone());
-        if let Some(link) =
-            (Worksheet { title: default_title.clone(), tasks: previous.collect() }).link()
-        {
+        let previous = Worksheet { title: default_title.clone(), tasks: previous.collect() };
+        if let Some(link) = previous.link() {
             // Such a solution may not solve a stricter edition, so it stays with its own.
             let solved = chosen.iter().map(|it| match &it.previous_link {
                 Some(first) if it.superseded_links.contains(first) => first.clone(),
@@ -296,9 +293,8 @@ fn open_section_run(session: &SessionHandle, lesson: &Lesson, index: usize) {
         session.dispatch(CourseAction::Progress(|progress| progress.is_loaded = true));
     });
     if let Some(process) = section.look {
-        session.when_answered(move |session| {
-            session.dispatch(SelectionAction::Inspect(Selection::Process(process)))
-        });
+        let inspect = SelectionAction::Inspect(Selection::Process(process));
+        session.when_answered(move |session| session.dispatch(inspect));
     }
 }
 
@@ -309,7 +305,7 @@ fn save_position(session: &SessionHandle, lesson: &Lesson, section: usize) {
     let algorithm = state.course.open_lesson.as_ref().and_then(|it| it.algorithm.clone());
 
     // A visit to the part on Kademlia must not make Chord's lesson resume there.
-    let catalog = state.navigation.catalog.as_ref();
+    let catalog = state.catalog.as_ref();
     let is_guest = algorithm.as_ref().is_some_and(|name| {
         let subject = catalog.and_then(|catalog| catalog.algorithm(name));
         subject.is_none_or(|subject| subject.section_in(&lesson.id).is_some())

@@ -26,9 +26,8 @@ impl SessionHandle {
             return self.let_time_pass();
         }
 
-        let session = self.clone();
         let command = Command::Perform { action, rules: MoveRules::FreePlay };
-        self.send_request_then(command, move |answer| {
+        self.send_request_then(command, |session, answer| {
             session.dispatch(SelectionAction::ForgetLies);
             if matches!(answer, Answer::View(_)) {
                 session.let_time_pass();

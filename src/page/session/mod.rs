@@ -34,7 +34,7 @@ use self::pending_effects::{PendingEffects, effect_of};
 use self::player::Player;
 pub use self::player::PlayheadListener;
 use self::saved_runs::SavedRuns;
-use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
+use crate::platform::client::{EngineClient, PendingRequest, WorkerConnection};
 use crate::platform::{boot, listeners, location, storage, timers};
 use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::remark::hide_replaced_chapters;
@@ -45,7 +45,7 @@ use crate::state::{
 use crate::{script, texts};
 use bivalent_wire::intervention::Action;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, Command, HistoryView, LogUpdate, Response, RunView, ShownClocks};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -60,6 +60,11 @@ const TOAST_MS: i32 = 8000;
 /// The time without a response from the worker after which the user is asked whether to keep
 /// waiting, in milliseconds.
 const UNRESPONSIVE_MS: i32 = 10_000;
+
+/// A function that receives the answer to a request before the page's state changes.
+pub trait OnAnswer: FnOnce(&SessionHandle, &Answer) + 'static {}
+
+impl<F: FnOnce(&SessionHandle, &Answer) + 'static> OnAnswer for F {}
 
 pub struct PageSession {
     state: UseReducerHandle<PageState>,
@@ -147,6 +152,12 @@ impl SessionHandle {
         Callback::from(move |_| act(&session))
     }
 
+    /// Calls `then` before the next frame.
+    pub fn on_next_frame(&self, then: impl FnOnce(&Self) + 'static) {
+        let session = self.clone();
+        timers::next_frame(move |_| then(&session));
+    }
+
     /// Returns an event handler that executes `command`.
     pub fn on_command<E>(&self, command: Command) -> Callback<E> {
         self.callback(move |session| session.execute_command(command.clone()))
@@ -173,17 +184,15 @@ impl SessionHandle {
     }
 
     fn connect(&self) {
-        let hearing = self.clone();
-        let failing = self.clone();
-        let client = EngineClient::start(
-            self.state().language,
-            move |response| hearing.receive(response),
-            move |message| {
-                script::emit_error(&message);
-                failing.dispatch(PageAction::Fail(EngineFailure::Stopped(message)));
-            },
-        );
-        self.client.replace(client);
+        let (hearing, failing) = (self.clone(), self.clone());
+        let on_response = Callback::from(move |response| hearing.receive(response));
+        let on_error = Callback::from(move |message: String| {
+            script::emit_error(&message);
+            failing.dispatch(PageAction::Fail(EngineFailure::Stopped(message)));
+        });
+        let language = self.state().language;
+        let worker = WorkerConnection::open(language, on_response, Callback::noop(), on_error);
+        self.client.replace(EngineClient::new(worker));
     }
 
     /// Sends a command to the simulation worker and returns the request's id.
@@ -193,7 +202,7 @@ impl SessionHandle {
 
     /// Sends a command to the simulation worker. `then` is called with the response before the
     /// page's state changes.
-    pub fn send_request_then(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
+    pub fn send_request_then(&self, command: Command, then: impl OnAnswer) {
         self.send(command, Some(Box::new(then)));
     }
 
@@ -202,18 +211,17 @@ impl SessionHandle {
         if self.is_idle() {
             return then(self);
         }
-        let session = self.clone();
-        self.send_request_then(Command::View, move |_| then(&session));
+        self.send_request_then(Command::View, move |session, _| then(session));
     }
 
     /// Like [`Self::send_request_then`], but an error is left to `then` instead of being shown.
-    pub fn send_request_quietly(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
+    pub fn send_request_quietly(&self, command: Command, then: impl OnAnswer) {
         let id = self.send(command, Some(Box::new(then)));
         self.client.borrow_mut().mark_from_script(id);
     }
 
     /// Sends a command of the page itself. A crash or a drop shows at once.
-    fn send(&self, command: Command, listener: Option<AnswerCallback>) -> u32 {
+    fn send(&self, command: Command, listener: Option<Box<dyn OnAnswer>>) -> u32 {
         let effect = effect_of(&command);
         let id = self.submit(command, listener);
         if let Some(effect) = effect {
@@ -222,10 +230,10 @@ impl SessionHandle {
         id
     }
 
-    fn submit(&self, command: Command, listener: Option<AnswerCallback>) -> u32 {
+    fn submit(&self, command: Command, listener: Option<Box<dyn OnAnswer>>) -> u32 {
         let state = self.state();
         let command = if state.reveals_answer(&command) {
-            self.report_error(texts::ANSWER_REQUIRED_NOTICE.say(state.language).to_owned());
+            self.report(texts::ANSWER_REQUIRED_NOTICE);
             Command::View
         } else {
             command
@@ -238,6 +246,8 @@ impl SessionHandle {
             self.driver.is_outline_stale.set(true);
         }
         let events_from = self.state().first_missing_step(&command);
+        let session = self.clone();
+        let listener = listener.map(|then| Box::new(move |it: &Answer| then(&session, it)) as _);
         let id = self.client.borrow_mut().send(command, events_from, listener);
         self.start_watchdog();
         id
@@ -255,12 +265,9 @@ impl SessionHandle {
         let could_answer = boot::is_engine_loaded();
         timers::set_timeout(UNRESPONSIVE_MS, move || {
             session.is_watchdog_set.set(false);
-            let (is_waiting, now) = {
-                let client = session.client.borrow();
-                (client.has_pending_requests(), client.response_count)
-            };
+            let now = session.client.borrow().response_count;
             let has_stopped = matches!(session.state().failure, Some(EngineFailure::Stopped(_)));
-            if is_waiting && !has_stopped {
+            if !session.is_idle() && !has_stopped {
                 if now == response_count && could_answer && boot::is_engine_loaded() {
                     session.dispatch(PageAction::Fail(EngineFailure::Unresponsive));
                 }
@@ -277,8 +284,8 @@ impl SessionHandle {
         if state.failure == Some(EngineFailure::Unresponsive) {
             self.dispatch(PageAction::Recover);
         }
-        let waits =
-            state.playback.is_advancing() && self.player.borrow().is_awaiting_response(response.id);
+        let is_of_playback = self.player.borrow().pacer.pending_request == Some(response.id);
+        let waits = state.playback.is_advancing() && is_of_playback;
         if !waits {
             self.handle_deferred();
         }
@@ -329,32 +336,8 @@ impl SessionHandle {
                 self.report_error(message);
                 self.dispatch(PageAction::SetToastHelp(request.help));
             }
-            // The listener has dealt with these.
-            Answer::Refusals(_)
-            | Answer::Searched(_)
-            | Answer::Planned(_)
-            | Answer::Refined(_)
-            | Answer::Graph(_)
-            | Answer::Gallery(_)
-            | Answer::SideBySide(_)
-            | Answer::Saved(_)
-            | Answer::Drawing(_)
-            | Answer::File(_)
-            | Answer::Figure(_)
-            | Answer::Slides(_)
-            | Answer::Alternatives(_)
-            | Answer::Invitation(_)
-            | Answer::Story(_)
-            | Answer::WhatIf(_)
-            | Answer::Link(_)
-            | Answer::Judged(_)
-            | Answer::TaskGraded(_)
-            | Answer::Checklist(_)
-            | Answer::TaskSuggestions(_)
-            | Answer::Outcome(_)
-            | Answer::Diagnostics(_)
-            | Answer::Checked(_)
-            | Answer::Nothing => {}
+            // The other answers concern only the request's listener.
+            _ => {}
         }
         self.end_wait(id, is_error);
         self.settle_effects(id, has_opened);
@@ -397,7 +380,7 @@ impl SessionHandle {
             self.fetcher.borrow_mut().reset();
         }
         let is_playing = self.state().playback.is_advancing();
-        self.player.borrow_mut().show(&view, is_playing);
+        self.player.borrow_mut().pacer.show(&view, is_playing);
         self.schedule_url_update(view.link.clone());
         self.dispatch(PageAction::View(view.clone(), log_update));
         // Logical timestamps are drawn in the diagram, so open it when they are turned on.
@@ -425,11 +408,8 @@ impl SessionHandle {
     fn fetch(&self) {
         let state = self.state();
         let Some(view) = state.run_view() else { return };
-        let next = self.fetcher.borrow_mut().next_range(
-            &state.log,
-            view.steps,
-            !state.playback.is_playing(),
-        );
+        let is_idle = !state.playback.is_playing();
+        let next = self.fetcher.borrow_mut().next_range(&state.log, view.steps, is_idle);
         if let Some((from, to)) = next {
             self.send_request(Command::Events { from, to });
         }
@@ -448,7 +428,7 @@ impl SessionHandle {
     }
 
     /// Executes a command from a script and passes the answer to `then`.
-    pub fn execute_for_script(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
+    pub fn execute_for_script(&self, command: Command, then: impl OnAnswer) {
         let command = match command {
             Command::SetLanguage { language } => {
                 self.set_language(language);
@@ -474,12 +454,11 @@ impl SessionHandle {
         if matches!(command, Command::Program { .. }) {
             self.set_typed_text(None);
         }
-        if command.moves()
-            && !matches!(
-                command,
-                Command::Act { .. } | Command::Intervene { .. } | Command::Overlay(_)
-            )
-        {
+        let lets_play = matches!(
+            command,
+            Command::Act { .. } | Command::Intervene { .. } | Command::Overlay(_)
+        );
+        if command.moves() && !lets_play {
             self.pause();
         }
         if command.opens() {
@@ -512,10 +491,8 @@ impl SessionHandle {
 
     /// Selects the logical clocks whose timestamps are shown at events.
     pub fn show_clocks(&self, clocks: ShownClocks) {
-        self.send_request(Command::Set {
-            parameter: ShownClocks::FIELD.to_owned(),
-            value: clocks.to_string(),
-        });
+        let parameter = ShownClocks::FIELD.to_owned();
+        self.send_request(Command::Set { parameter, value: clocks.to_string() });
     }
 
     /// Sets the note on the current step. Empty text removes it.
@@ -531,7 +508,7 @@ impl SessionHandle {
         on_error: impl FnOnce(&str) + 'static,
     ) {
         self.pause_for_edit();
-        self.send_request_then(Command::Redeliver { message, step }, move |answer| {
+        self.send_request_then(Command::Redeliver { message, step }, move |_, answer| {
             if let Answer::Error { message } = answer {
                 on_error(message);
             }
@@ -542,13 +519,15 @@ impl SessionHandle {
     /// for those that are not.
     pub fn validate_actions(&self, actions: &[Action]) {
         let acts: Vec<String> = actions.iter().map(Action::to_string).collect();
-        let session = self.clone();
-        self.send_request_then(Command::CheckActions { acts: acts.clone() }, move |answer| {
-            if let Answer::Refusals(reasons) = answer {
-                let reasons = acts.into_iter().zip(reasons.iter().cloned());
-                session.dispatch(PageAction::AddRefusals(reasons.collect()));
-            }
-        });
+        self.send_request_then(
+            Command::CheckActions { acts: acts.clone() },
+            move |session, answer| {
+                if let Answer::Refusals(reasons) = answer {
+                    let reasons = acts.into_iter().zip(reasons.iter().cloned());
+                    session.dispatch(PageAction::AddRefusals(reasons.collect()));
+                }
+            },
+        );
     }
 
     /// Selects a process, message or other item, and pauses playback so that the user can act on
@@ -581,6 +560,11 @@ impl SessionHandle {
             false => script::emit_error(&message),
         }
         self.dispatch(PageAction::ShowToast(message));
+    }
+
+    /// Reports an error in the page's language.
+    pub fn report(&self, error: Phrase) {
+        self.report_error(error.say(self.state().language).to_owned());
     }
 
     /// Dismisses the toast with this id after a delay.

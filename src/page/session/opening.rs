@@ -3,7 +3,7 @@
 
 use super::screen::has_written_story;
 use super::{SessionHandle, api, lesson};
-use crate::platform::{focus, listeners, location, media, timers};
+use crate::platform::{listeners, location, media, timers};
 use crate::state::address::{Address, EXERCISE, LESSON, Subject, bare_name};
 use crate::state::playback::AfterAnswer;
 use crate::state::worksheet::OpenWorksheet;
@@ -32,7 +32,7 @@ impl SessionHandle {
         // The catalog must not compete with the first run for the connection.
         listeners::add_permanent_listener(super::SHOWN_EVENT, move |_: web_sys::Event| {
             let state = session.state();
-            if state.navigation.catalog.is_none() {
+            if state.catalog.is_none() {
                 session.load_catalog(state.language);
             }
         });
@@ -57,7 +57,7 @@ impl SessionHandle {
 
         api::register_script_api(self);
         if link.is_empty() && location::query_parameter(LESSON).is_some() {
-            return self.report_error(NO_EMBEDDED_LESSON.say(self.state().language).to_owned());
+            return self.report(NO_EMBEDDED_LESSON);
         }
         match self.read_address().subject {
             Subject::Algorithm(name) if link.is_empty() => {
@@ -126,8 +126,8 @@ impl SessionHandle {
     /// longer be read.
     fn restore(&self, saved: String, screen: Screen, link: String) {
         self.leave_run();
-        let (session, enter) = (self.clone(), self.enter_when_opened(screen));
-        self.send_request_then(Command::Restore { saved }, move |answer| match answer {
+        let enter = self.enter_when_opened(screen);
+        self.send_request_then(Command::Restore { saved }, move |session, answer| match answer {
             Answer::Error { .. } => session.open_on(screen, &link, false),
             _ => enter(answer),
         });
@@ -163,7 +163,6 @@ impl SessionHandle {
         }
         self.pause();
         self.save_open_run();
-        let session = self.clone();
         // A link or an exported run names its own step.
         let is_link = !text.trim().contains(char::is_whitespace) && text.contains("v1")
             || text.contains("\"bivalent-run\"");
@@ -172,7 +171,7 @@ impl SessionHandle {
         let progress = timers::set_cancellable_timeout(SLOW_IMPORT_MS, move || {
             waiting.dispatch(PageAction::OpeningFile(true));
         });
-        self.send_request_quietly(Command::Import { text }, move |answer| {
+        self.send_request_quietly(Command::Import { text }, move |session, answer| {
             drop(progress);
             session.dispatch(PageAction::OpeningFile(false));
 
@@ -183,8 +182,7 @@ impl SessionHandle {
                 _ => return,
             };
             session.leave_run();
-            focus::close_open_dialog();
-            session.dispatch(LayoutAction::Close);
+            session.leave_dialog();
             let screen = session.state().screen.for_next_run();
             session.push_opened(&Address::of_link(screen, link));
             session.enter_when_opened(screen)(answer);
@@ -325,9 +323,8 @@ impl SessionHandle {
         let parts = link.rsplit_once("&at=").and_then(|(run, end)| Some((run, end.parse().ok()?)));
         let Some((run, end)) = parts else { return self.open_scenario_url(link) };
         self.open_scenario_url(run);
-        let session = self.clone();
         // The worker answers in order, so the run is open when this answer arrives.
-        self.send_request_then(Command::View, move |_| session.play_to(end));
+        self.send_request_then(Command::View, move |session, _| session.play_to(end));
     }
 
     /// Opens the URL of a single scenario or worksheet task, as opposed to a whole worksheet.
@@ -347,7 +344,7 @@ impl SessionHandle {
             }
         }
 
-        let (session, enter) = (self.clone(), self.enter_when_opened(screen));
+        let enter = self.enter_when_opened(screen);
         let link = link.to_owned();
         // The worker takes the empty link for the gallery's first scenario.
         let open = if link.is_empty() {
@@ -357,24 +354,20 @@ impl SessionHandle {
         };
         let plays = autoplay && !media::prefers_reduced_motion();
         let then = if plays { AfterAnswer::Autoplay } else { AfterAnswer::Resume };
-        self.send_and_wait(open, then, move |answer| {
+        self.send_and_wait(open, then, move |session, answer| {
             session.remember_cut(&link, answer);
             enter(answer);
             match answer {
                 Answer::View(view) => {
                     let program = view.program.as_ref().map(|program| program.source.clone());
-                    session.dispatch(CourseAction::QuestionStarted(
-                        link,
-                        QuestionStart { step: view.step, program },
-                    ));
+                    let start = QuestionStart { step: view.step, program };
+                    session.dispatch(CourseAction::QuestionStarted(link, start));
                 }
                 Answer::Error { .. } if screen == Screen::Embed => {}
                 // The name may be an alias. Wait for the engine's error, so that it can be replaced.
                 Answer::Error { .. } if let Some(name) = bare_name(&link, "#v1/") => {
-                    let name = name.to_owned();
-                    timers::next_frame(move |_| {
-                        session.open_algorithm(&name, screen.for_next_run())
-                    });
+                    let (name, screen) = (name.to_owned(), screen.for_next_run());
+                    session.on_next_frame(move |session| session.open_algorithm(&name, screen));
                 }
                 Answer::Error { .. } => session.open_fallback_run(),
                 _ => {}

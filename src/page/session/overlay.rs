@@ -66,10 +66,8 @@ impl SessionHandle {
     /// Applies the worker's response about the overlay network, and requests the next batch if work
     /// remains.
     pub fn handle_overlay_response(&self, answer: OverlayAnswer) {
-        let (is_first, had_run) = {
-            let state = self.state();
-            (state.overlay_network().is_none(), state.run_view().is_some())
-        };
+        let is_first = self.state().overlay_network().is_none();
+        let had_run = self.state().run_view().is_some();
         let is_under_way = match &answer {
             OverlayAnswer::View(view) => {
                 self.schedule_url_update(view.link.clone());
@@ -93,9 +91,8 @@ impl SessionHandle {
             }
             if is_under_way {
                 self.driver.requested_at.set(Some(timers::now_ms()));
-                self.send_overlay_command(OverlayCommand::Advance {
-                    budget: self.driver.budget.get() as u32,
-                });
+                let budget = self.driver.budget.get() as u32;
+                self.send_overlay_command(OverlayCommand::Advance { budget });
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Shows the rules, goes to their uses, and switches their clauses off and on.
 
 use super::SessionHandle;
-use crate::platform::{media, timers};
+use crate::platform::media;
 use crate::state::outcome::verdict;
 use crate::state::{LayoutAction, PageAction, RulesLayout};
 use bivalent_wire::navigation::rules::Switch;
@@ -30,8 +30,7 @@ impl SessionHandle {
         let command = Command::SeekRule { key: key.to_owned() };
         self.prepare(&command);
 
-        let session = self.clone();
-        self.send_request_then(command, move |answer| {
+        self.send_request_then(command, move |session, answer| {
             if let Answer::Ran { met: false, .. } = answer {
                 let language = session.state().language;
                 let notice = say!(
@@ -40,7 +39,7 @@ impl SessionHandle {
                     "这次运行没有用到规则 {number}。"
                 );
                 // A view whose step has changed would dismiss an earlier notice.
-                timers::next_frame(move |_| session.dispatch(PageAction::ShowToast(notice)));
+                session.on_next_frame(|session| session.dispatch(PageAction::ShowToast(notice)));
             } else {
                 session.return_to_picture();
             }
@@ -79,8 +78,7 @@ impl SessionHandle {
         self.prepare(&command);
 
         // The replay begins with this very answer, or the run's description would flash by.
-        let session = self.clone();
-        self.send_request_then(command, move |answer| {
+        self.send_request_then(command, move |session, answer| {
             let Answer::View(view) = answer else { return };
             let difference = view.difference.as_ref().and_then(|difference| difference.step);
             let start = view.challenge.as_ref().map_or(0, |challenge| challenge.start);

@@ -1,7 +1,7 @@
 //! Enters screens.
 
 use super::SessionHandle;
-use crate::platform::{location, media};
+use crate::platform::{focus, location, media};
 use crate::state::address::EXERCISE;
 use crate::state::outcome::{ends_counterexample, opens_as_story};
 use crate::state::{LayoutAction, PageAction, Screen, TabAction};
@@ -28,6 +28,12 @@ impl SessionHandle {
     /// Shows a screen. The caller has chosen its history entry.
     pub(super) fn enter(&self, screen: Screen) {
         self.dispatch(PageAction::Enter(screen));
+    }
+
+    /// Closes the dialog or the menu in which the user has chosen something to open.
+    pub fn leave_dialog(&self) {
+        focus::close_open_dialog();
+        self.dispatch(LayoutAction::Close);
     }
 
     /// Returns a function for the answer that opens a document, which enters its screen. Until then
@@ -90,8 +96,7 @@ impl SessionHandle {
         }
 
         // The worker answers in order, so the run is open at its outcome by then.
-        let session = self.clone();
-        self.send_request_then(Command::View, move |answer| {
+        self.send_request_then(Command::View, move |session, answer| {
             if let Answer::View(view) = answer {
                 session.replay(start.min(view.step), view.step);
             }

@@ -43,8 +43,7 @@ impl SessionHandle {
         }
 
         // The worker answers in order, so an action that is on its way has its outcome by then.
-        let session = self.clone();
-        self.send_request_then(Command::View, move |_| {
+        self.send_request_then(Command::View, |session, _| {
             let state = session.state();
             let end = destination(&state);
             let shown = state.run_view().map(|view| view.step);
@@ -52,9 +51,8 @@ impl SessionHandle {
             session.pause();
 
             let command = end.map_or(Command::View, |step| Command::Seek { step });
-            let stopped = session.clone();
-            session.send_request_then(command, move |_| {
-                stopped.dispatch(LayoutAction::OpenShare(left));
+            session.send_request_then(command, move |session, _| {
+                session.dispatch(LayoutAction::OpenShare(left));
             });
         });
     }

@@ -17,8 +17,7 @@ impl SessionHandle {
         }
         self.pause();
         let list = WhatIfCommand::List { end: state.compared_step() };
-        let session = self.clone();
-        self.send_request_then(Command::WhatIf(list), move |answer| {
+        self.send_request_then(Command::WhatIf(list), move |session, answer| {
             if let Answer::Alternatives(alternatives) = answer {
                 session.open_alternative(IdentityRc::new(alternatives.clone()), index);
             }
@@ -48,9 +47,9 @@ impl SessionHandle {
             // On a phone, the buttons are in a sheet that covers the picture.
             self.dispatch(LayoutAction::Close);
         }
-        let (session, open) = (self.clone(), Command::OpenLeniently { link });
+        let open = Command::OpenLeniently { link };
         self.prepare(&open);
-        self.send_request_then(open, move |_| session.dispatch(FigureAction::WhatIf(what_if)));
+        self.send_request_then(open, |session, _| session.dispatch(FigureAction::WhatIf(what_if)));
     }
 
     /// Rewinds the open run to where an intervention matters, and then calls `done`.
@@ -59,14 +58,15 @@ impl SessionHandle {
         if state.run_view().is_none() || state.course.open_question.is_some() {
             return done(&Answer::Nothing);
         }
-        let (session, end) = (self.clone(), state.compared_step());
+        let end = state.compared_step();
         // The diagram shows only the steps that have been simulated.
         self.send_request(Command::Seek { step: end });
-        self.send_request_then(Command::WhatIf(WhatIfCommand::Invite { end }), move |answer| {
+        let invite = Command::WhatIf(WhatIfCommand::Invite { end });
+        self.send_request_then(invite, move |session, answer| {
             let Answer::Invitation(invitation) = answer else { return done(answer) };
             session.dispatch(FigureAction::Invite(IdentityRc::new((**invitation).clone())));
             let rewind = WhatIfCommand::Rewind { step: invitation.step };
-            session.send_request_then(Command::WhatIf(rewind), done);
+            session.send_request_then(Command::WhatIf(rewind), |_, answer| done(answer));
         });
     }
 
@@ -81,8 +81,7 @@ impl SessionHandle {
 
         let process = item.strip_prefix('p').and_then(|id| id.parse().ok());
         let clicked = process.map_or(Selection::Message(item), Selection::Process);
-        let session = self.clone();
-        self.send_request_then(Command::Seek { step }, move |answer| {
+        self.send_request_then(Command::Seek { step }, move |session, answer| {
             done(answer);
             if let Answer::View(view) = answer
                 && let Some(action) = direct_action(view, &clicked)
@@ -96,6 +95,6 @@ impl SessionHandle {
     pub fn accept_offer(&self, offer: &Offer) {
         self.execute_command(Command::WhatIf(WhatIfCommand::Rewind { step: offer.step }));
         let intervene = Command::Intervene { act: offer.act.clone() };
-        self.send_and_wait(intervene, AfterAnswer::PlayToOutcome, |_| {});
+        self.send_and_wait(intervene, AfterAnswer::PlayToOutcome, |_, _| {});
     }
 }

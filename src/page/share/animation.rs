@@ -50,14 +50,12 @@ pub fn use_animation(
 ) -> (ExportResult, Option<u32>) {
     let file = use_state_eq(ExportResult::default);
     let percent = use_state_eq(|| None);
-    use_effect_with((link.clone(), format, shade, language, attempt), {
-        let listener = Listener { file: file.setter(), percent: percent.setter(), language };
-        move |(link, format, ..)| {
-            listener.file.set(None);
-            listener.percent.set(None);
-            let engine = format.and_then(|format| start(link, format, shade, listener));
-            move || drop(engine)
-        }
+    let listener = Listener { file: file.setter(), percent: percent.setter(), language };
+    use_effect_with((link.clone(), format, shade, language, attempt), move |(link, ..)| {
+        listener.file.set(None);
+        listener.percent.set(None);
+        let engine = format.and_then(|format| start(link, format, shade, listener));
+        move || drop(engine)
     });
     ((*file).clone(), *percent)
 }
@@ -114,7 +112,7 @@ fn start(
             Err(message) => listener.file.set(Some(Err(message))),
         }
     };
-    listener.require(WorkerConnection::for_commands(listener.language, commands, on_answer))
+    listener.require(WorkerConnection::for_commands(listener.language, commands, on_answer.into()))
 }
 
 /// Packs the slides with a PNG of each. Stops when `export` is dropped, which cancelling does.

@@ -59,12 +59,9 @@ impl Assignment {
             });
         }
         if let Some(open) = &state.course.open_lesson {
+            let title = &open.lesson.as_ref()?.title;
             return Some(Self {
-                link: link(
-                    &open.lesson.as_ref()?.title,
-                    SessionHandle::own_address(),
-                    ABOUT_LESSON,
-                ),
+                link: link(title, SessionHandle::own_address(), ABOUT_LESSON),
                 task: Task::Lesson,
                 choice: ONLY_LESSON,
                 start: match state.open_challenge() {

@@ -43,20 +43,17 @@ impl ShareTarget {
             Document::Overlay(_) => false,
             Document::History(_) => true,
         };
+        let run = state.run_view();
+        let timeline = run.filter(|run| run.ends.timeline > run.step).map(|run| run.ends.timeline);
+        let is_at_end = |it: &&Counterexample| run.is_some_and(|run| run.step == it.last_step);
         Some(Self {
             title: document.title().to_owned().into(),
             link: document.scenario_url().clone().into(),
-            run: state.run_view().cloned(),
-            later_end: state
-                .run_view()
-                .filter(|_| state.course.open_question.is_none())
-                .and_then(|run| Some(run.ends.timeline).filter(|end| *end > run.step)),
-            finding: state
-                .current_counterexample()
-                .filter(|it| state.run_view().is_some_and(|run| run.step == it.last_step))
-                .cloned(),
+            run: run.cloned(),
+            later_end: timeline.filter(|_| state.course.open_question.is_none()),
+            finding: state.current_counterexample().filter(is_at_end).cloned(),
             is_overlay: matches!(document, Document::Overlay(_)),
-            open_views: state.run_view().and_then(|view| open_views(state, view)),
+            open_views: run.and_then(|run| open_views(state, run)),
             has_history,
         })
     }

@@ -1,18 +1,18 @@
 //! The tab *Data* of an open run, overlay network or history: its exports and its digest.
 
 use super::content::ShareTarget;
-use super::download::{ExportResult, FilePanel, kind_chips, theme_chips};
+use super::download::{ExportResult, chip_group, file_panel, kind_chips, theme_chips};
 use super::renderer::renderer_notice;
 use crate::components::choice_chip;
 use crate::context::use_page_context;
+use crate::platform::job::use_job;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, ColourTheme, Command, ExportFormat, FigureOptions, phrase, say};
-use std::cell::Cell;
-use std::rc::Rc;
 use yew::prelude::*;
 
+const EXTENT: Phrase = phrase!("Steps to include", "包含的步骤");
 const RING_SVG: Phrase =
     phrase!("The identifier ring, sharp at every size.", "标识符环，任意放大都清晰。");
 const RING_PNG: Phrase = phrase!(
@@ -121,8 +121,8 @@ pub fn DataTab(DataTabProps { theme, target }: &DataTabProps) -> Html {
     let last = if *is_whole { target.later_end } else { None };
     let result = use_exported_file(target, last, format, *shade);
     let awaits_renderer = format == ExportFormat::Png && result.is_none();
-    html! {
-        <FilePanel {result}>
+    let options = html! {
+        <>
             { kind_chips(kinds.iter().map(|kind| kind.title), &chosen, language) }
             <p>{ about.say(language) }</p>
             { extent_chips(target, &is_whole, language) }
@@ -131,8 +131,9 @@ pub fn DataTab(DataTabProps { theme, target }: &DataTabProps) -> Html {
             if let Some(run) = &target.run {
                 <p class="quiet">{ digest_label(run.step, language) }{ " " }<code translate="no" class="digest">{ &run.digest }</code></p>
             }
-        </FilePanel>
-    }
+        </>
+    };
+    file_panel(&result, None, options, Html::default(), language)
 }
 
 /// Names the step of the digest, because a file of the whole run has a later one.
@@ -149,11 +150,8 @@ fn extent_chips(
     let (current, end) = (target.run.as_ref()?.step, target.later_end?);
     let whole = say!(language, "Whole run, to step {end}", "整个运行，到第 {end} 步");
     let part = say!(language, "Only to step {current}", "只到第 {current} 步");
-    Some(html! {
-        <div class="chips" role="group" aria-label={say!(language, "Steps to include", "包含的步骤")}>
-            { choice_chip(&whole, is_whole, true) }{ choice_chip(&part, is_whole, false) }
-        </div>
-    })
+    let chips = vec![choice_chip(&whole, is_whole, true), choice_chip(&part, is_whole, false)];
+    Some(chip_group(EXTENT.say(language), chips))
 }
 
 /// Exports `target` up to step `last` as a file, and again whenever it changes.
@@ -164,33 +162,18 @@ fn use_exported_file(
     format: ExportFormat,
     shade: ColourTheme,
 ) -> ExportResult {
-    let page = &use_page_context();
-    let file = use_state_eq(ExportResult::default);
-    use_effect_with((format, shade, last, page.language, target.link.clone()), {
-        let session = page.session.clone();
-        let file = file.setter();
-        move |&(format, shade, last, ..)| {
-            file.set(None);
-            let is_wanted = Rc::new(Cell::new(true));
-            let figure = FigureOptions { shade, small: false, ..FigureOptions::default() };
-            let on_answer = {
-                let is_wanted = is_wanted.clone();
-                move |answer: &Answer| match answer {
-                    Answer::File(made) if is_wanted.get() => file.set(Some(Ok(made.clone()))),
-                    Answer::Error { message } if is_wanted.get() => {
-                        file.set(Some(Err(message.clone())));
-                    }
-                    _ => {}
-                }
-            };
-            let export = Command::Export { format, figure };
-            let command = match last {
-                Some(step) => Command::At { step, query: Box::new(export) },
-                None => export,
-            };
-            session.send_request_then(command, on_answer);
-            move || is_wanted.set(false)
-        }
-    });
-    (*file).clone()
+    let page = use_page_context();
+    use_job((format, shade, last, page.language, target.link.clone()), move |_, report| {
+        let figure = FigureOptions { shade, small: false, ..FigureOptions::default() };
+        let export = Command::Export { format, figure };
+        let command = match last {
+            Some(step) => Command::At { step, query: Box::new(export) },
+            None => export,
+        };
+        page.session.send_request_then(command, move |_, answer| match answer {
+            Answer::File(made) => report.emit(Ok(made.clone())),
+            Answer::Error { message } => report.emit(Err(message.clone())),
+            _ => {}
+        });
+    })
 }

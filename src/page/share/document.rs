@@ -117,12 +117,8 @@ pub fn DocumentShare(
     let title = own_title.map_or_else(|| usual_title.clone(), AttrValue::from);
     let are_chosen = views.is_some_and(|it| it.are_chosen);
     let of_link = link_presentation(state, &of_figure, &title, shared.is_story, are_chosen);
-    let of_run = run_link(
-        state,
-        title,
-        &of_link.apply(&fragment),
-        shared.is_story || of_link.title.is_some(),
-    );
+    let is_story = shared.is_story || of_link.title.is_some();
+    let of_run = run_link(state, title, &of_link.apply(&fragment), is_story);
 
     // The picture of an assignment is its reader's first one, which does not show how the run ends.
     let opening = assignment.as_ref().zip(target.run.as_ref()).map(|(assignment, run)| {
@@ -179,9 +175,8 @@ pub fn DocumentShare(
     let failing_link = failing_target.as_ref().map(|target| target.link.clone());
     let open_editor = move |session: &SessionHandle| {
         let (presentation, failing_link) = (edited.clone(), failing_link.clone());
-        session.edit_figure_with(move |link| {
-            presentation.apply(failing_link.as_deref().unwrap_or(link))
-        });
+        session
+            .edit_figure(move |link| presentation.apply(failing_link.as_deref().unwrap_or(link)));
     };
     let annotation = html! {
         <>

@@ -2,7 +2,6 @@
 
 use super::archive;
 use crate::components::choice_chip;
-use crate::context::use_page_context;
 use crate::platform::files;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, phrase};
@@ -22,22 +21,15 @@ const MAX_PREVIEW_COLUMNS: usize = 160;
 /// The exported file or an error message. `None` while the export is in progress.
 pub type ExportResult = Option<Result<ExportedFile, String>>;
 
-#[derive(PartialEq, Properties)]
-pub struct FilePanelProps {
-    pub result: ExportResult,
-    /// The progress of the export, if it is known.
-    #[prop_or_default]
-    pub percent: Option<u32>,
-    /// Further buttons beside *Download*.
-    #[prop_or_default]
-    pub actions: Html,
-    /// The options.
-    pub children: Html,
-}
-
-#[component]
-pub fn FilePanel(FilePanelProps { result, percent, actions, children }: &FilePanelProps) -> Html {
-    let language = use_page_context().language;
+/// Renders an export with its `options`. `percent` is its progress, if that is known, and `actions`
+/// are further buttons beside *Download*.
+pub fn file_panel(
+    result: &ExportResult,
+    percent: Option<u32>,
+    options: Html,
+    actions: Html,
+    language: Language,
+) -> Html {
     let file = result.as_ref().and_then(|result| result.as_ref().ok());
     let facts = file.map(|file| {
         format!("{} · {}", file.name, files::format_size(language, file.content.bytes().len()))
@@ -51,12 +43,12 @@ pub fn FilePanel(FilePanelProps { result, percent, actions, children }: &FilePan
                 }
             </div>
             <div class="share-panel">
-                <>{ children.clone() }</>
+                <>{ options }</>
                 if let Some(Err(error)) = result { <p class="warning" role="alert">{ error }</p> }
                 <p class="quiet" role="status">{ file.and_then(|file| file.remark.clone()) }</p>
                 <div class="share-actions">
                     <span class="quiet">{ facts }</span>
-                    <>{ actions.clone() }</>
+                    <>{ actions }</>
                     { download_button(file.cloned(), language) }
                 </div>
             </div>
@@ -71,26 +63,25 @@ pub fn download_button(file: Option<ExportedFile>, language: Language) -> Html {
     html! { <button type="button" class="button primary" {disabled} {onclick}>{ DOWNLOAD.say(language) }</button> }
 }
 
+/// Renders chips that are alternatives. `label` names the choice for screen readers.
+pub fn chip_group(label: &'static str, chips: Vec<Html>) -> Html {
+    html! { <div class="chips" role="group" aria-label={label}>{ for chips }</div> }
+}
+
 /// Renders the choice of a kind of file. `chosen` is an index into `titles`.
 pub fn kind_chips(
     titles: impl Iterator<Item = Phrase>,
     chosen: &UseStateHandle<usize>,
     language: Language,
 ) -> Html {
-    html! {
-        <div class="chips" role="group" aria-label={KIND.say(language)}>
-            { for titles.enumerate().map(|(index, title)| choice_chip(title.say(language), chosen, index)) }
-        </div>
-    }
+    let chip = |(index, title): (usize, Phrase)| choice_chip(title.say(language), chosen, index);
+    chip_group(KIND.say(language), titles.enumerate().map(chip).collect())
 }
 
 pub fn theme_chips(shade: &UseStateHandle<ColourTheme>, language: Language) -> Html {
-    html! {
-        <div class="chips" role="group" aria-label={COLOURS.say(language)}>
-            { choice_chip(LIGHT.say(language), shade, ColourTheme::Light) }
-            { choice_chip(DARK.say(language), shade, ColourTheme::Dark) }
-        </div>
-    }
+    let light = choice_chip(LIGHT.say(language), shade, ColourTheme::Light);
+    let dark = choice_chip(DARK.say(language), shade, ColourTheme::Dark);
+    chip_group(COLOURS.say(language), vec![light, dark])
 }
 
 fn preview(file: &ExportedFile) -> Html {

@@ -1,6 +1,6 @@
 //! The tab *Embed*: an iframe, a block of Markdown, or files that need no host.
 
-use super::download::download_button;
+use super::download::{chip_group, download_button};
 use super::figure::SharedFigure;
 use super::link::{OfferedLink, is_app_local, local_notice};
 use super::page_frame::page_iframe;
@@ -190,15 +190,14 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
 
     let poster = if task.is_some() && !is_files { link_poster } else { figure_poster };
     let places = Place::ALL.into_iter().filter(is_offered);
+    let chip = |place: Place| choice_chip(place.title().say(language), &chosen, place);
     let (ability, hosting) = place.terms();
     let guide = ManualPage::Embedding;
     html! {
         <>
             { poster.clone() }
             <div class="share-panel">
-                <div class="chips" role="group" aria-label={WHERE.say(language)}>
-                    { for places.map(|it| choice_chip(it.title().say(language), &chosen, it)) }
-                </div>
+                { chip_group(WHERE.say(language), places.map(chip).collect()) }
                 if let Some(task) = task.filter(|_| is_files) { <p class="warning">{ task.warning().say(language) }</p> }
                 <p class="share-terms"><b>{ ability.say(language) }</b>{ language.gap() }{ with_code(hosting.say(language)) }</p>
                 <p class="share-steps">

@@ -1,7 +1,7 @@
 //! The figure that the tabs *Embed* and *Picture* publish.
 
 use crate::context::use_page_context;
-use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
+use crate::platform::job::use_worker_result;
 use crate::platform::location;
 use crate::state::IdentityRc;
 use bivalent_wire::link::block::{Attribute, Block, leading_settings};
@@ -160,30 +160,9 @@ impl Shot {
 #[hook]
 pub fn use_recorded(shot: Option<Shot>) -> Recorded {
     let language = use_page_context().language;
-    let recorded = use_state_eq(Recorded::default);
-    let set_recorded = recorded.setter();
-    use_effect_with((shot, language), move |(shot, _)| {
-        set_recorded.set(None);
-        let engine = shot.as_ref().and_then(|shot| record(shot, language, &set_recorded));
-        move || drop(engine)
-    });
-    (*recorded).clone()
-}
-
-fn record(
-    shot: &Shot,
-    language: Language,
-    set_recorded: &UseStateSetter<Recorded>,
-) -> Option<WorkerConnection> {
-    let commands = shot.commands(ColourTheme::Light, language);
-    let set_answer = set_recorded.clone();
-    let engine = WorkerConnection::for_commands(language, commands, move |answer| match answer {
-        Ok(Answer::Figure(files)) => set_answer.set(Some(Ok(IdentityRc::new(*files)))),
-        Ok(_) => {}
-        Err(message) => set_answer.set(Some(Err(message))),
-    });
-    if engine.is_none() {
-        set_recorded.set(Some(Err(WORKER_NOT_LOADED.say(language).to_owned())));
-    }
-    engine
+    let commands = shot.as_ref().map(|shot| shot.commands(ColourTheme::Light, language));
+    use_worker_result(shot, commands, language, |answer, _| match answer {
+        Answer::Figure(files) => Some(Ok(IdentityRc::new(*files))),
+        _ => None,
+    })
 }

@@ -24,7 +24,7 @@ mod still;
 
 pub use self::content::ShareTarget;
 pub use self::document::DocumentShare;
-pub use self::download::FilePanel;
+pub use self::download::{chip_group, file_panel};
 pub use self::figure::{Recorded, SharedFigure};
 pub use self::link::{OfferedLink, is_app_local, state_checkbox};
 

@@ -2,7 +2,7 @@
 //! comparisons that are related to it.
 
 use super::animation::{AnimationFormat, use_animation};
-use super::download::{FilePanel, kind_chips, theme_chips};
+use super::download::{chip_group, file_panel, kind_chips, theme_chips};
 use super::figure::SharedFigure;
 use super::link::state_checkbox;
 use super::renderer::renderer_notice;
@@ -173,19 +173,18 @@ pub fn PictureTab(PictureTabProps { figure }: &PictureTabProps) -> Html {
         }
     };
 
-    html! {
-        <FilePanel {result} {percent} {actions}>
+    let options = html! {
+        <>
             { kind_chips(kinds.iter().map(|kind| kind.1), &chosen, language) }
             <p>{ about.say(language) }</p>
             if kind == Kind::Comparison && comparisons.len() > 1 {
-                <div class="chips" role="group" aria-label={COMPARISONS.say(language)}>
-                    { for comparisons.iter().enumerate().map(comparison_chip) }
-                </div>
+                { chip_group(COMPARISONS.say(language), comparisons.iter().enumerate().map(comparison_chip).collect()) }
             }
             { theme_chips(&shade, language) }
             if kind == GIF { { state_checkbox(NARROW.say(language), &is_narrow) } }
             if kind == GIF && is_animating { { renderer_notice(language) } }
             if has_markdown { { copy.field }{ figure.program_notice(language) }{ copy.status } }
-        </FilePanel>
-    }
+        </>
+    };
+    file_panel(&result, percent, options, actions, language)
 }

@@ -1,5 +1,6 @@
 //! The picture that the reader gets, and the title below it.
 
+use super::download::chip_group;
 use super::figure::Recorded;
 use crate::components::{choice_chip, on_text};
 use crate::platform::files;
@@ -63,11 +64,7 @@ pub fn picture_choice(
         };
         choice_chip(&label, chosen, (views != usual).then_some(views))
     };
-    html! {
-        <div class="chips" role="group" aria-label={PICTURES.say(language)}>
-            { for offered.into_iter().map(chip) }
-        </div>
-    }
+    chip_group(PICTURES.say(language), offered.into_iter().map(chip).collect())
 }
 
 /// Renders the field in which the author edits the title. `usual` applies until they type one.

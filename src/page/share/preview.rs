@@ -30,17 +30,9 @@ pub fn use_preview_page(
     let algorithm = link.and_then(|link| Some(LinkFragment::read(link).ok()?.name().to_owned()));
     let may_be_case = has_previews() && algorithm.as_deref().is_none_or(|name| name == "own");
 
-    let case_page = use_state_eq(|| None);
-    let set_page = case_page.setter();
-    use_effect_with((title.filter(|_| may_be_case), language), move |(title, language)| {
-        let (Some(title), language) = (title.clone(), *language) else {
-            return set_page.set(None);
-        };
-        let heading = format!("title: {title}");
-        let has_title = move |case: &CaseBlock| case.text.lines().any(|line| line == heading);
-        find_case_page(language, has_title, set_page);
-    });
-    (*case_page).clone().or_else(|| Some(preview_page(&algorithm?, language)))
+    let heading = title.filter(|_| may_be_case).map(|title| format!("title: {title}"));
+    let has_line = |case: &str, heading: &str| case.lines().any(|line| line == heading);
+    use_case_page(heading, has_line, language).or_else(|| Some(preview_page(&algorithm?, language)))
 }
 
 /// Moves an address of the app to `page`, which leads back with the same query and fragment.
@@ -52,15 +44,22 @@ pub fn address_at(page: Option<String>, address: String) -> String {
     }
 }
 
-/// Sets `page` to the address of the first case that `is_wanted`, once the cases are loaded.
-pub fn find_case_page(
+/// Returns the page of the first case whose text `matches` the `wanted` one, once the list of cases
+/// has arrived.
+#[hook]
+pub fn use_case_page(
+    wanted: Option<String>,
+    matches: fn(&str, &str) -> bool,
     language: Language,
-    is_wanted: impl Fn(&CaseBlock) -> bool + 'static,
-    page: UseStateSetter<Option<String>>,
-) {
-    let find = move |cases: Option<Vec<CaseBlock>>| {
-        let case = cases.into_iter().flatten().find(is_wanted);
-        page.set(case.map(|case| case_address(&case.name, language)));
-    };
-    fetch_data("case-blocks", language.tag(), find);
+) -> Option<String> {
+    let page = use_state_eq(|| None);
+    let set_page = page.setter();
+    use_effect_with((wanted, language), move |(wanted, _)| {
+        let Some(wanted) = wanted.clone() else { return set_page.set(None) };
+        fetch_data("case-blocks", language.tag(), move |cases: Option<Vec<CaseBlock>>| {
+            let case = cases.into_iter().flatten().find(|case| matches(&case.text, &wanted));
+            set_page.set(case.map(|case| case_address(&case.name, language)));
+        });
+    });
+    (*page).clone()
 }

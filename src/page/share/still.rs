@@ -3,12 +3,11 @@
 use super::download::ExportResult;
 use super::figure::Shot;
 use crate::platform::client::WorkerConnection;
+use crate::platform::job::use_job;
 use crate::platform::{browser, files};
 use base64ct::{Base64, Encoding};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, ColourTheme, ExportFormat, ExportedFile, FileContent, phrase};
-use std::cell::Cell;
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
@@ -39,33 +38,18 @@ pub fn use_still(
     shade: ColourTheme,
     language: Language,
 ) -> ExportResult {
-    let file = use_state_eq(ExportResult::default);
-    let set_file = file.setter();
-    use_effect_with((still, format, shade, language), move |(still, ..)| {
-        set_file.set(None);
-
-        let is_wanted = Rc::new(Cell::new(true));
-        let is_current = is_wanted.clone();
+    use_job((still, format, shade, language), move |(still, ..), report| {
         let finish = move |svg: Result<ExportedFile, String>| {
-            let (set_file, is_current) = (set_file.clone(), is_current.clone());
+            let report = report.clone();
             spawn_local(async move {
-                let image = match svg {
+                report.emit(match svg {
                     Ok(svg) if format == ExportFormat::Png => png_of(&svg, language).await,
                     other => other,
-                };
-                if is_current.get() {
-                    set_file.set(Some(image));
-                }
+                });
             });
         };
-
-        let engine = still.clone().and_then(|still| draw(still, shade, language, finish));
-        move || {
-            is_wanted.set(false);
-            drop(engine);
-        }
-    });
-    (*file).clone()
+        draw(still.clone()?, shade, language, finish.into())
+    })
 }
 
 /// Passes the picture to `then`, as SVG. Returns the worker that draws it, if it needs one.
@@ -73,22 +57,23 @@ fn draw(
     still: Still,
     shade: ColourTheme,
     language: Language,
-    then: impl Fn(Result<ExportedFile, String>) + Clone + 'static,
+    then: Callback<Result<ExportedFile, String>>,
 ) -> Option<WorkerConnection> {
     let link = match still {
         Still::Drawn(svg) => {
-            then(Ok(svg));
+            then.emit(Ok(svg));
             return None;
         }
         Still::Poster(link) => link,
     };
 
     let commands = Shot { link, frame: None }.commands(shade, language);
-    WorkerConnection::for_commands(language, commands, move |answer| match answer {
-        Ok(Answer::Figure(files)) => then(Ok(files.poster)),
+    let receive = move |answer| match answer {
+        Ok(Answer::Figure(files)) => then.emit(Ok(files.poster)),
         Ok(_) => {}
-        Err(message) => then(Err(message)),
-    })
+        Err(message) => then.emit(Err(message)),
+    };
+    WorkerConnection::for_commands(language, commands, Callback::from(receive))
 }
 
 /// Converts an SVG file to a PNG file.
@@ -115,8 +100,7 @@ async fn rasterize(svg: &str) -> Option<Vec<u8>> {
     canvas.set_width(width);
     canvas.set_height(height);
     let to: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    let width = f64::from(width);
-    let height = f64::from(height);
+    let (width, height) = (f64::from(width), f64::from(height));
     to.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
     Base64::decode_vec(canvas.to_data_url().ok()?.split_once(',')?.1).ok()
 }

@@ -2,12 +2,12 @@
 
 use super::header::Place;
 use super::help::HelpContent;
-use super::identifiers::{FIELDS, identifier_form};
-use super::open_file::{CORRECTION_TITLE, OpenFileForm, OpeningProgress};
-use super::setup::ScenarioSettingsForm;
+use super::identifiers::identifier_form;
+use super::open_file::{CORRECTION_TITLE, OpenFileForm, opening_progress};
+use super::setup::Settings;
 use super::toast::render_error_toast;
 use crate::components::StateProps;
-use crate::context::use_page_context;
+use crate::context::{PageContext, use_page_context};
 use crate::course::authoring::QuestionForm;
 use crate::course::exercises::ExerciseIndex;
 use crate::gallery::course::LessonIndex;
@@ -20,38 +20,24 @@ use crate::run::branches::Branches;
 use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
 use crate::run::until::UntilForm;
-use crate::session::SessionHandle;
 use crate::session::layout::close_dialog;
 use crate::share::{DocumentShare, ShareTarget};
 use crate::state::{Dialog, Document, PageState, Screen};
 use crate::{components, texts};
-use bivalent_draw::id_space_of;
 use bivalent_wire::navigation::catalog::PAPERS_TITLE;
-use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, ParameterView};
 use yew::prelude::*;
-
-const SETUP_OVERLAY: Phrase = phrase!(
-    "Changes rebuild the overlay and repeat what you did to it. Undo takes you back.",
-    "改动会重建网络，并重做你做过的操作。可以撤销。"
-);
-const SETUP_HISTORY: Phrase = phrase!(
-    "A history has no settings. Edit it directly.",
-    "操作历史没有可设置的参数，请直接动手修改。"
-);
 
 /// Renders the open modal dialog, if any.
 #[component]
 pub fn ActiveDialog(props: &StateProps) -> Html {
     let page = &use_page_context();
-    let session = &page.session;
     let state = &props.state;
     let Some(dialog) = state.layout.dialog else { return html! {} };
-    let Some((title, content)) = title_and_content(dialog, session, state) else {
+    let Some((title, content)) = title_and_content(dialog, page, state) else {
         return render_error_toast(state);
     };
-    let onclose = session.callback(close_dialog);
+    let onclose = page.session.callback(close_dialog);
     let wide = matches!(
         dialog,
         Dialog::Branches
@@ -83,11 +69,12 @@ fn manual_pages(dialog: Dialog, state: &PageState) -> &'static [ManualPage] {
 /// run while an overlay network is open.
 fn title_and_content(
     dialog: Dialog,
-    session: &SessionHandle,
+    page: &PageContext,
     state: &PageState,
 ) -> Option<(Phrase, Html)> {
     let theme = state.theme;
     let run = state.run_view().cloned();
+    let file_form = || html! { <OpenFileForm error={state.import_error.clone()} is_opening={state.is_opening_file} /> };
     Some(match dialog {
         // A menu opens at its button.
         Dialog::Menu(_) => return None,
@@ -108,14 +95,8 @@ fn title_and_content(
         Dialog::Network => {
             (texts::OWN_NETWORK_LABEL, identifier_form(run.as_deref()?, state.language)?)
         }
-        Dialog::Setup => {
-            let (about, parameters) = match state.document.as_ref()? {
-                Document::Run(view) => (texts::SETTINGS_HELP_TEXT, view.parameters.as_slice()),
-                Document::Overlay(overlay) => (SETUP_OVERLAY, overlay.view.parameters.as_slice()),
-                Document::History(_) => (SETUP_HISTORY, [].as_slice()),
-            };
-            (texts::SETTINGS_LABEL, setup(session, state, about, parameters))
-        }
+        Dialog::Setup if !state.has_open_document() => return None,
+        Dialog::Setup => (texts::SETTINGS_LABEL, html! { <Settings state={state.clone()} /> }),
         // The editor shares its text, and not the document behind it.
         Dialog::Share if state.screen == Screen::Editor => return None,
         Dialog::ShareCase => return None,
@@ -124,15 +105,9 @@ fn title_and_content(
             let question_form = html! { <QuestionForm given={target.clone()} /> };
             (texts::SHARE_LABEL, html! { <DocumentShare {theme} {target} {question_form} /> })
         }
-        Dialog::OpenFile => (
-            texts::OPEN_FILE_LABEL,
-            html! { <OpenFileForm error={state.import_error.clone()} is_opening={state.is_opening_file} /> },
-        ),
-        Dialog::Correction => (
-            CORRECTION_TITLE,
-            html! { <OpenFileForm error={state.import_error.clone()} is_opening={state.is_opening_file} /> },
-        ),
-        Dialog::Opening => (texts::OPEN_FILE_LABEL, html! { <OpeningProgress /> }),
+        Dialog::OpenFile => (texts::OPEN_FILE_LABEL, file_form()),
+        Dialog::Correction => (CORRECTION_TITLE, file_form()),
+        Dialog::Opening => (texts::OPEN_FILE_LABEL, opening_progress(page)),
         Dialog::Branches => (texts::BRANCHES_TITLE, html! { <Branches view={run?} /> }),
         Dialog::SideBySide => {
             run.map(|_| (side_by_side::COMPARISON_TITLE, html! { <ProtocolComparison /> }))?
@@ -141,31 +116,4 @@ fn title_and_content(
         Dialog::Note => (texts::NOTE_LABEL, html! { <NoteForm view={run?} /> }),
         Dialog::Help => (texts::HELP_LABEL, html! { <HelpContent shortcuts={state.shortcuts} /> }),
     })
-}
-
-/// Returns the name of the current page in the catalog.
-fn protocol(state: &PageState) -> AttrValue {
-    state.document.as_ref().map_or("", Document::page_name).to_owned().into()
-}
-
-/// The parameter form of a run or overlay network. `about` explains the effect of a change.
-fn setup(
-    session: &SessionHandle,
-    state: &PageState,
-    about: Phrase,
-    parameters: &[ParameterView],
-) -> Html {
-    let session = session.clone();
-    let onset = Callback::from(move |(parameter, value)| {
-        session.execute_command(Command::Set { parameter, value })
-    });
-    let space = state.run_view().and_then(|view| id_space_of(view));
-    let identifiers =
-        space.and_then(|_| identifier_form(state.run_view()?, state.language)).unwrap_or_default();
-    let mut parameters = parameters.to_vec();
-    parameters.retain(|parameter| space.is_none() || !FIELDS.contains(&parameter.name.as_str()));
-    html! {
-        <ScenarioSettingsForm about={about.say(state.language)} gallery={state.gallery.clone()}
-            protocol={protocol(state)} {parameters} {identifiers} {onset} />
-    }
 }

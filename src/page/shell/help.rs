@@ -220,7 +220,7 @@ pub fn HelpContent(props: &HelpContentProps) -> Html {
     let language = page.language;
     let keys = html! {
         <>
-            { shortcuts_checkbox(page, props) }
+            { shortcuts_checkbox(page, props.shortcuts) }
             <div class="key-columns">
                 { keys(language, EVERYWHERE, &keyboard::GLOBAL_SHORTCUTS) }
                 { keys(language, ON_FOCUS, &FOCUS_KEYS) }
@@ -253,6 +253,8 @@ pub fn HelpContent(props: &HelpContentProps) -> Html {
 }
 
 fn legend(language: Language) -> Html {
+    let verdicts = VerdictStatus::ALL.map(|verdict| (icons::verdict(verdict), verdict.title()));
+    let statuses = STATUSES.map(|(status, word)| (status_disc(status), word));
     let others = [
         (icons::client(), CLIENT),
         (icons::leader(), LEADER),
@@ -261,16 +263,13 @@ fn legend(language: Language) -> Html {
         (icons::held_message(), HELD),
         (icons::byzantine(), BYZANTINE),
     ];
+    let discs = statuses.into_iter().chain([(decided_disc(), DECIDED)]);
+    let signs = discs.chain(verdicts).chain(others);
     html! {
         <>
             <h3>{ texts::LEGEND_TITLE.say(language) }</h3>
             <ul class="plain signs">
-                { for STATUSES.iter().map(|(one, word)| status(*one, word.say(language))) }
-                <li>{ decided_disc() }{ DECIDED.say(language) }</li>
-                { for VerdictStatus::ALL.iter().map(|verdict| html! {
-                    <li>{ icons::verdict(*verdict) }{ verdict.title().say(language) }</li>
-                }) }
-                { for others.map(|(icon, word)| html! { <li>{ icon }{ word.say(language) }</li> }) }
+                { for signs.map(|(icon, word)| html! { <li>{ icon }{ word.say(language) }</li> }) }
                 <li class="values">
                     { for (0..4).map(|value| html! { <ValueBadge {value} /> }) }
                     <ValueBadge value={1} double={true} />
@@ -294,7 +293,7 @@ fn licenses_link(language: Language) -> Html {
 }
 
 /// The checkbox that enables single-key shortcuts.
-fn shortcuts_checkbox(page: &PageContext, props: &HelpContentProps) -> Html {
+fn shortcuts_checkbox(page: &PageContext, checked: bool) -> Html {
     let session = page.session.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
@@ -305,7 +304,7 @@ fn shortcuts_checkbox(page: &PageContext, props: &HelpContentProps) -> Html {
     html! {
         <>
             <label class="choice">
-                <input type="checkbox" checked={props.shortcuts} {onchange} aria-describedby="switch-about" />
+                <input type="checkbox" {checked} {onchange} aria-describedby="switch-about" />
                 { SWITCH.say(page.language) }
             </label>
             <p class="quiet" id="switch-about">{ SWITCH_ABOUT.say(page.language) }</p>
@@ -347,29 +346,30 @@ fn gestures(language: Language) -> Html {
     }
 }
 
-fn decided_disc() -> Html {
+/// Renders the disc of a process, with `marks` on it.
+fn disc(class: Classes, marks: Html) -> Html {
     html! {
         <svg class="icon" viewBox="-10 -10 20 20" aria-hidden="true">
-            <g class="process is-decided value-1">
-                <circle class="body" r="7" />
-                <circle class="decision" r="6.25" />
-            </g>
+            <g {class}><circle class="body" r="7" />{ marks }</g>
         </svg>
     }
 }
 
-fn status(status: ProcessStatus, word: &str) -> Html {
-    html! {
-        <li>
-            <svg class="icon" viewBox="-10 -10 20 20" aria-hidden="true">
-                <g class={classes!("process", format!("status-{status}"), status.is_down().then_some("is-down"))}>
-                    <circle class="body" r="7" />
-                    if status == ProcessStatus::Paused { <circle class="hatched" r="7" /> }
-                    if status.is_down() { <path class="crash-sign" d={BOLT_PATH} transform="scale(0.4)" /> }
-                    if status == ProcessStatus::Stopped { <path class="crossed" d="M5 5l4 4m0-4l-4 4" /> }
-                </g>
-            </svg>
-            { word }
-        </li>
-    }
+fn decided_disc() -> Html {
+    disc(
+        classes!("process", "is-decided", "value-1"),
+        html! { <circle class="decision" r="6.25" /> },
+    )
+}
+
+fn status_disc(status: ProcessStatus) -> Html {
+    let marks = html! {
+        <>
+            if status == ProcessStatus::Paused { <circle class="hatched" r="7" /> }
+            if status.is_down() { <path class="crash-sign" d={BOLT_PATH} transform="scale(0.4)" /> }
+            if status == ProcessStatus::Stopped { <path class="crossed" d="M5 5l4 4m0-4l-4 4" /> }
+        </>
+    };
+    let down = status.is_down().then_some("is-down");
+    disc(classes!("process", format!("status-{status}"), down), marks)
 }

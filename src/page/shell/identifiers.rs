@@ -169,26 +169,21 @@ fn IdentifierForm(props: &IdentifierFormProps) -> Html {
     let language = page.language;
     let edits = use_state_eq(<[Option<String>; FIELDS.len()]>::default);
     let error = use_state_eq(|| None::<String>);
-    use_effect_with(props.fields.clone(), {
-        let edits = edits.setter();
-        move |_| edits.set(Default::default())
-    });
+    let set_edits = edits.setter();
+    use_effect_with(props.fields.clone(), move |_| set_edits.set(Default::default()));
     let (fields, format) = edited(&props.fields, &*edits, props.format);
-    let submit = {
-        let (session, command, set_error) =
-            (page.session.clone(), command(&fields, format), error.setter());
-        Callback::from(move |()| {
-            let (page, set_error) = (session.clone(), set_error.clone());
-            session.pause();
-            session.send_request_quietly(command.clone(), move |answer| {
-                if let Answer::Error { message } = answer {
-                    return set_error.set(Some(capitalize(message)));
-                }
-                page.dispatch(PageAction::ResetSelection);
-                page.dispatch(LayoutAction::Close);
-            });
-        })
-    };
+    let (command, set_error) = (command(&fields, format), error.setter());
+    let submit = page.session.callback(move |session| {
+        let set_error = set_error.clone();
+        session.pause();
+        session.send_request_quietly(command.clone(), move |session, answer| {
+            if let Answer::Error { message } = answer {
+                return set_error.set(Some(capitalize(message)));
+            }
+            session.dispatch(PageAction::ResetSelection);
+            session.dispatch(LayoutAction::Close);
+        });
+    });
     let onsubmit = submit.reform(|event: SubmitEvent| event.prevent_default());
     // The lists have several lines only for pasting.
     let onkeydown = Callback::from(move |event: KeyboardEvent| {

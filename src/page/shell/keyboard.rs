@@ -183,11 +183,8 @@ fn run_playback_key(session: &SessionHandle, state: &PageState, event: &Keyboard
         " " => session.toggle_playback(),
         "ArrowRight" => session.step_forward(stride(event)),
         "ArrowLeft" => session.execute_command(Command::Back { steps: stride(event) }),
-        "Home" => session.execute_command(Command::Seek { step: 0 }),
-        "End" => {
-            let end = state.run_view().map_or(0, |view| view.steps);
-            session.execute_command(Command::Seek { step: end });
-        }
+        "Home" => session.seek(0),
+        "End" => session.seek(state.run_view().map_or(0, |view| view.steps)),
         _ => return false,
     }
     true
@@ -252,12 +249,11 @@ fn handle_undo_redo(session: &SessionHandle, event: &KeyboardEvent) {
         return;
     }
 
-    let back = match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
-        ("z", false) => true,
-        ("y", _) | ("z", true) => false,
+    match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
+        ("z", false) => session.execute_command(Command::Undo),
+        ("y", _) | ("z", true) => session.execute_command(Command::Redo),
         _ => return,
-    };
-    session.execute_command(if back { Command::Undo } else { Command::Redo });
+    }
     event.prevent_default();
 }
 

@@ -24,10 +24,7 @@ const MAX_LIST_LENGTH: usize = 40;
 /// Renders the main settings of a run or an overlay network.
 pub fn model_summary(page: &PageContext, document: &Document) -> Html {
     let language = page.language;
-    let space = match document {
-        Document::Run(view) => id_space_of(view),
-        _ => None,
-    };
+    let space = if let Document::Run(view) = document { id_space_of(view) } else { None };
     let facts = match document {
         Document::Run(view) if let Some(space) = space => vec![
             (IDENTIFIERS, identifiers(space, language)),

@@ -1,9 +1,9 @@
 //! The dialog that opens a file or a typed text.
 
 use crate::components::{error_text, on_form_submit, on_text, set_field_value};
-use crate::context::use_page_context;
+use crate::context::{PageContext, use_page_context};
 use crate::platform::storage;
-use crate::session::import;
+use crate::session::{SessionHandle, import};
 use crate::state::{IdentityRc, ImportError};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -68,9 +68,7 @@ pub fn OpenFileForm(OpenFileProps { error, is_opening }: &OpenFileProps) -> Html
                 <input type="file" class="hidden" multiple=true accept=".py,.mmd,.mermaid,.md,.json,.jsonl,.edn,.txt,.log,application/json,text/plain,application/octet-stream" {onchange}
                     aria-describedby="open-about" />
             </label>
-            if *is_opening {
-                <OpeningProgress />
-            }
+            if *is_opening { { opening_progress(page) } }
             <form class="note-form" {onsubmit}>
                 <label for="open-text">{ TYPE.say(language) }</label>
                 <textarea id="open-text" ref={text} rows="5" wrap="off" required=true spellcheck="false"
@@ -84,18 +82,15 @@ pub fn OpenFileForm(OpenFileProps { error, is_opening }: &OpenFileProps) -> Html
     }
 }
 
-/// The progress of opening a file, with a button that stops it.
-#[component]
-pub fn OpeningProgress() -> Html {
-    let page = &use_page_context();
+/// Renders the progress of opening a file, with a button that stops it.
+pub fn opening_progress(page: &PageContext) -> Html {
     let language = page.language;
-    let session = page.session.clone();
     html! {
         <>
             <p class="quiet" role="status">{ OPENING.say(language) }</p>
             <div class="buttons">
                 <progress aria-label={OPENING.say(language)} />
-                <button class="button" onclick={move |_| session.cancel_import()}>{ CANCEL.say(language) }</button>
+                <button class="button" onclick={page.session.callback(SessionHandle::cancel_import)}>{ CANCEL.say(language) }</button>
             </div>
         </>
     }

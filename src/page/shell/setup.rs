@@ -1,25 +1,36 @@
 //! The form for a scenario's parameters.
 
+use super::identifiers::{FIELDS, identifier_form};
 use super::system_size::SystemSize;
 use crate::components::{
-    on_text, select_option, set_field_value, state_setter, text_button, use_field_value,
+    StateProps, on_text, select_option, set_field_value, state_setter, text_button, use_field_value,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
 use crate::gallery::scenarios;
 use crate::platform::{browser, scroll};
-use crate::state::{Dialog, IdentityRc, LayoutAction};
+use crate::state::{Dialog, Document, LayoutAction};
 use crate::texts;
+use bivalent_draw::id_space_of;
 use bivalent_wire::link::fragment::{LinkEncoding, write};
 use bivalent_wire::overlays::overlay::OVERLAY_NAMES;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, percent};
-use bivalent_wire::{CLEAN_RUN, Gallery, ParameterGroup, ParameterView, ProtocolView};
-use std::ops::RangeInclusive;
+use bivalent_wire::{
+    CLEAN_RUN, Command, Gallery, ParameterGroup, ParameterView, ProtocolView, ScenarioView,
+};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+const ABOUT_OVERLAY: Phrase = phrase!(
+    "Changes rebuild the overlay and repeat what you did to it. Undo takes you back.",
+    "改动会重建网络，并重做你做过的操作。可以撤销。"
+);
+const ABOUT_HISTORY: Phrase = phrase!(
+    "A history has no settings. Edit it directly.",
+    "操作历史没有可设置的参数，请直接动手修改。"
+);
 const ALGORITHM: Phrase = phrase!("algorithm", "算法");
 const ALGORITHM_HELP: Phrase = phrase!(
     "Another algorithm opens with its default settings.",
@@ -29,19 +40,8 @@ const ALGORITHM_HELP: Phrase = phrase!(
 /// The name of the parameter that seeds the random number generator.
 const SEED: &str = "seed";
 
-#[derive(Clone, PartialEq, Properties)]
-pub struct ScenarioSettingsFormProps {
-    /// A sentence that explains the effect of a change.
-    pub about: AttrValue,
-    pub gallery: Option<IdentityRc<Gallery>>,
-    /// The name of the current protocol.
-    pub protocol: AttrValue,
-    pub parameters: Vec<ParameterView>,
-    /// The form for the identifiers of a small overlay.
-    pub identifiers: Html,
-    /// Called with a parameter's name and its new value.
-    pub onset: Callback<(String, String)>,
-}
+/// Receives the name of a parameter and its new value.
+type OnSet = Callback<(String, String)>;
 
 /// A rejected input: the parameter's name and the error message.
 type InputError = Option<(String, String)>;
@@ -49,29 +49,43 @@ type InputError = Option<(String, String)>;
 /// A form with the scenario's parameters in groups, the basic ones first. Changes apply
 /// immediately.
 #[component]
-pub fn ScenarioSettingsForm(props: &ScenarioSettingsFormProps) -> Html {
+pub fn Settings(StateProps { state }: &StateProps) -> Html {
     let page = &use_page_context();
     let input_error = use_state_eq(InputError::default);
-    let onset = props.onset.clone();
-    let setter = input_error.setter();
-    let size = SystemSize::of(&props.protocol, &props.parameters);
-    let onset = Callback::from(move |(name, value): (String, String)| {
-        setter.set(None);
-        let resized = size.and_then(|size| size.fields_after(&name, &value));
-        onset.emit(resized.map_or((name, value), |fields| (CLEAN_RUN.to_owned(), fields)));
-    });
-    let mut parameters = props.parameters.clone();
+    let protocol = state.document.as_ref().map_or("", Document::page_name);
+    let algorithm_field = use_field_value(protocol.to_owned());
+    let Some(document) = &state.document else { return Html::default() };
+    let (about, mut parameters) = match document {
+        Document::Run(view) => (texts::SETTINGS_HELP_TEXT, view.parameters.clone()),
+        Document::Overlay(overlay) => (ABOUT_OVERLAY, overlay.view.parameters.clone()),
+        Document::History(_) => (ABOUT_HISTORY, Vec::new()),
+    };
+
+    // A small overlay has a form of its own for its identifiers.
+    let small_overlay = state.run_view().filter(|view| id_space_of(view).is_some());
+    let identifiers = small_overlay.and_then(|view| identifier_form(view, page.language));
+    parameters.retain(|it| small_overlay.is_none() || !FIELDS.contains(&it.name.as_str()));
+
+    let size = SystemSize::of(protocol, &parameters);
     if let Some(size) = size {
         size.separate_clients(&mut parameters, page.language);
     }
-    let props = &ScenarioSettingsFormProps { onset, parameters, ..props.clone() };
+    let (session, set_error) = (page.session.clone(), input_error.setter());
+    let onset = Callback::from(move |(name, value): (String, String)| {
+        set_error.set(None);
+        let resized = size.and_then(|size| size.fields_after(&name, &value));
+        let (parameter, value) = resized.map_or((name, value), |it| (CLEAN_RUN.to_owned(), it));
+        session.execute_command(Command::Set { parameter, value });
+    });
+
+    let row = |parameter: &&ParameterView| {
+        let gallery = state.gallery.as_deref();
+        let bug_scenario = gallery.and_then(|all| find_bug_scenario(all, protocol, parameter));
+        row(page, parameter, bug_scenario, &onset, &input_error)
+    };
     let group = |group: ParameterGroup| {
-        let all: Vec<_> = props.parameters.iter().filter(|one| one.group == group).collect();
-        let rows = html! {
-            <div class="parameters">
-                { for all.iter().map(|parameter| row(page, props, parameter, &input_error)) }
-            </div>
-        };
+        let all: Vec<_> = parameters.iter().filter(|one| one.group == group).collect();
+        let rows = html! { <div class="parameters">{ for all.iter().map(row) }</div> };
         match group {
             _ if all.is_empty() => html! {},
             ParameterGroup::Basics => rows,
@@ -89,11 +103,9 @@ pub fn ScenarioSettingsForm(props: &ScenarioSettingsFormProps) -> Html {
     };
     html! {
         <>
-            <p class="quiet">{ &props.about }</p>
-            if let Some(gallery) = &props.gallery {
-                <AlgorithmSelect gallery={gallery.clone()} protocol={props.protocol.clone()} />
-            }
-            { props.identifiers.clone() }
+            <p class="quiet">{ about.say(page.language) }</p>
+            if let Some(gallery) = &state.gallery { { algorithm_select(page, gallery, protocol, algorithm_field) } }
+            { identifiers.unwrap_or_default() }
             { for ParameterGroup::ALL.map(group) }
         </>
     }
@@ -107,18 +119,9 @@ fn changed(parameters: &[&ParameterView], language: Language) -> String {
     descriptions.join(&say!(language, "; ", "；"))
 }
 
-#[derive(PartialEq, Properties)]
-struct AlgorithmSelectProps {
-    gallery: IdentityRc<Gallery>,
-    protocol: AttrValue,
-}
-
-/// A selector that opens another algorithm with its default parameters.
-#[component]
-fn AlgorithmSelect(props: &AlgorithmSelectProps) -> Html {
-    let page = &use_page_context();
+/// Renders the selector that opens another algorithm with its default parameters.
+fn algorithm_select(page: &PageContext, gallery: &Gallery, current: &str, field: NodeRef) -> Html {
     let language = page.language;
-    let field = use_field_value(props.protocol.clone());
     let session = page.session.clone();
     let onchange = on_text(move |name| {
         // Without `n`, the link would open a large overlay.
@@ -127,13 +130,13 @@ fn AlgorithmSelect(props: &AlgorithmSelectProps) -> Html {
         // Leaving a lesson closes the dialog, so reopen it.
         session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
     });
-    let chosen = props.gallery.all().find(|one| *one.name == *props.protocol);
+    let chosen = gallery.all().find(|one| one.name == current);
     let option = |protocol: &ProtocolView| select_option(&protocol.name, &protocol.title, false);
     html! {
         <div class="parameter">
             <label for="algorithm">{ ALGORITHM.say(language) }</label>
             <select ref={field} id="algorithm" {onchange} aria-describedby="help-algorithm">
-                { for props.gallery.all().map(option) }
+                { for gallery.all().map(option) }
             </select>
             <p class="quiet" id="help-algorithm">{ ALGORITHM_HELP.say(language) }</p>
             { for chosen.map(|protocol| scenarios::exercise_button(page, protocol)) }
@@ -143,8 +146,9 @@ fn AlgorithmSelect(props: &AlgorithmSelectProps) -> Html {
 
 fn row(
     page: &PageContext,
-    props: &ScenarioSettingsFormProps,
     parameter: &ParameterView,
+    bug_scenario: Option<&ScenarioView>,
+    onset: &OnSet,
     input_error: &UseStateHandle<InputError>,
 ) -> Html {
     let help = format!("help-{}", parameter.name);
@@ -155,15 +159,14 @@ fn row(
         <div class="parameter" key={parameter.name.clone()}>
             <label for={field_id(parameter)}>{ &parameter.title }{ unit }</label>
             if parameter.flag {
-                { flag(props, parameter, &help) }
+                { flag(parameter, &help, onset.clone()) }
             } else {
-                <ParameterField parameter={parameter.clone()} help={help.clone()} onset={props.onset.clone()}
-                    {onrefuse} />
+                <ParameterField parameter={parameter.clone()} help={help.clone()} {onset} {onrefuse} />
             }
-            if parameter.name == SEED { { new_seed(page, props, parameter) } }
+            if parameter.name == SEED { { new_seed(parameter, onset.clone(), page.language) } }
             <p class="quiet" id={help}>{ &parameter.help }</p>
             if let Some(why) = why { <p class="warning" role="alert">{ why }</p> }
-            if let Some(scenario) = props.gallery.as_ref().and_then(|all| find_bug_scenario(all, &props.protocol, parameter)) { { bug_scenario_hint(page, scenario) } }
+            if let Some(scenario) = bug_scenario { { bug_scenario_hint(page, scenario) } }
         </div>
     }
 }
@@ -176,7 +179,7 @@ fn field_id(parameter: &ParameterView) -> String {
 struct ParameterFieldProps {
     parameter: ParameterView,
     help: AttrValue,
-    onset: Callback<(String, String)>,
+    onset: OnSet,
     onrefuse: Callback<InputError>,
 }
 
@@ -191,11 +194,8 @@ fn ParameterField(props: &ParameterFieldProps) -> Html {
     let before = format_value(&value, per_mille);
     let id = field_id(&parameter);
     let field = use_field_value(before.clone());
-    let onblur = {
-        let field = field.clone();
-        let before = before.clone();
-        move |_: FocusEvent| set_field_value(&field, &before)
-    };
+    let (blurred, accepted) = (field.clone(), before.clone());
+    let onblur = move |_: FocusEvent| set_field_value(&blurred, &accepted);
     if !options.is_empty() {
         let onchange = on_text(move |value| onset.emit((name.clone(), value)));
         return html! {
@@ -217,7 +217,7 @@ fn ParameterField(props: &ParameterFieldProps) -> Html {
                 field.set_value(&before);
                 let why = match per_mille {
                     true => percentage_error(&typed, language),
-                    false => integer_error(&typed, &(low..=high), language),
+                    false => integer_error(&typed, low, high, language),
                 };
                 onrefuse.emit(Some((name.clone(), why)));
             }
@@ -267,9 +267,7 @@ fn percentage_error(typed: &str, language: Language) -> String {
     }
 }
 
-fn integer_error(value: &str, range: &RangeInclusive<u64>, language: Language) -> String {
-    let low = range.start();
-    let high = range.end();
+fn integer_error(value: &str, low: u64, high: u64, language: Language) -> String {
     match value {
         "" => say!(
             language,
@@ -285,8 +283,7 @@ fn integer_error(value: &str, range: &RangeInclusive<u64>, language: Language) -
 }
 
 /// A checkbox for a parameter with two options. It is checked for the second.
-fn flag(props: &ScenarioSettingsFormProps, parameter: &ParameterView, help: &str) -> Html {
-    let onset = props.onset.clone();
+fn flag(parameter: &ParameterView, help: &str, onset: OnSet) -> Html {
     let name = parameter.name.clone();
     let value = |index: usize| parameter.options.get(index).map(|(value, _)| value.clone());
     let off = value(0).unwrap_or_default();
@@ -308,14 +305,8 @@ fn flag(props: &ScenarioSettingsFormProps, parameter: &ParameterView, help: &str
     }
 }
 
-fn new_seed(
-    page: &PageContext,
-    props: &ScenarioSettingsFormProps,
-    parameter: &ParameterView,
-) -> Html {
-    let onset = props.onset.clone();
-    let low = parameter.low;
-    let high = parameter.high;
+fn new_seed(parameter: &ParameterView, onset: OnSet, language: Language) -> Html {
+    let ParameterView { low, high, .. } = *parameter;
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(seed) = browser::random_seed() {
             // Short seeds make short links.
@@ -324,7 +315,7 @@ fn new_seed(
             onset.emit((SEED.to_owned(), seed.to_string()));
         }
     });
-    text_button("chip", texts::NEW_SEED_LABEL.say(page.language), onclick)
+    text_button("chip", texts::NEW_SEED_LABEL.say(language), onclick)
 }
 
 #[cfg(test)]

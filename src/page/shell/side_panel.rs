@@ -41,11 +41,7 @@ pub fn SidePanel(props: &StateProps) -> Html {
 
     let has_question = state.course.open_question.is_some();
     let is_expanded = is_narrow && state.layout.is_side_expanded;
-    let toggle = page.session.on_dispatch(if is_expanded {
-        LayoutAction::Close
-    } else {
-        LayoutAction::ExpandSide
-    });
+    let toggle = if is_expanded { LayoutAction::Close } else { LayoutAction::ExpandSide };
     let label = if is_expanded { COLLAPSE } else { EXPAND }.say(language);
     let body = if has_question { question(state) } else { summary(page, state) };
     html! {
@@ -58,7 +54,7 @@ pub fn SidePanel(props: &StateProps) -> Html {
                 </div>
             }
             <div class="side-sheet">
-                if is_narrow { <IconButton class="side-toggle" icon={icons::chevron_down()} {label} onclick={toggle} /> }
+                if is_narrow { <IconButton class="side-toggle" icon={icons::chevron_down()} {label} onclick={page.session.on_dispatch(toggle)} /> }
                 <div class={classes!("side-body", has_question.then_some("reading"))}
                     role="region" aria-label={DETAILS.say(language)} tabindex="0">
                     { body }

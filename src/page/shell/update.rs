@@ -22,21 +22,16 @@ pub fn UpdateBanner() -> Html {
     let page = &use_page_context();
     let waits = use_state_eq(boot::is_update_waiting);
     let set_waiting = waits.setter();
-    let waits_now = waits.setter();
     use_effect_with((), move |()| {
-        let remove = listeners::add_removable_listener(EVENT, move |_| set_waiting.set(true));
-        // The event may have fired before the listener was added.
-        waits_now.set(boot::is_update_waiting());
-        remove
+        // The event may have fired since the component was rendered.
+        set_waiting.set(boot::is_update_waiting());
+        listeners::add_removable_listener(EVENT, move |_| set_waiting.set(true))
     });
     if !*waits {
         return html! {};
     }
-    banner(
-        READY.say(page.language),
-        RELOAD.say(page.language),
-        Callback::from(|_| boot::apply_update()),
-    )
+    let reload = Callback::from(|_| boot::apply_update());
+    banner(READY.say(page.language), RELOAD.say(page.language), reload)
 }
 
 /// Renders a notice at the top of the page, with one button.

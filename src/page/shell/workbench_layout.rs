@@ -94,12 +94,8 @@ pub fn WorkbenchLayout(props: &StateProps) -> Html {
 }
 
 impl PanelRenderer<'_> {
-    fn pane(
-        &self,
-        pane: Pane,
-        PaneTabs { panels, active, folded }: PaneTabs,
-        can_split: bool,
-    ) -> Html {
+    fn pane(&self, pane: Pane, tabs: PaneTabs, can_split: bool) -> Html {
+        let PaneTabs { panels, active, folded } = tabs;
         let session = self.page.session.clone();
         let script = self.state.script().filter(|_| {
             pane == Pane::Second
@@ -108,12 +104,10 @@ impl PanelRenderer<'_> {
         let variables = script
             .and_then(|it| read_variables(it, self.view.step, self.page.language))
             .unwrap_or_default();
+        let title = |panel: &ViewKind| tab_title(*panel, self.latest, self.page.language);
         let view = PaneView {
             pane,
-            titles: panels
-                .iter()
-                .map(|panel| tab_title(*panel, self.latest, self.page.language))
-                .collect(),
+            titles: panels.iter().map(title).collect(),
             open: panels.iter().position(|panel| *panel == active).unwrap_or(0),
             onopen: Callback::from(move |index: usize| {
                 if let Some(panel) = panels.get(index) {

@@ -172,14 +172,18 @@ pub struct CutLink {
 impl CutLink {
     /// True if `link` is the part that was opened, at any step.
     pub fn stands_for(&self, link: &str) -> bool {
-        let (Ok(opened), Ok(now)) = (LinkFragment::read(&self.opened), LinkFragment::read(link))
-        else {
-            return false;
-        };
-        let is_of_run = |(key, _): &(&str, &str)| !["at", "d"].contains(key);
-        opened.name() == now.name()
-            && opened.fields().filter(is_of_run).eq(now.fields().filter(is_of_run))
+        is_same_run(&self.opened, link)
     }
+}
+
+/// True if two links differ at most in their current step.
+pub(super) fn is_same_run(first: &str, second: &str) -> bool {
+    let (Ok(first), Ok(second)) = (LinkFragment::read(first), LinkFragment::read(second)) else {
+        return false;
+    };
+    let defines_run = |(key, _): &(&str, &str)| !matches!(*key, "at" | "d");
+    first.name() == second.name()
+        && first.fields().filter(defines_run).eq(second.fields().filter(defines_run))
 }
 
 /// Returns the value of `tab` that opens a screen, if it needs one.

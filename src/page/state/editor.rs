@@ -89,12 +89,11 @@ impl EditorState {
                     draft,
                     fix,
                     may_convert: !is_from_link,
-                    is_typed: false,
                     is_from_link,
                     damaged,
                     opened: self.opened + 1,
                     revision: self.revision + 1,
-                    selection: None,
+                    ..Self::default()
                 };
             }
             EditorAction::Edit { text, edit, draft, storage } => {

@@ -19,7 +19,6 @@ mod lies;
 mod moves;
 pub mod narration;
 pub mod narrator;
-mod navigation;
 pub mod outcome;
 pub mod overlay;
 pub mod pacing;
@@ -47,7 +46,6 @@ pub use self::import::ImportError;
 pub use self::layout::{Dialog, LayoutAction, LayoutState, Menu, Pane};
 pub use self::lies::other_claim;
 pub use self::moves::is_single_step;
-pub use self::navigation::NavigationState;
 use self::overlay::OverlayState;
 pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
@@ -66,9 +64,7 @@ use bivalent_wire::navigation::catalog::Catalog;
 use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{
-    BranchView, Command, EventBatch, Gallery, HistoryView, LogUpdate, MessageMatrix, RunView,
-};
+use bivalent_wire::{Command, EventBatch, Gallery, HistoryView, LogUpdate, MessageMatrix, RunView};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::Reducible;
@@ -108,8 +104,11 @@ pub struct PageState {
     pub game: GameState,
     pub figure: FigureState,
     pub editor: EditorState,
-    pub navigation: NavigationState,
     pub tabs: TabState,
+    /// The catalog, which the header and its lists show, once it is loaded.
+    pub catalog: Option<IdentityRc<Catalog>>,
+    /// True if the last attempt to load the catalog failed.
+    pub is_catalog_unavailable: bool,
     /// The catalogue of built-in protocols and scenarios, once loaded.
     pub gallery: Option<IdentityRc<Gallery>>,
     /// The events of the run that have been fetched.
@@ -349,10 +348,7 @@ impl PageState {
             Some(step) => self.log.make_mut().truncate_after(step - 1),
             None => {}
         }
-        self.selection.hovered_step = self
-            .selection
-            .hovered_step
-            .filter(|step| changed.is_none_or(|changed| *step < changed));
+        self.selection.hovered_step.take_if(|step| changed.is_some_and(|changed| *step >= changed));
         self.add_events(events);
     }
 
@@ -453,9 +449,9 @@ impl Reducible for PageState {
             PageAction::Events(events) => state.add_events(events),
             PageAction::Catalog(gallery, catalog) => {
                 state.gallery = Some(IdentityRc::new(gallery));
-                state.navigation.catalog = Some(catalog);
+                state.catalog = Some(catalog);
             }
-            PageAction::CatalogUnavailable(is) => state.navigation.is_catalog_unavailable = is,
+            PageAction::CatalogUnavailable(is) => state.is_catalog_unavailable = is,
             PageAction::ResetSelection => state.reset_selection(),
             PageAction::OpeningFile(is_opening) => state.show_opening(is_opening),
             PageAction::RefuseImport(error) => state.show_import_error(error),
@@ -467,9 +463,8 @@ impl Reducible for PageState {
             PageAction::Fail(failure) => {
                 // A worker that is only busy may still answer.
                 let is_busy = failure == EngineFailure::Unresponsive;
-                state
-                    .playback
-                    .apply(if is_busy { PlaybackAction::Halt } else { PlaybackAction::Pause }, 0);
+                let stop = if is_busy { PlaybackAction::Halt } else { PlaybackAction::Pause };
+                state.playback.apply(stop, 0);
                 state.failure = Some(failure);
             }
             PageAction::Recover => {
@@ -497,9 +492,5 @@ impl Reducible for PageState {
 
 /// Returns the id of the view's current branch.
 pub fn current_branch_id(view: &RunView) -> u32 {
-    current_branch(view).map_or(0, |branch| branch.id)
-}
-
-pub fn current_branch(view: &RunView) -> Option<&BranchView> {
-    view.branches.iter().find(|branch| branch.current)
+    view.branches.iter().find(|branch| branch.current).map_or(0, |branch| branch.id)
 }

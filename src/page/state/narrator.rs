@@ -11,6 +11,7 @@ use super::remark::{Remark, RemarkKind};
 use super::{PageState, Screen, current_branch_id};
 use bivalent_wire::link::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
 use bivalent_wire::{Chapter, RunView, Story, VerdictStatus};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The least time for which a sentence stays at normal speed, in milliseconds.
@@ -58,7 +59,7 @@ pub struct Narrator {
     /// The time at which the present remark has been read.
     read_at: f64,
     /// The kinds of chapter that this visit has held at or skipped.
-    explained: Vec<String>,
+    explained: BTreeSet<String>,
 }
 
 /// Returns the first step of a figure, if playback at `step` must go back to it. *Play* at the
@@ -89,11 +90,7 @@ impl Narrator {
     /// Notes that a chapter is explained. Returns true if the visit had not yet explained all of it.
     fn explain(&mut self, chapter: &Chapter) -> bool {
         let known = self.explained.len();
-        for kind in &chapter.kinds {
-            if !self.explained.contains(kind) {
-                self.explained.push(kind.clone());
-            }
-        }
+        self.explained.extend(chapter.kinds.iter().cloned());
         self.explained.len() > known
     }
 

@@ -33,40 +33,32 @@ impl OverlayState {
     /// view has been received.
     pub fn apply_response(before: Option<Self>, answer: OverlayAnswer) -> Option<Self> {
         let view = match answer {
-            OverlayAnswer::View(view) => view,
-            other => return before.map(|before| before.with_answer(other)),
+            OverlayAnswer::View(view) => IdentityRc::new(*view),
+            OverlayAnswer::Outline(outline) => {
+                return Some(Self { outline: Some(IdentityRc::new(outline)), ..before? });
+            }
+            OverlayAnswer::Node(node) => {
+                return Some(Self { node: Some(IdentityRc::new(*node)), ..before? });
+            }
+            OverlayAnswer::Compared { work, nodes, overlays } => {
+                let comparison = IdentityRc::new(OverlayComparison { work, nodes, overlays });
+                return Some(Self { comparison: Some(comparison), ..before? });
+            }
         };
+
         let of_same =
             |before: &Self| before.view.name == view.name && before.view.nodes == view.nodes;
-        let known = before.filter(of_same);
-        let view = IdentityRc::new(*view);
-        Some(match known {
-            Some(known) => {
-                // Drop an unfinished comparison that the worker has abandoned.
-                let is_current = |comparison: &IdentityRc<OverlayComparison>| {
-                    view.comparing || comparison.work.is_none()
-                };
-                let comparison = known.comparison.filter(is_current);
-                Self { view, comparison, ..known }
-            }
-            None => Self { view, outline: None, node: None, comparison: None },
-        })
-    }
-
-    fn with_answer(mut self, answer: OverlayAnswer) -> Self {
-        match answer {
-            OverlayAnswer::View(view) => self.view = IdentityRc::new(*view),
-            OverlayAnswer::Outline(outline) => self.outline = Some(IdentityRc::new(outline)),
-            OverlayAnswer::Node(node) => self.node = Some(IdentityRc::new(*node)),
-            OverlayAnswer::Compared { work, nodes, overlays } => {
-                self.comparison =
-                    Some(IdentityRc::new(OverlayComparison { work, nodes, overlays }));
-            }
+        let Some(mut known) = before.filter(of_same) else {
+            return Some(Self { view, outline: None, node: None, comparison: None });
+        };
+        // The worker has abandoned the comparison.
+        if !view.comparing {
+            known.drop_unfinished_comparison();
         }
-        self
+        Some(Self { view, ..known })
     }
 
-    /// Drops an unfinished comparison after its worker has terminated.
+    /// Drops an unfinished comparison, on which no worker works any longer.
     pub fn drop_unfinished_comparison(&mut self) {
         self.comparison.take_if(|compared| compared.work.is_some());
     }

@@ -7,7 +7,7 @@ use bivalent_wire::{ChallengeView, IdentityRc, Lesson, LessonSection, SectionRol
 use std::collections::BTreeMap;
 
 /// The state of the open lesson.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub struct OpenLesson {
     pub id: String,
     /// The name of the algorithm from which the visitor came.
@@ -40,14 +40,7 @@ pub struct SectionProgress {
 impl OpenLesson {
     /// Creates the state of a lesson that is not loaded yet.
     pub fn new(id: String, algorithm: Option<String>) -> Self {
-        Self {
-            id,
-            algorithm,
-            section: 0,
-            lesson: None,
-            answers: BTreeMap::new(),
-            progress: SectionProgress::default(),
-        }
+        Self { id, algorithm, ..Self::default() }
     }
 
     /// Returns the current section, once the lesson is loaded.
@@ -141,7 +134,7 @@ impl PageState {
     /// came, else the shown one if the lesson has parts on it, else the lesson's own.
     pub fn lesson_subject(&self) -> Option<&Algorithm> {
         let OpenLesson { id, algorithm, .. } = self.course.open_lesson.as_ref()?;
-        let catalog = self.navigation.catalog.as_ref()?;
+        let catalog = self.catalog.as_ref()?;
 
         let origin = algorithm.as_ref().and_then(|name| catalog.algorithm(name));
         let origin = origin.filter(|origin| origin.lesson_ids().any(|listed| listed == id));

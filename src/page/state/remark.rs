@@ -150,11 +150,8 @@ fn latest_caption(view: &RunView, captions: &[StepNote]) -> Option<Remark> {
 
 fn latest_action(view: &RunView) -> Option<Remark> {
     let action = view.screen.acted.iter().rfind(|action| action.step <= view.step)?;
-    Some(Remark {
-        step: action.step,
-        text: action.text.clone(),
-        kind: RemarkKind::Action(action.kind),
-    })
+    let kind = RemarkKind::Action(action.kind);
+    Some(Remark { step: action.step, text: action.text.clone(), kind })
 }
 
 fn announcement(view: &RunView) -> Option<Remark> {

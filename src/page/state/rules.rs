@@ -33,7 +33,7 @@ impl RulesLayout {
 impl PageState {
     /// Returns the rules of the open run's algorithm, if it has any. An embed has no catalog.
     pub fn rules(&self) -> Option<&RuleList> {
-        let algorithm = self.navigation.catalog.as_ref()?.algorithm(&self.run_view()?.protocol)?;
+        let algorithm = self.catalog.as_ref()?.algorithm(&self.run_view()?.protocol)?;
         Some(&algorithm.rules).filter(|list| !list.rules.is_empty())
     }
 

@@ -113,10 +113,8 @@ impl SelectionState {
     }
 
     fn toggle_highlight(&mut self, highlight: PropertyHighlight) {
-        let again = self
-            .highlight
-            .as_ref()
-            .is_some_and(|before| before.is_expanded && before.property == highlight.property);
+        let expanded = self.highlight.as_ref().filter(|before| before.is_expanded);
+        let again = expanded.is_some_and(|before| before.property == highlight.property);
         self.highlight = (!again).then_some(highlight);
     }
 }

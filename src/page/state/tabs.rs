@@ -4,9 +4,8 @@
 //! The workbench usually shows the run of the tab from which the visitor came. It keeps a run
 //! itself only if no other tab would.
 
-use super::address::{Address, Subject};
+use super::address::{Address, Subject, is_same_run};
 use super::{ChallengeStage, OpenLesson, PageAction, PageState, Screen};
-use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::navigation::catalog::Algorithm;
 use std::collections::BTreeMap;
 use std::mem;
@@ -84,16 +83,6 @@ pub enum Route {
     Begin,
 }
 
-/// True if two links differ at most in their current step.
-fn is_same_run(first: &str, second: &str) -> bool {
-    let (Ok(first), Ok(second)) = (LinkFragment::read(first), LinkFragment::read(second)) else {
-        return false;
-    };
-    let defines_run = |(key, _): &(&str, &str)| !matches!(*key, "at" | "d");
-    first.name() == second.name()
-        && first.fields().filter(defines_run).eq(second.fields().filter(defines_run))
-}
-
 impl TabState {
     /// Returns the stage at which the visitor left this attempt at the challenge `name`.
     pub fn stage_of(&self, name: &str, link: &str) -> Option<ChallengeStage> {
@@ -158,7 +147,7 @@ impl PageState {
     pub fn page_of_origin(&self) -> Option<&Algorithm> {
         let name = &self.tabs.borrowed_run()?.algorithm;
         let is_other = self.document.as_ref()?.page_name() != name;
-        self.navigation.catalog.as_ref()?.algorithm(name).filter(|_| is_other)
+        self.catalog.as_ref()?.algorithm(name).filter(|_| is_other)
     }
 
     /// Returns the effect of a click on one of an algorithm's tabs.

@@ -79,10 +79,8 @@ impl OpenWorksheet {
     /// Returns the index of the first unsolved task, starting at the open one and wrapping around.
     pub fn next_unsolved_task(&self) -> Option<usize> {
         let count = self.worksheet.tasks.len();
-        let indices = (self.task_index..count).chain(0..self.task_index);
-        indices
-            .into_iter()
-            .find(|index| self.can_open(*index) && !self.solutions.contains_key(index))
+        let mut indices = (self.task_index..count).chain(0..self.task_index);
+        indices.find(|index| self.can_open(*index) && !self.solutions.contains_key(index))
     }
 
     /// Returns the label of the name field, if a task requires a name.
@@ -110,45 +108,24 @@ impl OpenWorksheet {
 /// The storage key of the worksheet draft.
 const DRAFT_KEY: &str = "bivalent.sheet";
 
-/// A worksheet that a teacher is composing.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct WorksheetDraft {
-    pub title: String,
-    /// The URLs of the worksheet's tasks.
-    pub tasks: Vec<String>,
+/// Loads the worksheet that a teacher is composing.
+pub fn load_draft() -> Worksheet {
+    let saved = storage::load_local(DRAFT_KEY).unwrap_or_default();
+    let mut lines = saved.lines().map(str::to_owned);
+    Worksheet { title: lines.next().unwrap_or_default(), tasks: lines.collect() }
 }
 
-impl WorksheetDraft {
-    /// Loads the saved draft.
-    pub fn load() -> Self {
-        let saved = storage::load_local(DRAFT_KEY).unwrap_or_default();
-        let mut lines = saved.lines().map(str::to_owned);
-        Self { title: lines.next().unwrap_or_default(), tasks: lines.collect() }
-    }
+pub fn save_draft(draft: &Worksheet) {
+    let lines = [&draft.title].into_iter().chain(&draft.tasks).map(String::as_str);
+    storage::save_local(DRAFT_KEY, &lines.collect::<Vec<_>>().join("\n"));
+}
 
-    pub fn save(&self) {
-        let lines = [&self.title].into_iter().chain(&self.tasks).map(String::as_str);
-        storage::save_local(DRAFT_KEY, &lines.collect::<Vec<_>>().join("\n"));
-    }
-
-    /// Appends a task, or removes it if it is already listed.
-    pub fn toggle_task(mut self, link: &str) -> Self {
-        let count = self.tasks.len();
-        self.tasks.retain(|task| task != link);
-        if self.tasks.len() == count {
-            self.tasks.push(link.to_owned());
-        }
-        self
-    }
-
-    /// Swaps a task with the one before it.
-    pub fn move_task_up(mut self, index: usize) -> Self {
-        self.tasks.swap(index, index.saturating_sub(1));
-        self
-    }
-
-    pub fn to_url(&self, title: &str) -> Option<String> {
-        Worksheet { title: title.to_owned(), tasks: self.tasks.clone() }.link()
+/// Appends a task to a draft, or removes it if it is already listed.
+pub fn toggle_task(draft: &mut Worksheet, link: &str) {
+    let count = draft.tasks.len();
+    draft.tasks.retain(|task| task != link);
+    if draft.tasks.len() == count {
+        draft.tasks.push(link.to_owned());
     }
 }
 

@@ -234,7 +234,7 @@ impl<'a> Check<'a> {
 #[ignore = "more"]
 fn a_gesture_reaches_its_result_in_time_through_its_chapters() {
     let visit = &mut Visit::new();
-    let catalog = visit.state.navigation.catalog.clone().unwrap();
+    let catalog = visit.state.catalog.clone().unwrap();
     let (mut firsts, mut seconds) = (0_usize, 0);
     for algorithm in &catalog.algorithms {
         // Programs and the editors have no first screen.

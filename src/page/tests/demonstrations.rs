@@ -132,7 +132,7 @@ fn replay_and_act(visit: &mut Visit, switch: &str) {
 #[ignore = "more"]
 fn every_switch_has_a_readable_demonstration_and_free_play_works_after_it() {
     let visit = &mut Visit::new();
-    let catalog = visit.state.navigation.catalog.clone().unwrap();
+    let catalog = visit.state.catalog.clone().unwrap();
     for algorithm in &catalog.algorithms {
         for switch in &algorithm.rules.switches {
             println!("\n{} {}", algorithm.name, switch.name);

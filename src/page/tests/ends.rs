@@ -24,7 +24,7 @@ type Presses = (String, Vec<String>);
 
 /// Returns each algorithm with no button, each of its buttons, and each pair of them.
 fn all_presses(visit: &mut Visit) -> Vec<Presses> {
-    let catalog = visit.state.navigation.catalog.clone().expect("a visit has a catalog");
+    let catalog = visit.state.catalog.clone().expect("a visit has a catalog");
     let mut all = Vec::new();
     for algorithm in catalog.algorithms.iter().map(|it| &it.name) {
         // Programs and the editors have no first screen.

@@ -123,7 +123,7 @@ fn variant(value: impl Debug) -> String {
 fn the_first_line_and_button_that_apply_are_chosen() {
     let gallery = gallery(English);
     let mut page = PageState::default();
-    page.navigation.catalog = Some(IdentityRc::new(catalog(&gallery, Vec::new(), &[], English)));
+    page.catalog = Some(IdentityRc::new(catalog(&gallery, Vec::new(), &[], English)));
     page.gallery = Some(IdentityRc::new(gallery));
 
     let clause_off = &format!("{OPENING}&bug=ignore-votes");

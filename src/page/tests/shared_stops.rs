@@ -199,7 +199,7 @@ fn story(visit: &mut Visit, link: &str, end: Option<u32>) -> Story {
 #[ignore = "more"]
 fn a_link_has_the_stops_that_free_play_has_passed() {
     let visit = &mut Visit::new();
-    let catalog = visit.state.navigation.catalog.clone().unwrap();
+    let catalog = visit.state.catalog.clone().unwrap();
     let mut seeds = 0..;
     for algorithm in &catalog.algorithms {
         // Programs and the editors have no first screen.

@@ -54,7 +54,7 @@ impl Visit {
             LazyLock::new(|| catalog(&GALLERY, Vec::new(), &[], English));
 
         let mut state = PageState::default();
-        state.navigation.catalog = Some(IdentityRc::new(CATALOG.clone()));
+        state.catalog = Some(IdentityRc::new(CATALOG.clone()));
         state.gallery = Some(IdentityRc::new(GALLERY.clone()));
         let (worker, narrator) = Default::default();
         Self { worker, narrator, state, problems: RefCell::default() }

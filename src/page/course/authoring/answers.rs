@@ -38,18 +38,6 @@ const INCOMPLETE: Phrase = phrase!(
 /// The initial number of answer fields.
 const INITIAL_ANSWERS: usize = 4;
 
-fn right(language: Language, number: usize) -> String {
-    say!(language, "Answer {number} is correct", "答案 {number} 正确")
-}
-
-fn answer(language: Language, number: usize) -> String {
-    say!(language, "Answer {number}", "答案 {number}")
-}
-
-fn remark(language: Language, number: usize) -> String {
-    say!(language, "Feedback on answer {number}", "对答案 {number} 的说明")
-}
-
 /// The current content of the form.
 #[derive(Clone, Default, PartialEq)]
 pub struct QuestionDraft {
@@ -156,7 +144,7 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
             }
             { signature_option(language, draft.signed.as_ref(), onsign) }
             if let Some(doubt) = doubt { <p class="warning" role="status">{ doubt }</p> }
-            { render_question_url(given, draft.question(), &given.link, INCOMPLETE.say(language)) }
+            { render_question_url(given, draft.question(), &given.link, INCOMPLETE, language) }
         </>
     }
 }
@@ -172,18 +160,21 @@ fn row(page: &PageContext, draft: &UseStateHandle<QuestionDraft>, index: usize) 
     });
     let ontext = change(draft, move |draft, text| draft.options[index].text = text);
     let onremark = change(draft, move |draft, text| draft.options[index].reveal = text);
+    let right_label = say!(language, "Answer {number} is correct", "答案 {number} 正确");
+    let text_label = say!(language, "Answer {number}", "答案 {number}");
+    let remark_label = say!(language, "Feedback on answer {number}", "对答案 {number} 的说明");
     let hint = (index >= OPTION_COUNT_RANGE.0).then(|| OPTIONAL_PLACEHOLDER.say(language));
     html! {
         <div class="ask-answer">
             <label class="choice">
-                <input type="checkbox" checked={*is_right} aria-label={right(language, number)} onchange={onmark} />
+                <input type="checkbox" checked={*is_right} aria-label={right_label} onchange={onmark} />
             </label>
             <div>
                 <input type="text" maxlength={MAX_QUESTION_TEXT.to_string()} placeholder={hint} value={text.clone()}
-                    aria-label={answer(language, number)} oninput={on_input_value(ontext)} />
+                    aria-label={text_label} oninput={on_input_value(ontext)} />
                 if !text.trim().is_empty() {
                     <input type="text" class="ask-remark" maxlength={MAX_QUESTION_TEXT.to_string()} value={reveal.clone()}
-                        placeholder={REMARK.say(language)} aria-label={remark(language, number)}
+                        placeholder={REMARK.say(language)} aria-label={remark_label}
                         oninput={on_input_value(onremark)} />
                 }
             </div>

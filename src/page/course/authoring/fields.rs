@@ -1,7 +1,7 @@
 //! Form fields shared by all kinds of question.
 
 use crate::components::{LinkField, on_text};
-use crate::course::exercises::{AddToWorksheet, LocalAddressNotice};
+use crate::course::exercises::{AddToWorksheet, local_address_notice};
 use crate::platform::location;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -15,17 +15,12 @@ const SIGNED_WITH: Phrase = phrase!("Label of the name field", "姓名栏的标�
 const SIGNED_DEFAULT: Phrase = phrase!("Your student number", "你的学号");
 
 /// The textarea for the text of the question or task.
-pub fn text_field(
-    title: &str,
-    text: &str,
-    placeholder_text: &str,
-    oninput: Callback<String>,
-) -> Html {
+pub fn text_field(title: &str, text: &str, example: &str, oninput: Callback<String>) -> Html {
     let oninput = on_input_value(oninput);
     html! {
         <label class="ask-text">
             { title.to_owned() }
-            <textarea rows="2" maxlength={MAX_QUESTION_TEXT.to_string()} placeholder={placeholder_text.to_owned()}
+            <textarea rows="2" maxlength={MAX_QUESTION_TEXT.to_string()} placeholder={example.to_owned()}
                 value={text.to_owned()} {oninput} />
         </label>
     }
@@ -86,16 +81,17 @@ pub fn render_question_url(
     given: &ShareTarget,
     question: Question,
     start: &str,
-    missing: &'static str,
+    missing: Phrase,
+    language: Language,
 ) -> Html {
     match question.in_link(start) {
         Some(link) => html! {
             <>
                 <LinkField title={given.title.clone()} address={location::page_url() + &link} />
-                <LocalAddressNotice />
+                { local_address_notice(language) }
                 <AddToWorksheet {link} />
             </>
         },
-        None => html! { <p class="quiet" role="status">{ missing }</p> },
+        None => html! { <p class="quiet" role="status">{ missing.say(language) }</p> },
     }
 }

@@ -6,11 +6,13 @@ mod fields;
 mod program;
 mod task;
 
+pub(super) use self::fields::update_draft_callback;
+
 use self::answers::{AnswersForm, QuestionDraft};
 use self::task::{TaskDraft, TaskForm};
 use crate::components::choice_chip;
 use crate::context::{PageContext, use_page_context};
-use crate::share::ShareTarget;
+use crate::share::{ShareTarget, chip_group};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
@@ -39,12 +41,10 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
     let is_task = use_state_eq(|| task.original.is_some());
 
     let given = props.given.clone();
+    let chip = |label: Phrase, value| choice_chip(label.say(language), &is_task, value);
     html! {
         <section class="ask-form">
-            <div class="chips" role="group" aria-label={KIND.say(language)}>
-                { choice_chip(PREDICT.say(language), &is_task, false) }
-                { choice_chip(REACH.say(language), &is_task, true) }
-            </div>
+            { chip_group(KIND.say(language), vec![chip(PREDICT, false), chip(REACH, true)]) }
             if *is_task { <TaskForm {given} draft={task} /> } else { <AnswersForm {given} draft={question} /> }
         </section>
     }

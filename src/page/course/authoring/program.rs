@@ -1,10 +1,12 @@
 //! The form for a programming task. Students start from the open program. The author's solution is
 //! checked before the task's URL appears, and is not part of that URL.
 
-use super::fields::{checkbox, on_input_value, render_question_url, update_draft_callback};
+use super::fields::{checkbox, render_question_url, update_draft_callback};
 use super::task::{TaskDraft, TaskFormProps};
 use crate::context::use_page_context;
-use crate::course::attempt::{use_attempt_result, use_worker_result};
+use crate::course::attempt::use_attempt_result;
+use crate::course::line_field;
+use crate::platform::job::use_worker_result;
 use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{
@@ -73,9 +75,7 @@ impl ProgramDraft {
 /// Returns the condition that all of the run's properties hold, or an error that names one that
 /// does not.
 fn all_hold_condition(view: &RunView, language: Language) -> Result<String, String> {
-    if let Some(property) =
-        view.properties.iter().find(|property| property.verdict != VerdictStatus::Holds)
-    {
+    if let Some(property) = view.properties.iter().find(|it| it.verdict != VerdictStatus::Holds) {
         let title = property_name(language, &property.title);
         let why = &property.why;
         return Err(say!(
@@ -131,10 +131,7 @@ pub fn ProgramForm(props: &TaskFormProps) -> Html {
     let onsolution = update_draft_callback(draft, |draft, link| draft.program.solution = link);
     html! {
         <>
-            <label class="ask-text">
-                { SOLUTION.say(language) }
-                <input type="text" placeholder="#v1/own?code=…" value={program.solution.clone()} oninput={on_input_value(onsolution)} />
-            </label>
+            { line_field(SOLUTION.say(language), &program.solution, None, Some("#v1/own?code=…"), onsolution) }
             <fieldset class="ask-ticks">
                 <legend>{ TOLERATED_FAULTS.say(language) }</legend>
                 { for FAULT_BUDGET_PRESETS.iter().enumerate().map(fault_checkbox) }
@@ -143,7 +140,7 @@ pub fn ProgramForm(props: &TaskFormProps) -> Html {
                 _ if program.solution.trim().is_empty() => status_line(INCOMPLETE.say(language)),
                 None => status_line(TRYING.say(language)),
                 Some(Err(why)) => html! { <p class="warning" role="status">{ why }</p> },
-                Some(Ok(task)) => render_question_url(given, task, &given.link, INCOMPLETE.say(language)),
+                Some(Ok(task)) => render_question_url(given, task, &given.link, INCOMPLETE, language),
             } }
         </>
     }

@@ -2,12 +2,13 @@
 //! solved. A task that is already open can be reworded without one.
 
 use super::fields::{
-    OPTIONAL_PLACEHOLDER, checkbox, on_input_value, render_question_url, signature_option,
-    text_field, update_draft_callback,
+    OPTIONAL_PLACEHOLDER, checkbox, render_question_url, signature_option, text_field,
+    update_draft_callback,
 };
 use super::program::{self, ProgramDraft, ProgramForm};
 use crate::components::{event_value, select_option, use_answer};
 use crate::context::use_page_context;
+use crate::course::line_field;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -122,7 +123,7 @@ pub fn TaskForm(TaskFormProps { given, draft }: &TaskFormProps) -> Html {
             html! {
                 <>
                     { wording_fields(language, draft, TASK_PLACEHOLDER) }
-                    { render_question_url(given, question, start, INCOMPLETE.say(language)) }
+                    { render_question_url(given, question, start, INCOMPLETE, language) }
                 </>
             }
         }
@@ -161,11 +162,7 @@ fn wording_fields(language: Language, draft: &UseStateHandle<TaskDraft>, example
     html! {
         <>
             { text_field(TASK_LABEL.say(language), &draft.text, example.say(language), ontext) }
-            <label class="ask-text">
-                { HINT_LABEL.say(language) }
-                <input type="text" maxlength="300" placeholder={OPTIONAL_PLACEHOLDER.say(language)}
-                    value={draft.hint.clone()} oninput={on_input_value(onhint)} />
-            </label>
+            { line_field(HINT_LABEL.say(language), &draft.hint, Some("300"), Some(OPTIONAL_PLACEHOLDER.say(language)), onhint) }
             { signature_option(language, draft.signed.as_ref(), onsign) }
         </>
     }
@@ -201,7 +198,7 @@ fn run_fields(
             { goal_fields(language, draft, posed, &chosen) }
             { means_fields(language, draft, posed, given.run.is_some()) }
             if is_idle { <p class="warning" role="status">{ MET_WITHOUT_INTERVENTION.say(language) }</p> }
-            { render_question_url(given, question, &posed.start, missing.say(language)) }
+            { render_question_url(given, question, &posed.start, missing, language) }
         </>
     }
 }
@@ -242,37 +239,23 @@ fn means_fields(
     posed: &TaskSuggestions,
     has_search: bool,
 ) -> Html {
-    let allow = |title: &str,
-                 is_on: bool,
-                 set: fn(&mut TaskRestrictions, bool, &TaskSuggestions)| {
-        let posed = posed.clone();
-        checkbox(
-            title,
-            is_on,
-            update_draft_callback(draft, move |draft, is_on| set(&mut draft.means, is_on, &posed)),
-        )
-    };
     let TaskRestrictions { only_timing, crashes, acts, setup, search, .. } = draft.means;
-    let crashed = posed.crashes;
-    let done = posed.acts;
+    let (crashed, done) = (posed.crashes, posed.acts);
+    let ontiming = update_draft_callback(draft, |draft, is_on| draft.means.only_timing = is_on);
+    let oncrashes = update_draft_callback(draft, |draft, most| draft.means.crashes = most);
+    let onacts = update_draft_callback(draft, |draft, most| draft.means.acts = most);
+    let onsetup = update_draft_callback(draft, |draft, is_on| draft.means.setup = is_on);
+    let onsearch = update_draft_callback(draft, |draft, is_on| draft.means.search = is_on);
     let most_crashes = say!(language, "crashes: at most {crashed}", "崩溃：最多 {crashed} 次");
     let most_acts = say!(language, "interventions: at most {done}", "干预：最多 {done} 次");
     html! {
         <fieldset class="ask-ticks">
             <legend>{ ALLOWED.say(language) }</legend>
-            if posed.only_timing {
-                { allow(TIMING.say(language), only_timing, |means, is_on, _| means.only_timing = is_on) }
-            }
-            { allow(&most_crashes, crashes.is_some(), |means, is_on, posed| {
-                means.crashes = is_on.then_some(posed.crashes);
-            }) }
-            { allow(&most_acts, acts.is_some(), |means, is_on, posed| {
-                means.acts = is_on.then_some(posed.acts);
-            }) }
-            { allow(SETUP.say(language), setup, |means, is_on, _| means.setup = is_on) }
-            if has_search {
-                { allow(SEARCH.say(language), search, |means, is_on, _| means.search = is_on) }
-            }
+            if posed.only_timing { { checkbox(TIMING.say(language), only_timing, ontiming) } }
+            { checkbox(&most_crashes, crashes.is_some(), oncrashes.reform(move |is_on: bool| is_on.then_some(crashed))) }
+            { checkbox(&most_acts, acts.is_some(), onacts.reform(move |is_on: bool| is_on.then_some(done))) }
+            { checkbox(SETUP.say(language), setup, onsetup) }
+            if has_search { { checkbox(SEARCH.say(language), search, onsearch) } }
         </fieldset>
     }
 }

@@ -300,6 +300,6 @@ fn run_button(page: &PageContext, section: &LessonSection, has_started: bool) ->
         (true, Some(until)) => (TO_END, page.session.callback(move |session| session.seek(until))),
         (true, None) => return Html::default(),
     };
-    let class = classes!("button", "go", (!has_started).then_some("primary"));
-    html! { <button type="button" {class} {onclick}>{ label.say(page.language) }</button> }
+    let class = if has_started { "button go" } else { "button go primary" };
+    text_button(class, label.say(page.language), onclick)
 }

@@ -30,14 +30,12 @@ pub fn SectionTask(SectionTaskProps { task, progress, link }: &SectionTaskProps)
     let conditions = task.goals.iter().map(|goal| goal.condition.clone()).collect();
     let results = use_condition_results(conditions, link.clone());
     let session = page.session.clone();
-    use_effect_with(
-        !results.is_empty() && results.iter().all(|result| result.met),
-        move |is_met| {
-            if *is_met {
-                session.dispatch(CourseAction::Progress(|progress| progress.is_solved = true));
-            }
-        },
-    );
+    let is_met = !results.is_empty() && results.iter().all(|result| result.met);
+    use_effect_with(is_met, move |is_met| {
+        if *is_met {
+            session.dispatch(CourseAction::Progress(|progress| progress.is_solved = true));
+        }
+    });
     let result = |index: usize| results.get(index).copied().unwrap_or_default();
     let goal = |index: usize| render_goal(language, markup(&task.goals[index].text), result(index));
     let unmet = (0..task.goals.len()).find(|index| !progress.is_solved && !result(*index).met);
@@ -45,10 +43,10 @@ pub fn SectionTask(SectionTaskProps { task, progress, link }: &SectionTaskProps)
         session.dispatch(CourseAction::Progress(|progress| progress.shows_hint = true))
     });
     let solution = task.solution.clone();
-    let solve = move |_: MouseEvent| {
-        page.session.dispatch(CourseAction::Progress(|progress| progress.is_shown = true));
-        page.session.open_and_replay(&solution);
-    };
+    let solve = page.session.callback(move |session| {
+        session.dispatch(CourseAction::Progress(|progress| progress.is_shown = true));
+        session.open_and_replay(&solution);
+    });
     html! {
         <>
             <section class="task" aria-label={texts::YOUR_TURN_LABEL.say(language)}>
@@ -58,7 +56,7 @@ pub fn SectionTask(SectionTaskProps { task, progress, link }: &SectionTaskProps)
                 { render_success_status(language, progress.is_solved) }
                 if progress.shows_hint {
                     <p class="quiet">{ markup(&task.hint) }</p>
-                    <button type="button" class="text-link" onclick={solve}>{ SHOW.say(language) }</button>
+                    { text_button("text-link", SHOW.say(language), solve) }
                 } else if !progress.is_solved {
                     { text_button("text-link", HINT.say(language), hint) }
                 }

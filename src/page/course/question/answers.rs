@@ -3,9 +3,9 @@
 
 use crate::components::{answer_choices, correction, icons, on_form_submit, text_button};
 use crate::context::{PageContext, use_page_context};
-use crate::platform::timers;
 use crate::session::SessionHandle;
 use crate::state::{CourseAction, OpenQuestion};
+use bivalent_wire::compact::parse_decimal;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{AnswerKey, AnswerOption, VerdictStatus};
@@ -22,25 +22,15 @@ const WATCH: Phrase = phrase!("Play the run to see why", "继续播放，看看�
 const RIGHT: Phrase = phrase!("Correct. ", "正确。");
 const WRONG: Phrase = phrase!("Not quite. ", "不太对。");
 
-#[derive(PartialEq, Properties)]
-pub struct AnswerSectionProps {
-    pub asked: OpenQuestion,
-    pub answers: AnswerKey,
-}
-
-#[component]
-pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
-    let page = &use_page_context();
-    let AnswerSectionProps { asked, answers } = props;
+pub fn answer_section(page: &PageContext, asked: &OpenQuestion, answers: &AnswerKey) -> Html {
     let language = page.language;
-    let reply = {
-        let session = page.session.clone();
-        let answers = answers.clone();
-        Callback::from(move |(chosen, typed): (Vec<usize>, String)| {
-            session.dispatch(CourseAction::AnswerQuestion(chosen, typed));
-            continue_next_frame(&session, &answers);
-        })
-    };
+    let (session, key) = (page.session.clone(), answers.clone());
+    let reply = Callback::from(move |(chosen, typed): (Vec<usize>, String)| {
+        session.dispatch(CourseAction::AnswerQuestion(chosen, typed));
+        // The state contains the answer by the next frame.
+        let key = key.clone();
+        session.on_next_frame(move |session| continue_after_answer(session, &key));
+    });
     let choices = match (&asked.answer, answers.is_typed) {
         (None, true) => html! { <TypedAnswer {reply} answers={answers.clone()} /> },
         (Some(_), true) => html! {},
@@ -70,13 +60,6 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
             }
         </>
     }
-}
-
-/// Continues the run on the next frame, when the state contains the answer.
-fn continue_next_frame(session: &SessionHandle, answers: &AnswerKey) {
-    let session = session.clone();
-    let answers = answers.clone();
-    timers::next_frame(move |_| continue_after_answer(&session, &answers));
 }
 
 /// Plays the run to the step that shows the answer. For an overlay network or a history, applies
@@ -185,11 +168,8 @@ fn TypedAnswer(props: &AnswerInputProps) -> Html {
             reply.emit((answers.typed(&text).into_iter().collect(), text.trim().to_owned()));
         }
     });
-    let is_number = props
-        .answers
-        .options
-        .iter()
-        .all(|option| bivalent_wire::compact::parse_decimal(&option.text).is_some());
+    let mut options = props.answers.options.iter();
+    let is_number = options.all(|option| parse_decimal(&option.text).is_some());
     html! {
         <form class="link-row" {onsubmit}>
             <input ref={field} type="text" maxlength="100" autocomplete="off" aria-label={ANSWER.say(language)}

@@ -1,8 +1,9 @@
 //! Builds the URL that a student hands in: their name, and the solution of a task or all solutions
 //! of a worksheet. The page itself sends no data anywhere.
 
-use crate::components::{CopyField, on_text};
+use crate::components::CopyField;
 use crate::context::use_page_context;
+use crate::course::line_field;
 use crate::platform::location;
 use crate::state::OpenQuestion;
 use crate::state::progress;
@@ -54,7 +55,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
     let Some(link) = link else { return html! {} };
     let needs_name = label.is_some() && name.is_empty();
     let set_name = by.setter();
-    let oninput = on_text(move |name| {
+    let onname = Callback::from(move |name: String| {
         progress::save_name(&name);
         set_name.set(name);
     });
@@ -71,10 +72,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
     html! {
         <div class="hand-in">
             <div class="hand-in-version" role="status">{ earlier }</div>
-            <label class="ask-text">
-                { label.unwrap_or_else(|| NAME.say(language).to_owned()) }
-                <input type="text" maxlength="100" value={(*by).clone()} {oninput} />
-            </label>
+            { line_field(label.as_deref().unwrap_or(NAME.say(language)), &by, Some("100"), None, onname) }
             if !needs_name {
                 <CopyField label={LINK.say(language)} text={location::page_url() + &seal(&link)} copy={COPY} />
             }

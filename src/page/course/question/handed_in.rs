@@ -35,27 +35,24 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
     let language = page.language;
     let replaced = use_state_eq(Vec::<ReplacedWork>::new);
 
-    let onrestore = {
-        let (session, work, replaced) = (page.session.clone(), work.clone(), replaced.setter());
-        move |_: MouseEvent| {
-            let (session, work, replaced) = (session.clone(), work.clone(), replaced.clone());
-            gather_progress(work.tasks(), move || {
-                let at_stake = work.replaces();
-                if at_stake.is_empty() {
-                    return restore(&session, &work);
-                }
-                replaced.set(at_stake);
-                focus::focus_when_rendered(".keep-work");
-            });
-        }
-    };
+    let (offered, set_replaced) = (work.clone(), replaced.setter());
+    let onrestore = page.session.callback(move |session| {
+        let (session, work, set_replaced) =
+            (session.clone(), offered.clone(), set_replaced.clone());
+        gather_progress(work.tasks(), move || {
+            let at_stake = work.replaces();
+            if at_stake.is_empty() {
+                return restore(&session, &work);
+            }
+            set_replaced.set(at_stake);
+            focus::focus_when_rendered(".keep-work");
+        });
+    });
     if replaced.is_empty() {
         return html! {
             <div key="offer" class="hand-in">
                 <p class="quiet">{ ONLY_SHOWN.say(language) }</p>
-                <div class="link-row">
-                    <button type="button" class="button restore-work" onclick={onrestore}>{ RESTORE.say(language) }</button>
-                </div>
+                <div class="link-row">{ text_button("button restore-work", RESTORE.say(language), onrestore) }</div>
             </div>
         };
     }
@@ -77,7 +74,7 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
             </div>
             if has_program { <p class="quiet">{ KEEPS_PROGRAMS.say(language) }</p> }
             <div class="link-row">
-                <button type="button" class="button keep-work" onclick={oncancel}>{ CANCEL.say(language) }</button>
+                { text_button("button keep-work", CANCEL.say(language), oncancel.into()) }
                 { text_button("button primary", REPLACE.say(language), onreplace) }
             </div>
         </div>

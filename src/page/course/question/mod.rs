@@ -7,7 +7,7 @@ mod hand_in;
 mod handed_in;
 mod task;
 
-use self::answers::AnswerSection;
+use self::answers::answer_section;
 use self::built_in::use_built_in_exercise;
 use self::hand_in::HandIn;
 use self::handed_in::RestoreWork;
@@ -69,7 +69,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
 
     let (kind, content) = match asked.question.asks.clone() {
         QuestionKind::Answers(answers) => {
-            (texts::QUESTION_TITLE, html! { <AnswerSection asked={asked.clone()} {answers} /> })
+            (texts::QUESTION_TITLE, answer_section(page, asked, &answers))
         }
         QuestionKind::Task(task) => {
             let (asked, link) = (asked.clone(), link.clone());

@@ -145,33 +145,22 @@ fn checks(title: Phrase, checks: &[ChecklistItem], language: Language) -> Html {
 fn use_checklist(task: &str, subject: Option<AttrValue>) -> TaskChecklist {
     let page = use_page_context();
     let checklist = use_state_eq(TaskChecklist::default);
-    use_effect_with(
-        (subject, task.to_owned(), page.language, page.session.worker_restart_count()),
-        {
-            let session = page.session;
-            let checklist = checklist.setter();
-            move |(subject, task, ..)| {
-                if subject.is_none() {
-                    return;
-                }
-                let asked = session.clone();
-                let task_link = task.clone();
-                session.send_request_then(
-                    Command::Checklist { task: task.clone() },
-                    move |answer| {
-                        let Answer::Checklist(now) = answer else { return };
-                        // Responses come in order, so the current URL is that of the run that was checked.
-                        if now.solved {
-                            asked.dispatch(CourseAction::Solve {
-                                task: task_link,
-                                run_link: asked.current_scenario_url(),
-                            });
-                        }
-                        checklist.set(now.clone());
-                    },
-                );
+    let set_checklist = checklist.setter();
+    let inputs = (subject, task.to_owned(), page.language, page.session.worker_restart_count());
+    use_effect_with(inputs, move |(subject, task, ..)| {
+        if subject.is_none() {
+            return;
+        }
+        let (check, task) = (Command::Checklist { task: task.clone() }, task.clone());
+        page.session.send_request_then(check, move |session, answer| {
+            let Answer::Checklist(now) = answer else { return };
+            // Responses come in order, so the current URL is that of the run that was checked.
+            if now.solved {
+                let run_link = session.current_scenario_url();
+                session.dispatch(CourseAction::Solve { task, run_link });
             }
-        },
-    );
+            set_checklist.set(now.clone());
+        });
+    });
     (*checklist).clone()
 }

@@ -66,22 +66,23 @@ pub fn GraphSearch(GameProps { view, game }: &GameProps) -> Html {
 
 /// Requests the graph, again and again until its searches have finished.
 fn search(session: &SessionHandle, is_wanted: Rc<Cell<bool>>) {
-    let handle = session.clone();
-    session.send_request_then(Command::Graph { more: STATES_PER_REQUEST }, move |answer| {
-        let Answer::Graph(graph) = answer else { return };
-        if is_wanted.get() {
-            handle.dispatch(GameAction::Show((**graph).clone()));
-            if graph.is_searching {
-                search(&handle, is_wanted);
+    session.send_request_then(
+        Command::Graph { more: STATES_PER_REQUEST },
+        move |handle, answer| {
+            let Answer::Graph(graph) = answer else { return };
+            if is_wanted.get() {
+                handle.dispatch(GameAction::Show((**graph).clone()));
+                if graph.is_searching {
+                    search(handle, is_wanted);
+                }
             }
-        }
-    });
+        },
+    );
 }
 
 fn make_move(session: &SessionHandle, act: String) {
     session.pause();
-    let handle = session.clone();
-    session.send_request_then(Command::Act { act }, move |answer| {
+    session.send_request_then(Command::Act { act }, move |handle, answer| {
         if matches!(answer, Answer::Error { .. }) {
             handle.dispatch(GameAction::PlayProof(false));
         }

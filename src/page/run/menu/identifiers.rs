@@ -181,7 +181,7 @@ fn on_join(
         }
         let command = Command::Set { parameter: ADD_NODE.to_owned(), value };
         let player = session.clone();
-        session.send_request_then(command, move |answer| {
+        session.send_request_then(command, move |_, answer| {
             if matches!(answer, Answer::View(_)) {
                 timers::next_frame(move |_| player.play_from(None));
             }

@@ -172,7 +172,7 @@ impl ProgramEditor {
         }
         drop(edits);
         self.session.pause();
-        self.session.clone().send_request_then(Command::Program { source }, move |answer| {
+        self.session.clone().send_request_then(Command::Program { source }, move |_, answer| {
             if self.edits.borrow().count == count {
                 self.edits.borrow_mut().is_pending = false;
                 self.diagnostics.set(match answer {

@@ -66,11 +66,8 @@ impl Judgement {
             .filter(|_| matches!(answer, Answer::History(_)))
             .map(|win| join_sentences(&[&win.headline, &win.text], language));
         let listed = if challenge.start > 0 { acted } else { &[] };
-        Self {
-            is_win: win.is_some(),
-            conclusion,
-            own_moves: listed.iter().map(|action| action.text.clone()).collect(),
-        }
+        let own_moves = listed.iter().map(|action| action.text.clone()).collect();
+        Self { is_win: win.is_some(), conclusion, own_moves }
     }
 }
 
@@ -82,19 +79,18 @@ pub fn Attribution(challenge: &StoryChallenge) -> Html {
     let set_judgement = judgement.setter();
 
     // Another worker judges the run, so that the open one has no challenge, and earns no star.
-    use_effect_with(
-        (challenge.ladder.name.clone(), challenge.index, language),
-        move |(ladder, index, _)| {
-            let link = Some(location::url_fragment());
-            let judge = Command::Challenge { ladder: ladder.clone(), index: *index as u32, link };
-            let engine = WorkerConnection::for_commands(language, vec![judge], move |answer| {
-                if let Ok(answer) = answer {
-                    set_judgement.set(Judgement::of(&answer, language));
-                }
-            });
-            move || drop(engine)
-        },
-    );
+    let inputs = (challenge.ladder.name.clone(), challenge.index, language);
+    use_effect_with(inputs, move |(ladder, index, _)| {
+        let link = Some(location::url_fragment());
+        let judge = Command::Challenge { ladder: ladder.clone(), index: *index as u32, link };
+        let receive = Callback::from(move |answer| {
+            if let Ok(answer) = answer {
+                set_judgement.set(Judgement::of(&answer, language));
+            }
+        });
+        let engine = WorkerConnection::for_commands(language, vec![judge], receive);
+        move || drop(engine)
+    });
 
     let goal = challenge.title().trim_end_matches(['.', '。']);
     let moves = judgement.own_moves.join(language.gap());

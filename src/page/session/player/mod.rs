@@ -2,7 +2,7 @@
 
 mod cues;
 
-use super::SessionHandle;
+use super::{OnAnswer, SessionHandle};
 use crate::platform::client::PendingRequest;
 use crate::platform::{browser, location, media, timers};
 use crate::state::demonstration::DemonstrationKind;
@@ -18,7 +18,7 @@ use crate::texts;
 use bivalent_draw::{Playhead, StageMotion};
 use bivalent_wire::overlays::identifiers::LookupStatus;
 use bivalent_wire::{
-    Answer, Command, LogUpdate, QuestionKind, Response, RunView, StopCondition, VerdictStatus,
+    Command, LogUpdate, QuestionKind, Response, RunView, StopCondition, VerdictStatus,
 };
 use std::rc::Rc;
 
@@ -53,7 +53,7 @@ fn awaits_other_violation(state: &PageState, view: &RunView) -> bool {
 /// The clock, timers and requests that carry out the [`PlaybackState`](crate::state::PlaybackState).
 #[derive(Default)]
 pub(super) struct Player {
-    pacer: Pacer,
+    pub pacer: Pacer,
     narrator: Narrator,
     /// The id of the unanswered seek request, and the latest step that the user has asked for
     /// since.
@@ -74,19 +74,9 @@ impl Player {
         self.last_timer
     }
 
-    /// Moves the playback position to the step that is now shown.
-    pub fn show(&mut self, view: &RunView, is_playing: bool) {
-        self.pacer.show(view, is_playing);
-    }
-
     /// Forgets all unanswered requests, because the worker has terminated.
     pub fn clear_pending_requests(&mut self) {
         (self.pacer.pending_request, self.seeking, self.deferred) = (None, None, None);
-    }
-
-    /// Returns true if playback is waiting for the response to request `id`.
-    pub fn is_awaiting_response(&self, id: u32) -> bool {
-        self.pacer.pending_request == Some(id)
     }
 
     /// Marks request `id` as answered. Returns true if playback was waiting for it.
@@ -221,7 +211,7 @@ impl SessionHandle {
         &self,
         command: Command,
         then: AfterAnswer,
-        listener: impl FnOnce(&Answer) + 'static,
+        listener: impl OnAnswer,
     ) -> u32 {
         let request = self.send(command, Some(Box::new(listener)));
         self.dispatch(PlaybackAction::Await { request, then });
@@ -256,13 +246,12 @@ impl SessionHandle {
         let Some((step, view)) = result_step(&state).zip(state.run_view()) else { return };
 
         self.player.borrow_mut().narrator.skip(view);
-        self.send_and_wait(Command::Seek { step }, AfterAnswer::Pause, |_| {});
+        self.send_and_wait(Command::Seek { step }, AfterAnswer::Pause, |_, _| {});
     }
 
     /// Plays a run that has just started again on the simple screen, once the worker has answered.
     pub fn play_restarted_run(&self) {
-        let session = self.clone();
-        self.send_request_then(Command::View, move |_| {
+        self.send_request_then(Command::View, |session, _| {
             if session.state().shows_card() && !media::prefers_reduced_motion() {
                 session.play_from(None);
             }
@@ -287,7 +276,7 @@ impl SessionHandle {
     pub fn replay(&self, start: u32, end: u32) {
         self.pause();
         self.dispatch(SelectionAction::SetHighlight(None));
-        self.send_and_wait(Command::Seek { step: start }, AfterAnswer::PlayTo(end), |_| {});
+        self.send_and_wait(Command::Seek { step: start }, AfterAnswer::PlayTo(end), |_, _| {});
         self.dispatch(PlaybackAction::Play);
     }
 
@@ -397,11 +386,9 @@ impl SessionHandle {
         if is_seeking || self.player.borrow().is_clock_held {
             return self.next_tick();
         }
-        let action = {
-            let pacer = &mut self.player.borrow_mut().pacer;
-            pacer.tick(now, view, state.playback.speed, media::prefers_reduced_motion())
-        };
-        match action {
+        let (speed, is_reduced) = (state.playback.speed, media::prefers_reduced_motion());
+        let decision = self.player.borrow_mut().pacer.tick(now, view, speed, is_reduced);
+        match decision {
             PacingDecision::Wait => {}
             PacingDecision::Steps(_) if limit == Some(view.step) => {}
             PacingDecision::Steps(steps) => {
@@ -504,14 +491,9 @@ impl SessionHandle {
         }
         let state = self.state();
         let Some(view) = state.run_view().filter(|_| is_playing && is_violated) else { return };
-        let is_here = |(step, verdict): &(u32, VerdictStatus)| {
-            *step == view.step && *verdict == VerdictStatus::Violated
-        };
-        let Some(property) =
-            view.properties.iter().find(|property| property.timeline.iter().any(is_here))
-        else {
-            return;
-        };
+        let violation = (view.step, VerdictStatus::Violated);
+        let violated = view.properties.iter().find(|it| it.timeline.contains(&violation));
+        let Some(property) = violated else { return };
         let ends_later = self.player.borrow().narrator.last_step() > Some(view.step);
         if !ends_later && !state.playback.has_destination() && !awaits_other_violation(&state, view)
         {

@@ -13,6 +13,7 @@ use crate::state::{
 };
 use bivalent_wire::words::{Phrase, join_sentences};
 use bivalent_wire::{Answer, Command, TaskAttempt, phrase};
+use yew::Callback;
 
 pub const NOT_SOLVED: Phrase = phrase!("Not solved yet.", "尚未完成。");
 
@@ -35,7 +36,8 @@ pub fn start(session: &SessionHandle, request: SearchRequest, task: String) {
     grading.report(SearchStatus::Running { percent: 0 });
 
     let hearing = grading.clone();
-    match WorkerConnection::for_commands(language, commands, move |it| hearing.receive(it)) {
+    let receive = Callback::from(move |answer| hearing.receive(answer));
+    match WorkerConnection::for_commands(language, commands, receive) {
         Some(worker) => grading.keep_while_wanted(worker),
         None => grading.report(SearchStatus::Failed(WORKER_NOT_LOADED.say(language).to_owned())),
     }

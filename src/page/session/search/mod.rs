@@ -57,27 +57,21 @@ fn start_search(session: &SessionHandle, command: Command, options: SearchOption
     let is_off = state.section_challenge().is_some()
         || state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search);
     if is_off {
-        return session.report_error(OFF.say(state.language).to_owned());
+        return session.report(OFF);
     }
     session.pause();
     if matches!(command, Command::Set { .. }) {
         session.dispatch(PageAction::ResetSelection);
     }
-    let searching = session.clone();
-    session.send_request_then(command, move |answer| match answer {
-        Answer::View(view) => search_view(&searching, view, options),
-        Answer::Diagnostics(_) => {
-            searching.report_error(HAS_ERRORS.say(searching.state().language).to_owned())
-        }
+    session.send_request_then(command, move |session, answer| match answer {
+        Answer::View(view) => search_view(session, view, options),
+        Answer::Diagnostics(_) => session.report(HAS_ERRORS),
         _ => {}
     });
 }
 
-fn search_view(
-    session: &SessionHandle,
-    view: &RunView,
-    SearchOptions { goal, step, limits }: SearchOptions,
-) {
+fn search_view(session: &SessionHandle, view: &RunView, options: SearchOptions) {
+    let SearchOptions { goal, step, limits } = options;
     let state = session.state();
     let task = state.course.open_question.as_ref().and_then(OpenQuestion::task_search);
     // The steps of a counterexample are not the user's interventions.
@@ -102,24 +96,17 @@ fn start(session: &SessionHandle, request: SearchRequest, series: Option<SearchS
 /// Stops the search, and keeps its results so far.
 pub fn stop_search(session: &SessionHandle) {
     let search = session.state().search.clone();
-    session.dispatch(PageAction::Search(
-        search.map(|search| SearchState { status: SearchStatus::Stopped, ..search }),
-    ));
+    let stopped = search.map(|search| SearchState { status: SearchStatus::Stopped, ..search });
+    session.dispatch(PageAction::Search(stopped));
 }
 
 /// Continues a search that has stopped or failed.
 pub fn resume_search(session: &SessionHandle) {
-    let Some(SearchState { request, series, status }) = session.state().search.clone() else {
-        return;
-    };
-    let has_ended = matches!(status, SearchStatus::Ended | SearchStatus::Stopped);
-    let seconds = if has_ended { LONGER_SECONDS } else { request.seconds };
+    let Some(search) = session.state().search.clone() else { return };
+    let seconds = if search.has_ended() { LONGER_SECONDS } else { search.request.seconds };
+    let request = SearchRequest { seconds, ..(*search.request).clone() };
     session.pause();
-    start(
-        session,
-        SearchRequest { seconds, ..(*request).clone() },
-        series.map(|series| (*series).clone()),
-    );
+    start(session, request, search.series.as_deref().cloned());
 }
 
 /// Opens a counterexample as a new branch. `is_own` is true if it continues the user's run.
@@ -142,20 +129,17 @@ fn show_finding(
         false => Command::Fork { link },
     };
     let is_played = session.state().shows_card();
-    let showing = session.clone();
-    session.send_request_then(command, move |answer| {
-        if showing.state().search.as_ref().is_none_or(|open| open.request != search.request) {
+    session.send_request_then(command, move |session, answer| {
+        if session.state().search.as_ref().is_none_or(|open| open.request != search.request) {
             return;
         }
-        showing.dispatch(PageAction::ResetSelection);
+        session.dispatch(PageAction::ResetSelection);
         let Answer::View(view) = answer else { return };
-        let status = SearchStatus::Shown {
-            branch: current_branch_id(view),
-            finding: IdentityRc::new(finding),
-        };
-        showing.dispatch(PageAction::Search(Some(SearchState { status, ..search })));
+        let finding = IdentityRc::new(finding);
+        let status = SearchStatus::Shown { branch: current_branch_id(view), finding };
+        session.dispatch(PageAction::Search(Some(SearchState { status, ..search })));
         if !is_played {
-            show_pictures(&showing, view);
+            show_pictures(session, view);
         }
     });
 
@@ -178,10 +162,8 @@ fn show_pictures(session: &SessionHandle, view: &RunView) {
 
 /// Plays the run in which the search has seen no progress.
 pub fn watch_stuck_run(session: &SessionHandle) {
-    let Some(series) = session.state().search.as_ref().and_then(|search| search.series.clone())
-    else {
-        return;
-    };
+    let series = session.state().search.as_ref().and_then(|search| search.series.clone());
+    let Some(series) = series else { return };
     let (system, search) = series.reported();
     let Some(act) = search.stuck_trace().map(str::to_owned) else { return };
     let end = parse_continuation(&act)

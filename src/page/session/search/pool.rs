@@ -16,6 +16,7 @@ use bivalent_wire::{Answer, Command, Request, Response, SearchAssumptions, Searc
 use bivalent_wire::{SearchPlan, SearchSystem, ShownFinding, SystemKind};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
+use yew::Callback;
 
 /// The maximum number of search workers. Each uses up to 150 MB, and the page's budget is 500 MB,
 /// or 200 MB on a phone.
@@ -94,11 +95,9 @@ pub fn start(session: &SessionHandle, request: SearchRequest, series: Option<Sea
             update(&hearing, |pool| pool.receive(index as usize, response.answer))
         };
         let fail = move |message| update(&failing, |pool| pool.end(SearchStatus::Failed(message)));
-        let worker = Worker {
-            connection: WorkerConnection::open(language, hear, fail)?,
-            system: None,
-            job: None,
-        };
+        let connection =
+            WorkerConnection::open(language, hear.into(), Callback::noop(), fail.into())?;
+        let worker = Worker { connection, system: None, job: None };
         worker.send(Command::SetLanguage { language });
         Some(worker)
     };
@@ -130,11 +129,8 @@ impl Pool {
     }
 
     fn state(&self, status: SearchStatus) -> SearchState {
-        SearchState {
-            request: self.request.clone(),
-            series: self.series.clone().map(IdentityRc::new),
-            status,
-        }
+        let series = self.series.clone().map(IdentityRc::new);
+        SearchState { request: self.request.clone(), series, status }
     }
 
     fn report(&self, status: SearchStatus) {
@@ -147,11 +143,8 @@ impl Pool {
     }
 
     fn own_system(&self) -> SearchSystem {
-        SearchSystem {
-            link: self.request.view.link.clone(),
-            step: self.request.step,
-            ..SearchSystem::default()
-        }
+        let SearchRequest { view, step, .. } = &*self.request;
+        SearchSystem { link: view.link.clone(), step: *step, ..SearchSystem::default() }
     }
 
     fn begin(&mut self, workers: Vec<Worker>) {
@@ -273,10 +266,8 @@ impl Pool {
     }
 
     fn conclude(&mut self) {
-        let found = self
-            .series
-            .as_ref()
-            .and_then(|series| Some((series.reported().0, series.best_finding()?.1)));
+        let series = self.series.as_ref();
+        let found = series.and_then(|it| Some((it.reported().0, it.best_finding()?.1)));
         let worker = self.workers.iter().min_by_key(|worker| worker.job.is_some());
         let Some(((system, finding), worker)) = found.zip(worker) else {
             return self.show_prepared_or(SearchStatus::Ended);

@@ -7,7 +7,7 @@ mod tools;
 
 pub use self::place::{Place, heading};
 
-use crate::components::{Popover, home_link, icons, labelled, session_button};
+use crate::components::{Popover, home_link, icons, labelled, session_button, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::stars::ladder_stars;
 use crate::platform::theme::Theme;
@@ -203,10 +203,8 @@ fn skip_button(page: &PageContext, props: &HeaderProps) -> Option<Html> {
     } else {
         return None;
     };
-    let onclick = move |_: MouseEvent| focus::focus(target);
-    Some(
-        html! { <button type="button" class="button skip" {onclick}>{ label.say(page.language) }</button> },
-    )
+    let onclick = Callback::from(move |_| focus::focus(target));
+    Some(text_button("button skip", label.say(page.language), onclick))
 }
 
 /// Sets the title of the browser's tab, if there is one.

@@ -40,7 +40,7 @@ impl Tab {
     }
 }
 
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub struct Place {
     pub title: String,
     /// The algorithm's name in the catalog. Empty outside an algorithm.
@@ -59,13 +59,8 @@ impl Place {
         let Some(document) = state.document.as_ref().filter(|_| !is_outside) else {
             let tabs: &[Tab] =
                 if location::is_single_file() { &Tab::OF_SINGLE_FILE } else { &Tab::OF_SITE };
-            return Self {
-                title: texts::ALGORITHMS_LABEL.say(state.language).to_owned(),
-                algorithm: String::new(),
-                protocol: String::new(),
-                tabs: tabs.to_vec(),
-                current,
-            };
+            let title = texts::ALGORITHMS_LABEL.say(state.language).to_owned();
+            return Self { title, tabs: tabs.to_vec(), current, ..Self::default() };
         };
 
         let (title, algorithm, protocol) = match state.lesson_subject() {
@@ -96,12 +91,12 @@ impl Place {
 
     /// Returns the catalog's entry with the rules and exercises of this place.
     pub fn listed<'a>(&self, state: &'a PageState) -> Option<&'a Algorithm> {
-        state.navigation.catalog.as_ref()?.algorithm(&self.protocol)
+        state.catalog.as_ref()?.algorithm(&self.protocol)
     }
 
     /// Returns the algorithm's challenges. Until the catalog arrives, the document knows them.
     pub fn ladder<'a>(&self, state: &'a PageState) -> Option<&'a Ladder> {
-        match &state.navigation.catalog {
+        match &state.catalog {
             Some(catalog) => catalog.ladder(&self.algorithm),
             None => state.ladder().filter(|ladder| ladder.name == self.algorithm),
         }
@@ -115,7 +110,7 @@ impl Place {
         match tab {
             Tab::Lesson => {
                 // Most algorithms have a lesson, so the tab does not wait for the catalog.
-                let Some(catalog) = &state.navigation.catalog else { return true };
+                let Some(catalog) = &state.catalog else { return true };
                 catalog.algorithm(&self.algorithm).is_some_and(|it| !it.lessons.is_empty())
             }
             Tab::Challenges => self.ladder(state).is_some() || self.has_exercises(state),

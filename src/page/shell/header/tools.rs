@@ -24,8 +24,7 @@ pub fn language_button(page: &PageContext) -> Html {
 }
 
 pub fn share_button(page: &PageContext) -> Html {
-    let label = texts::SHARE_LABEL.say(page.language);
-    let content = html! { <>{ icons::share() }<span>{ label }</span></> };
+    let content = labelled(icons::share(), texts::SHARE_LABEL.say(page.language));
     session_button(&page.session, "top-share", content, SessionHandle::open_share_dialog)
 }
 
