@@ -1,6 +1,6 @@
 //! The row of actions above the panes, and the buttons that all documents have in it.
 
-use super::{IconButton, icons};
+use super::{icon_button, icons, labelled, plain_button};
 use crate::context::PageContext;
 use crate::platform::focus;
 use crate::state::PageState;
@@ -16,7 +16,7 @@ pub fn action_row(language: Language, buttons: Html) -> Html {
 }
 
 pub fn action_button(icon: Html, label: String, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="button action" {onclick}>{ icon }<span>{ label }</span></button> }
+    plain_button("button action", labelled(icon, &label), true, onclick)
 }
 
 /// Renders the injected bugs, each with a button that removes it. A lesson controls its bugs itself,
@@ -36,11 +36,9 @@ pub fn bug_buttons(page: &PageContext, state: &PageState, bugs: &[InjectedBug]) 
         html! {
             <p class="broken-rule" title={bug.title.clone()}>
                 { icons::bug() }<span>{ &bug.title }</span>
-                if is_free {
-                    <IconButton icon={icons::close()} label={REMOVE.say(page.language)} {onclick} />
-                }
+                if is_free { { icon_button(icons::close(), REMOVE.say(page.language), onclick) } }
             </p>
         }
     };
-    html! { <>{ for bugs.iter().map(bug) }</> }
+    bugs.iter().map(bug).collect()
 }

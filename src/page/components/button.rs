@@ -8,6 +8,8 @@ use bivalent_wire::Command;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
+type OnClick = Callback<MouseEvent>;
+
 #[derive(PartialEq, Properties)]
 pub struct IconButtonProps {
     pub icon: Html,
@@ -43,6 +45,11 @@ pub fn IconButton(props: &IconButtonProps) -> Html {
     }
 }
 
+/// Renders an [`IconButton`] that has none of the options.
+pub fn icon_button(icon: Html, label: &'static str, onclick: Callback<()>) -> Html {
+    html! { <IconButton {icon} {label} {onclick} /> }
+}
+
 /// Renders a button with an icon that sends `command` to the engine.
 pub fn command_button(
     page: &PageContext,
@@ -57,7 +64,7 @@ pub fn command_button(
 
 /// Renders a button with an icon that moves to a neighbouring item, if there is one. It is never
 /// `disabled`, so that it keeps the focus at the end of a list.
-pub fn step_tool(icon: Html, label: &'static str, onclick: Option<Callback<MouseEvent>>) -> Html {
+pub fn step_tool(icon: Html, label: &'static str, onclick: Option<OnClick>) -> Html {
     html! {
         <button type="button" class="tool" aria-label={label} title={label}
             aria-disabled={onclick.is_none().to_string()} {onclick}>{ icon }</button>
@@ -81,17 +88,28 @@ pub fn session_button(
     content: Html,
     act: impl Fn(&SessionHandle) + 'static,
 ) -> Html {
-    button(class, content, session.callback(act))
+    plain_button(class, content, true, session.callback(act))
 }
 
 /// Renders a button whose only content is its label.
-pub fn text_button(class: &'static str, label: &str, onclick: Callback<MouseEvent>) -> Html {
-    button(class, label.into(), onclick)
+pub fn text_button(class: &'static str, label: &str, onclick: OnClick) -> Html {
+    plain_button(class, label.into(), true, onclick)
 }
 
-/// Keeps the markup out of the generic function, which is compiled once per caller.
-fn button(class: &'static str, content: Html, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" {class} {onclick}>{ content }</button> }
+/// Renders a button that is disabled unless it is `enabled`. It keeps the markup out of the generic
+/// [`session_button`], which is compiled once per caller.
+pub fn plain_button(class: &'static str, content: Html, enabled: bool, onclick: OnClick) -> Html {
+    html! { <button type="button" {class} disabled={!enabled} {onclick}>{ content }</button> }
+}
+
+/// Renders a button that stays pressed while `is_on`.
+pub fn toggle_button(class: &'static str, label: &str, is_on: bool, onclick: OnClick) -> Html {
+    html! { <button type="button" {class} aria-pressed={is_on.to_string()} {onclick}>{ label }</button> }
+}
+
+/// Renders a chip with the name of a process, which the browser must not translate.
+pub fn name_chip(name: &str, onclick: OnClick) -> Html {
+    html! { <button type="button" class="chip" translate="no" {onclick}>{ name }</button> }
 }
 
 /// Renders a chip that is on or off. `title` is its tooltip.
@@ -99,7 +117,7 @@ pub fn toggle_chip(
     label: &str,
     title: Option<&'static str>,
     is_on: bool,
-    onclick: Callback<MouseEvent>,
+    onclick: OnClick,
 ) -> Html {
     html! { <button type="button" class="chip" aria-pressed={is_on.to_string()} {title} {onclick}>{ label }</button> }
 }

@@ -1,5 +1,6 @@
 //! A read-only text field with a copy button.
 
+use super::plain_button;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use bivalent_wire::phrase;
@@ -50,7 +51,7 @@ pub struct CopyParts {
 
 impl CopyParts {
     pub fn button(&self, class: &'static str) -> Html {
-        html! { <button type="button" {class} disabled={self.is_empty} onclick={&self.onclick}>{ self.label }</button> }
+        plain_button(class, self.label.into(), !self.is_empty, self.onclick.clone())
     }
 }
 

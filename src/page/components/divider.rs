@@ -1,46 +1,46 @@
 //! A draggable divider between two panes.
 
 use crate::platform::{browser, storage};
-use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The distance that an arrow key moves the divider, in percent. Shift multiplies it by ten.
 const KEY_STEP_PERCENT: i32 = 1;
 
+/// The limits of the position, in percent.
+const LOW: i32 = 30;
+const HIGH: i32 = 75;
+
+const STORAGE_KEY: &str = "bivalent.split.places";
+
 #[derive(PartialEq, Properties)]
 pub struct DividerProps {
-    /// The name under which the divider's position is saved and exposed to CSS as `--split-NAME`.
-    pub name: &'static str,
     /// The divider's label for screen readers.
     pub label: AttrValue,
     /// The default position, in percent of the container.
     pub usual: i32,
-    /// The minimum position, in percent.
-    pub low: i32,
-    /// The maximum position, in percent.
-    pub high: i32,
+
     pub room: NodeRef,
 }
 
 /// A divider that is moved with the pointer or the arrow keys. A double click or Enter resets it.
 #[component]
 pub fn Divider(props: &DividerProps) -> Html {
-    let DividerProps { name, usual, low, high, .. } = *props;
-    let position = use_state_eq(|| saved_position(name).unwrap_or(usual).clamp(low, high));
+    let usual = props.usual;
+    let position = use_state_eq(|| saved_position().unwrap_or(usual).clamp(LOW, HIGH));
     let is_dragging = use_mut_ref(|| false);
-    use_effect_with((props.room.clone(), *position), move |(room, position)| {
+    use_effect_with((props.room.clone(), *position), |(room, position)| {
         if let Some(room) = room.cast::<HtmlElement>() {
-            browser::set_style(&room, &format!("--split-{name}"), &position.to_string());
+            browser::set_style(&room, "--split-places", &position.to_string());
         }
     });
     let put = {
         let position = position.setter();
         move |at: i32, should_save: bool| {
-            let at = at.clamp(low, high);
+            let at = at.clamp(LOW, HIGH);
             position.set(at);
             if should_save {
-                storage::save_local(&key(name), &at.to_string());
+                storage::save_local(STORAGE_KEY, &at.to_string());
             }
         }
     };
@@ -69,7 +69,7 @@ pub fn Divider(props: &DividerProps) -> Html {
         let put = put.clone();
         Callback::from(move |_: PointerEvent| {
             if is_dragging.replace(false) {
-                put(saved_position(name).unwrap_or(usual), false);
+                put(saved_position().unwrap_or(usual), false);
             }
         })
     };
@@ -90,8 +90,8 @@ pub fn Divider(props: &DividerProps) -> Html {
         let to = match event.key().as_str() {
             "ArrowLeft" => at - distance,
             "ArrowRight" => at + distance,
-            "Home" => low,
-            "End" => high,
+            "Home" => LOW,
+            "End" => HIGH,
             "Enter" => usual,
             _ => return,
         };
@@ -102,23 +102,19 @@ pub fn Divider(props: &DividerProps) -> Html {
         <div class="divider" role="separator"
             tabindex="0" aria-label={props.label.clone()}
             aria-orientation="vertical"
-            aria-valuenow={at.to_string()} aria-valuemin={low.to_string()}
-            aria-valuemax={high.to_string()} title={props.label.clone()}
+            aria-valuenow={at.to_string()} aria-valuemin={LOW.to_string()}
+            aria-valuemax={HIGH.to_string()} title={props.label.clone()}
             {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {ondblclick} {onkeydown} />
     }
 }
 
-fn key(name: &str) -> String {
-    format!("bivalent.split.{name}")
-}
-
-fn saved_position(name: &str) -> Option<i32> {
-    storage::load_local(&key(name))?.parse().ok()
+fn saved_position() -> Option<i32> {
+    storage::load_local(STORAGE_KEY)?.parse().ok()
 }
 
 /// Returns the pointer's position in percent of the container.
 fn pointer_percent(room: &NodeRef, event: &PointerEvent) -> Option<i32> {
-    let rect = room.get()?.dyn_into::<Element>().ok()?.get_bounding_client_rect();
+    let rect = room.cast::<Element>()?.get_bounding_client_rect();
     let (at, size) = (f64::from(event.client_x()) - rect.left(), rect.width());
     (size > 0.0).then(|| (at / size * 100.0).round() as i32)
 }

@@ -1,6 +1,6 @@
 //! A table of the names and values of state variables.
 
-use super::mark::ValueBadge;
+use super::{hidden_span, optional_badge, quiet_line};
 use crate::texts;
 use bivalent_wire::StateField;
 use bivalent_wire::phrase;
@@ -14,7 +14,7 @@ const NOW: Phrase = phrase!("now:", "现在：");
 /// previous value.
 pub fn state_fields(fields: &[StateField], language: Language) -> Html {
     if fields.is_empty() {
-        return html! { <p class="quiet">{ texts::EMPTY_STATE_TEXT.say(language) }</p> };
+        return quiet_line(texts::EMPTY_STATE_TEXT.say(language));
     }
     html! { <dl class="fields">{ for fields.iter().map(|field| row(field, language)) }</dl> }
 }
@@ -25,12 +25,12 @@ fn row(field: &StateField, language: Language) -> Html {
             <dt>{ &field.title }</dt>
             <dd>
                 if let Some(was) = &field.was {
-                    <span class="hidden">{ BEFORE.say(language) }</span>
+                    { hidden_span(BEFORE.say(language)) }
                     <span class="was">{ was }</span>
                     <span aria-hidden="true">{ " → " }</span>
-                    <span class="hidden">{ NOW.say(language) }</span>
+                    { hidden_span(NOW.say(language)) }
                 }
-                if let Some(value) = field.mark { <ValueBadge {value} /> }
+                { optional_badge(field.mark) }
                 <span>{ &field.value }</span>
                 if field.changed && field.was.is_none() {
                     <span class="changed-word">{ texts::FIELD_CHANGED_LABEL.say(language) }</span>

@@ -5,11 +5,11 @@ use yew::prelude::*;
 
 /// An icon that consists of one stroked path.
 fn stroked_icon(path: &'static str) -> Html {
-    html! {
-        <svg class="icon" viewBox="0 0 20 20" aria-hidden="true" focusable="false">
-            <path d={path} />
-        </svg>
-    }
+    path_icon("icon".into(), path)
+}
+
+fn path_icon(class: AttrValue, path: &'static str) -> Html {
+    html! { <svg {class} viewBox="0 0 20 20" aria-hidden="true" focusable="false"><path d={path} /></svg> }
 }
 
 pub fn done() -> Html {
@@ -20,7 +20,7 @@ pub fn done() -> Html {
 pub const STAR: &str = "M10 2.5l2.3 4.8 5.2.7-3.8 3.6.9 5.2-4.6-2.5-4.6 2.5.9-5.2L2.5 8l5.2-.7z";
 
 pub fn star() -> Html {
-    html! { <svg class="star" viewBox="0 0 20 20" aria-hidden="true" focusable="false"><path d={STAR} /></svg> }
+    path_icon("star".into(), STAR)
 }
 
 /// A padlock icon, for signed content.
@@ -240,10 +240,5 @@ pub fn verdict(status: VerdictStatus) -> Html {
         VerdictStatus::Impossible => "M10 3a7 7 0 1 0 0 14 7 7 0 0 0 0-14M5 5l10 10",
         VerdictStatus::Unknown => "M7 7a3 3 0 1 1 4.5 2.6c-1 .6-1.5 1.3-1.5 2.6M10 15.5v.5",
     };
-    html! {
-        <svg class={classes!("icon", "sign", format!("verdict-{status}"))} viewBox="0 0 20 20"
-            aria-hidden="true" focusable="false">
-            <path d={path} />
-        </svg>
-    }
+    path_icon(format!("icon sign verdict-{status}").into(), path)
 }

@@ -1,6 +1,7 @@
 //! A field that shows a URL, with buttons to copy and share it.
 
 use super::copy_field::CopyField;
+use super::text_button;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::texts;
@@ -35,10 +36,6 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
 /// Renders the button that opens the system's share sheet, if there is one.
 pub fn system_share_button(title: &AttrValue, address: &AttrValue, language: Language) -> Html {
     let (title, address) = (title.clone(), address.clone());
-    let onclick = move |_| browser::share_url(&title, &address);
-    html! {
-        if browser::can_share() {
-            <button type="button" class="button" {onclick}>{ SHARE_LINK.say(language) }</button>
-        }
-    }
+    let onclick = Callback::from(move |_| browser::share_url(&title, &address));
+    html! { if browser::can_share() { { text_button("button", SHARE_LINK.say(language), onclick) } } }
 }

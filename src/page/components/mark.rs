@@ -23,3 +23,8 @@ pub fn ValueBadge(props: &ValueBadgeProps) -> Html {
         </svg>
     }
 }
+
+/// Renders the badge of a value, if there is one.
+pub fn optional_badge(value: Option<u32>) -> Html {
+    html! { if let Some(value) = value { <ValueBadge {value} /> } }
+}

@@ -17,6 +17,7 @@ mod home;
 pub mod icons;
 mod link_field;
 mod mark;
+mod markup;
 mod more_views;
 mod moves;
 mod panes;
@@ -34,8 +35,8 @@ mod transport;
 
 pub use action_row::{ACTIONS, action_button, action_row, bug_buttons};
 pub use button::{
-    IconButton, choice_chip, command_button, session_button, sheet_head, step_tool, text_button,
-    toggle_chip,
+    IconButton, choice_chip, command_button, icon_button, name_chip, plain_button, session_button,
+    sheet_head, step_tool, text_button, toggle_button, toggle_chip,
 };
 pub use code::{error_text, with_code};
 pub use copy_field::{CopyField, use_copy_field};
@@ -47,10 +48,17 @@ pub use entry::{
 };
 pub use fields::state_fields;
 pub use fold::Collapsible;
-pub use handlers::{on_escape, on_set, state_setter};
+pub use handlers::{
+    Controller, arrow_direction, attribute_at, number_at, on_escape, on_set, position_in,
+    state_setter, use_following_state,
+};
 pub use home::home_link;
 pub use link_field::{LinkField, system_share_button};
-pub use mark::ValueBadge;
+pub use mark::{ValueBadge, optional_badge};
+pub use markup::{
+    alert_line, column_heading, hidden_span, inline_field, labelled_field, quiet_line, quiet_span,
+    subheading, table_row,
+};
 pub use more_views::MoreViews;
 pub use moves::{labelled, named_buttons, outcome_button, outcome_sentence};
 pub use panes::{PaneView, Panes};

@@ -1,6 +1,6 @@
 //! The menu of the views that have no tab.
 
-use super::{Popover, icons};
+use super::{Popover, icons, state_setter, text_button};
 use crate::context::use_page_context;
 use crate::state::{IdentityRc, LayoutAction, tab_title};
 use bivalent_wire::presentation::ViewKind;
@@ -21,14 +21,14 @@ pub fn MoreViews(MoreViewsProps { view, kinds }: &MoreViewsProps) -> Html {
     let page = use_page_context();
     let menu = use_state_eq(|| false);
     let is_open = *menu;
-    let ontoggle = Callback::from(move |opens| menu.set(opens));
+    let ontoggle = state_setter(&menu);
     let item = |&kind: &ViewKind| {
         let ontoggle = ontoggle.clone();
         let onclick = page.session.callback(move |session| {
             ontoggle.emit(false);
             session.dispatch(LayoutAction::ShowPanel(kind));
         });
-        html! { <button type="button" class="tool worded" {onclick}>{ tab_title(kind, view, page.language) }</button> }
+        text_button("tool worded", &tab_title(kind, view, page.language), onclick)
     };
     let items: Html = kinds.iter().map(item).collect();
     html! {

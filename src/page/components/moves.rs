@@ -88,11 +88,7 @@ pub fn outcome_sentence(view: &RunView, outcome: &Outcome) -> SentenceProps {
     };
     let is_about_time =
         is_waiting || matches!(outcome.kind, OutcomeKind::Stalled | OutcomeKind::TooLate);
-    SentenceProps {
-        tone,
-        mark: is_about_time.then(|| icons::verdict(VerdictStatus::Pending)),
-        headline: outcome.headline.clone().into(),
-        text: outcome.reason.clone().into(),
-        ..SentenceProps::default()
-    }
+    let mark = is_about_time.then(|| icons::verdict(VerdictStatus::Pending));
+    let sentence = SentenceProps::new(tone, outcome.headline.clone(), outcome.reason.clone());
+    SentenceProps { mark, ..sentence }
 }

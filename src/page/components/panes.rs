@@ -123,8 +123,7 @@ pub fn Panes(props: &PanesProps) -> Html {
             <div ref={room.clone()} class="panes">
                 { props.first.clone() }
                 if let Some(second) = &props.second {
-                    <Divider key={props.usual} name="places" label={DIVIDER.say(language)}
-                        usual={props.usual} low={30} high={75} {room} />
+                    <Divider key={props.usual} label={DIVIDER.say(language)} usual={props.usual} {room} />
                     { second.clone() }
                 }
             </div>

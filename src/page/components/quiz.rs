@@ -1,6 +1,6 @@
 //! Multiple-choice answers and task goals, for lessons and for questions in shared URLs.
 
-use super::{icons, use_answer};
+use super::{icons, quiet_span, use_answer};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
@@ -51,7 +51,7 @@ pub fn answer_choices(
             </button>
         }
     };
-    html! { <>{ for answers.iter().enumerate().map(answer) }</> }
+    answers.iter().enumerate().map(answer).collect()
 }
 
 /// Evaluates `conditions` on the open document whenever the document's URL, `link`, changes. `None`
@@ -79,7 +79,7 @@ pub fn render_goal(language: Language, text: Html, judgement: ConditionResult) -
             { icons::verdict(verdict) }
             <span>{ text }</span>
             if let Some((have, want)) = progress {
-                <span class="quiet">{ say!(language, "{have} of {want}", "{have} / {want}") }</span>
+                { quiet_span(&say!(language, "{have} of {want}", "{have} / {want}")) }
             }
         </li>
     }

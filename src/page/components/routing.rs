@@ -1,5 +1,6 @@
 //! The tables and hops of overlays, at both sizes.
 
+use super::{column_heading, hidden_span, quiet_line, quiet_span};
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, capitalize};
@@ -31,7 +32,7 @@ impl Route {
                 <div class="route-title">
                     <h3>{ self.title }{ " " }{ marked_digits(self.destination) }</h3>
                     if is_marked {
-                        <span class="quiet">{ say!(language, "Underlined: the shared prefix", "下划线：公共前缀") }</span>
+                        { quiet_span(&say!(language, "Underlined: the shared prefix", "下划线：公共前缀")) }
                     }
                 </div>
                 { self.answer }
@@ -76,7 +77,7 @@ impl RouteHop {
                     <span class="hop-rule">{ self.rule }</span>
                     <span class="hop-distance">{ self.distance }</span>
                 </summary>
-                <p class="quiet">{ self.why }</p>
+                { quiet_line(&self.why) }
                 { self.table }
             </details>
         }
@@ -98,7 +99,7 @@ impl TableRenderer<'_> {
         let title = capitalize(&table.title);
         let heading = |text: &String| match text.is_empty() {
             true => html! { <td /> },
-            false => html! { <th scope="col">{ text }</th> },
+            false => column_heading(text),
         };
         let row = |cells: &Vec<PeerCell>| {
             let is_used = table.rows.len() > 1 && cells.iter().any(|cell| cell.is_used);
@@ -125,7 +126,7 @@ impl TableRenderer<'_> {
         html! {
             <td class={classes!(cell.is_used.then_some("used"), cell.node.is_none().then_some("no-entry"))}>
                 if let Some(node) = cell.node { { self.entry(node, cell) } } else { { &cell.text } }
-                if cell.is_used { <span class="hidden">{ say!(language, " (on the route)", "（在路由路径上）") }</span> }
+                if cell.is_used { { hidden_span(&say!(language, " (on the route)", "（在路由路径上）")) } }
                 if let Some(correct) = &cell.correction {
                     <span class="correction">{ say!(language, " should be {correct}", " 应为 {correct}") }</span>
                 }
@@ -145,7 +146,7 @@ impl TableRenderer<'_> {
                 } else {
                     <span {class}>{ name }</span>
                 }
-                if is_down { <span class="hidden">{ say!(self.language, " (crashed)", "（已崩溃）") }</span> }
+                if is_down { { hidden_span(&say!(self.language, " (crashed)", "（已崩溃）")) } }
             </>
         }
     }

@@ -88,6 +88,10 @@ pub struct SentenceProps {
 }
 
 impl SentenceProps {
+    pub fn new(tone: Tone, headline: String, text: String) -> Self {
+        Self { tone, headline: headline.into(), text: text.into(), ..Self::default() }
+    }
+
     /// Makes this the sentence of a win or a miss.
     pub fn judged(self, is_solved: bool, language: Language) -> Self {
         let (tone, answer) =

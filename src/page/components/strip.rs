@@ -4,9 +4,9 @@ use super::drawing::format_tenths;
 use bivalent_wire::{PropertyStatus, VerdictStatus};
 use yew::prelude::*;
 
-/// Renders the bar that shows a property's verdict at each step. `steps` steps are scaled
-/// to a width of 1000.
-fn render_verdict_bar(property: &PropertyStatus, steps: u32) -> Html {
+/// Renders the bar that shows a property's verdict at each step. `steps` steps are scaled to a width
+/// of 1000. It is decorative: the verdict is shown as text beside it.
+pub fn verdict_strip(property: &PropertyStatus, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
     let ends = property.timeline.iter().skip(1).map(|(step, _)| *step).chain([steps]);
     let piece = |((from, verdict), to): (&(u32, VerdictStatus), u32)| {
@@ -25,15 +25,9 @@ fn render_verdict_bar(property: &PropertyStatus, steps: u32) -> Html {
                 height={format_tenths(height)} />
         }
     };
-    html! { <g><title>{ &property.title }</title>{ for property.timeline.iter().zip(ends).map(piece) }</g> }
-}
-
-/// A standalone SVG bar that shows one property's verdict at each step. It is decorative: the
-/// verdict is shown as text beside it.
-pub fn verdict_strip(property: &PropertyStatus, steps: u32) -> Html {
     html! {
         <svg class="strips alone" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true">
-            { render_verdict_bar(property, steps) }
+            <g><title>{ &property.title }</title>{ for property.timeline.iter().zip(ends).map(piece) }</g>
         </svg>
     }
 }

@@ -2,7 +2,7 @@
 //! slider.
 
 use super::button::IconButton;
-use super::{icons, on_number, select_option};
+use super::{hidden_span, icons, on_number, select_option};
 use crate::session::SessionHandle;
 use crate::state::PlaybackAction;
 use crate::state::pacing::PLAYBACK_SPEEDS;
@@ -38,7 +38,7 @@ pub fn speed_select(session: &SessionHandle, language: Language, speed: usize) -
     };
     html! {
         <label class="speed">
-            <span class="hidden">{ texts::PLAYBACK_SPEED_LABEL.say(language) }</span>
+            { hidden_span(texts::PLAYBACK_SPEED_LABEL.say(language)) }
             <select {onchange} title={texts::PLAYBACK_SPEED_LABEL.say(language)}>
                 { for PLAYBACK_SPEEDS.iter().enumerate().map(option) }
             </select>
