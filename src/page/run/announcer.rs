@@ -3,8 +3,8 @@
 
 use crate::context::use_page_context;
 use crate::platform::timers;
+use crate::state::IdentityRc;
 use crate::state::pacing::shows_individual_events;
-use crate::state::{IdentityRc, current_branch_id};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
@@ -28,9 +28,8 @@ pub struct NarratorProps {
 /// The next screen reader announcement, and the state needed to choose the one after it.
 #[derive(Default)]
 struct Announcer {
-    /// The branch and the verdicts of the previous view.
-    branch: Option<u32>,
-    verdicts: Vec<(String, VerdictStatus)>,
+    /// The verdicts of the previous view, if there is one.
+    verdicts: Option<Vec<(String, VerdictStatus)>>,
     pending: String,
     /// True if the pending sentence is a verdict. Later events do not replace it.
     is_verdict: bool,
@@ -58,9 +57,7 @@ impl Announcer {
     fn changed_property<'a>(&mut self, view: &'a RunView) -> Option<&'a PropertyStatus> {
         let pair = |property: &PropertyStatus| (property.name.clone(), property.verdict);
         let now: Vec<_> = view.properties.iter().map(pair).collect();
-        let is_first = self.branch.is_none();
-        let before = std::mem::replace(&mut self.verdicts, now);
-        self.branch = Some(current_branch_id(view));
+        let before = self.verdicts.replace(now)?;
         let is_new = |property: &&PropertyStatus| !before.contains(&pair(property));
         let severity = |property: &&PropertyStatus| match property.verdict {
             VerdictStatus::Violated => 0,
@@ -69,7 +66,7 @@ impl Announcer {
             _ => 3,
         };
         let changed = view.properties.iter().filter(is_new).min_by_key(severity);
-        changed.filter(|property| !is_first && property.verdict != VerdictStatus::Pending)
+        changed.filter(|property| property.verdict != VerdictStatus::Pending)
     }
 
     /// Takes the pending sentence if it is due. Otherwise the error holds the milliseconds to wait,

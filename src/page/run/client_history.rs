@@ -1,6 +1,6 @@
 //! The clients' operations in a run: a row each, with its interval on a common time axis.
 
-use crate::components::ViewProps;
+use crate::components::{ViewProps, column_heading};
 use crate::context::use_page_context;
 use bivalent_wire::words::Language;
 use bivalent_wire::{OperationKind, OperationView, VerdictStatus, object_name, say};
@@ -69,7 +69,7 @@ pub fn ClientHistory(props: &ViewProps) -> Html {
                 <p>{ say!(language, "No operations yet. Play the run, or send a request.", "还没有操作。请播放运行，或发送一个请求。") }</p>
             } else {
                 <table class="client-history">
-                    <thead><tr>{ for titles.into_iter().map(|title| html! { <th scope="col">{ title }</th> }) }</tr></thead>
+                    <thead><tr>{ for titles.into_iter().map(|title| column_heading(&title)) }</tr></thead>
                     <tbody>{ for operations.iter().map(row) }</tbody>
                 </table>
             }

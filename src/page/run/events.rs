@@ -1,9 +1,11 @@
 //! The event list. It is virtualized: only rows near the viewport are in the DOM.
 
-use crate::components::{ValueBadge, icons, on_text, select_option};
+use crate::components::{
+    ValueBadge, hidden_span, icons, number_at, on_text, quiet_span, select_option,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_after_layout;
-use crate::platform::{browser, media, press};
+use crate::platform::{browser, media};
 use crate::session::SessionHandle;
 use crate::state::event_log::{EventConsumer, MAX_REQUESTED_STEPS, causal_cone};
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
@@ -150,11 +152,8 @@ struct ListViewport {
 
 impl ListViewport {
     fn from_element(list: &HtmlElement, row_height: f64) -> Self {
-        Self {
-            top: f64::from(list.scroll_top()),
-            height: f64::from(list.client_height()),
-            row_height,
-        }
+        let (top, height) = (list.scroll_top().into(), list.client_height().into());
+        Self { top, height, row_height }
     }
 
     /// Returns the viewport scrolled so that `row` is visible. The row is centred, or at the bottom
@@ -230,18 +229,14 @@ pub fn EventList(props: &EventListProps) -> Html {
         session.request_events(EventConsumer::List, vec![*wanted]);
     });
 
-    use_effect_with(
-        (space.clone(), rows_node.clone(), count, first),
-        move |(space, node, count, first)| {
-            let pixels = |rows: u32| format!("{}px", f64::from(rows) * height);
-            if let (Some(space), Some(node)) =
-                (space.cast::<HtmlElement>(), node.cast::<HtmlElement>())
-            {
-                browser::set_style(&space, "height", &pixels(*count));
-                browser::set_style(&node, "transform", &format!("translateY({})", pixels(*first)));
-            }
-        },
-    );
+    let spacing = (space.clone(), rows_node.clone(), count, first);
+    use_effect_with(spacing, move |(space, node, count, first)| {
+        let pixels = |rows: u32| format!("{}px", f64::from(rows) * height);
+        if let (Some(space), Some(node)) = (space.cast(), node.cast()) {
+            browser::set_style(&space, "height", &pixels(*count));
+            browser::set_style(&node, "transform", &format!("translateY({})", pixels(*first)));
+        }
+    });
     let look = {
         let wake = use_force_update();
         move |list: &HtmlElement| {
@@ -282,17 +277,17 @@ pub fn EventList(props: &EventListProps) -> Html {
             look(&list);
         }
     });
-    let active = props.hovered_step.or(Some(view.step)).map(|step| rows.row(step));
+    let active = rows.row(props.hovered_step.unwrap_or(view.step));
     // The next key press may arrive before the list re-renders.
     let roving = use_mut_ref(|| 0);
-    *roving.borrow_mut() = active.unwrap_or(0);
-    let in_document = active.filter(|row| (first..=last).contains(row) && *row < count);
+    *roving.borrow_mut() = active;
+    let in_document = Some(active).filter(|row| (first..=last).contains(row) && *row < count);
     let described = in_document.and_then(|row| rows.step(row)).map(|step| format!("event-{step}"));
     let end_hover = SelectionAction::HoverStep(None);
     let found = if filter.is_empty() { None } else { Some(count) };
     html! {
         <section class="panel events" aria-label={texts::EVENTS_TITLE.say(page.language)}>
-            { filters(page, props, &filter) }
+            { filters(page.language, view, &filter) }
             <p class="hidden" role="status">
                 { found.map(|count| match_count_label(page.language, count)) }
             </p>
@@ -362,15 +357,15 @@ impl EventRows<'_> {
                     if has_note {
                         <span class="event-note" title={HAS_NOTE.say(self.page.language)}>
                             { icons::note() }
-                            <span class="hidden">{ HAS_NOTE.say(self.page.language) }</span>
+                            { hidden_span(HAS_NOTE.say(self.page.language)) }
                         </span>
                     }
-                    if is_lit { <span class="hidden">{ PROVES.say(self.page.language) }</span> }
+                    if is_lit { { hidden_span(PROVES.say(self.page.language)) } }
                     if let Some(event) = event {
                         { &event.text }
                         if let Some(value) = event.decided { <ValueBadge {value} double={true} /> }
                     } else {
-                        <span class="quiet">{ NOT_KNOWN_YET.say(self.page.language) }</span>
+                        { quiet_span(NOT_KNOWN_YET.say(self.page.language)) }
                     }
                 </span>
             </div>
@@ -417,12 +412,7 @@ impl EventRows<'_> {
 }
 
 /// The filter controls.
-fn filters(
-    page: &PageContext,
-    props: &EventListProps,
-    filter: &UseStateHandle<EventFilter>,
-) -> Html {
-    let language = page.language;
+fn filters(language: Language, view: &RunView, filter: &UseStateHandle<EventFilter>) -> Html {
     let change = |change: fn(&mut EventFilter, String)| {
         let filter = filter.clone();
         on_text(move |value| {
@@ -447,13 +437,13 @@ fn filters(
                 { select_option("", ALL_EVENTS.say(language), filter.category.is_empty()) }
                 { for KINDS.map(|(name, word)| select_option(name, word.say(language), filter.category == name)) }
                 <optgroup label={texts::MESSAGES_TITLE.say(language)}>
-                    { for props.view.kinds.iter().map(kind) }
+                    { for view.kinds.iter().map(kind) }
                 </optgroup>
             </select>
             <select aria-label={PROCESS_FILTER.say(language)}
                 onchange={change(|filter, process| filter.process = process.parse().ok())}>
                 { select_option("", ALL_PROCESSES.say(language), filter.process.is_none()) }
-                { for props.view.processes.iter().map(process) }
+                { for view.processes.iter().map(process) }
             </select>
             <input class="event-search" type="search" aria-label={SEARCH.say(language)}
                 placeholder={SEARCH.say(language)} value={filter.text.clone()} {oninput} />
@@ -461,15 +451,10 @@ fn filters(
     }
 }
 
-/// Returns the `data-step` of a DOM event's target or its nearest ancestor.
-pub fn step_of_event_target(event: &Event) -> Option<u32> {
-    press::closest(event, "[data-step]")?.get_attribute("data-step")?.parse().ok()
-}
-
 fn on_row_click(session: &SessionHandle) -> Callback<MouseEvent> {
     let session = session.clone();
     Callback::from(move |event: MouseEvent| {
-        if let Some(step) = step_of_event_target(&event) {
+        if let Some(step) = number_at(&event, "data-step") {
             session.go_to_event(step);
         }
     })
@@ -480,7 +465,7 @@ fn on_row_hover(session: &SessionHandle) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
         // Touch has no hover: a tap seeks directly.
         if event.pointer_type() == "mouse" {
-            session.dispatch(SelectionAction::HoverStep(step_of_event_target(&event)));
+            session.dispatch(SelectionAction::HoverStep(number_at(&event, "data-step")));
         }
     })
 }

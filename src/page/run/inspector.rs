@@ -2,11 +2,13 @@
 
 use super::menu::identifiers::current_node;
 use super::node_tables::{node_select, node_tables};
-use super::note::step_row;
+use super::note::{step_notes, step_row};
 use crate::components::{
-    ValueBadge, icons, on_form_submit, state_fields, text_button, use_field_value,
+    ValueBadge, hidden_span, icons, on_form_submit, optional_badge, quiet_line, quiet_span,
+    state_fields, subheading, text_button, use_field_value,
 };
-use crate::context::{PageContext, use_page_context};
+use crate::context::use_page_context;
+use crate::session::SessionHandle;
 use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction};
 use crate::texts;
@@ -58,41 +60,39 @@ pub struct InspectorProps {
 
 /// Shows the selected item, or lists the processes and messages if there is no selection.
 #[component]
-pub fn Inspector(props: &InspectorProps) -> Html {
+pub fn Inspector(InspectorProps { view, log, selected }: &InspectorProps) -> Html {
     let page = &use_page_context();
-    let scene = InspectorSections { page, props };
-    let is_node = !matches!(props.selected, Some(Selection::Message(_) | Selection::Event(_)));
-    let space = draw::id_space_of(&props.view).filter(|_| is_node);
-    let node =
-        space.map(|space| (space, current_node(&props.view, space, props.selected.as_ref())));
-    let (title, body) = match &props.selected {
-        _ if let Some((space, p)) = node => (props.view.name(p), scene.node_details(space, p)),
-        Some(Selection::Process(id)) => match props.view.process(*id) {
+    let language = page.language;
+    let scene = InspectorSections { session: &page.session, language, view, log };
+    let is_node = !matches!(selected, Some(Selection::Message(_) | Selection::Event(_)));
+    let space = draw::id_space_of(view).filter(|_| is_node);
+    let node = space.map(|space| (space, current_node(view, space, selected.as_ref())));
+    let (title, body) = match selected {
+        _ if let Some((space, p)) = node => (view.name(p), scene.node_details(space, p)),
+        Some(Selection::Process(id)) => match view.process(*id) {
             Some(process) => (process.name.clone(), scene.process_details(process)),
             None => scene.overview(),
         },
         Some(Selection::Message(id)) => scene.message_details(id),
         Some(Selection::Event(step)) => {
-            (texts::format_step_number(page.language, *step), scene.event_details(*step))
+            (texts::format_step_number(language, *step), scene.event_details(*step))
         }
         _ => scene.overview(),
     };
     let session = page.session.clone();
-    use_effect_with(scene.needed_steps(), move |steps| {
-        session.request_events(
-            EventConsumer::Inspector,
-            steps.iter().map(|step| (*step, *step)).collect(),
-        );
+    use_effect_with(scene.needed_steps(selected), move |steps| {
+        let ranges = steps.iter().map(|step| (*step, *step)).collect();
+        session.request_events(EventConsumer::Inspector, ranges);
     });
     let onclick = page.session.on_dispatch(SelectionAction::Deselect);
     html! {
-        <section class={classes!("panel", "inspector", node.map(|_| "of-node"))} aria-label={texts::INSPECTOR_TITLE.say(page.language)}>
+        <section class={classes!("panel", "inspector", node.map(|_| "of-node"))} aria-label={texts::INSPECTOR_TITLE.say(language)}>
             <div class="panel-head">
                 <h2 class={node.map(|_| "hidden")}>{ title }</h2>
                 if let Some((space, p)) = node {
-                    { node_select(&props.view, space, p) }
-                } else if props.selected.is_some() {
-                    { text_button("chip", ALL.say(page.language), onclick) }
+                    { node_select(view, space, p) }
+                } else if selected.is_some() {
+                    { text_button("chip", ALL.say(language), onclick) }
                 }
             </div>
             { body }
@@ -102,8 +102,10 @@ pub fn Inspector(props: &InspectorProps) -> Html {
 
 /// The context for rendering the inspector's sections.
 struct InspectorSections<'a> {
-    page: &'a PageContext,
-    props: &'a InspectorProps,
+    session: &'a SessionHandle,
+    language: Language,
+    view: &'a RunView,
+    log: &'a draw::EventCache,
 }
 
 /// The records of one message, where known: its in-flight state, its sending and its delivery.
@@ -113,31 +115,26 @@ struct MessageLifecycle<'a> {
     arrival: Option<&'a EventView>,
 }
 
+impl MessageLifecycle<'_> {
+    /// Returns the log's latest record of the message.
+    fn transmission(&self) -> Option<&EventMessage> {
+        self.arrival.and_then(|event| event.received.as_ref()).or(self.sent)
+    }
+}
+
 impl InspectorSections<'_> {
-    fn language(&self) -> Language {
-        self.page.language
-    }
-
     fn say(&self, phrase: Phrase) -> &'static str {
-        phrase.say(self.page.language)
-    }
-
-    fn view(&self) -> &RunView {
-        &self.props.view
-    }
-
-    fn name(&self, id: u32) -> String {
-        self.props.view.name(id)
+        phrase.say(self.language)
     }
 
     /// Returns the steps whose events the inspector needs.
-    fn needed_steps(&self) -> Vec<u32> {
-        match &self.props.selected {
+    fn needed_steps(&self, selected: &Option<Selection>) -> Vec<u32> {
+        match selected {
             Some(Selection::Message(id)) => {
-                self.view().message(id).map(|message| message.sent_step).into_iter().collect()
+                self.view.message(id).map(|message| message.sent_step).into_iter().collect()
             }
             Some(Selection::Event(step)) => {
-                let causes = self.props.log.get(step).map(|event| event.causes.clone());
+                let causes = self.log.get(step).map(|event| event.causes.clone());
                 causes.into_iter().flatten().chain([*step]).collect()
             }
             _ => Vec::new(),
@@ -147,25 +144,25 @@ impl InspectorSections<'_> {
     fn overview(&self) -> (String, Html) {
         let body = html! {
             <>
-                <p class="quiet">{ self.say(texts::NO_SELECTION_HINT) }</p>
-                <h3>{ self.say(PROCESSES) }</h3>
+                { quiet_line(self.say(texts::NO_SELECTION_HINT)) }
+                { subheading(self.say(PROCESSES)) }
                 <ul class="plain">
-                    { for self.view().processes.iter().map(|process| self.process_row(process)) }
+                    { for self.view.processes.iter().map(|process| self.process_row(process)) }
                 </ul>
-                <h3>{ self.say(texts::MESSAGES_IN_FLIGHT_TITLE) }</h3>
-                { self.message_list(self.view().messages.iter(), texts::NO_MESSAGES_IN_FLIGHT_TEXT) }
+                { subheading(self.say(texts::MESSAGES_IN_FLIGHT_TITLE)) }
+                { self.message_list(self.view.messages.iter(), texts::NO_MESSAGES_IN_FLIGHT_TEXT) }
             </>
         };
         (self.say(texts::INSPECTOR_TITLE).to_owned(), body)
     }
 
     fn value(&self, value: u32) -> String {
-        texts::value_name(&self.view().values, value)
+        texts::value_name(&self.view.values, value)
     }
 
     fn process_row(&self, process: &ProcessView) -> Html {
         let glance = process.glance.iter().map(|field| format!("{} {}", field.title, field.value));
-        let glance = glance.collect::<Vec<_>>().join(&say!(self.language(), ", ", "，"));
+        let glance = glance.collect::<Vec<_>>().join(&say!(self.language, ", ", "，"));
         html! {
             <li key={process.id}>
                 <button type="button" class="row" onclick={self.on_select(Selection::Process(process.id))}>
@@ -173,22 +170,22 @@ impl InspectorSections<'_> {
                     <b translate="no">{ &process.name }</b>
                     if let Some(value) = process.decided {
                         <ValueBadge {value} double={true} />
-                        <span class="hidden">{ texts::decision_label(self.language(), &self.value(value)) }</span>
+                        { hidden_span(&texts::decision_label(self.language, &self.value(value))) }
                     }
                     <span>
-                        if let Some(label) = texts::byzantine_label(self.language(), process) {
+                        if let Some(label) = texts::byzantine_label(self.language, process) {
                             <b>{ label }</b>{ " " }
                         }
                         { glance }
                     </span>
-                    <span class="quiet">{ &process.status_title }</span>
+                    { quiet_span(&process.status_title) }
                 </button>
             </li>
         }
     }
 
     fn on_select(&self, thing: Selection) -> Callback<MouseEvent> {
-        self.page.session.on_dispatch(SelectionAction::Inspect(thing))
+        self.session.on_dispatch(SelectionAction::Inspect(thing))
     }
 
     /// Lists in-flight messages as buttons, which are easier to click than the moving messages in
@@ -199,19 +196,19 @@ impl InspectorSections<'_> {
         none: Phrase,
     ) -> Html {
         let rows: Vec<Html> = messages.map(|message| self.message_row(message)).collect();
-        let unlisted = texts::omitted_messages_notice(self.language(), self.view());
+        let unlisted = texts::omitted_messages_notice(self.language, self.view);
         let none = rows.is_empty().then(|| self.say(none).to_owned());
         html! {
             <>
                 if !rows.is_empty() { <ul class="plain">{ rows }</ul> }
-                if let Some(description) = unlisted.or(none) { <p class="quiet">{ description }</p> }
+                if let Some(description) = unlisted.or(none) { { quiet_line(&description) } }
             </>
         }
     }
 
     fn message_row(&self, message: &MessageView) -> Html {
         let MessageView { id, from, to, mark, title, text, forged, .. } = message;
-        let label = html! { <>{ texts::message_kind_label(self.language(), title, *forged) }{ " " }{ text }</> };
+        let label = html! { <>{ texts::message_kind_label(self.language, title, *forged) }{ " " }{ text }</> };
         html! { <li key={id.clone()}>{ self.message_button(id, *mark, label, (*from, *to)) }</li> }
     }
 
@@ -225,22 +222,22 @@ impl InspectorSections<'_> {
     ) -> Html {
         html! {
             <button type="button" class="row" onclick={self.on_select(Selection::Message(id.to_owned()))}>
-                if let Some(value) = mark { <ValueBadge {value} /> }
+                { optional_badge(mark) }
                 <span>{ label }</span>
-                <span class="quiet">{ format!("{} → {}", self.name(from), self.name(to)) }</span>
+                { quiet_span(&format!("{} → {}", self.view.name(from), self.view.name(to))) }
             </button>
         }
     }
 
     /// Renders the messages that are on their way to a process, and its timers.
     fn pending_events(&self, process: &ProcessView) -> Html {
-        let inbox = self.view().messages.iter().filter(|message| message.to == process.id);
+        let inbox = self.view.messages.iter().filter(|message| message.to == process.id);
         html! {
             <>
-                <h3>{ self.say(INBOX) }</h3>
+                { subheading(self.say(INBOX)) }
                 { self.message_list(inbox, EMPTY_INBOX) }
                 if !process.timers.is_empty() {
-                    <h3>{ self.say(texts::TIMERS_TITLE) }</h3>
+                    { subheading(self.say(texts::TIMERS_TITLE)) }
                     <ul class="plain">{ for process.timers.iter().map(|timer| self.timer(timer)) }</ul>
                 }
             </>
@@ -249,9 +246,9 @@ impl InspectorSections<'_> {
 
     /// A button that seeks to a step. It shows the event's text once that is fetched.
     fn step_row(&self, step: u32) -> Html {
-        let onclick = self.page.session.callback(move |session| session.go_to_event(step));
-        let text = self.props.log.get(&step).map(|event| event.text.clone());
-        step_row(self.language(), step, text, onclick)
+        let onclick = self.session.callback(move |session| session.go_to_event(step));
+        let text = self.log.get(&step).map(|event| event.text.clone());
+        step_row(self.language, step, text, onclick)
     }
 
     fn process_details(&self, process: &ProcessView) -> Html {
@@ -261,12 +258,12 @@ impl InspectorSections<'_> {
                 { self.status(process) }
                 <div class="memories">
                     <div>
-                        <h3>{ self.say(texts::VOLATILE_STATE_TITLE) }</h3>
-                        { state_fields(&process.state, self.language()) }
+                        { subheading(self.say(texts::VOLATILE_STATE_TITLE)) }
+                        { state_fields(&process.state, self.language) }
                     </div>
                     <div class="stable">
-                        <h3>{ self.say(texts::PERSISTENT_STATE_TITLE) }</h3>
-                        { state_fields(&process.stable, self.language()) }
+                        { subheading(self.say(texts::PERSISTENT_STATE_TITLE)) }
+                        { state_fields(&process.stable, self.language) }
                     </div>
                 </div>
                 if !process.state.iter().chain(&process.stable).any(|field| field.changed) {
@@ -274,7 +271,7 @@ impl InspectorSections<'_> {
                 }
                 { self.pending_events(process) }
                 if let Some(step) = self.last_step_of(id) {
-                    <h3>{ self.say(RECENT_ACTIVITY) }</h3>
+                    { subheading(self.say(RECENT_ACTIVITY)) }
                     <ul class="plain">{ self.step_row(step) }</ul>
                 }
                 <ClockForm key={id} {id} clock={process.clock} offset={process.clock_offset}
@@ -284,20 +281,20 @@ impl InspectorSections<'_> {
     }
 
     fn node_details(&self, space: &IdSpaceView, p: u32) -> Html {
-        let Some(process) = self.view().process(p) else { return Html::default() };
+        let Some(process) = self.view.process(p) else { return Html::default() };
         html! {
             <>
                 if process.status.is_down() || process.is_byzantine { { self.status(process) } }
-                { node_tables(self.view(), space, p, self.language()) }
-                <h3>{ self.say(texts::VOLATILE_STATE_TITLE) }</h3>
-                { state_fields(&process.state, self.language()) }
+                { node_tables(self.view, space, p, self.language) }
+                { subheading(self.say(texts::VOLATILE_STATE_TITLE)) }
+                { state_fields(&process.state, self.language) }
                 { self.pending_events(process) }
             </>
         }
     }
 
     fn status(&self, process: &ProcessView) -> Html {
-        let language = self.language();
+        let language = self.language;
         html! {
             <p class="status">
                 <span>{ &process.status_title }</span>
@@ -322,39 +319,35 @@ impl InspectorSections<'_> {
 
     fn timer(&self, timer: &TimerView) -> Html {
         let act = TimerId::parse(&timer.id).map(Action::Fire);
-        let onclick =
-            self.page.session.callback(move |session| session.apply_actions(act.as_slice()));
+        let onclick = self.session.callback(move |session| session.apply_actions(act.as_slice()));
         html! {
             <li class="timer" key={timer.id.clone()}>
                 <span>{ &timer.title }</span>
-                <span class="quiet">{ texts::format_virtual_time(self.language(), timer.due) }</span>
-                <button type="button" class="chip" {onclick}>{ self.say(texts::FIRE_TIMER_LABEL) }</button>
+                { quiet_span(&texts::format_virtual_time(self.language, timer.due)) }
+                { text_button("chip", self.say(texts::FIRE_TIMER_LABEL), onclick) }
             </li>
         }
     }
 
     /// Returns the latest step, up to the current one, that has an event at process `id`.
     fn last_step_of(&self, id: u32) -> Option<u32> {
-        let mut until_now = self.props.log.range(..=self.view().step).rev();
+        let mut until_now = self.log.range(..=self.view.step).rev();
         until_now.find(|(_, event)| event.process == Some(id)).map(|(step, _)| step)
     }
 
     fn lifecycle(&self, id: &str) -> MessageLifecycle<'_> {
-        let events = || self.props.log.values().map(|event| &**event);
-        let sends = |event: &'_ EventView| event.sends.iter().any(|sent| sent.id == id);
-        let sending = events().find(|event| sends(event));
+        let mut sent = self.log.values().flat_map(|event| &event.sends);
+        let receives = |event: &&EventView| event.received.as_ref().is_some_and(|it| it.id == id);
         MessageLifecycle {
-            in_flight: self.view().message(id),
-            sent: sending.and_then(|event| event.sends.iter().find(|sent| sent.id == id)),
-            arrival: events()
-                .find(|event| event.received.as_ref().is_some_and(|received| received.id == id)),
+            in_flight: self.view.message(id),
+            sent: sent.find(|sent| sent.id == id),
+            arrival: self.log.values().map(|event| &**event).find(receives),
         }
     }
 
     fn message_details(&self, id: &str) -> (String, Html) {
         let lifecycle = self.lifecycle(id);
-        let transmission =
-            lifecycle.arrival.and_then(|event| event.received.as_ref()).or(lifecycle.sent);
+        let transmission = lifecycle.transmission();
         if lifecycle.in_flight.is_none() && transmission.is_none() {
             return self.overview();
         }
@@ -364,10 +357,10 @@ impl InspectorSections<'_> {
         let sent = lifecycle.in_flight.map(|message| message.sent_step).or(sent);
         let body = html! {
             <>
-                { self.message_fields(&lifecycle, transmission) }
-                <h3>{ self.say(CAUSE) }</h3>
+                { self.message_fields(&lifecycle) }
+                { subheading(self.say(CAUSE)) }
                 <ul class="plain">{ for sent.map(|step| self.step_row(step)) }</ul>
-                <h3>{ self.say(EFFECT) }</h3>
+                { subheading(self.say(EFFECT)) }
                 { self.effect(&lifecycle) }
             </>
         };
@@ -376,36 +369,28 @@ impl InspectorSections<'_> {
 
     /// Returns the display name of a message kind.
     fn kind_title(&self, kind: &str) -> String {
-        let found = self.view().kinds.iter().find(|(name, _)| name == kind);
+        let found = self.view.kinds.iter().find(|(name, _)| name == kind);
         found.map_or_else(|| kind.to_owned(), |(_, title)| title.clone())
     }
 
-    fn message_fields(
-        &self,
-        lifecycle: &MessageLifecycle<'_>,
-        transmission: Option<&EventMessage>,
-    ) -> Html {
-        let language = self.language();
-        let (from, to, text, mark) = match (lifecycle.in_flight, transmission) {
+    fn message_fields(&self, lifecycle: &MessageLifecycle<'_>) -> Html {
+        let language = self.language;
+        let (from, to, text, mark) = match (lifecycle.in_flight, lifecycle.transmission()) {
             (Some(message), _) => (message.from, message.to, &message.text, message.mark),
-            (None, Some(transmission)) => {
-                (transmission.from, transmission.to, &transmission.text, transmission.mark)
-            }
+            (None, Some(sent)) => (sent.from, sent.to, &sent.text, sent.mark),
             (None, None) => return html! {},
         };
         html! {
             <dl class="fields">
                 { self.field(texts::MESSAGE_ROUTE_LABEL,
-                    html! { texts::describe_sender_and_receiver(language, &self.name(from), &self.name(to)) }) }
+                    html! { texts::describe_sender_and_receiver(language, &self.view.name(from), &self.view.name(to)) }) }
                 { self.field(texts::MESSAGE_CONTENT_LABEL, html! { text.clone() }) }
-                if let Some(value) = mark {
-                    { self.field(texts::MESSAGE_VALUE_LABEL, html! { <><ValueBadge {value} />{ self.value(value) }</> }) }
-                }
+                { self.value_field(texts::MESSAGE_VALUE_LABEL, mark, false) }
                 if let Some(message) = lifecycle.in_flight {
                     { self.field(texts::SEND_TIME_LABEL, html! { texts::format_virtual_time(language, message.sent) }) }
                     { self.field(texts::ARRIVAL_TIME_LABEL, if message.held {
                         html! { self.say(texts::MESSAGE_HELD_LABEL) }
-                    } else if !self.view().timed {
+                    } else if !self.view.timed {
                         html! { self.say(texts::ARRIVES_ANY_TIME_LABEL) }
                     } else {
                         html! { texts::format_virtual_time(language, message.due) }
@@ -419,14 +404,20 @@ impl InspectorSections<'_> {
         html! { <div class="field"><dt>{ self.say(term) }</dt><dd>{ value }</dd></div> }
     }
 
+    /// Renders the field of a proposed value, if there is one. A decided value has a `double` outline.
+    fn value_field(&self, term: Phrase, value: Option<u32>, double: bool) -> Html {
+        let Some(value) = value else { return Html::default() };
+        self.field(term, html! { <><ValueBadge {value} {double} />{ self.value(value) }</> })
+    }
+
     fn effect(&self, lifecycle: &MessageLifecycle<'_>) -> Html {
         if let Some(event) = lifecycle.arrival {
             return html! {
                 <>
                     { self.ignored(event) }
                     <ul class="plain">{ self.step_row(event.step) }</ul>
-                    if lifecycle.in_flight.is_none() && event.step > self.view().step {
-                        <p class="quiet">{ self.say(NOT_YET) }</p>
+                    if lifecycle.in_flight.is_none() && event.step > self.view.step {
+                        { quiet_line(self.say(NOT_YET)) }
                     }
                 </>
             };
@@ -434,66 +425,49 @@ impl InspectorSections<'_> {
         if let Some(lost) = lifecycle.sent.and_then(|sent| sent.lost.as_ref()) {
             return html! { <p>{ self.say(WAS_LOST) }{ " " }{ lost }</p> };
         }
-        let description = match (
-            lifecycle.in_flight,
-            texts::omitted_messages_notice(self.language(), self.view()),
-        ) {
-            (Some(_), _) => self.say(STILL_IN_FLIGHT).to_owned(),
-            (None, Some(unlisted)) => unlisted,
-            (None, None) => self.say(FATE_UNKNOWN).to_owned(),
+        let unlisted = texts::omitted_messages_notice(self.language, self.view);
+        let description = match lifecycle.in_flight {
+            Some(_) => self.say(STILL_IN_FLIGHT),
+            None => unlisted.as_deref().unwrap_or(self.say(FATE_UNKNOWN)),
         };
-        html! { <p class="quiet">{ description }</p> }
+        quiet_line(description)
     }
 
     fn ignored(&self, event: &EventView) -> Html {
         let Some(why) = &event.ignored else { return html! {} };
-        html! {
-            <p class="ignored">
-                { self.say(WAS_IGNORED) }{ self.language().gap() }{ why }
-            </p>
-        }
+        html! { <p class="ignored">{ self.say(WAS_IGNORED) }{ self.language.gap() }{ why }</p> }
     }
 
     fn event_details(&self, step: u32) -> Html {
-        let language = self.language();
-        let Some(event) = self.props.log.get(&step) else {
+        let language = self.language;
+        let Some(event) = self.log.get(&step) else {
             let description =
-                if step > self.view().steps { NO_SUCH_STEP } else { texts::LOADING_RUN_TEXT };
-            return html! { <p class="quiet">{ self.say(description) }</p> };
+                if step > self.view.steps { NO_SUCH_STEP } else { texts::LOADING_RUN_TEXT };
+            return quiet_line(self.say(description));
         };
-        let notes = self.view().notes.iter().filter(|note| note.step == step);
+
         html! {
             <>
                 <p>{ &event.text }</p>
-                { for notes.map(|note| html! {
-                    <p class="note"><b>{ self.say(texts::NOTE_LABEL) }</b>{ " " }{ &note.text }</p>
-                }) }
+                { step_notes(self.view, step, language) }
                 <dl class="fields">
                     if let Some(process) = event.process {
-                        { self.field(AT_PROCESS, html! {
-                            <button type="button" class="chip" onclick={self.on_select(Selection::Process(process))}>
-                                { self.name(process) }
-                            </button>
-                        }) }
+                        { self.field(AT_PROCESS, text_button("chip", &self.view.name(process), self.on_select(Selection::Process(process)))) }
                     }
                     { self.field(TIME, html! { texts::format_virtual_time(language, event.time) }) }
                     { self.field(LAMPORT, html! { event.lamport }) }
                     if let Some(clock) = event.clock { { self.field(TIMESTAMP, html! { clock }) } }
-                    if let Some(value) = event.proposed {
-                        { self.field(PROPOSED, html! { <><ValueBadge {value} />{ self.value(value) }</> }) }
-                    }
-                    if let Some(value) = event.decided {
-                        { self.field(DECIDED, html! { <><ValueBadge {value} double={true} />{ self.value(value) }</> }) }
-                    }
+                    { self.value_field(PROPOSED, event.proposed, false) }
+                    { self.value_field(DECIDED, event.decided, true) }
                 </dl>
-                <h3>{ self.say(CAUSES) }</h3>
+                { subheading(self.say(CAUSES)) }
                 if event.causes.is_empty() {
-                    <p class="quiet">{ self.say(NO_CAUSE) }</p>
+                    { quiet_line(self.say(NO_CAUSE)) }
                 } else {
                     <ul class="plain">{ for event.causes.iter().map(|cause| self.step_row(*cause)) }</ul>
                 }
                 if !event.sends.is_empty() {
-                    <h3>{ self.say(SENT_HERE) }</h3>
+                    { subheading(self.say(SENT_HERE)) }
                     <ul class="plain">{ for event.sends.iter().map(|sent| self.sent(sent)) }</ul>
                 }
             </>
@@ -503,9 +477,9 @@ impl InspectorSections<'_> {
     fn sent(&self, sent: &EventMessage) -> Html {
         let label = html! {
             <>
-                { texts::message_kind_label(self.language(), &self.kind_title(&sent.kind), sent.forged) }{ " " }{ &sent.text }
+                { texts::message_kind_label(self.language, &self.kind_title(&sent.kind), sent.forged) }{ " " }{ &sent.text }
                 if let Some(lost) = &sent.lost {
-                    <span class="quiet">{ format!(" {} {lost}", self.say(WAS_LOST)) }</span>
+                    { quiet_span(&format!(" {} {lost}", self.say(WAS_LOST))) }
                 }
             </>
         };
@@ -540,7 +514,7 @@ fn ClockForm(props: &ClockFormProps) -> Html {
         <details class="clock">
             <summary>
                 { texts::PROCESS_CLOCK_LABEL.say(language) }{ " " }
-                <span class="quiet">{ texts::format_virtual_time(language, props.clock) }</span>
+                { quiet_span(&texts::format_virtual_time(language, props.clock)) }
             </summary>
             <form {onsubmit}>
                 <label>{ texts::CLOCK_OFFSET_LABEL.say(language) }

@@ -1,7 +1,7 @@
 //! The message matrix: counts of sent, delivered and lost messages by sender, receiver and kind.
 
-use crate::components::{on_text, select_option};
-use crate::context::{PageContext, use_page_context};
+use crate::components::{column_heading, on_text, quiet_line, select_option, subheading};
+use crate::context::use_page_context;
 use crate::platform::throttle::use_throttle;
 use crate::state::{IdentityRc, current_branch_id};
 use crate::texts;
@@ -96,7 +96,7 @@ pub fn MessageMatrixPanel(props: &MessageMatrixPanelProps) -> Html {
     let Some(matrix) = &props.matrix else {
         return html! {
             <section class="panel matrix" aria-label={texts::MESSAGES_TITLE.say(language)}>
-                <p class="quiet">{ texts::LOADING_RUN_TEXT.say(language) }</p>
+                { quiet_line(texts::LOADING_RUN_TEXT.say(language)) }
             </section>
         };
     };
@@ -108,26 +108,19 @@ pub fn MessageMatrixPanel(props: &MessageMatrixPanelProps) -> Html {
     html! {
         <section class="panel matrix" aria-label={texts::MESSAGES_TITLE.say(language)}>
             <div class="matrix-head">
-                <p class="quiet">{ ABOUT.say(language) }</p>
+                { quiet_line(ABOUT.say(language)) }
                 <select aria-label={KIND.say(language)} {onchange}>
                     { select_option("", ALL_KINDS.say(language), kind.is_none()) }
                     { for (0..).zip(&matrix.kinds).map(option) }
                 </select>
             </div>
-            { table(page, props, matrix, *kind) }
+            { table(language, view, matrix, *kind) }
             { totals_by_kind(language, matrix) }
         </section>
     }
 }
 
-fn table(
-    page: &PageContext,
-    props: &MessageMatrixPanelProps,
-    matrix: &MessageMatrix,
-    kind: Option<u32>,
-) -> Html {
-    let language = page.language;
-    let view = &props.view;
+fn table(language: Language, view: &RunView, matrix: &MessageMatrix, kind: Option<u32>) -> Html {
     let ids: Vec<u32> = view.processes.iter().map(|process| process.id).collect();
     let sums = sums(matrix, kind);
     let fitting =
@@ -148,9 +141,9 @@ fn table(
             <table class="counts">
                 <thead>
                     <tr>
-                        <th scope="col">{ FROM.say(language) }</th>
+                        { column_heading(FROM.say(language)) }
                         { for ids.iter().map(|to| html! { <th scope="col" translate="no">{ view.name(*to) }</th> }) }
-                        <th scope="col">{ ALL.say(language) }</th>
+                        { column_heading(ALL.say(language)) }
                     </tr>
                 </thead>
                 <tbody>{ for ids.iter().map(row) }</tbody>
@@ -225,36 +218,33 @@ fn totals_by_kind(language: Language, matrix: &MessageMatrix) -> Html {
         }
     };
     let expected_count = |kind: usize| {
-        let all = complexity.iter().flat_map(|complexity| &complexity.prices);
-        let mut all = all.filter(move |(of, ..)| *of as usize == kind);
-        all.next().map(|(_, formula, count)| (formula.as_str(), *count))
+        let price = complexity?.prices.iter().find(|(of, ..)| *of as usize == kind);
+        price.map(|(_, formula, count)| (formula.as_str(), *count))
     };
     let whole = complexity
         .map(|complexity| (complexity.formula.as_str(), messages_per_request(complexity)));
     let of = |place: usize| {
-        MessageTotals::from_cells(
-            matrix.cells.iter().filter(move |cell| cell.kind as usize == place),
-        )
+        MessageTotals::from_cells(matrix.cells.iter().filter(|cell| cell.kind as usize == place))
     };
     let kinds = matrix.kinds.iter().enumerate();
     html! {
         <>
-            <h3>{ BY_KIND.say(language) }</h3>
+            { subheading(BY_KIND.say(language)) }
             <table class="costs">
                 <thead>
                     <tr>
-                        <th scope="col">{ KIND.say(language) }</th>
-                        <th scope="col">{ SENT.say(language) }</th>
-                        if complexity.is_some() { <th scope="col">{ WITHOUT_FAULTS.say(language) }</th> }
-                        <th scope="col">{ ARRIVED.say(language) }</th>
-                        <th scope="col">{ LOST.say(language) }</th>
-                        <th scope="col">{ BYTES.say(language) }</th>
+                        { column_heading(KIND.say(language)) }
+                        { column_heading(SENT.say(language)) }
+                        if complexity.is_some() { { column_heading(WITHOUT_FAULTS.say(language)) } }
+                        { column_heading(ARRIVED.say(language)) }
+                        { column_heading(LOST.say(language)) }
+                        { column_heading(BYTES.say(language)) }
                     </tr>
                 </thead>
                 <tbody>{ for kinds.map(|(place, (_, title))| row(title, of(place), expected_count(place))) }</tbody>
                 <tfoot>{ row(ALL.say(language), MessageTotals::from_cells(matrix.cells.iter()), whole) }</tfoot>
             </table>
-            if let Some(complexity) = complexity { <p class="quiet">{ expected(complexity, language) }</p> }
+            if let Some(complexity) = complexity { { quiet_line(&expected(complexity, language)) } }
         </>
     }
 }

@@ -1,12 +1,12 @@
 //! The dialog for the user's notes on steps. Notes are stored in the scenario URL.
 
-use crate::components::{ViewProps, on_form_submit, text_button, use_field_value};
+use crate::components::{ViewProps, on_form_submit, subheading, text_button, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::state::LayoutAction;
 use crate::texts;
-use bivalent_wire::StepNote;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{RunView, StepNote};
 use yew::prelude::*;
 
 /// The maximum length of a note, in characters.
@@ -48,7 +48,7 @@ pub fn NoteForm(props: &ViewProps) -> Html {
                 }
             </div>
             if !view.notes.is_empty() {
-                <h3>{ OTHERS.say(language) }</h3>
+                { subheading(OTHERS.say(language)) }
                 <ul class="plain">{ for view.notes.iter().map(|note| row(page, note)) }</ul>
             }
         </form>
@@ -79,4 +79,10 @@ pub(super) fn step_row(
             </button>
         </li>
     }
+}
+
+/// Renders the notes on a step.
+pub(super) fn step_notes(view: &RunView, step: u32, language: Language) -> Html {
+    let notes = view.notes.iter().filter(|note| note.step == step);
+    html! { for note in notes { <p class="note"><b>{ texts::NOTE_LABEL.say(language) }</b>{ " " }{ &note.text }</p> } }
 }

@@ -1,16 +1,15 @@
 //! Lists the pending events, which are in-flight messages and timers. The user can make any of them
 //! happen next.
 
-use crate::components::{ValueBadge, text_button};
+use crate::components::{optional_badge, quiet_line, quiet_span, text_button};
 use crate::context::{PageContext, use_page_context};
-use crate::state::{IdentityRc, Selection, SelectionAction};
+use crate::state::{ActionRejectionReasons, IdentityRc, Selection, SelectionAction};
 use crate::texts;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::intervention::{Action, MessageId, TimerId};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, ProcessView, RunView, TimerView};
 use bivalent_wire::{phrase, say};
-use std::collections::BTreeMap;
 use yew::prelude::*;
 
 /// The maximum number of events listed.
@@ -34,7 +33,7 @@ pub struct PendingEventListProps {
     pub view: IdentityRc<RunView>,
     /// For each user action checked, keyed by its text form: why it is currently impossible, or
     /// `None` if it is possible.
-    pub refusals: BTreeMap<String, Option<String>>,
+    pub refusals: ActionRejectionReasons,
     /// True during playback.
     pub playing: bool,
 }
@@ -95,11 +94,8 @@ pub fn PendingEventList(props: &PendingEventListProps) -> Html {
     let session = page.session.clone();
     use_effect_with((view.clone(), props.playing), move |(view, playing)| {
         if !playing {
-            let acts: Vec<_> = pending_events(view)
-                .iter()
-                .take(MAX_LISTED)
-                .filter_map(PendingEvent::intervention)
-                .collect();
+            let listed = pending_events(view).into_iter().take(MAX_LISTED);
+            let acts: Vec<_> = listed.filter_map(|event| event.intervention()).collect();
             if !acts.is_empty() {
                 session.validate_actions(&acts);
             }
@@ -114,11 +110,11 @@ pub fn PendingEventList(props: &PendingEventListProps) -> Html {
     let more = all.len().saturating_sub(MAX_LISTED) + view.unlisted();
     html! {
         <section class="panel pending" aria-label={texts::NEXT_EVENTS_TITLE.say(language)}>
-            <p class="quiet">{ intro.say(language) }</p>
+            { quiet_line(intro.say(language)) }
             <ol class="plain">
                 { for all.iter().take(MAX_LISTED).map(|event| row(page, props, event)) }
             </ol>
-            if more > 0 { <p class="quiet">{ more_label(language, more) }</p> }
+            if more > 0 { { quiet_line(&more_label(language, more)) } }
         </section>
     }
 }
@@ -142,9 +138,9 @@ fn row(page: &PageContext, props: &PendingEventListProps, event: &PendingEvent<'
         <li class={classes!("chance", is_next.then_some("is-next"))} {key}>
             <div class="chance-what">
                 { what }
-                <span class="quiet">{ location }</span>
+                { quiet_span(&location) }
                 <span class="quiet when">
-                    { due_label(page, props, event) }
+                    { due_label(language, &props.view, event) }
                     if is_next { { " · " }{ NEXT_BY_TIME.say(language) } }
                 </span>
             </div>
@@ -164,7 +160,7 @@ fn message_row(page: &PageContext, message: &MessageView) -> Html {
     let onclick = page.session.on_dispatch(SelectionAction::Inspect(thing));
     html! {
         <button type="button" class="text-link" {onclick}>
-            if let Some(value) = message.mark { <ValueBadge {value} /> }
+            { optional_badge(message.mark) }
             { format!("{} {}", message.title, message.text) }
         </button>
     }
@@ -174,19 +170,14 @@ fn timer_row(language: Language, timer: &TimerView) -> Html {
     html! { <span>{ format!("{} ({})", timer.title, TIMER.say(language)) }</span> }
 }
 
-fn due_label(
-    page: &PageContext,
-    props: &PendingEventListProps,
-    event: &PendingEvent<'_>,
-) -> String {
-    let language = page.language;
+fn due_label(language: Language, view: &RunView, event: &PendingEvent<'_>) -> String {
     if event.is_held() {
         return texts::MESSAGE_HELD_LABEL.say(language).to_owned();
     }
-    if !props.view.timed {
+    if !view.timed {
         return texts::ARRIVES_ANY_TIME_LABEL.say(language).to_owned();
     }
-    let wait = texts::format_virtual_time(language, event.due().saturating_sub(props.view.now));
+    let wait = texts::format_virtual_time(language, event.due().saturating_sub(view.now));
     say!(language, "in {wait}", "{wait}后")
 }
 

@@ -2,11 +2,14 @@
 
 use super::diagram::arrow::{ArrowMenu, act_in_flight};
 use super::diagram::filters::ViewMenu;
-use super::diagram::{use_figure, zoom};
+use super::diagram::{use_clock_release, use_figure, zoom};
 use super::menu::floating::{click_process, open_menu_at};
 use super::shortcuts::is_direct_key;
 use crate::components::fitted::{max_zoom, min_zoom, shows_details, slide_zoom};
-use crate::components::{format_tenths, icons, render_svg_element, step_tool, text_button};
+use crate::components::{
+    Controller, attribute_at, format_tenths, icons, number_at, position_in, render_svg_element,
+    step_tool, text_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_element_size;
 use crate::platform::{browser, focus, location, press};
@@ -19,7 +22,7 @@ use bivalent_wire::intervention::Action;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, Fate, PhaseChart, RunView, phrase, say};
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 const PREVIOUS: Phrase = phrase!("Previous sequence number", "上一个序号");
@@ -71,10 +74,7 @@ fn Phases(PhasesProps { view, outlined }: &PhasesProps) -> Html {
             place_menu(&menu, *at, *size);
         }
     });
-    use_effect_with(page.session.clone(), |session| {
-        let session = session.clone();
-        move || session.hold_clock(false)
-    });
+    use_clock_release(page);
 
     let wanted =
         USUAL_SIZE.zoom_into(size).max(slide_zoom(&state, size)).min(max_zoom(&state, size));
@@ -161,15 +161,6 @@ fn place_menu(menu: &HtmlElement, at: Point, room: Size) {
     browser::set_style(menu, "top", &format!("{}px", format_tenths(top)));
 }
 
-/// Returns an attribute of the part of the chart at which an event happened.
-fn attribute_at(event: &Event, name: &str) -> Option<String> {
-    press::closest(event, &format!("[{name}]"))?.get_attribute(name)
-}
-
-fn number_at(event: &Event, name: &str) -> Option<u32> {
-    attribute_at(event, name)?.parse().ok()
-}
-
 /// The handlers of pointer and keyboard input.
 #[derive(Clone)]
 struct Input {
@@ -179,12 +170,9 @@ struct Input {
     choose: UseStateSetter<Option<(String, Point)>>,
 }
 
-impl Input {
-    fn on<E: 'static>(&self, handler: fn(&Self, &E)) -> Callback<E> {
-        let input = self.clone();
-        Callback::from(move |event| handler(&input, &event))
-    }
+impl Controller for Input {}
 
+impl Input {
     /// True if a click on an arrow drops its message, instead of opening its menu.
     fn is_direct(&self) -> bool {
         let state = self.session.state();
@@ -214,15 +202,10 @@ impl Input {
         if let Some(id) = number_at(event, "data-replica") {
             event.prevent_default();
             open_menu_at(&self.session, Selection::Process(id), event);
-        } else if let Some((message, room)) =
-            attribute_at(event, "data-arrow").zip(self.room.cast::<Element>())
+        } else if let Some(message) = attribute_at(event, "data-arrow")
+            && let Some(at) = position_in(&self.room, 1.0, event)
         {
             event.prevent_default();
-            let corner = room.get_bounding_client_rect();
-            let at = Point::new(
-                f64::from(event.client_x()) - corner.left(),
-                f64::from(event.client_y()) - corner.top(),
-            );
             self.session.pause_for_menu();
             self.choose.set(Some((message, at)));
         }

@@ -1,7 +1,7 @@
 //! A table of each process's role, most important state and decision.
 
 use super::replicated_log::render_process_button;
-use crate::components::{ValueBadge, ViewProps};
+use crate::components::{ValueBadge, ViewProps, column_heading};
 use crate::context::use_page_context;
 use bivalent_draw::labels::value_name;
 use bivalent_wire::words::capitalize;
@@ -68,7 +68,7 @@ pub fn ProcessTable(props: &ViewProps) -> Html {
     html! {
         <section class="panel ledger" tabindex="0" aria-label={say!(language, "State of each process", "各进程的状态")}>
             <table class="process-table">
-                <thead><tr>{ for titles.map(|title| html! { <th scope="col">{ title }</th> }) }</tr></thead>
+                <thead><tr>{ for titles.map(|title| column_heading(&title)) }</tr></thead>
                 <tbody>{ for view.processes.iter().map(row) }</tbody>
             </table>
         </section>

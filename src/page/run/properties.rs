@@ -1,6 +1,6 @@
 //! The list of properties with their verdicts and explanations.
 
-use crate::components::{IconButton, icons, on_escape, text_button, verdict_strip};
+use crate::components::{IconButton, hidden_span, icons, on_escape, text_button, verdict_strip};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{BreakingRun, breaking_run_offer};
 use crate::glossary;
@@ -43,7 +43,7 @@ pub struct MainPropertiesProps {
 #[component]
 pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     let page = &use_page_context();
-    let list = &PropertyListProps { view: props.view.clone(), highlight: props.highlight.clone() };
+
     let shown = props.view.card_properties(props.names.as_deref(), props.is_passing, page.language);
     let find =
         |name: &String| shown.iter().chain(&props.view.properties).find(|it| it.name == *name);
@@ -61,7 +61,8 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
         let offer = run.map(|run| breaking_run_offer(page, &props.view, &run));
         Some(explanation(page, &property, highlight, offer))
     });
-    let row = |it: &PropertyStatus| entry(page, list, &qualified(it), None, Html::default());
+    let row =
+        |it: &PropertyStatus| entry(page, &props.highlight, &qualified(it), None, Html::default());
     let onkeydown = on_escape(reason.is_some(), page.session.callback(close_explanation));
     html! {
         <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(page.language)} {onkeydown}>
@@ -104,7 +105,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
                 }
             </>
         };
-        entry(page, props, property, class, details)
+        entry(page, &props.highlight, property, class, details)
     };
     let groups = [(&violated, Some("named")), (&main, Some("named main")), (&counted, None)];
     let rows = groups.iter().flat_map(|(group, class)| group.iter().map(|it| row(it, *class)));
@@ -169,12 +170,12 @@ fn counts(properties: &[&PropertyStatus], language: Language) -> Vec<Html> {
 
 fn entry(
     page: &PageContext,
-    props: &PropertyListProps,
+    highlight: &Option<PropertyHighlight>,
     property: &PropertyStatus,
     class: Option<&'static str>,
     details: Html,
 ) -> Html {
-    let highlight = props.highlight.as_ref().filter(|lit| lit.property == property.name);
+    let highlight = highlight.as_ref().filter(|lit| lit.property == property.name);
     let lit = PropertyHighlight::new(property, true);
     let onclick = page.session.on_dispatch(SelectionAction::ToggleHighlight(lit));
     // The icon for "holds" suffices, and that for "pending" where all properties share a row.
@@ -197,7 +198,7 @@ fn entry(
             <button type="button" class="lane-head" aria-expanded={highlight.is_some_and(|highlight| highlight.is_expanded).to_string()} {onclick}>
                 { icons::verdict(property.icon()) }
                 <span class="lane-title">{ &property.title }</span>
-                if lacks_verb { <span class="hidden">{ "holds" }</span> }
+                if lacks_verb { { hidden_span("holds") } }
                 <span class={word}>{ property.remark(page.language) }</span>
             </button>
             { details }

@@ -1,6 +1,6 @@
 //! The Quorums view: why f Byzantine faults need 3f + 1 replicas, for an n and f of the user's choice.
 
-use crate::components::{format_tenths, render_svg_element};
+use crate::components::{format_tenths, render_svg_element, subheading};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::location;
 use crate::platform::viewport::use_element_size;
@@ -56,7 +56,7 @@ fn Quorums(QuorumsProps { start, attack }: &QuorumsProps) -> Html {
                 </div>
                 if width > 0.0 {
                     { svg(&draw_quorums(system, width, language)) }
-                    <div class="quorums-head other"><h3>{ other_title(system, language) }</h3>{ run(other) }</div>
+                    <div class="quorums-head other">{ subheading(&other_title(system, language)) }{ run(other) }</div>
                     <div class="quorums-other">
                         { svg(&draw_quorum_sets(other, width)) }
                         <p>

@@ -5,6 +5,7 @@ use super::node_tables::{lookup_path, marked_name, render_table, stored_keys};
 use super::spread::spread_by_unit;
 use crate::components::fitted::Fitted;
 use crate::components::routing::{Route, RouteHop};
+use crate::components::{quiet_line, subheading};
 use crate::context::PageContext;
 use crate::state::Selection;
 use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupTrace, PeerTable};
@@ -33,13 +34,8 @@ pub fn route_panel(
     page: &PageContext,
     is_narrow: bool,
 ) -> Html {
-    let panel = RouteRenderer {
-        view,
-        space,
-        page,
-        is_narrow,
-        shows_card: page.session.state().shows_card(),
-    };
+    let shows_card = page.session.state().shows_card();
+    let panel = RouteRenderer { view, space, page, is_narrow, shows_card };
     let has_names = space.nodes.iter().any(|node| node.is_named);
     let has_slices = space.hierarchy.is_some();
     let route = match (&space.join, space.shown_lookup()) {
@@ -103,7 +99,7 @@ impl RouteRenderer<'_> {
         let tables = self.space.nodes.get(p as usize).map_or(&[][..], |node| &node.tables);
         html! {
             <>
-                if !self.shows_card && self.space.lookup.is_none() { <p class="quiet">{ NO_LOOKUP.say(self.page.language) }</p> }
+                if !self.shows_card && self.space.lookup.is_none() { { quiet_line(NO_LOOKUP.say(self.page.language)) } }
                 { for tables.iter().map(|table| self.table_of(p, table)) }
             </>
         }
@@ -116,7 +112,7 @@ impl RouteRenderer<'_> {
         let title = self.space.disputed_keys(self.view, self.page.language).filter(|_| !has_route);
         html! {
             <>
-                if let Some(title) = title { <div class="route-title"><h3>{ title }</h3></div> }
+                if let Some(title) = title { <div class="route-title">{ subheading(&title) }</div> }
                 if tables.is_empty() { { self.node_tables() } }
                 { for tables.into_iter().map(|(p, table)| self.table_of(p, table)) }
             </>
@@ -128,7 +124,7 @@ impl RouteRenderer<'_> {
         html! {
             <>
                 <section class="repair">
-                    <div class="route-title"><h3>{ &repair.title }</h3></div>
+                    <div class="route-title">{ subheading(&repair.title) }</div>
                     <ul class="plain">{ for repair.changes.iter().map(|change| html! { <li>{ &change.text }</li> }) }</ul>
                 </section>
                 if !self.shows_card { { self.node_tables() } }

@@ -87,15 +87,11 @@ fn message_intervention(view: &RunView, id: &str, key: &str) -> Option<Action> {
 
 /// Returns the actions that restore the network link between `a` and `b` if both directions are
 /// cut, and that cut both directions otherwise.
-pub fn toggle_network_link_actions(view: &RunView, a: u32, b: u32) -> Vec<Action> {
-    let directions = [(a, b), (b, a)];
-    let is_cut = |link: &(u32, u32)| view.cuts.contains(link);
-    if directions.iter().all(is_cut) {
-        return directions
-            .iter()
-            .map(|&(from, to)| Action::Heal(ProcessId(from), ProcessId(to)))
-            .collect();
+fn toggle_network_link_actions(view: &RunView, a: u32, b: u32) -> Vec<Action> {
+    let directions = [(a, b), (b, a)].map(|(from, to)| (ProcessId(from), ProcessId(to)));
+    let is_whole = |(from, to): &(ProcessId, ProcessId)| !view.cuts.contains(&(from.0, to.0));
+    if !directions.iter().any(is_whole) {
+        return directions.map(|(from, to)| Action::Heal(from, to)).into();
     }
-    let whole = directions.iter().filter(|link| !is_cut(link));
-    whole.map(|&(from, to)| Action::Cut(ProcessId(from), ProcessId(to))).collect()
+    directions.into_iter().filter(is_whole).map(|(from, to)| Action::Cut(from, to)).collect()
 }

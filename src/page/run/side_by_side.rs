@@ -1,7 +1,7 @@
 //! Compares the same scenario under two protocols, showing their logs side by side, scene by scene.
 
 use super::replicated_log::{Grid, GridContent};
-use crate::components::{Tabs, state_setter, use_answer};
+use crate::components::{Tabs, state_setter, subheading, use_answer};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::focus;
 use crate::state::LayoutAction;
@@ -52,7 +52,7 @@ fn side(page: &PageContext, title: &str, SceneView { about, link, log }: &SceneV
     });
     html! {
         <div class="telling">
-            <h3>{ title }</h3>
+            { subheading(title) }
             <Grid content={GridContent::Log(log.clone())} look={Look::new(Surface::Workbench, &[])} />
             <p aria-live="polite">{ about }</p>
             <button type="button" class="chip" {onclick}>

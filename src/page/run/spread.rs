@@ -1,6 +1,7 @@
 //! The nodes of each unit, with the time at which they learned of a membership event.
 
 use super::menu::identifiers::running_nodes;
+use crate::components::{quiet_line, quiet_span, subheading};
 use bivalent_draw::term_class;
 use bivalent_wire::overlays::identifiers::IdSpaceView;
 use bivalent_wire::overlays::routing::{SpreadView, TrailStage, Transit};
@@ -29,7 +30,7 @@ pub fn spread_by_unit(view: &RunView, space: &IdSpaceView, language: Language) -
     let advises = view.challenge.is_none();
     let (Some(spread), Some((slices, units))) = (&space.spread, space.hierarchy) else {
         let text = if advises { NO_EVENT } else { NO_NEWS };
-        return html! { <p class="quiet">{ text.say(language) }</p> };
+        return quiet_line(text.say(language));
     };
     let (order, members) = (space.order(), running_nodes(view, space, true));
     let unit_of = |p: &u32| {
@@ -49,8 +50,8 @@ pub fn spread_by_unit(view: &RunView, space: &IdSpaceView, language: Language) -
     html! {
         <section class="spread" aria-label={TITLE.say(language)}>
             <div class="route-title">
-                <h3>{ format!("“{}”", spread.title) }</h3>
-                <span class="quiet">{ say!(language, "{informed} of {all} nodes know", "{all} 个节点中 {informed} 个已得知") }</span>
+                { subheading(&format!("“{}”", spread.title)) }
+                { quiet_span(&say!(language, "{informed} of {all} nodes know", "{all} 个节点中 {informed} 个已得知")) }
             </div>
             if informed == 0 && view.quiescent && advises { <p class="spread-hint">{ UNNOTICED.say(language) }</p> }
             { for order.chunk_by(|a, b| unit_of(a) == unit_of(b)).map(row) }

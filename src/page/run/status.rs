@@ -1,9 +1,10 @@
 //! The status line below the panes, and the notes and warnings of the current step.
 
 use super::narration::wording;
+use super::note::step_notes;
 use super::properties::PropertySummary;
 use crate::components::sentence::Sentence;
-use crate::components::{icons, outcome_button};
+use crate::components::{icons, outcome_button, quiet_line, quiet_span};
 use crate::context::use_page_context;
 use crate::manual::{ManualPage, manual_links};
 use crate::state::narration::{Line, Place, narrate};
@@ -45,7 +46,7 @@ pub fn StatusLine(props: &StatusLineProps) -> Html {
             }
             <div class="status-line">
                 <p class={classes!("happened", (!props.playing).then_some("is-paused"))} title={text.clone()}>
-                    <span class="quiet">{ texts::format_virtual_time(language, view.now) }</span>{ " " }
+                    { quiet_span(&texts::format_virtual_time(language, view.now)) }{ " " }
                     { &text }
                     if view.program.is_some() && !props.playing { { changed_variables(view) } }
                     if view.quiescent && view.trace.is_none() {
@@ -72,10 +73,8 @@ pub fn notices(view: &RunView, language: Language) -> Html {
     let exceeded = assumptions.find(|property| property.verdict == VerdictStatus::Impossible);
     html! {
         <div class="caption notices">
-            { for view.notes.iter().filter(|note| note.step == view.step).map(|note| html! {
-                <p class="note"><b>{ texts::NOTE_LABEL.say(language) }</b>{ " " }{ &note.text }</p>
-            }) }
-            if let Some(notice) = texts::omitted_messages_notice(language, view) { <p class="quiet">{ notice }</p> }
+            { step_notes(view, view.step, language) }
+            if let Some(notice) = texts::omitted_messages_notice(language, view) { { quiet_line(&notice) } }
             if let Some(property) = exceeded {
                 <p class="premises warning">{ icons::verdict(property.verdict) }<span>{ &property.why }</span></p>
             }

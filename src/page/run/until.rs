@@ -1,6 +1,8 @@
 //! The "Run until" dialog, which advances the run until a condition holds.
 
-use crate::components::{ViewProps, name_option, on_form_submit, on_number, on_set, select_option};
+use crate::components::{
+    ViewProps, name_option, on_form_submit, on_number, on_set, quiet_line, select_option,
+};
 use crate::context::use_page_context;
 use crate::state::LayoutAction;
 use crate::texts;
@@ -75,33 +77,24 @@ pub fn UntilForm(props: &ViewProps) -> Html {
             </label>
         }
     };
+    let select = |id: &'static str, label: Phrase, node: NodeRef, options: Html| {
+        detail(id, label.say(language), html! { <select {id} ref={node}>{ options }</select> })
+    };
+    let kinds = view.kinds.iter().map(|(name, title)| select_option(name, title, false));
     html! {
         <form class="until" {onsubmit}>
-            <p class="quiet">{ ABOUT.say(language) }</p>
+            { quiet_line(ABOUT.say(language)) }
             <fieldset>
                 <legend class="hidden">{ texts::RUN_UNTIL_LABEL.say(language) }</legend>
                 { for KINDS.iter().map(choice) }
             </fieldset>
             if *kind == ConditionKind::Message {
-                <div class="detail">
-                    <label for="until-kind">{ WHICH_KIND.say(language) }</label>
-                    <select id="until-kind" ref={message}>
-                        { for view.kinds.iter().map(|(name, title)| select_option(name, title, false)) }
-                    </select>
-                </div>
+                { select("until-kind", WHICH_KIND, message, kinds.collect()) }
             }
             if *kind == ConditionKind::Field {
                 { process_select(language, view, &process_id) }
-                <div class="detail">
-                    <label for="until-field">{ FIELD_LABEL.say(language) }</label>
-                    <select id="until-field" ref={field}>
-                        { for labels(view, *process_id).iter().map(|label| select_option(label, label, false)) }
-                    </select>
-                </div>
-                <div class="detail">
-                    <label for="until-value">{ BECOMES.say(language) }</label>
-                    <input id="until-value" ref={value} type="text" maxlength="80" />
-                </div>
+                { select("until-field", FIELD_LABEL, field, labels(view, process).iter().map(|it| select_option(it, it, false)).collect()) }
+                { detail("until-value", BECOMES.say(language), html! { <input id="until-value" ref={value} type="text" maxlength="80" /> }) }
             }
             if view.quiescent {
                 <p class="quiet" role="status">{ IS_OVER.say(language) }</p>
@@ -112,17 +105,18 @@ pub fn UntilForm(props: &ViewProps) -> Html {
     }
 }
 
+/// Renders the field with this `id` beside its label.
+fn detail(id: &'static str, label: &str, field: Html) -> Html {
+    html! { <div class="detail"><label for={id}>{ label }</label>{ field }</div> }
+}
+
 fn process_select(language: Language, view: &RunView, process_id: &UseStateHandle<u32>) -> Html {
     let setter = process_id.setter();
     let onchange = on_number(move |id| setter.set(id));
     let options =
         view.processes.iter().map(|it| name_option(it.id, &it.name, it.id == **process_id));
-    html! {
-        <div class="detail">
-            <label for="until-whose">{ PROCESS_LABEL.say(language) }</label>
-            <select id="until-whose" {onchange}>{ for options }</select>
-        </div>
-    }
+    let select = html! { <select id="until-whose" {onchange}>{ for options }</select> };
+    detail("until-whose", PROCESS_LABEL.say(language), select)
 }
 
 /// Returns the distinct titles of a process's state fields.

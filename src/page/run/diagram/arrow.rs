@@ -1,10 +1,12 @@
 //! The menu of a message arrow, which drops or forges the message, or moves its delivery without dragging.
 
 use crate::components::{
-    IconButton, icons, on_form_submit, sheet_head, text_button, use_field_value,
+    icon_button, icons, labelled, labelled_field, on_escape, on_form_submit, plain_button,
+    sheet_head, subheading, text_button, use_field_value,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::platform::focus;
+use crate::run::menu::MenuContext;
 use crate::run::menu::byzantine::render_forgery_section;
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
@@ -106,29 +108,23 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
         text_button("chip", word.say(language), onclick)
     };
     let step = |word: Phrase, icon: Html, to: u32| {
-        let onclick = arrive.reform(move |()| to);
-        html! { <IconButton {icon} label={word.say(language)} {onclick} /> }
+        icon_button(icon, word.say(language), arrive.reform(move |()| to))
     };
+    let (min, max) = ((sent + 1).to_string(), (props.view.steps + 1).to_string());
     let (session, delivery) = (page.session.clone(), props.delivery.clone());
     let drop = props.onclose.reform(move |_| act_in_flight(&session, &delivery, Action::Drop));
     html! {
         <div ref={props.node.clone()} class="arrow-menu" role="dialog" tabindex="-1"
             aria-label={menu_title(page, props)} onkeydown={on_menu_key(&props.onclose)}>
-            { sheet_head(html! { <h3>{ menu_title(page, props) }</h3> }, language, props.onclose.clone()) }
-            <button type="button" class="button primary" onclick={drop}>
-                { icons::close() }<span>{ texts::DROP_MESSAGE_LABEL.say(language) }</span>
-            </button>
+            { sheet_head(subheading(&menu_title(page, props)), language, props.onclose.clone()) }
+            { plain_button("button primary", labelled(icons::close(), texts::DROP_MESSAGE_LABEL.say(language)), true, drop) }
             <p class="quiet">{ text }{ " " }{ timing_text(language, *sent, *arrival) }</p>
             if let Some(in_flight) = props.view.message(message) {
-                { render_forgery_section(page, &props.view, in_flight, &props.onclose) }
+                { render_forgery_section(&MenuContext::new(page, &props.view, &props.onclose), in_flight) }
             }
             <form class="arrival" novalidate=true {onsubmit}>
                 { step(EARLIER, icons::step_back(), now.saturating_sub(1)) }
-                <label>
-                    <span>{ AT.say(language) }</span>
-                    <input ref={wanted} type="number" min={(sent + 1).to_string()}
-                        max={(props.view.steps + 1).to_string()} />
-                </label>
+                { labelled_field(AT.say(language), html! { <input ref={wanted} type="number" {min} {max} /> }) }
                 { step(LATER, icons::step_forward(), now + 1) }
                 <button type="submit" class="chip">{ MOVE.say(language) }</button>
             </form>
@@ -163,12 +159,9 @@ fn timing_text(language: Language, sent: u32, arrival: Option<u32>) -> String {
 }
 
 fn on_menu_key(close: &Callback<()>) -> Callback<KeyboardEvent> {
-    let close = close.clone();
+    let escape = on_escape(true, close.clone());
     Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            event.prevent_default();
-            close.emit(());
-        }
+        escape.emit(event.clone());
         // Keep keys pressed in the menu from reaching the diagram.
         event.stop_propagation();
         if event.target().is_some_and(|target| target.dyn_into::<HtmlInputElement>().is_err())

@@ -1,16 +1,14 @@
 //! The caption below the diagram, which describes the causal relations of the hovered event.
 
 use crate::components::fitted::shows_details;
-use crate::components::text_button;
-use crate::context::{PageContext, use_page_context};
+use crate::components::{hidden_span, quiet_span, text_button};
+use crate::context::PageContext;
 use crate::platform::media;
-use crate::state::IdentityRc;
-use bivalent_draw::{CausalCone, CausalCounts, CausalRelation, EventCache, Timestamps};
+use bivalent_draw::{CausalCone, CausalCounts, CausalRelation, DiagramInput, Timestamps};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{InputView, RunView};
-use std::rc::Rc;
 use yew::prelude::*;
 
 const HINT: Phrase = phrase!(
@@ -32,85 +30,79 @@ const DRAW_HINT: Phrase = phrase!(
 const GO: Phrase = phrase!("Go to this step", "转到这一步");
 const CHANGE_ARRIVAL: Phrase = phrase!("Change its arrival", "改变到达时间");
 
-#[derive(PartialEq, Properties)]
-pub struct CaptionProps {
-    pub view: IdentityRc<RunView>,
-    pub events: IdentityRc<EventCache>,
+/// The data that the caption describes.
+pub struct Caption<'a> {
+    pub run: DiagramInput<'a>,
     /// The causal past and future of the hovered event.
-    pub cone: Rc<Option<CausalCone>>,
+    pub cone: &'a Option<CausalCone>,
     /// The numbers of drawn events in each relation to it.
     pub counts: CausalCounts,
-    pub timestamps: Rc<Timestamps>,
-    /// The key: labels with their meanings.
-    pub meanings: Vec<(String, String)>,
+    pub timestamps: &'a Timestamps,
     /// The description of the cut (a line that splits the events into past and future), if one is
     /// shown.
-    #[prop_or_default]
     pub cut: Option<String>,
     /// The label and handler of the button that reorders events so that the cut becomes a vertical
     /// line.
-    #[prop_or_default]
     pub bend: Option<(Phrase, Callback<MouseEvent>)>,
     /// Called with a step, to select the message delivered at that step.
     pub carry: Callback<u32>,
 }
 
-/// The caption of the space-time diagram. It describes the cut, or how the hovered event is
+/// Renders the caption of the space-time diagram. It describes the cut, or how the hovered event is
 /// causally related to the others.
-#[component]
-pub fn Caption(props: &CaptionProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    if let Some(description) = &props.cut {
+pub fn render_caption(page: &PageContext, caption: &Caption<'_>) -> Html {
+    let (language, view) = (page.language, caption.run.view);
+    if let Some(description) = &caption.cut {
         return html! {
             <div class="diagram-caption">
                 <p id="diagram-caption" aria-live="polite">{ description }</p>
                 // An empty `if` keeps its place, so the live region is updated and not replaced.
-                if let Some((word, onclick)) = props.bend.clone() {
+                if let Some((word, onclick)) = caption.bend.clone() {
                     { text_button("chip", word.say(language), onclick) }
                 }
             </div>
         };
     }
     let state = page.session.state();
-    let Some(cone) = &*props.cone else {
+    let Some(cone) = caption.cone else {
         // A task that is solved by drawing needs the hint.
-        let is_drawing_task = state.is_exercise() && state.course.has_task() && props.view.by_hand;
+        let is_drawing_task = state.is_exercise() && state.course.has_task() && view.by_hand;
         if state.shows_card() && !is_drawing_task {
             return html! { <div class="hidden"><p id="diagram-caption" aria-live="polite" /></div> };
         }
-        let can_send = props.view.inputs.iter().any(InputView::is_send);
-        let hint = match (can_send, props.view.by_hand) {
-            _ if props.view.clocks.any() && props.view.clocks.hidden => HIDDEN_HINT,
+        let can_send = view.inputs.iter().any(InputView::is_send);
+        let hint = match (can_send, view.by_hand) {
+            _ if view.clocks.any() && view.clocks.hidden => HIDDEN_HINT,
             (true, true) if !media::has_coarse_pointer() => DRAW_HINT,
             (true, _) => SEND_HINT,
             (false, _) => HINT,
         };
         let hint = hint.say(language);
+        let key = caption.run.cache.plan.explained().into_iter();
         return html! {
             <div class="diagram-caption">
-                { for props.meanings.iter().map(|(text, meaning)| html! { <p class="diagram-key"><b>{ text }</b>{ " " }{ meaning }</p> }) }
+                { for key.map(|(_, text, meaning)| html! { <p class="diagram-key"><b>{ text }</b>{ " " }{ meaning }</p> }) }
                 <p id="diagram-caption" class="quiet" title={hint}>{ hint }</p>
             </div>
         };
     };
-    let arrives = props.events.get(&cone.step).is_some_and(|event| event.received.is_some());
+    let arrives = caption.run.events.get(&cone.step).is_some_and(|event| event.received.is_some());
     let step = cone.step;
     html! {
         <div class={if shows_details(&state) { "diagram-caption" } else { "hidden" }}>
             <p id="diagram-caption" aria-live="polite" aria-atomic="true">
-                { event_label(page, props, cone) }
-                <span class="hidden">{ event_text(page, props, cone) }</span>
-                <span class="past">{ past_count(language, props.counts.past) }</span>{ comma(language) }
-                <span class="future">{ future_count(language, props.counts.future) }</span>{ comma(language) }
-                <span class="quiet">{ concurrent_count(language, props.counts.concurrent, &props.view) }</span>
-                { relation(page, props, cone) }
-                { for clock_comparisons(page, props, cone).into_iter().map(|description| html! { <>{ " " }{ description }</> }) }
+                { event_label(language, caption, cone) }
+                { hidden_span(&event_text(language, caption, cone)) }
+                <span class="past">{ past_count(language, caption.counts.past) }</span>{ comma(language) }
+                <span class="future">{ future_count(language, caption.counts.future) }</span>{ comma(language) }
+                { quiet_span(&concurrent_count(language, caption.counts.concurrent, view)) }
+                { relation(language, caption, cone) }
+                { for clock_comparisons(language, caption, cone).into_iter().map(|description| html! { <>{ " " }{ description }</> }) }
             </p>
             if shows_details(&state) {
                 <div class="caption-buttons">
                     { text_button("chip", GO.say(language), page.session.callback(move |it| it.seek(step))) }
-                    if arrives { { text_button("chip", CHANGE_ARRIVAL.say(language), props.carry.reform(move |_| step)) } }
+                    if arrives { { text_button("chip", CHANGE_ARRIVAL.say(language), caption.carry.reform(move |_| step)) } }
                 </div>
             }
         </div>
@@ -121,20 +113,20 @@ fn comma(language: Language) -> String {
     say!(language, ", ", "，")
 }
 
-fn event_label(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> String {
+fn event_label(language: Language, caption: &Caption<'_>, cone: &CausalCone) -> String {
     let step = cone.step;
-    let process = props.events.get(&step).and_then(|event| event.process);
-    match process.map(|process| props.view.name(process)) {
-        Some(p) => say!(page.language, "Step {step} at {p}: ", "第 {step} 步（{p}）："),
-        None => say!(page.language, "Step {step}: ", "第 {step} 步："),
+    let process = caption.run.events.get(&step).and_then(|event| event.process);
+    match process.map(|process| caption.run.view.name(process)) {
+        Some(p) => say!(language, "Step {step} at {p}: ", "第 {step} 步（{p}）："),
+        None => say!(language, "Step {step}: ", "第 {step} 步："),
     }
 }
 
 /// Returns what the picture shows of the hovered event: what happened, and its timestamps.
-fn event_text(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> String {
-    let Some(event) = props.events.get(&cone.step) else { return String::new() };
-    let (language, text) = (page.language, &event.text);
-    match props.timestamps.format_label(event) {
+fn event_text(language: Language, caption: &Caption<'_>, cone: &CausalCone) -> String {
+    let Some(event) = caption.run.events.get(&cone.step) else { return String::new() };
+    let text = &event.text;
+    match caption.timestamps.format_label(event) {
         Some(stamp) => say!(language, "{text} Timestamp: {stamp}. ", "{text}时间戳：{stamp}。"),
         None => format!("{text}{}", language.gap()),
     }
@@ -163,23 +155,23 @@ fn concurrent_count(language: Language, count: usize, view: &RunView) -> String 
 }
 
 /// Explains how each enabled clock orders the hovered event and the current event.
-fn clock_comparisons(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> Vec<String> {
-    let now = props.view.step;
-    if cone.relation(now) == CausalRelation::Concurrent && props.view.outline.has_branches() {
+fn clock_comparisons(language: Language, caption: &Caption<'_>, cone: &CausalCone) -> Vec<String> {
+    let now = caption.run.view.step;
+    if cone.relation(now) == CausalRelation::Concurrent && caption.run.view.outline.has_branches() {
         return Vec::new();
     }
-    let both = props.events.get(&cone.step).zip(props.events.get(&now));
+    let both = caption.run.events.get(&cone.step).zip(caption.run.events.get(&now));
     let both = both.map(|(one, other)| [&**one, &**other]);
     let description =
-        both.map(|both| props.timestamps.explain_order(both, cone.relation(now), page.language));
+        both.map(|both| caption.timestamps.explain_order(both, cone.relation(now), language));
     description.unwrap_or_default()
 }
 
 /// Describes the happened-before relation between the hovered event and the current event.
-fn relation(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> String {
-    let language = page.language;
-    let now = props.view.step;
-    let is_somewhere = props.events.get(&now).is_some_and(|event| event.process.is_some());
+fn relation(language: Language, caption: &Caption<'_>, cone: &CausalCone) -> String {
+    let DiagramInput { view, events, .. } = caption.run;
+    let now = view.step;
+    let is_somewhere = events.get(&now).is_some_and(|event| event.process.is_some());
     match cone.relation(now) {
         CausalRelation::Future => say!(
             language,
@@ -191,11 +183,13 @@ fn relation(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> Stri
             ". Step {now}, the current one, happened before it.",
             "。当前的第 {now} 步先于它发生。"
         ),
-        CausalRelation::Concurrent if is_somewhere && props.view.outline.has_branches() => say!(
-            language,
-            ". Neither it nor step {now}, the current one, happened before the other.",
-            "。它与当前的第 {now} 步没有先后关系。"
-        ),
+        CausalRelation::Concurrent if is_somewhere && view.outline.has_branches() => {
+            say!(
+                language,
+                ". Neither it nor step {now}, the current one, happened before the other.",
+                "。它与当前的第 {now} 步没有先后关系。"
+            )
+        }
         CausalRelation::Concurrent if is_somewhere => say!(
             language,
             ". It and step {now}, the current one, are concurrent.",

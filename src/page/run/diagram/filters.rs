@@ -1,6 +1,6 @@
 //! The choice of the processes and the kinds of message that the diagram shows.
 
-use crate::components::{Popover, state_setter, toggle_chip};
+use crate::components::{Popover, quiet_span, state_setter, toggle_chip};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_draw::id_space_of;
@@ -28,7 +28,7 @@ pub fn filters(
     let is_last = processes.clone().filter(|(item, _)| is_shown(item)).count() == 1;
     let kinds = view.kinds.iter().enumerate().map(|(index, (kind, title))| {
         let count = view.outline.kind_counts.get(index);
-        let title = html! { <>{ title }if let Some(count) = count { <span class="quiet">{ count.to_string() }</span> }</> };
+        let title = html! { <>{ title }if let Some(count) = count { { quiet_span(&count.to_string()) } }</> };
         checkbox(std::slice::from_ref(kind), title, false)
     });
     let maintenance = id_space_of(view).map(|space| &space.maintenance).filter(|it| !it.is_empty());

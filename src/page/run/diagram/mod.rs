@@ -11,12 +11,14 @@ mod scene;
 pub mod zoom;
 
 use self::arrow::ArrowMenu;
-use self::caption::Caption;
+use self::caption::{Caption, render_caption};
 use self::filters::{ViewMenu, filters};
 use self::scene::{DiagramCanvas, DiagramData};
 use self::zoom::Arrangement;
 use crate::components::fitted::{max_zoom, shows_details, slide_zoom};
-use crate::components::{IconButton, icons, on_set, state_setter, toggle_chip};
+use crate::components::{
+    Controller, IconButton, icons, on_set, state_setter, toggle_chip, use_following_state,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::press::use_escape;
 use crate::platform::theme::Theme;
@@ -105,7 +107,7 @@ const DROP_HELP: Phrase =
 /// The maximum number of events that are listed for screen readers.
 const MAX_LISTED: usize = 30;
 
-/// The zoom factor of one button press.
+/// The zoom factor of one press of a button or a key.
 const ZOOM_STEP: f64 = 1.4;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -174,11 +176,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         Some(CausalCone::new(events, step))
     });
     // Apply a toggle locally at once, because the next click may come before the engine's answer.
-    let clocks = use_state_eq(|| props.view.clocks);
-    use_effect_with(props.view.clocks, {
-        let clocks = clocks.setter();
-        move |told| clocks.set(*told)
-    });
+    let clocks = use_following_state(props.view.clocks);
     let rows = props.view.processes.len();
     let timestamps = use_memo((events.clone(), rows, *clocks), |(events, rows, clocks)| {
         Timestamps::new(events, *rows, *clocks)
@@ -236,9 +234,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     }
     zoom::use_least_height(&room, zoom::least_height(shown_axis, index.rows()));
     let is_tall = index.rows() > zoom::FEW_LINES;
-    let explained = index.plan.explained().into_iter();
-    let meanings: Vec<_> =
-        explained.map(|(_, text, meaning)| (text.to_owned(), meaning.to_owned())).collect();
+
     let is_straight = use_state_eq(|| false);
     let scene = use_memo((), |()| {
         let bend = cut.setter();
@@ -298,7 +294,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         focus: props.focus.clone(),
         view: props.view.clone(),
         log: events.clone(),
-        index,
+        index: index.clone(),
         cone: cone.clone(),
         witness: failure.map_or_default(|lit| lit.witness.clone()),
         selected_message: (*chosen).clone(),
@@ -314,10 +310,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     use_escape(Callback::from(move |()| cancelled.cancel_drag()));
     let showing = scene.clone();
     use_effect(move || showing.set_data(shown));
-    use_effect_with(page.session.clone(), |session| {
-        let session = session.clone();
-        move || session.hold_clock(false)
-    });
+    use_clock_release(page);
     let is_narrow = use_is_narrow_layout();
     let mut toggles = Some(clock_toggles(page, &clocks, &cut, behind));
     let mut zooms = Some(zoom_buttons(language, &scene));
@@ -328,11 +321,18 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         toggles.take_if(|_| is_tight || !is_about_clocks(&props.view)),
         zooms.take_if(|_| is_tight),
     ];
-    let in_menu = in_menu
-        .iter()
-        .any(Option::is_some)
-        .then(|| in_menu.into_iter().flatten().collect::<Html>());
+    let has_menu = in_menu.iter().any(Option::is_some);
+    let in_menu = has_menu.then(|| in_menu.into_iter().flatten().collect::<Html>());
     let can_scroll = !state.shows_card() || !fits || shown_axis.shows_all();
+    let caption = Caption {
+        run,
+        cone: &cone,
+        counts,
+        timestamps: &timestamps,
+        cut: told,
+        bend,
+        carry: scene.on(DiagramCanvas::select_delivery),
+    };
     let summary = summary(language, &props.view, &events);
     let can_send = props.view.inputs.iter().any(InputView::is_send);
     html! {
@@ -364,8 +364,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         onclose={scene.on(|scene, ()| scene.close_menu())} />
                 }
             </div>
-            <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings}
-                cut={told} {bend} carry={scene.on(DiagramCanvas::select_delivery)} />
+            { render_caption(page, &caption) }
             if props.view.trace.is_some() && !props.is_figure && !state.shows_card() {
                 <div class="trace-filters">{ filters(&props.view, &figure, &set_figure, language) }</div>
             }
@@ -378,17 +377,20 @@ fn is_about_clocks(view: &RunView) -> bool {
     view.curve.is_some() || view.inputs.iter().any(InputView::is_send)
 }
 
+/// Releases the clock, which a picture may hold, when the picture disappears.
+#[hook]
+pub fn use_clock_release(page: &PageContext) {
+    let session = page.session.clone();
+    use_effect_with(page.session.clone(), |_| move || session.hold_clock(false));
+}
+
 /// Returns the figure in the run's link, and a callback that replaces it.
 #[hook]
 pub fn use_figure(view: &IdentityRc<RunView>) -> (Figure, Callback<Figure>) {
     let session = use_page_context().session;
     let linked = use_memo(view.link.clone(), |link| Figure::of_link(link));
     // A change applies at once, because the next click may come before the engine's answer.
-    let figure = use_state_eq(|| (*linked).clone());
-    use_effect_with(linked, {
-        let figure = figure.setter();
-        move |linked| figure.set((**linked).clone())
-    });
+    let figure = use_following_state((*linked).clone());
     let (set, view) = (figure.setter(), view.clone());
     let onchange = Callback::from(move |next: Figure| {
         let next = Figure { captions: view.notes.clone(), ..next };
@@ -439,12 +441,8 @@ fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>, shown: DiagramAx
     let is_forced = shown != **axis;
     let other = if shown.shows_all() { DiagramAxis::Causal } else { DiagramAxis::Order };
     let choice = |(value, word, about): (DiagramAxis, Phrase, Phrase)| {
-        toggle_chip(
-            word.say(language),
-            Some(about.say(language)),
-            shown == value,
-            on_set(axis, value),
-        )
+        let about = Some(about.say(language));
+        toggle_chip(word.say(language), about, shown == value, on_set(axis, value))
     };
     let all = [
         (DiagramAxis::Order, texts::AXIS_BY_STEP_LABEL, ABOUT_ORDER),
@@ -497,16 +495,14 @@ fn clock_toggles(
 }
 
 fn zoom_buttons(language: Language, scene: &DiagramCanvas) -> Html {
-    let tool = |icon: Html, word: Phrase, key_hint: &'static str, action: fn(&DiagramCanvas)| {
-        let scene = scene.clone();
-        let onclick = Callback::from(move |()| action(&scene));
+    let tool = |icon: Html, word: Phrase, key_hint: &'static str, onclick: Callback<()>| {
         html! { <IconButton {icon} label={word.say(language)} {key_hint} {onclick} /> }
     };
     html! {
         <div class="zooms">
-            { tool(icons::zoom_out(), ZOOM_OUT, "−", |scene| scene.zoom(1.0 / ZOOM_STEP)) }
-            { tool(icons::zoom_to_fit(), FIT, "0", DiagramCanvas::zoom_to_fit) }
-            { tool(icons::zoom_in(), ZOOM_IN, "+", |scene| scene.zoom(ZOOM_STEP)) }
+            { tool(icons::zoom_out(), ZOOM_OUT, "−", scene.on(|scene, ()| scene.zoom(1.0 / ZOOM_STEP))) }
+            { tool(icons::zoom_to_fit(), FIT, "0", scene.on(|scene, ()| scene.zoom_to_fit())) }
+            { tool(icons::zoom_in(), ZOOM_IN, "+", scene.on(|scene, ()| scene.zoom(ZOOM_STEP))) }
         </div>
     }
 }

@@ -1,7 +1,7 @@
 //! The game's row of actions.
 
 use super::GraphSearch;
-use crate::components::{action_button, action_row, icons};
+use crate::components::{action_button, action_row, icons, labelled, plain_button};
 use crate::context::PageContext;
 use crate::state::{GameAction, IdentityRc, PageState};
 use crate::texts;
@@ -52,17 +52,13 @@ pub fn game_buttons(page: &PageContext, state: &PageState, bugs: Html) -> Html {
     };
     let buttons = html! {
         <>
-            <button type="button" class="button action" disabled={!can_help} onclick={hint}>
-                { icons::help() }<span>{ say!(language, "Hint", "提示") }</span>
-            </button>
+            { plain_button("button action", labelled(icons::help(), &say!(language, "Hint", "提示")), can_help, hint) }
             { action_button(icons::theme(), visibility, hide) }
             if !state.shows_card() {
                 { action_button(icons::skip_to_start(), texts::START_OVER_LABEL.say(language).to_owned(), restart) }
             }
             { bugs }
-            <button type="button" class="button action primary" disabled={!can_help && !plays} onclick={play}>
-                { icon }<span>{ label }</span>
-            </button>
+            { plain_button("button action primary", labelled(icon, &label), can_help || plays, play) }
         </>
     };
     action_row(language, buttons)

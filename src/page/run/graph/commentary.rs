@@ -2,7 +2,7 @@
 
 use super::GameProps;
 use crate::components::sentence::{SentenceProps, Tone};
-use crate::components::{LinkField, icons};
+use crate::components::{LinkField, icons, subheading};
 use crate::context::use_page_context;
 use crate::glossary;
 use crate::platform::{location, storage};
@@ -58,15 +58,15 @@ pub fn GameCommentary(GameProps { view, game }: &GameProps) -> Html {
     let challenge = challenge(rounds, language).filter(|_| is_lost && rounds > 0);
     html! {
         <section class="game">
-            <h3>{ say!(language, "Rules", "规则") }</h3>
+            { subheading(&say!(language, "Rules", "规则")) }
             <ul class="plain game-rules">{ for RULES.map(rule) }</ul>
             if let Some(graph) = graph {
                 <div class="game-comment">
-                    <h3>{ title }</h3>
+                    { subheading(&title) }
                     <p>{ glossary::text(page, &text) }</p>
                     <a href={format!("?lesson={FLP_LESSON}&beat=6")}>{ say!(language, "Read the proof", "阅读证明") }</a>
                 </div>
-                <h3>{ say!(language, "Your run", "你的成绩") }</h3>
+                { subheading(&say!(language, "Your run", "你的成绩")) }
                 <dl class="game-score">
                     <dt>{ say!(language, "Moves", "手数") }</dt><dd>{ graph.move_count() }</dd>
                     <dt title={ROUND.say(language)}>{ say!(language, "Fair rounds without a decision", "没有决定的公平轮次") }</dt>
@@ -93,13 +93,7 @@ pub fn game_sentence(view: &RunView, game: &GameState, language: Language) -> Se
     let headline =
         say!(language, "{title} · Fair rounds: {rounds}", "{title} · 公平轮次：{rounds}");
     let tone = if is_lost { Tone::Open } else { Tone::Watching };
-    SentenceProps {
-        tone,
-        headline: headline.into(),
-        text: text.into(),
-        is_stacked: true,
-        ..SentenceProps::default()
-    }
+    SentenceProps { is_stacked: true, ..SentenceProps::new(tone, headline, text) }
 }
 
 /// The line below the graph: the hint if one was asked for, or else what the user can do.

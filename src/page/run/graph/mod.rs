@@ -4,8 +4,9 @@ mod actions;
 mod commentary;
 
 pub use actions::{game_actions, game_buttons};
-pub use commentary::{GameCommentary, game_sentence, game_status};
+pub use commentary::{GameCommentary, game_sentence};
 
+use self::commentary::game_status;
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
@@ -101,10 +102,10 @@ fn Graph(GameProps { view, game }: &GameProps) -> Html {
     let page = use_page_context();
     let language = page.language;
     let room = use_node_ref();
-    let Size { width, height } = use_element_size(&room);
-    let fit = (width / SIMPLE_SIZE.width).min(height / SIMPLE_SIZE.height);
+    let shown = use_element_size(&room);
+    let fit = SIMPLE_SIZE.zoom_into(shown);
     let scale = if page.session.state().shows_card() { fit.clamp(1.0, MAX_SCALE) } else { 1.0 };
-    let size = Size::new(width / scale, height / scale);
+    let size = Size::new(shown.width / scale, shown.height / scale);
     // A move removes its own button, so the focus passes to the first move of the next graph.
     let passes_focus = use_mut_ref(|| false);
     use_effect_with(game.graph.clone(), {
@@ -113,11 +114,8 @@ fn Graph(GameProps { view, game }: &GameProps) -> Html {
             let is_final = graph.as_ref().is_none_or(|it| !it.is_searching);
             if *passes_focus.borrow() && focus::is_focus_lost() {
                 let has_moves = browser::has_element(".graph-move");
-                focus::focus(if has_moves {
-                    ".graph-move"
-                } else {
-                    ".graph-node:nth-last-child(2)"
-                });
+                let next = if has_moves { ".graph-move" } else { ".graph-node:nth-last-child(2)" };
+                focus::focus(next);
             }
             *passes_focus.borrow_mut() &= !is_final;
         }

@@ -1,12 +1,12 @@
 //! The forms that the row of actions opens: a request, a process to crash, a partition.
 
-use super::MenuProps;
+use super::MenuContext;
 use super::forms::{FormProps, process_choice};
 use super::network::{PartitionForm, heal};
 use super::process::{accepted_inputs, inputs};
-use crate::components::text_button;
+use crate::components::{name_chip, text_button};
 use crate::context::{PageContext, use_page_context};
-use crate::state::{ActionRejectionReasons, IdentityRc, LayoutAction};
+use crate::state::{IdentityRc, LayoutAction};
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
@@ -51,30 +51,23 @@ pub fn RequestForm(props: &FormProps) -> Html {
     let Some(id) = chosen.or_else(|| Some(request_targets(view).next()?.id)) else {
         return html! { <p class="menu-about">{ ALL_DOWN.say(page.language) }</p> };
     };
-    let menu = MenuProps::for_form(view, id, ActionRejectionReasons::new(), &props.ondone);
+    let menu = MenuContext::new(page, view, &props.ondone);
     let targets: Vec<u32> = request_targets(view).map(|process| process.id).collect();
     html! {
         <>
             { process_choice(AT_PROCESS.say(page.language), view, (None, &targets), Some(id), chosen.setter()) }
-            { inputs(page, &menu, id, &view.inputs) }
+            { inputs(&menu, id, &view.inputs) }
         </>
     }
 }
 
-/// Returns a callback that applies an action and then calls `ondone`.
-fn apply_then(page: &PageContext, ondone: &Callback<()>) -> Callback<Action> {
-    let session = page.session.clone();
-    ondone.reform(move |action| session.apply_actions(&[action]))
-}
-
 /// Renders a button for each running process, which crashes it.
-pub fn crash_form(page: &PageContext, view: &RunView, ondone: &Callback<()>) -> Html {
+pub fn crash_form(page: &PageContext, view: &IdentityRc<RunView>, ondone: &Callback<()>) -> Html {
     let language = page.language;
-    let apply = apply_then(page, ondone);
+    let apply = MenuContext::new(page, view, ondone).on_action();
     let button = |process: &ProcessView| {
         let id = ProcessId(process.id);
-        let onclick = apply.reform(move |_: MouseEvent| Action::Crash(id));
-        html! { <button type="button" class="chip" translate="no" {onclick}>{ &process.name }</button> }
+        name_chip(&process.name, apply.reform(move |_| Action::Crash(id)))
     };
     let running = || view.processes.iter().filter(|process| !process.status.is_down());
     let about = if running().next().is_some() { WHICH_CRASHES } else { ALL_DOWN };
@@ -92,7 +85,7 @@ pub fn partition_form(
     view: &IdentityRc<RunView>,
     ondone: &Callback<()>,
 ) -> Html {
-    let doing = apply_then(page, ondone);
+    let menu = MenuContext::new(page, view, ondone);
     let session = page.session.clone();
     let ondraw = ondone.reform(move |_: MouseEvent| {
         session.dispatch(LayoutAction::ShowPanel(ViewKind::Network));
@@ -101,11 +94,11 @@ pub fn partition_form(
     html! {
         <>
             <p class="menu-about">{ WHICH_SIDE.say(page.language) }</p>
-            <PartitionForm view={view.clone()} doing={doing.clone()} />
+            <PartitionForm view={view.clone()} doing={menu.on_action()} />
             <div class="buttons rest">
                 { text_button("button", DRAW.say(page.language), ondraw) }
             </div>
-            { heal(page, view, &doing) }
+            { heal(&menu) }
         </>
     }
 }

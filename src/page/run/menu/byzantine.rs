@@ -1,13 +1,13 @@
 //! The menu sections for Byzantine faults: making a process Byzantine, forging its messages and
 //! replaying old ones.
 
-use super::forms::{ChoiceForm, NumberForm};
-use super::{MenuProps, group};
+use super::forms::{ChoiceForm, NumberForm, select_field};
+use super::{MenuContext, group};
 use crate::components::{
-    CheckedProcesses, ValueBadge, choice_chip, field_value, icons, process_checkbox, select_option,
-    text_button,
+    CheckedProcesses, choice_chip, field_value, hidden_span, icons, optional_badge,
+    process_checkbox, quiet_line, quiet_span, select_option, text_button,
 };
-use crate::context::{PageContext, use_page_context};
+use crate::context::use_page_context;
 use crate::state::{ActionRejectionReasons, IdentityRc};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
@@ -54,30 +54,23 @@ fn byzantine_intervention(group: &[u32], behaviour: &str) -> Action {
 }
 
 /// The sections of a process's menu that make it Byzantine and replay messages that it has seen.
-pub fn render_byzantine_sections(
-    page: &PageContext,
-    props: &MenuProps,
-    process: &ProcessView,
-) -> Html {
-    if props.view.behaviours.is_empty() {
+pub fn render_byzantine_sections(menu: &MenuContext, process: &ProcessView) -> Html {
+    if menu.view.behaviours.is_empty() {
         return html! {};
     }
     let title = if process.is_byzantine { CHANGE_BEHAVIOUR } else { MAKE_BYZANTINE };
-    let turning = html! { <BehaviourForm menu={props.clone()} id={process.id} /> };
+    let turning = html! { <BehaviourForm menu={menu.clone()} id={process.id} /> };
     html! {
         <>
-            { group(title.say(page.language).to_owned(), turning) }
-            if !process.seen.is_empty() {
-                { group(REPLAY.say(page.language).to_owned(),
-                    html! { <ReplayForm menu={props.clone()} id={process.id} /> }) }
-            }
+            { group(title.say(menu.language), turning) }
+            if !process.seen.is_empty() { { group(REPLAY.say(menu.language), replay_form(menu, process)) } }
         </>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct ByzantineFormProps {
-    menu: MenuProps,
+struct BehaviourFormProps {
+    menu: MenuContext,
     id: u32,
     /// True if only the main behaviours are listed at first.
     #[prop_or_default]
@@ -110,7 +103,7 @@ pub fn MakeByzantine(MakeByzantineProps { view, refusals, ondone }: &MakeByzanti
         let label = role.map(|role| say!(language, "{name}, {role}", "{name}（{role}）"));
         choice_chip(label.as_ref().unwrap_or(name), &chosen, id)
     };
-    let menu = MenuProps::for_form(view, *chosen, refusals.clone(), ondone);
+    let menu = MenuContext { refusals: refusals.clone(), ..MenuContext::new(page, view, ondone) };
     let count = view.processes.iter().filter(|process| is_replica(view, process.id)).count();
     html! {
         <>
@@ -129,12 +122,9 @@ pub fn MakeByzantine(MakeByzantineProps { view, refusals, ondone }: &MakeByzanti
 
 /// Selects a Byzantine behaviour for a process and, optionally, for processes that collude with it.
 #[component]
-fn BehaviourForm(props: &ByzantineFormProps) -> Html {
-    let page = &use_page_context();
-    let menu = &props.menu;
-    let id = props.id;
-    let language = page.language;
-    let view = &menu.view;
+fn BehaviourForm(props: &BehaviourFormProps) -> Html {
+    let (menu, id) = (&props.menu, props.id);
+    let (view, language) = (&menu.view, menu.language);
     let accomplices = use_state_eq(CheckedProcesses::default);
     // Clients collude only with clients, and replicas only with replicas.
     let ids = view.processes.iter().map(|process| process.id);
@@ -145,7 +135,7 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
     let rank = |name: &str| view.actions.behaviours.iter().position(|(known, _)| known == name);
     let behaviour = |(name, title): &(String, String)| {
         let is_now = now.as_ref().is_some_and(|(now, _)| now == name);
-        let onclick = menu.on_apply(page, vec![byzantine_intervention(&all, name)]);
+        let onclick = menu.on_apply(vec![byzantine_intervention(&all, name)]);
         let about = rank(name).map(|rank| &view.actions.behaviours[rank].1);
         let about_id = about.map(|_| format!("about-{name}"));
         html! {
@@ -171,8 +161,8 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
     };
     let ticks = html! {
         <div class="ticks" role="group" aria-label={ACCOMPLICES.say(language)}>
-            <span class="quiet">{ ACCOMPLICES.say(language) }</span>
-            { for others.map(|other| process_checkbox(&accomplices, other, &menu.name(other))) }
+            { quiet_span(ACCOMPLICES.say(language)) }
+            { for others.map(|other| process_checkbox(&accomplices, other, &menu.view.name(other))) }
         </div>
     };
     let impossible =
@@ -187,7 +177,7 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
             if !props.folds { { ticks.clone() } }
             { list(main) }
             if !rest.is_empty() {
-                { group(MORE_BEHAVIOURS.say(language).to_owned(), html! { <>{ ticks }{ list(rest) }</> }) }
+                { group(MORE_BEHAVIOURS.say(language), html! { <>{ ticks }{ list(rest) }</> }) }
             }
         </>
     }
@@ -225,41 +215,31 @@ fn warning(view: &RunView, group: &[u32], language: Language) -> Option<String> 
 }
 
 /// A form that replays a message that the Byzantine process has seen to a chosen receiver.
-#[component]
-fn ReplayForm(props: &ByzantineFormProps) -> Html {
-    let page = &use_page_context();
-    let menu = &props.menu;
-    let id = props.id;
-    let language = page.language;
-    let view = &menu.view;
-    let message = use_node_ref();
-    let receiver = use_node_ref();
+fn replay_form(menu: &MenuContext, process: &ProcessView) -> Html {
+    let (view, language) = (&menu.view, menu.language);
+    let (message, receiver) = (NodeRef::default(), NodeRef::default());
     let (message_field, receiver_field) = (message.clone(), receiver.clone());
-    let onclick = page.session.callback(move |session| {
+    let onclick = menu.session.callback(move |session| {
         let message = MessageId::parse(&field_value(&message_field));
         if let (Some(message), Ok(receiver)) = (message, field_value(&receiver_field).parse()) {
             session.apply_actions(&[Action::Replay(message, ProcessId(receiver))]);
         }
     });
-    let Some(process) = view.processes.get(id as usize) else { return html! {} };
+
     let old = |one: &ReplayableMessage| {
         let text =
-            format!("{} {} ({} → {})", one.title, one.text, menu.name(one.from), menu.name(one.to));
+            format!("{} {} ({} → {})", one.title, one.text, view.name(one.from), view.name(one.to));
         select_option(&one.id, &text, false)
     };
-    let others = view.processes.iter().filter(|other| other.id != id);
+    let others = view.processes.iter().filter(|other| other.id != process.id);
+    let receivers = others.map(|other| select_option(other.id, &other.name, false)).collect();
     html! {
         <div class="ask replay">
             <label>
-                <span class="hidden">{ OLD.say(language) }</span>
+                { hidden_span(OLD.say(language)) }
                 <select ref={message}>{ for process.seen.iter().rev().map(old) }</select>
             </label>
-            <label>
-                <span>{ REPLAY_TO.say(language) }</span>
-                <select ref={receiver}>
-                    { for others.map(|other| select_option(other.id, &other.name, false)) }
-                </select>
-            </label>
+            { select_field(REPLAY_TO.say(language), receiver, receivers) }
             { text_button("button", SEND.say(language), onclick) }
         </div>
     }
@@ -267,26 +247,19 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
 
 /// Renders the menu section for a message from a Byzantine sender: the fields that can be forged,
 /// and those that a signature protects.
-pub fn render_forgery_section(
-    page: &PageContext,
-    view: &RunView,
-    message: &MessageView,
-    ondone: &Callback<()>,
-) -> Html {
+pub fn render_forgery_section(menu: &MenuContext, message: &MessageView) -> Html {
     if message.parts.is_empty() {
         return html! {};
     }
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
-    let language = page.language;
+    let (view, language) = (&menu.view, menu.language);
     let (sealed, free): (Vec<&ForgeableField>, Vec<&ForgeableField>) =
         message.parts.iter().partition(|part| part.sealed.is_some());
     let sender = view.name(message.from);
     let part = |part: &&ForgeableField| {
         let name = part.name.clone();
-        let session = page.session.clone();
-        let on_submit = ondone.reform(move |value: i64| {
-            session.apply_actions(&[Action::Forge(id, name.clone(), value as u32)])
-        });
+        let forge = move |value: i64| Action::Forge(id, name.clone(), value as u32);
+        let on_submit = menu.on_action().reform(forge);
         let (key, label, word) = (part.name.clone(), part.title.clone(), FORGE.say(language));
         let value = part.proposed.or(part.value).unwrap_or_default();
 
@@ -317,11 +290,11 @@ pub fn render_forgery_section(
     html! {
         <div class="forge">
             <h3>
-                if let Some(value) = message.mark { <ValueBadge {value} /> }
+                { optional_badge(message.mark) }
                 { forged_by(&sender, language) }
             </h3>
             { for free.iter().map(part) }
-            <p class="quiet">{ EACH.say(language) }</p>
+            { quiet_line(EACH.say(language)) }
             if !sealed.is_empty() {
                 <h4>{ CANNOT.say(language) }</h4>
                 <ul class="plain seals">{ for seals.iter().map(seal) }</ul>

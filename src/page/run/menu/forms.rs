@@ -1,7 +1,8 @@
 //! The forms in which a menu asks for the argument of an action.
 
 use crate::components::{
-    name_option, on_form_submit, on_submit, on_text, select_option, text_button, use_field_value,
+    labelled_field, name_option, on_form_submit, on_submit, on_text, select_option, text_button,
+    use_field_value,
 };
 use crate::state::IdentityRc;
 use bivalent_wire::RunView;
@@ -25,37 +26,25 @@ pub struct NumberFormProps {
 #[component]
 pub fn NumberForm(props: &NumberFormProps) -> Html {
     let field = use_field_value(props.value.to_string());
-    let number = |field: &NodeRef| {
-        let field = field.cast::<HtmlInputElement>()?;
-        field.report_validity().then(|| field.value_as_number() as i64)
-    };
     let press = |on_submit: &Callback<i64>| {
-        let field = field.clone();
-        let on_submit = on_submit.clone();
-        move || {
-            if let Some(number) = number(&field) {
-                on_submit.emit(number);
+        let (field, on_submit) = (field.clone(), on_submit.clone());
+        Callback::from(move |()| {
+            if let Some(field) = field.cast::<HtmlInputElement>()
+                && field.report_validity()
+            {
+                on_submit.emit(field.value_as_number() as i64);
             }
-        }
+        })
     };
-    let first = props.buttons.first().map(|(_, on_submit)| press(on_submit));
-    let onsubmit = on_submit(move || {
-        if let Some(first) = &first {
-            first();
-        }
-    });
+    let first = props.buttons.first().map_or_default(|(_, on_submit)| press(on_submit));
+    let onsubmit = on_submit(move || first.emit(()));
     let button = |(word, on_submit): &(AttrValue, Callback<i64>)| {
-        let press = press(on_submit);
-        text_button("button", word, Callback::from(move |_| press()))
+        text_button("button", word, press(on_submit).reform(|_| ()))
     };
     html! {
         <form class="ask" {onsubmit}>
             { for props.buttons.iter().map(button) }
-            <label>
-                <span>{ &props.label }</span>
-                <input ref={field.clone()} type="number" min={props.low.to_string()}
-                    max={props.high.to_string()} required=true />
-            </label>
+            { number_field(&props.label, field.clone(), props.low, props.high) }
         </form>
     }
 }
@@ -89,12 +78,20 @@ pub fn ChoiceForm(props: &ChoiceFormProps) -> Html {
     html! {
         <form class="ask" {onsubmit}>
             <button class="button">{ &props.word }</button>
-            <label>
-                <span>{ &props.label }</span>
-                <select ref={choice}>{ for props.options.iter().map(option) }</select>
-            </label>
+            { select_field(&props.label, choice, props.options.iter().map(option).collect()) }
         </form>
     }
+}
+
+/// Renders a labelled field that requires a number from `low` to `high`.
+pub fn number_field(label: &str, field: NodeRef, low: i64, high: i64) -> Html {
+    let (min, max) = (low.to_string(), high.to_string());
+    labelled_field(label, html! { <input ref={field} type="number" {min} {max} required=true /> })
+}
+
+/// Renders a labelled drop-down list.
+pub fn select_field(label: &str, field: NodeRef, options: Html) -> Html {
+    labelled_field(label, html! { <select ref={field}>{ options }</select> })
 }
 
 /// Renders a labelled choice of one process. `first` is an option that precedes the processes.
@@ -108,14 +105,8 @@ pub fn process_choice(
     let onchange = on_text(move |value| chosen.set(value.parse().ok()));
     let options = processes.iter().map(|p| name_option(*p, &view.name(*p), Some(*p) == shown));
 
-    html! {
-        <div class="ask">
-            <label>
-                <span>{ label }</span>
-                <select {onchange}>{ for first.into_iter().chain(options) }</select>
-            </label>
-        </div>
-    }
+    let select = html! { <select {onchange}>{ for first.into_iter().chain(options) }</select> };
+    html! { <div class="ask">{ labelled_field(label, select) }</div> }
 }
 
 /// The properties of a form that the row of actions opens.

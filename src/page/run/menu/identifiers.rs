@@ -1,8 +1,11 @@
 //! The forms of a small overlay: requests with a key, joins, and the menu of an identifier.
 
+use super::MenuContext;
 use super::forms::{FormProps, process_choice};
-use crate::components::{field_value, select_option, use_field_value};
-use crate::context::{PageContext, use_page_context};
+use crate::components::{
+    alert_line, field_value, name_chip, select_option, text_button, use_field_value,
+};
+use crate::context::use_page_context;
 use crate::platform::timers;
 use crate::state::{IdentityRc, Selection};
 use bivalent_wire::intervention::{Action, ProcessId};
@@ -33,16 +36,13 @@ pub fn current_node(view: &RunView, space: &IdSpaceView, selected: Option<&Selec
     }
 }
 
-/// Returns the label and the callback of a button that sends a request with a key to node `p`.
-pub fn key_request(
-    page: &PageContext,
-    format: IdFormat,
-    p: u32,
-    input: &InputView,
-    ondone: &Callback<()>,
-) -> (String, Callback<u32>) {
-    let (session, name) = (page.session.clone(), input.name.clone());
-    let request = ondone.reform(move |key| {
+/// The label of a button, and the callback that receives the key.
+type KeyButton = (String, Callback<u32>);
+
+/// Returns a button that sends a request with a key to node `p`.
+pub fn key_request(menu: &MenuContext, format: IdFormat, p: u32, input: &InputView) -> KeyButton {
+    let (session, name) = (menu.session.clone(), input.name.clone());
+    let request = menu.ondone.reform(move |key| {
         let text = format!("{name}.{}", format.write(key));
         session.apply_actions(&[Action::Input(ProcessId(p), text)]);
         session.play_to_answer();
@@ -59,8 +59,8 @@ pub struct KeyFormProps {
     /// The stored keys, whose names may be typed instead.
     #[prop_or_default]
     pub keys: Vec<StoredKey>,
-    /// The buttons, each with a label and a callback that receives the key. Enter triggers the first.
-    pub buttons: Vec<(String, Callback<u32>)>,
+    /// Enter triggers the first button.
+    pub buttons: Vec<KeyButton>,
 }
 
 /// A field for a key or an identifier in the overlay's base.
@@ -88,9 +88,8 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
     };
     let first = props.buttons.first().map_or_default(|(_, onkey)| submit(onkey));
     let onsubmit = first.reform(|event: SubmitEvent| event.prevent_default());
-    let button = |(label, onkey): &(String, Callback<u32>)| {
-        html! { <button type="button" class="button" onclick={submit(onkey).reform(|_| ())}>{ label }</button> }
-    };
+    let button =
+        |(label, onkey): &KeyButton| text_button("button", label, submit(onkey).reform(|_| ()));
     let (low, high, radix) = (format.write(0), format.write(format.last()), format.radix);
     let error = match radix {
         10 => say!(
@@ -113,7 +112,7 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
                     autocapitalize="off" spellcheck="false" aria-invalid={is_invalid.then_some("true")} />
             </label>
             { for props.buttons.iter().map(button) }
-            if *is_invalid { <p class="warning" role="alert">{ error }</p> }
+            if *is_invalid { { alert_line(&error) } }
         </form>
     }
 }
@@ -141,9 +140,10 @@ pub fn LookupForm(props: &LookupFormProps) -> Html {
     let Some(origin) = origin.or(members.first().copied()) else {
         return html! { <p class="menu-about">{ say!(language, "No member is running.", "没有正在运行的成员。") }</p> };
     };
+    let menu = &MenuContext::new(page, view, &props.ondone);
     let inputs = view.inputs.iter().filter(|input| input.is_key);
     let buttons: Vec<_> =
-        inputs.map(|input| key_request(page, space.format, origin, input, &props.ondone)).collect();
+        inputs.map(|input| key_request(menu, space.format, origin, input)).collect();
     html! {
         <>
             { process_choice(&say!(language, "From node", "发起节点"), view, (None, &members), Some(origin), chosen.setter()) }
@@ -153,21 +153,15 @@ pub fn LookupForm(props: &LookupFormProps) -> Html {
 }
 
 /// Returns a callback that makes the node with an identifier join, and adds it first if necessary.
-fn on_join(
-    page: &PageContext,
-    view: &RunView,
-    space: &IdSpaceView,
-    contact: Option<u32>,
-    ondone: &Callback<()>,
-) -> Callback<u32> {
-    let (session, format) = (page.session.clone(), space.format);
+fn on_join(menu: &MenuContext, space: &IdSpaceView, contact: Option<u32>) -> Callback<u32> {
+    let (session, format) = (menu.session.clone(), space.format);
     let outside = |(p, node): (u32, &PeerView)| (!node.is_member).then_some((node.id, p));
     let waiting: Vec<(u32, u32)> = (0..).zip(&space.nodes).filter_map(outside).collect();
     // A routed join starts across the ring. From the nearest node, there would be no route to see.
     let members =
-        running_nodes(view, space, true).into_iter().filter(|_| space.digit_bits.is_some());
+        running_nodes(&menu.view, space, true).into_iter().filter(|_| space.digit_bits.is_some());
     let contacts: Vec<(u32, u32)> = members.map(|p| (space.nodes[p as usize].id, p)).collect();
-    ondone.reform(move |id| {
+    menu.ondone.reform(move |id| {
         let far_side = format.after(id, format.last() / 3);
         let distant = contacts.iter().min_by_key(|(other, _)| format.distance(far_side, *other));
         let contact = contact.or(distant.map(|(_, p)| *p));
@@ -204,11 +198,11 @@ pub fn JoinForm(FormProps { view, ondone }: &FormProps) -> Html {
     let usual = select_option("", &usual, contact.is_none());
     let members = running_nodes(view, space, true);
 
-    let onjoin = on_join(page, view, space, contact, ondone);
+    let onjoin = on_join(&MenuContext::new(page, view, ondone), space, contact);
     let waiting = running_nodes(view, space, false);
     let button = |p: &u32| {
         let id = space.nodes[*p as usize].id;
-        html! { <button type="button" class="chip" onclick={onjoin.reform(move |_| id)} translate="no">{ view.name(*p) }</button> }
+        name_chip(&view.name(*p), onjoin.reform(move |_| id))
     };
     let buttons = vec![(say!(language, "Join", "加入"), onjoin.clone())];
     html! {
@@ -226,28 +220,21 @@ pub fn JoinForm(FormProps { view, ondone }: &FormProps) -> Html {
 }
 
 /// Returns the title and the content of the menu of an identifier on the ring.
-pub(super) fn key_menu(
-    page: &PageContext,
-    view: &IdentityRc<RunView>,
-    space: &IdSpaceView,
-    key: u32,
-    ondone: Callback<()>,
-) -> (String, Html) {
-    let language = page.language;
+pub(super) fn key_menu(menu: &MenuContext, space: &IdSpaceView, key: u32) -> (String, Html) {
+    let (view, language) = (&menu.view, menu.language);
     let is_free = !space.nodes.iter().any(|node| node.id == key && node.is_member);
     let can_join = is_free && view.inputs.iter().any(|input| input.name == JOIN);
-    let onclick = on_join(page, view, space, None, &ondone).reform(move |_: MouseEvent| key);
+    let onclick = on_join(menu, space, None).reform(move |_: MouseEvent| key);
     let digits = space.format.write(key);
+    let join = say!(
+        language,
+        "Join here, as a node with identifier {digits}",
+        "以标识符 {digits} 在此加入"
+    );
     let content = html! {
         <>
-            <LookupForm view={view.clone()} sought={Some(key)} {ondone} />
-            if can_join {
-                <div class="buttons rest">
-                    <button type="button" class="button" {onclick}>
-                        { say!(language, "Join here, as a node with identifier {digits}", "以标识符 {digits} 在此加入") }
-                    </button>
-                </div>
-            }
+            <LookupForm view={view.clone()} sought={Some(key)} ondone={menu.ondone.clone()} />
+            if can_join { <div class="buttons rest">{ text_button("button", &join, onclick) }</div> }
         </>
     };
     (say!(language, "Identifier {digits}", "标识符 {digits}"), content)

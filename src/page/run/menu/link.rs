@@ -1,9 +1,8 @@
 //! The context menu of the network link between two processes, for both directions.
 
-use super::{MenuProps, close_menu, refusable_button};
-use crate::components::{on_submit, use_field_value};
-use crate::context::{PageContext, use_page_context};
-use crate::state::Selection;
+use super::forms::number_field;
+use super::{MenuContext, refusable_button, settings_group};
+use crate::components::{labelled_field, on_submit, use_field_value};
 use bivalent_draw::describe_link_quality;
 use bivalent_wire::intervention::{Action, LinkQuality, ProcessId, Time};
 use bivalent_wire::phrase;
@@ -36,43 +35,43 @@ pub fn actions_to_validate(a: u32, b: u32) -> Vec<Action> {
 
 /// Renders the menu of the network link between `a` and `b`: both directions together, then each
 /// separately.
-pub fn render_link_menu(page: &PageContext, props: &MenuProps, a: u32, b: u32) -> Html {
+pub fn render_link_menu(menu: &MenuContext, a: u32, b: u32) -> Html {
     let both = |word: Phrase, action: fn(ProcessId, ProcessId) -> Action, was_cut: bool| {
         let act = |(from, to)| action(ProcessId(from), ProcessId(to));
         // The engine's refusals arrive later than a quick click.
-        let changes = |link: &(u32, u32)| props.view.cuts.contains(link) == was_cut;
+        let changes = |link: &(u32, u32)| menu.view.cuts.contains(link) == was_cut;
         let acts = [(a, b), (b, a)].into_iter().filter(changes).map(act);
-        let possible: Vec<_> = acts.filter(|act| props.refusal(act).is_none()).collect();
-        let onclick = (!possible.is_empty()).then(|| props.on_apply(page, possible));
-        let reason = props.refusal(&act((a, b))).unwrap_or_default();
-        refusable_button(word.say(page.language), onclick, reason)
+        let possible: Vec<_> = acts.filter(|act| menu.refusal(act).is_none()).collect();
+        let onclick = (!possible.is_empty()).then(|| menu.on_apply(possible));
+        let reason = menu.refusal(&act((a, b))).unwrap_or_default();
+        refusable_button(word.say(menu.language), onclick, reason)
     };
     html! {
         <>
             <div class="buttons">{ both(CUT_BOTH, Action::Cut, false) }{ both(HEAL_BOTH, Action::Heal, true) }</div>
-            { one_way(page, props, a, b) }
-            { one_way(page, props, b, a) }
+            { one_way(menu, a, b) }
+            { one_way(menu, b, a) }
         </>
     }
 }
 
-fn one_way(page: &PageContext, props: &MenuProps, from: u32, to: u32) -> Html {
-    let language = page.language;
-    let quality = quality(&props.view, from, to);
-    let cut = props.view.cuts.contains(&(from, to));
+fn one_way(menu: &MenuContext, from: u32, to: u32) -> Html {
+    let language = menu.language;
+    let quality = quality(&menu.view, from, to);
+    let cut = menu.view.cuts.contains(&(from, to));
     let (word, act) = match cut {
         true => (HEAL, Action::Heal(ProcessId(from), ProcessId(to))),
         false => (CUT, Action::Cut(ProcessId(from), ProcessId(to))),
     };
-    let title = format!("{} → {}", props.name(from), props.name(to));
+    let title = format!("{} → {}", menu.view.name(from), menu.view.name(to));
     let state = describe_link_quality(language, &quality);
-    html! {
-        <details class="group">
-            <summary>{ title }{ " " }<span class="quiet">{ state }</span></summary>
-            <div class="buttons">{ refusable_button(word.say(language), Some(props.on_apply(page, vec![act])), "") }</div>
-            <LinkQualityForm {quality} link={Some((from, to))} thing={props.thing.clone()} />
-        </details>
-    }
+    let content = html! {
+        <>
+            <div class="buttons">{ refusable_button(word.say(language), Some(menu.on_apply(vec![act])), "") }</div>
+            <LinkQualityForm menu={menu.clone()} {quality} link={Some((from, to))} />
+        </>
+    };
+    settings_group(&title, Some(&state), content)
 }
 
 fn quality(view: &RunView, from: u32, to: u32) -> LinkQualityView {
@@ -86,15 +85,14 @@ pub struct LinkQualityFormProps {
     pub quality: LinkQualityView,
     /// The sender and receiver of the network link, or `None` for all network links.
     pub link: Option<(u32, u32)>,
-    /// The item that the menu was opened for, which gets the focus when the menu closes.
-    pub thing: Selection,
+    pub menu: MenuContext,
 }
 
 /// A form for the loss, duplication and reordering probabilities and the extra delay of one network
 /// link or all of them.
 #[component]
 pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
-    let page = &use_page_context();
+    let menu = &props.menu;
     let LinkQualityView { loss, duplicate, reorder, slow } = props.quality;
     let fields = [
         use_field_value(percent(loss)),
@@ -102,42 +100,37 @@ pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
         use_field_value(percent(reorder)),
         use_field_value(slow.to_string()),
     ];
-    let (session, thing, typed) = (page.session.clone(), props.thing.clone(), fields.clone());
+    let (session, ondone, typed) = (menu.session.clone(), menu.ondone.clone(), fields.clone());
     let LinkQualityFormProps { link, quality, .. } = *props;
     let onsubmit = on_submit(move || {
         let acts = quality_interventions(link, quality, read(&typed));
         if !acts.is_empty() {
             session.apply_actions(&acts);
         }
-        close_menu(&session, &thing);
+        ondone.emit(());
     });
     let [loss, duplicate, reorder, slow] = fields;
-    let language = page.language;
+    let language = menu.language;
     let chance = |field: NodeRef, word: Phrase| {
-        html! {
-            <label><span>{ word.say(language) }</span>
-                <input ref={field} type="number" min="0" max="100" step="0.1" required=true />
-            </label>
-        }
+        let input = html! { <input ref={field} type="number" min="0" max="100" step="0.1" required=true /> };
+        labelled_field(word.say(language), input)
     };
     html! {
-        <form class="quality" {onsubmit} aria-label={form_name(page, props.link)}>
+        <form class="quality" {onsubmit} aria-label={form_name(menu, props.link)}>
             { chance(loss, LOSS) }
             { chance(duplicate, DUPLICATE) }
             { chance(reorder, REORDER) }
-            <label><span>{ SLOW.say(language) }</span>
-                <input ref={slow} type="number" min="0" max={MAX_DELAY_MS.to_string()} required=true />
-            </label>
+            { number_field(SLOW.say(language), slow, 0, MAX_DELAY_MS.into()) }
             <button class="button">{ SET.say(language) }</button>
         </form>
     }
 }
 
-fn form_name(page: &PageContext, link: Option<(u32, u32)>) -> String {
-    let language = page.language;
+fn form_name(menu: &MenuContext, link: Option<(u32, u32)>) -> String {
+    let language = menu.language;
     match link {
         Some((from, to)) => {
-            let [from, to] = [from, to].map(|id| page.session.process_name(id));
+            let [from, to] = [from, to].map(|id| menu.view.name(id));
             say!(language, "Quality from {from} to {to}", "从 {from} 到 {to} 的质量")
         }
         None => say!(language, "Quality of all links", "所有链路的质量"),
@@ -146,11 +139,8 @@ fn form_name(page: &PageContext, link: Option<(u32, u32)>) -> String {
 
 fn read([loss, duplicate, reorder, slow]: &[NodeRef; 4]) -> LinkQualityView {
     let number = |field: &NodeRef| {
-        let field = field.cast::<HtmlInputElement>();
-        field
-            .map(|field| field.value_as_number())
-            .filter(|number| number.is_finite())
-            .unwrap_or(0.0)
+        let number = field.cast().map(|field: HtmlInputElement| field.value_as_number());
+        number.filter(|number| number.is_finite()).unwrap_or(0.0)
     };
     let chance = |field: &NodeRef| (number(field) * 10.0).round().clamp(0.0, 1000.0) as u16;
     LinkQualityView {

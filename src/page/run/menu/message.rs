@@ -1,9 +1,8 @@
 //! The context menu of a message.
 
 use super::forms::NumberForm;
-use super::{MORE, MenuItem, MenuProps, byzantine, group, menu_button};
-use crate::components::ValueBadge;
-use crate::context::PageContext;
+use super::{MORE, MenuContext, MenuItem, byzantine, group, menu_button, menu_buttons};
+use crate::components::{optional_badge, subheading};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
 use bivalent_wire::MessageView;
@@ -48,13 +47,13 @@ pub fn menu_items(message: &MessageView) -> Vec<MenuItem> {
 
 /// Renders the menu of a message: the main actions on it and, under *More*, its sender and receiver,
 /// the other actions, and the other messages between the same processes.
-pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
+pub fn render_message_menu(menu: &MenuContext, message: &MessageView) -> Html {
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
-    let language = page.language;
-    let from = props.name(message.from);
-    let to = props.name(message.to);
+    let language = menu.language;
+    let from = menu.view.name(message.from);
+    let to = menu.view.name(message.to);
     let by = |action: fn(MessageId, Time) -> Action| {
-        props.on_apply_with(page, move |by| action(id, Time::millis(by as u64)))
+        menu.on_action().reform(move |by: i64| action(id, Time::millis(by as u64)))
     };
     let buttons = vec![
         (LATER.say(language).into(), by(Action::Delay)),
@@ -65,73 +64,73 @@ pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &Mess
     let more = html! {
         <>
             <p class="menu-about">
-                if let Some(value) = message.mark { <ValueBadge {value} /> }
+                { optional_badge(message.mark) }
                 { texts::describe_sender_and_receiver(language, &from, &to) }
             </p>
             <NumberForm label={BY.say(language)} low={1} high={MAX_DELAY_MS} value={20} {buttons} />
-            <div class="buttons">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
-            { same_link_messages(page, props, message) }
+            { menu_buttons("buttons", menu, rest) }
+            { same_link_messages(menu, message) }
         </>
     };
     html! {
         <>
             <div class="buttons">
-                { for main.iter().map(|one| menu_button(page, props, one)) }
-                { drop_other_copies(page, props, message) }
+                { for main.iter().map(|one| menu_button(menu, one)) }
+                { drop_other_copies(menu, message) }
             </div>
-            { byzantine::render_forgery_section(page, &props.view, message, &props.on_done(page)) }
-            { group(MORE.say(language).to_owned(), more) }
+            { byzantine::render_forgery_section(menu, message) }
+            { group(MORE.say(language), more) }
         </>
     }
 }
 
 /// Renders the workbench's button that lets a broadcast reach only the receiver of `message`.
-fn drop_other_copies(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
+fn drop_other_copies(menu: &MenuContext, message: &MessageView) -> Html {
     let is_copy = |other: &&MessageView| {
         let is_same_broadcast = (other.from, other.sent_step) == (message.from, message.sent_step);
         is_same_broadcast && other.kind == message.kind && other.to != message.to
     };
-    let copies = props.view.messages.iter().filter(is_copy);
+    let copies = menu.view.messages.iter().filter(is_copy);
     let drops: Vec<Action> =
         copies.filter_map(|copy| MessageId::parse(&copy.id)).map(Action::Drop).collect();
 
     // The view of a crowded network omits messages, which would then still arrive.
-    let is_complete = props.view.unlisted() == 0;
-    if drops.is_empty() || !is_complete || page.session.state().shows_card() {
+    let is_complete = menu.view.unlisted() == 0;
+    if drops.is_empty() || !is_complete || menu.session.state().shows_card() {
         return html! { <key="others"></> };
     }
 
-    let onclick = props.on_apply(page, drops);
+    let onclick = menu.on_apply(drops);
     html! {
         <button key="others" type="button" class="button" {onclick}>
-            <span>{ DROP_OTHERS.say(page.language) }</span>
+            <span>{ DROP_OTHERS.say(menu.language) }</span>
         </button>
     }
 }
 
 /// Lists the other messages with the same sender and receiver, since `message` may cover them in
 /// the drawing.
-fn same_link_messages(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
+fn same_link_messages(menu: &MenuContext, message: &MessageView) -> Html {
     let is_beside = |other: &&MessageView| {
         (other.from, other.to) == (message.from, message.to) && other.id != message.id
     };
-    let mut others = props.view.messages.iter().filter(is_beside).peekable();
+    let mut others = menu.view.messages.iter().filter(is_beside).peekable();
     if others.peek().is_none() {
         return html! {};
     }
     let choose = |other: &MessageView| {
         let thing = Selection::Message(other.id.clone());
-        let onclick = page.session.on_dispatch(SelectionAction::Switch(thing));
+        let onclick = menu.session.on_dispatch(SelectionAction::Switch(thing));
         html! {
             <button key={other.id.clone()} type="button" class="row" {onclick}>
-                if let Some(value) = other.mark { <ValueBadge {value} /> }
+                { optional_badge(other.mark) }
                 <span>{ format!("{} {}", other.title, other.text) }</span>
             </button>
         }
     };
     html! {
         <div class="beside">
-            <h3>{ SAME_LINK.say(page.language) }</h3>
+            { subheading(SAME_LINK.say(menu.language)) }
             { for others.map(choose) }
         </div>
     }

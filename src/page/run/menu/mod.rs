@@ -12,9 +12,8 @@ mod message;
 pub mod network;
 mod process;
 
-use self::network::NetworkForm;
 use super::shortcuts::actions_for_shortcut;
-use crate::components::{icons, sheet_head};
+use crate::components::{icons, quiet_span, sheet_head};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::{browser, focus, keys, media, scroll, timers};
 use crate::session::SessionHandle;
@@ -23,7 +22,8 @@ use bivalent_draw::{Point, Size, id_space_of};
 use bivalent_wire::RunView;
 use bivalent_wire::intervention::Action;
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
+use std::collections::BTreeMap;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -39,7 +39,7 @@ const TARGET_OFFSET: f64 = 48.0;
 /// The same distance for a menu that is a single row.
 const ROW_OFFSET: f64 = 22.0;
 
-#[derive(Clone, PartialEq, Properties)]
+#[derive(PartialEq, Properties)]
 pub struct MenuProps {
     pub view: IdentityRc<RunView>,
     /// For each user action checked: why it is currently impossible, if it is.
@@ -49,22 +49,24 @@ pub struct MenuProps {
     pub at: Point,
     /// The size of the menu's positioned parent, in pixels.
     pub room: Size,
-    /// Called after an action was applied, instead of closing the context menu.
-    #[prop_or_default]
-    pub ondone: Option<Callback<()>>,
 }
 
-impl MenuProps {
-    /// Returns the context of a form that acts on a process from outside its menu.
-    fn for_form(
-        view: &IdentityRc<RunView>,
-        id: u32,
-        refusals: ActionRejectionReasons,
-        ondone: &Callback<()>,
-    ) -> Self {
-        let thing = Selection::Process(id);
-        let ondone = Some(ondone.clone());
-        Self { view: view.clone(), refusals, thing, at: Point::ZERO, room: Size::ZERO, ondone }
+/// The context of a menu or a form that acts on the run.
+#[derive(Clone, PartialEq)]
+pub struct MenuContext {
+    session: SessionHandle,
+    language: Language,
+    view: IdentityRc<RunView>,
+    refusals: ActionRejectionReasons,
+    /// Closes the menu or the form. It is called after an action was applied.
+    ondone: Callback<()>,
+}
+
+impl MenuContext {
+    /// Creates a context that knows of no impossible action.
+    pub fn new(page: &PageContext, view: &IdentityRc<RunView>, ondone: &Callback<()>) -> Self {
+        let (session, view, ondone) = (page.session.clone(), view.clone(), ondone.clone());
+        Self { session, language: page.language, view, refusals: BTreeMap::new(), ondone }
     }
 
     /// Returns the reason why an action is currently impossible, if one is known.
@@ -72,33 +74,16 @@ impl MenuProps {
         self.refusals.get(&act.to_string())?.as_deref()
     }
 
-    fn name(&self, id: u32) -> String {
-        self.view.name(id)
-    }
-
-    /// Returns a callback that closes the menu.
-    fn on_done(&self, page: &PageContext) -> Callback<()> {
-        let thing = self.thing.clone();
-        self.ondone
-            .clone()
-            .unwrap_or_else(|| page.session.callback(move |session| close_menu(session, &thing)))
+    /// Returns a callback that applies its action to the run and closes the menu.
+    fn on_action(&self) -> Callback<Action> {
+        let session = self.session.clone();
+        self.ondone.reform(move |action| session.apply_actions(&[action]))
     }
 
     /// Returns a callback that applies the actions to the run and closes the menu.
-    fn on_apply<E: 'static>(&self, page: &PageContext, acts: Vec<Action>) -> Callback<E> {
-        let session = page.session.clone();
-        self.on_done(page).reform(move |_| session.apply_actions(&acts))
-    }
-
-    /// Returns a callback that builds an action from an entered number, applies it and closes the
-    /// menu.
-    fn on_apply_with(
-        &self,
-        page: &PageContext,
-        act: impl Fn(i64) -> Action + 'static,
-    ) -> Callback<i64> {
-        let session = page.session.clone();
-        self.on_done(page).reform(move |number| session.apply_actions(&[act(number)]))
+    fn on_apply<E: 'static>(&self, acts: Vec<Action>) -> Callback<E> {
+        let session = self.session.clone();
+        self.ondone.reform(move |_| session.apply_actions(&acts))
     }
 }
 
@@ -142,12 +127,8 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
         }
     };
     let putting = put.clone();
-    use_effect_with(
-        (props.at, props.room, props.thing.clone(), props.refusals.clone()),
-        move |_| {
-            putting();
-        },
-    );
+    let place = (props.at, props.room, props.thing.clone(), props.refusals.clone());
+    use_effect_with(place, move |_| putting());
     // Expanding a group makes the menu taller.
     let onclick = Callback::from(move |_: MouseEvent| {
         let put = put.clone();
@@ -169,21 +150,13 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
             }
         }
     });
-    let close = props.on_done(page);
-    let onkeydown = {
-        let page = page.clone();
-        let props = props.clone();
-        let close = close.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                event.prevent_default();
-                close.emit(());
-            } else {
-                handle_shortcut(&page, &props, &event);
-            }
-        })
-    };
-    let Some((title, items)) = content(page, props) else { return html! {} };
+    let thing = props.thing.clone();
+    let close = page.session.callback(move |session| close_menu(session, &thing));
+    let refusals = props.refusals.clone();
+    let menu = MenuContext { refusals, ..MenuContext::new(page, &props.view, &close) };
+    let Some((title, items)) = content(&menu, &props.thing) else { return html! {} };
+    let thing = props.thing.clone();
+    let onkeydown = move |event: KeyboardEvent| handle_key(&menu, &thing, &event);
     // The fields of a message that can be forged need the full menu.
     let is_compact = matches!(&props.thing, Selection::Message(id)
         if props.view.message(id).is_some_and(|message| message.parts.is_empty()));
@@ -195,20 +168,25 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
     }
 }
 
-/// Applies a shortcut key to the item that the menu was opened for, unless the key is typed into a
-/// field. Impossible actions are ignored, since the menu shows the reason.
-fn handle_shortcut(page: &PageContext, props: &MenuProps, event: &KeyboardEvent) {
-    if !page.session.state().shortcuts || keys::is_handled_by_target(event) {
+/// Closes the menu on Escape. Applies a shortcut key to the item that the menu was opened for, unless
+/// the key is typed into a field. Impossible actions are ignored, since the menu shows the reason.
+fn handle_key(menu: &MenuContext, thing: &Selection, event: &KeyboardEvent) {
+    if event.key() == "Escape" {
+        event.prevent_default();
+        return menu.ondone.emit(());
+    }
+
+    let state = menu.session.state();
+    if !state.shortcuts || keys::is_handled_by_target(event) {
         return;
     }
-    let acts = actions_for_shortcut(&props.view, &props.thing, &event.key());
+    let acts = actions_for_shortcut(&menu.view, thing, &event.key());
     if acts.is_empty() {
         return;
     }
     event.prevent_default();
-    let state = page.session.state();
-    if acts.iter().all(|act| state.offers(act) && props.refusal(act).is_none()) {
-        props.on_apply(page, acts).emit(());
+    if acts.iter().all(|act| state.offers(act) && menu.refusal(act).is_none()) {
+        menu.on_apply(acts).emit(());
     }
 }
 
@@ -216,39 +194,25 @@ fn handle_shortcut(page: &PageContext, props: &MenuProps, event: &KeyboardEvent)
 const INITIAL_FOCUS: &str = "button.button, summary, input:not(.key-field), select";
 
 /// Returns the menu's title and content, or `None` if its target no longer exists.
-fn content(page: &PageContext, props: &MenuProps) -> Option<(String, Html)> {
-    Some(match &props.thing {
+fn content(menu: &MenuContext, thing: &Selection) -> Option<(String, Html)> {
+    let view = &menu.view;
+    Some(match thing {
         Selection::Process(id) => {
-            let process = props.view.process(*id)?;
-            (
-                format!("{} · {}", process.name, process.status_title),
-                process::render_process_menu(page, props, process),
-            )
+            let process = view.process(*id)?;
+            let title = format!("{} · {}", process.name, process.status_title);
+            (title, process::render_process_menu(menu, process))
         }
         Selection::Message(id) => {
-            let message = props.view.message(id)?;
-            (
-                format!("{} {}", message.title, message.text),
-                message::render_message_menu(page, props, message),
-            )
+            let message = view.message(id)?;
+            let title = format!("{} {}", message.title, message.text);
+            (title, message::render_message_menu(menu, message))
         }
-        Selection::Link(a, b) => (
-            format!("{} — {}", props.name(*a), props.name(*b)),
-            link::render_link_menu(page, props, *a, *b),
-        ),
-        Selection::Key(key) => identifiers::key_menu(
-            page,
-            &props.view,
-            id_space_of(&props.view)?,
-            *key,
-            props.on_done(page),
-        ),
-        Selection::Network => (
-            NETWORK.say(page.language).to_owned(),
-            html! {
-                <NetworkForm view={props.view.clone()} />
-            },
-        ),
+        Selection::Link(a, b) => {
+            let title = format!("{} — {}", view.name(*a), view.name(*b));
+            (title, link::render_link_menu(menu, *a, *b))
+        }
+        Selection::Key(key) => identifiers::key_menu(menu, id_space_of(view)?, *key),
+        Selection::Network => (NETWORK.say(menu.language).to_owned(), network::network_menu(menu)),
         Selection::Event(_) => return None,
     })
 }
@@ -306,16 +270,16 @@ fn position_menu(menu: &HtmlElement, at: Point, room: Size, is_tall: bool) {
 }
 
 /// The button of a menu item, with its shortcut key or the reason why it is disabled.
-fn menu_button(page: &PageContext, props: &MenuProps, item: &MenuItem) -> Html {
-    if !page.session.state().offers(&item.intervention) {
+fn menu_button(menu: &MenuContext, item: &MenuItem) -> Html {
+    if !menu.session.state().offers(&item.intervention) {
         // The key keeps the list of buttons keyed.
         return html! { <key={item.intervention.to_string()}></> };
     }
 
-    let word = item.label.say(page.language);
-    let refusal = props.refusal(&item.intervention);
+    let word = item.label.say(menu.language);
+    let refusal = menu.refusal(&item.intervention);
     let possible = refusal.is_none();
-    let onclick = possible.then(|| props.on_apply(page, vec![item.intervention.clone()]));
+    let onclick = possible.then(|| menu.on_apply(vec![item.intervention.clone()]));
     let icon = match item.intervention {
         Action::Drop(_) if possible => Some(icons::close()),
         Action::Crash(_) if possible => Some(icons::crash()),
@@ -341,14 +305,29 @@ fn menu_button(page: &PageContext, props: &MenuProps, item: &MenuItem) -> Html {
 }
 
 /// A collapsible group of menu entries.
-fn group(title: String, content: Html) -> Html {
+fn group(title: &'static str, content: Html) -> Html {
     let ontoggle = Callback::from(|event: Event| scroll::scroll_to_opened_section(&event, ".menu"));
     html! {
-        <details class="group" key={title.clone()} {ontoggle}>
+        <details class="group" key={title} {ontoggle}>
             <summary>{ title }</summary>
             { content }
         </details>
     }
+}
+
+/// A collapsible group of settings. Its title is followed by their present `state`, if it has one.
+fn settings_group(title: &str, state: Option<&str>, content: Html) -> Html {
+    html! {
+        <details class="group">
+            <summary>{ title }if let Some(state) = state { { " " }{ quiet_span(state) } }</summary>
+            { content }
+        </details>
+    }
+}
+
+/// Renders the buttons of menu items.
+fn menu_buttons(class: &'static str, menu: &MenuContext, items: &[MenuItem]) -> Html {
+    html! { <div {class}>{ for items.iter().map(|item| menu_button(menu, item)) }</div> }
 }
 
 /// Renders the button of an action. Without `onclick` it is unavailable, and shows `reason`.

@@ -1,16 +1,17 @@
 //! The network menu: partitions, link quality, scheduling, crash semantics and the number of
 //! processes.
 
+use super::forms::{number_field, select_field};
 use super::link::LinkQualityForm;
-use super::refusable_button;
+use super::{MenuContext, refusable_button, settings_group};
 use crate::components::{
-    CheckedProcesses, ViewProps, on_form_submit, on_submit, on_text, process_checkbox,
-    select_option, use_field_value,
+    CheckedProcesses, on_form_submit, on_submit, on_text, plain_button, process_checkbox,
+    quiet_line, select_option, subheading, use_field_value, use_following_state,
 };
-use crate::context::{PageContext, use_page_context};
+use crate::context::use_page_context;
 use crate::platform::focus;
 use crate::run::shortcuts::partition_action;
-use crate::state::{IdentityRc, Selection, SelectionAction};
+use crate::state::{IdentityRc, Selection};
 use bivalent_draw::describe_link_quality;
 use bivalent_wire::intervention::{Action, Schedule as Timing, Time, parse_crash_semantics};
 use bivalent_wire::phrase;
@@ -71,55 +72,32 @@ pub fn summarize_network_settings(view: &RunView, language: Language) -> String 
     words.join(" · ")
 }
 
-/// Returns a callback that applies an action to the run and closes the menu.
-fn intervene_and_close(page: &PageContext) -> Callback<Action> {
-    let session = page.session.clone();
-    Callback::from(move |act: Action| {
-        session.apply_actions(&[act]);
-        session.dispatch(SelectionAction::Deselect);
-        focus::pass_to(&Selection::Network.focus_selector());
-    })
-}
-
-/// A form for system-wide changes: partitions, network quality, scheduling, crash semantics and the
-/// number of processes.
-#[component]
-pub fn NetworkForm(props: &ViewProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    let doing = intervene_and_close(page);
+/// Renders the menu for system-wide changes: partitions, network quality, scheduling, crash semantics
+/// and the number of processes.
+pub(super) fn network_menu(menu: &MenuContext) -> Html {
+    let (view, language, doing) = (&menu.view, menu.language, menu.on_action());
+    let partition = html! { <PartitionForm view={view.clone()} doing={&doing} /> };
+    let quality = describe_link_quality(language, &view.quality);
+    let links =
+        html! { <LinkQualityForm menu={menu.clone()} quality={view.quality} link={None} /> };
+    let schedule = html! { <ScheduleForm now={view.schedule.clone()} doing={&doing} /> };
+    let crashes = html! { <>{ quiet_line(&view.crashes_title) }<CrashModelForm now={view.crashes.clone()} {doing} /></> };
     html! {
         <>
-            { heal(page, &props.view, &doing) }
-            <details class="group"><summary>{ PARTITION.say(language) }</summary>
-                <PartitionForm view={props.view.clone()} doing={doing.clone()} />
-            </details>
-            <details class="group">
-                <summary>{ ALL_LINKS.say(language) }{ " " }
-                    <span class="quiet">{ describe_link_quality(language, &props.view.quality) }</span>
-                </summary>
-                <LinkQualityForm quality={props.view.quality} link={None} thing={Selection::Network} />
-            </details>
-            <details class="group">
-                <summary>{ SCHEDULE.say(language) }{ " " }
-                    <span class="quiet">{ &props.view.schedule_title }</span>
-                </summary>
-                <ScheduleForm now={props.view.schedule.clone()} doing={doing.clone()} />
-            </details>
-            <details class="group">
-                <summary>{ CRASHES.say(language) }</summary>
-                <p class="quiet">{ &props.view.crashes_title }</p>
-                <CrashModelForm now={props.view.crashes.clone()} {doing} />
-            </details>
-            { processes(page, props) }
+            { heal(menu) }
+            { settings_group(PARTITION.say(language), None, partition) }
+            { settings_group(ALL_LINKS.say(language), Some(&quality), links) }
+            { settings_group(SCHEDULE.say(language), Some(&view.schedule_title), schedule) }
+            { settings_group(CRASHES.say(language), None, crashes) }
+            { processes(menu) }
         </>
     }
 }
 
-pub(super) fn heal(page: &PageContext, view: &RunView, doing: &Callback<Action>) -> Html {
-    let onclick = (!view.cuts.is_empty()).then(|| doing.reform(|_| Action::HealAll));
-    let button =
-        refusable_button(HEAL_ALL.say(page.language), onclick, NOTHING_CUT.say(page.language));
+pub(super) fn heal(menu: &MenuContext) -> Html {
+    let language = menu.language;
+    let onclick = (!menu.view.cuts.is_empty()).then(|| menu.on_apply(vec![Action::HealAll]));
+    let button = refusable_button(HEAL_ALL.say(language), onclick, NOTHING_CUT.say(language));
     html! { <div class="buttons">{ button }</div> }
 }
 
@@ -144,9 +122,7 @@ pub(super) fn PartitionForm(props: &PartitionProps) -> Html {
             <div class="ticks">
                 { for processes.iter().map(|process| process_checkbox(&picked, process.id, &process.name)) }
             </div>
-            <button type="button" class="button boxed" disabled={whole} {onclick}>
-                { CUT_OFF.say(page.language) }
-            </button>
+            { plain_button("button boxed", CUT_OFF.say(page.language).into(), !whole, onclick) }
         </>
     }
 }
@@ -162,16 +138,9 @@ struct ChoiceProps {
 fn ScheduleForm(props: &ChoiceProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let now = match props.now.split_once('.') {
-        Some((kind, _)) => kind.to_owned(),
-        None => props.now.to_string(),
-    };
-    let kind = use_state_eq(|| now.clone());
+    let now = props.now.split('.').next().unwrap_or_default();
     // The run may go back to another schedule while the menu is open.
-    use_effect_with(now, {
-        let kind = kind.setter();
-        move |now| kind.set(now.clone())
-    });
+    let kind = use_following_state(now.to_owned());
     let moment = use_field_value(props.now.strip_prefix("gst.").unwrap_or("300").to_owned());
     let set_kind = kind.setter();
     let onchange = on_text(move |value| set_kind.set(value));
@@ -192,12 +161,8 @@ fn ScheduleForm(props: &ChoiceProps) -> Html {
             <select class="wide" {onchange} aria-label={SCHEDULE.say(language)}>
                 { for options.map(|(value, word)| select_option(value, word.say(language), value == *kind)) }
             </select>
-            if *kind == "gst" {
-                <label><span>{ UNTIL_MS.say(language) }</span>
-                    <input ref={moment} type="number" min="0" max="4294967295" required=true />
-                </label>
-            }
-            <p class="quiet">{ FROM_NOW_ON.say(language) }</p>
+            if *kind == "gst" { { number_field(UNTIL_MS.say(language), moment, 0, u32::MAX.into()) } }
+            { quiet_line(FROM_NOW_ON.say(language)) }
             <button class="button">{ SET.say(language) }</button>
         </form>
     }
@@ -221,52 +186,44 @@ fn CrashModelForm(props: &ChoiceProps) -> Html {
             doing.emit(Action::SetCrashSemantics(semantics));
         }
     });
-    let recoveries = vec![("stop", STOP), ("stable", STABLE), ("amnesia", AMNESIA)];
-    let fates = vec![("lost", LOST), ("kept", KEPT)];
-    let rows = [
-        (RECOVERY, recoveries),
-        (INBOUND, fates.clone()),
-        (OUTBOUND, fates.clone()),
-        (TIMERS, fates),
-    ];
-    let row = |nth: usize| {
-        let (word, options) = &rows[nth];
-        html! {
-            <label><span>{ word.say(language) }</span>
-                <select ref={fields[nth].clone()}>
-                    { for options.iter().map(|&(value, word)| select_option(value, word.say(language), false)) }
-                </select>
-            </label>
-        }
+    let recoveries = [("stop", STOP), ("stable", STABLE), ("amnesia", AMNESIA)];
+    let fates = [("lost", LOST), ("kept", KEPT)];
+    let row = |word: Phrase, nth: usize, options: &[(&str, Phrase)]| {
+        let options =
+            options.iter().map(|(value, word)| select_option(value, word.say(language), false));
+        select_field(word.say(language), fields[nth].clone(), options.collect())
     };
     html! {
         <form class="quality" {onsubmit}>
-            { for (0..rows.len()).map(row) }
-            <p class="quiet">{ FROM_NOW_ON.say(language) }</p>
+            { row(RECOVERY, 0, &recoveries) }
+            { row(INBOUND, 1, &fates) }
+            { row(OUTBOUND, 2, &fates) }
+            { row(TIMERS, 3, &fates) }
+            { quiet_line(FROM_NOW_ON.say(language)) }
             <button class="button">{ SET.say(language) }</button>
         </form>
     }
 }
 
 /// Buttons that add a process or remove the last one.
-fn processes(page: &PageContext, props: &ViewProps) -> Html {
+fn processes(menu: &MenuContext) -> Html {
     let is_number = |parameter: &&ParameterView| parameter.name == "n";
-    let Some(number) = props.view.parameters.iter().find(is_number) else { return html! {} };
-    let now = props.view.processes.len() as u64;
+    let Some(number) = menu.view.parameters.iter().find(is_number) else { return html! {} };
+    let now = menu.view.processes.len() as u64;
     let button = |word: Phrase, to: u64| {
         let possible = (number.low..=number.high).contains(&to);
-        let onclick = page.session.callback(move |session| {
+        let onclick = menu.session.callback(move |session| {
             session
                 .execute_command(Command::Set { parameter: "n".to_owned(), value: to.to_string() });
             focus::pass_to(&Selection::Network.focus_selector());
         });
-        html! { <button type="button" class="chip" disabled={!possible} {onclick}>{ word.say(page.language) }</button> }
+        plain_button("chip", word.say(menu.language).into(), possible, onclick)
     };
     html! {
         <div class="count-of">
-            <h3>{ say!(page.language, "Processes: {now}", "进程数：{now}") }</h3>
+            { subheading(&say!(menu.language, "Processes: {now}", "进程数：{now}")) }
             <div class="chips">{ button(ADD, now + 1) }{ button(REMOVE, now.saturating_sub(1)) }</div>
-            <p class="quiet">{ RESTARTS_RUN.say(page.language) }</p>
+            { quiet_line(RESTARTS_RUN.say(menu.language)) }
         </div>
     }
 }

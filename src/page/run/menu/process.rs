@@ -1,10 +1,9 @@
 //! The context menu of a process.
 
-use super::forms::{ChoiceForm, NumberForm};
+use super::forms::{ChoiceForm, NumberForm, select_field};
 use super::identifiers::{JOIN, KeyForm, key_request};
-use super::{MORE, MenuItem, MenuProps, byzantine, close_menu, group, menu_button};
-use crate::components::{field_value, select_option, text_button};
-use crate::context::{PageContext, use_page_context};
+use super::{MORE, MenuContext, MenuItem, byzantine, close_menu, group, menu_buttons};
+use crate::components::{field_value, quiet_span, select_option, text_button, toggle_button};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
 use bivalent_draw::id_space_of;
@@ -97,61 +96,61 @@ pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action>
 }
 
 /// Renders the menu of a process: the main faults, timers and requests, and all others under "More".
-pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
-    let (first, rest) = menu_items(&props.view, process);
-    let all = accepted_inputs(&props.view, process.id);
+pub fn render_process_menu(menu: &MenuContext, process: &ProcessView) -> Html {
+    let (first, rest) = menu_items(&menu.view, process);
+    let all = accepted_inputs(&menu.view, process.id);
     // A node outside an overlay can only join.
-    let node = id_space_of(&props.view).and_then(|space| space.nodes.get(process.id as usize));
+    let node = id_space_of(&menu.view).and_then(|space| space.nodes.get(process.id as usize));
     let is_outside = node.is_some_and(|node| !node.is_member);
     let join = all.iter().filter(|_| is_outside).find(|input| input.name == JOIN);
     let (main, others) = all.split_at(if all.len() > MAX_INLINE_INPUTS { 1 } else { all.len() });
     let (timers, other_timers) =
         process.timers.split_at(process.timers.len().min(MAX_INLINE_TIMERS));
-    let rules = page.session.state().tool_restrictions();
+    let rules = menu.session.state().tool_restrictions();
     let more = html! {
         <>
             if !others.is_empty() && !rules.only_timing {
-                { group(ASK.say(page.language).to_owned(), inputs(page, props, process.id, others)) }
+                { group(ASK.say(menu.language), inputs(menu, process.id, others)) }
             }
-            if !rules.forbids("crashduring") { { crash_during(page, props, process) } }
+            if !rules.forbids("crashduring") { { crash_during(menu, process) } }
             if !other_timers.is_empty() {
-                { group(TIMERS.say(page.language).to_owned(), timer_buttons(page, props, other_timers)) }
+                { group(TIMERS.say(menu.language), timer_buttons(menu, other_timers)) }
             }
-            { clock(page, props, process) }
-            { links(page, props, process) }
-            if !rules.only_timing { { failures(page, props, process) } }
-            <div class="buttons rest">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
+            { clock(menu, process) }
+            { links(menu, process) }
+            if !rules.only_timing { { failures(menu, process) } }
+            { menu_buttons("buttons rest", menu, &rest) }
         </>
     };
     html! {
         <>
-            <div class="buttons">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
-            if !timers.is_empty() { { timer_buttons(page, props, timers) } }
+            { menu_buttons("buttons", menu, &first) }
+            if !timers.is_empty() { { timer_buttons(menu, timers) } }
             if !rules.only_timing {
-                { choices(page, props, process) }
-                { inputs(page, props, process.id, join.map_or(main, std::slice::from_ref)) }
-                { byzantine::render_byzantine_sections(page, props, process) }
+                { choices(menu, process) }
+                { inputs(menu, process.id, join.map_or(main, std::slice::from_ref)) }
+                { byzantine::render_byzantine_sections(menu, process) }
             }
-            { group(MORE.say(page.language).to_owned(), more) }
+            { group(MORE.say(menu.language), more) }
         </>
     }
 }
 
 /// Buttons that set the result of the process's next random choice.
-fn choices(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+fn choices(menu: &MenuContext, process: &ProcessView) -> Html {
     if process.choices.is_empty() {
         return html! {};
     }
     let choice = |(option, words): (u32, &String)| {
-        let onclick = props.on_apply(page, vec![Action::Choose(ProcessId(process.id), option)]);
+        let onclick = menu.on_apply(vec![Action::Choose(ProcessId(process.id), option)]);
         text_button("button", words, onclick)
     };
     html! { <div class="buttons">{ for (0..).zip(&process.choices).map(choice) }</div> }
 }
 
 /// Renders `content` if the action `act` is possible, and otherwise the reason why it is not.
-fn unless_refused(props: &MenuProps, act: &Action, content: impl FnOnce() -> Html) -> Html {
-    match props.refusal(act) {
+fn unless_refused(menu: &MenuContext, act: &Action, content: impl FnOnce() -> Html) -> Html {
+    match menu.refusal(act) {
         Some(reason) => html! { <p class="reason">{ reason.to_owned() }</p> },
         None => content(),
     }
@@ -167,31 +166,30 @@ pub(super) fn accepted_inputs(view: &RunView, id: u32) -> &[InputView] {
 }
 
 /// Renders a control for each of the requests to a process.
-pub(super) fn inputs(page: &PageContext, props: &MenuProps, id: u32, inputs: &[InputView]) -> Html {
-    let (Some(first), false) = (props.view.inputs.first(), inputs.is_empty()) else {
+pub(super) fn inputs(menu: &MenuContext, id: u32, inputs: &[InputView]) -> Html {
+    let (Some(first), false) = (menu.view.inputs.first(), inputs.is_empty()) else {
         return html! {};
     };
-    let all =
-        || html! { <>{ for inputs.iter().map(|input| input_control(page, props, id, input)) }</> };
-    html! { <div class="offers">{ unless_refused(props, &input_intervention(id, first), all) }</div> }
+    let all = || inputs.iter().map(|input| input_control(menu, id, input)).collect();
+    html! { <div class="offers">{ unless_refused(menu, &input_intervention(id, first), all) }</div> }
 }
 
-fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputView) -> Html {
+fn input_control(menu: &MenuContext, id: u32, input: &InputView) -> Html {
     let name = input.name.clone();
     let Some(number) = &input.number else {
-        let onclick = props.on_apply(page, vec![Action::Input(ProcessId(id), name)]);
+        let onclick = menu.on_apply(vec![Action::Input(ProcessId(id), name)]);
         return html! { <div class="ask">{ text_button("button", &input.title, onclick) }</div> };
     };
-    if let Some(space) = id_space_of(&props.view).filter(|_| input.is_key) {
-        let button = key_request(page, space.format, id, input, &props.on_done(page));
+    if let Some(space) = id_space_of(&menu.view).filter(|_| input.is_key) {
+        let button = key_request(menu, space.format, id, input);
         return html! { <KeyForm key={name} label={number.clone()} format={space.format} buttons={vec![button]} /> };
     }
     if input.is_process {
         let to = |other: &ProcessView| {
             let request = Action::Input(ProcessId(id), format!("{name}.{}", other.id));
-            text_button("chip", &props.name(other.id), props.on_apply(page, vec![request]))
+            text_button("chip", &menu.view.name(other.id), menu.on_apply(vec![request]))
         };
-        let others = props.view.processes.iter().filter(|other| other.id != id).take(MAX_BUTTONS);
+        let others = menu.view.processes.iter().filter(|other| other.id != id).take(MAX_BUTTONS);
         return html! {
             <div class="chips" role="group" aria-label={input.title.clone()}>
                 <span>{ &input.title }</span>
@@ -200,9 +198,8 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
         };
     }
 
-    let on_submit = props.on_apply_with(page, move |number| {
-        Action::Input(ProcessId(id), format!("{name}.{number}"))
-    });
+    let request = move |number: i64| Action::Input(ProcessId(id), format!("{name}.{number}"));
+    let on_submit = menu.on_action().reform(request);
     if !input.choices.is_empty() {
         return html! {
             <ChoiceForm key={input.name.clone()} label={number.clone()} options={input.choices.clone()}
@@ -217,45 +214,43 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
     }
 }
 
-fn crash_during(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+fn crash_during(menu: &MenuContext, process: &ProcessView) -> Html {
     let id = process.id;
-    let language = page.language;
-    let buttons = vec![(
-        SCHEDULE_CRASH.say(language).into(),
-        props.on_apply_with(page, move |after| Action::CrashDuring(ProcessId(id), after as u32)),
-    )];
+    let language = menu.language;
+    let crash = move |after: i64| Action::CrashDuring(ProcessId(id), after as u32);
+    let buttons = vec![(SCHEDULE_CRASH.say(language).into(), menu.on_action().reform(crash))];
     let form =
         || html! { <NumberForm label={AFTER.say(language)} high={99} value={1} {buttons} /> };
-    let form = unless_refused(props, &Action::Crash(ProcessId(id)), form);
-    group(CRASH_DURING.say(language).to_owned(), form)
+    let form = unless_refused(menu, &Action::Crash(ProcessId(id)), form);
+    group(CRASH_DURING.say(language), form)
 }
 
 /// Renders a button that fires each of the timers.
-fn timer_buttons(page: &PageContext, props: &MenuProps, timers: &[TimerView]) -> Html {
+fn timer_buttons(menu: &MenuContext, timers: &[TimerView]) -> Html {
     let button = |timer: &TimerView| {
         let Some(id) = TimerId::parse(&timer.id) else { return html! {} };
-        let (onclick, title) = (props.on_apply(page, vec![Action::Fire(id)]), &timer.title);
+        let (onclick, title) = (menu.on_apply(vec![Action::Fire(id)]), &timer.title);
         html! {
             <button type="button" class="button" {onclick}>
-                <span>{ say!(page.language, "Fire “{title}”", "触发“{title}”") }</span>
-                <span class="quiet">{ texts::format_virtual_time(page.language, timer.due) }</span>
+                <span>{ say!(menu.language, "Fire “{title}”", "触发“{title}”") }</span>
+                { quiet_span(&texts::format_virtual_time(menu.language, timer.due)) }
             </button>
         }
     };
     html! { <div class="buttons">{ for timers.iter().map(button) }</div> }
 }
 
-fn clock(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+fn clock(menu: &MenuContext, process: &ProcessView) -> Html {
     let id = process.id;
-    let language = page.language;
+    let language = menu.language;
     let offset = process.clock_offset / 1000;
     let drift = process.clock_drift;
     let set_clock = move |offset: i64, drift| {
         Action::SetClock(ProcessId(id), LocalClock { offset: offset * 1000, drift })
     };
     let set = |act: Callback<i64>| vec![(SET.say(language).into(), act)];
-    let ahead = set(props.on_apply_with(page, move |offset| set_clock(offset, drift)));
-    let drifts = set(props.on_apply_with(page, move |drift| set_clock(offset, drift as i32)));
+    let ahead = set(menu.on_action().reform(move |offset| set_clock(offset, drift)));
+    let drifts = set(menu.on_action().reform(move |drift: i64| set_clock(offset, drift as i32)));
     let content = html! {
         <>
             <NumberForm label={AHEAD.say(language)} low={-3_600_000} high={3_600_000} value={offset}
@@ -264,83 +259,61 @@ fn clock(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
                 value={i64::from(drift)} buttons={drifts} />
         </>
     };
-    group(CLOCK.say(language).to_owned(), content)
+    group(CLOCK.say(language), content)
 }
 
-fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+fn links(menu: &MenuContext, process: &ProcessView) -> Html {
     let id = process.id;
-    let others: Vec<u32> = props
-        .view
-        .processes
-        .iter()
-        .map(|process| process.id)
-        .filter(|other| *other != id)
-        .collect();
+    let ids = menu.view.processes.iter().map(|process| process.id);
+    let others: Vec<u32> = ids.filter(|other| *other != id).collect();
     if others.is_empty() {
         return html! {};
     }
     let omissions = [(MUTE, Action::Mute(ProcessId(id))), (DEAFEN, Action::Deafen(ProcessId(id)))]
-        .map(|(label, action)| menu_button(page, props, &MenuItem::new(label, action, "")));
+        .map(|(label, action)| MenuItem::new(label, action, ""));
     let one_by_one = if others.len() <= MAX_BUTTONS {
         let button = |other: &u32| {
             let thing = Selection::from_link_ends(id, *other);
-            let switch = page.session.on_dispatch(SelectionAction::Switch(thing));
-            text_button("chip", &format!("{} — {}", props.name(id), props.name(*other)), switch)
+            let switch = menu.session.on_dispatch(SelectionAction::Switch(thing));
+            let label = format!("{} — {}", menu.view.name(id), menu.view.name(*other));
+            text_button("chip", &label, switch)
         };
         html! { <div class="chips">{ for others.iter().map(button) }</div> }
     } else {
-        html! { <LinkSelect menu={props.clone()} {id} {others} /> }
+        link_select(menu, id, &others)
     };
-    let content = html! { <><div class="buttons">{ for omissions }</div>{ one_by_one }</> };
-    group(LINKS.say(page.language).to_owned(), content)
+    let content = html! { <>{ menu_buttons("buttons", menu, &omissions) }{ one_by_one }</> };
+    group(LINKS.say(menu.language), content)
 }
 
 /// Buttons that select the process's failure model, which limits the faults that the user can
 /// inject into it.
-fn failures(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+fn failures(menu: &MenuContext, process: &ProcessView) -> Html {
     let act = |model: FailureModel| Action::SetFailures(ProcessId(process.id), model);
     let model = |model: FailureModel| {
-        let onclick = props.on_apply(page, vec![act(model)]);
-        let is_now = (model == process.fails).to_string();
-        html! {
-            <button type="button" class="button" aria-pressed={is_now} {onclick}>
-                { model.title().say(page.language) }
-            </button>
-        }
+        let onclick = menu.on_apply(vec![act(model)]);
+        toggle_button("button", model.title().say(menu.language), model == process.fails, onclick)
     };
     let all = || html! { <div class="buttons">{ for FailureModel::ALL.map(model) }</div> };
-    let content = unless_refused(props, &act(FailureModel::Any), all);
-    group(FAILS.say(page.language).to_owned(), content)
-}
-
-#[derive(PartialEq, Properties)]
-struct LinkSelectProps {
-    menu: MenuProps,
-    id: u32,
-    others: Vec<u32>,
+    let content = unless_refused(menu, &act(FailureModel::Any), all);
+    group(FAILS.say(menu.language), content)
 }
 
 /// A drop-down list of a process's network links, used if there are too many for buttons.
-#[component]
-fn LinkSelect(props: &LinkSelectProps) -> Html {
-    let page = use_page_context();
-    let other = use_node_ref();
-    let (id, field) = (props.id, other.clone());
-    let onclick = page.session.callback(move |session| match field_value(&field).parse() {
+fn link_select(menu: &MenuContext, id: u32, others: &[u32]) -> Html {
+    let other = NodeRef::default();
+    let field = other.clone();
+    let onclick = menu.session.callback(move |session| match field_value(&field).parse() {
         Ok(other) => {
             session.dispatch(SelectionAction::Switch(Selection::from_link_ends(id, other)))
         }
         Err(_) => close_menu(session, &Selection::Process(id)),
     });
-    let language = page.language;
+    let language = menu.language;
+    let options = others.iter().map(|other| select_option(other, &menu.view.name(*other), false));
     html! {
         <div class="ask">
-            <label>
-                <span>{ LINK_TO.say(language) }</span>
-                <select ref={other}>
-                    { for props.others.iter().map(|other| select_option(other, &props.menu.name(*other), false)) }
-                </select>
-            </label>
+            { select_field(LINK_TO.say(language), other, options.collect()) }
             { text_button("button", OPEN.say(language), onclick) }
         </div>
     }

@@ -10,7 +10,7 @@ use self::editor::{DraftStore, EditState, ProgramEditor};
 pub use self::listing::ProgramListing;
 pub use self::reference::{ReferenceSection, reference};
 use crate::components::data_flow::LineNotes;
-use crate::components::{session_button, text_button, with_code};
+use crate::components::{alert_line, quiet_line, session_button, text_button, with_code};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::{ManualPage, manual_links};
 use crate::platform::{boot, focus, listeners};
@@ -149,8 +149,8 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
                     <>{ reset }</>
                 </div>
                 if !errors.is_empty() { { manual_links(&[ManualPage::Python, ManualPage::Programs], language) } }
-                if let Some(why) = *file_error { <div><p class="warning" role="alert">{ why.say(language) }</p></div> }
-                if !*is_saved { <div><p class="warning" role="alert">{ UNSAVED.say(language) }</p></div> }
+                if let Some(why) = *file_error { <div>{ alert_line(why.say(language)) }</div> }
+                if !*is_saved { <div>{ alert_line(UNSAVED.say(language)) }</div> }
             </div>
         </section>
     }
@@ -223,7 +223,7 @@ fn reset_button(
 
 fn diagnostic_list(errors: &[DiagnosticView], is_typed: bool, language: Language) -> Html {
     if errors.is_empty() {
-        return html! { <p class="quiet">{ RUNS.say(language) }</p> };
+        return quiet_line(RUNS.say(language));
     }
     let row = |diagnostic: &DiagnosticView| {
         let line = diagnostic.line;
@@ -234,7 +234,7 @@ fn diagnostic_list(errors: &[DiagnosticView], is_typed: bool, language: Language
     html! {
         <>
             <ul class="plain">{ for errors.iter().map(row) }</ul>
-            if is_typed { <p class="quiet">{ STALE_RUN.say(language) }</p> }
+            if is_typed { { quiet_line(STALE_RUN.say(language)) } }
         </>
     }
 }

@@ -1,6 +1,6 @@
 //! The summary of the protocol's current activity, shown below the replicated log.
 
-use crate::components::{ValueBadge, icons};
+use crate::components::{icons, optional_badge, subheading};
 use crate::context::PageContext;
 use crate::run::menu::floating::open_menu_at;
 use crate::state::{IdentityRc, Selection};
@@ -43,7 +43,7 @@ pub fn render_activity_summary(
             <li>
                 if let Some(id) = line.who { { render_process_button(page, &props.view, id) } }
                 <span>
-                    if let Some(value) = line.mark { <ValueBadge {value} /> }
+                    { optional_badge(line.mark) }
                     { &line.text }
                 </span>
             </li>
@@ -64,7 +64,7 @@ pub fn render_activity_summary(
     };
     html! {
         <section class="account" aria-label={account.title.clone()}>
-            <h3>{ &account.title }</h3>
+            { subheading(&account.title) }
             <ol class="plain">{ for account.parts.iter().map(part) }</ol>
         </section>
     }

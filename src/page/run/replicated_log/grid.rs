@@ -1,7 +1,7 @@
 //! A grid, drawn to the width of its container, or scaled into it on the simple screen.
 
 use crate::components::fitted::{legible_zoom, max_zoom, slide_zoom};
-use crate::components::{format_tenths, render_svg_element};
+use crate::components::{format_tenths, number_at, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_element_size;
 use crate::platform::{focus, media, press};
@@ -43,10 +43,6 @@ pub struct GridProps {
     /// True if a click on a process's name acts on it, or opens its menu.
     #[prop_or_default]
     pub has_menus: bool,
-}
-
-fn clicked_replica(event: &MouseEvent) -> Option<u32> {
-    press::closest(event, "[data-replica]")?.get_attribute("data-replica")?.parse().ok()
 }
 
 /// Returns the action of the cell at which an event happened, if a click on it is a move.
@@ -127,7 +123,7 @@ pub fn Grid(props: &GridProps) -> Html {
     let onclick = move |event: MouseEvent| {
         if let Some(act) = cell_action(&event) {
             session.apply_action_text(act);
-        } else if has_menus && let Some(id) = clicked_replica(&event) {
+        } else if has_menus && let Some(id) = number_at(&event, "data-replica") {
             click_process(&session, id, &event);
         } else if press::is_dragged() && session.state().open_challenge().is_some() {
             refuse_drag(&session);
@@ -137,7 +133,7 @@ pub fn Grid(props: &GridProps) -> Html {
     let onkeydown = move |event: KeyboardEvent| _ = handle_key(&session, &event);
     let session = page.session.clone();
     let oncontextmenu = props.has_menus.then_some(move |event: MouseEvent| {
-        if let Some(id) = clicked_replica(&event) {
+        if let Some(id) = number_at(&event, "data-replica") {
             event.prevent_default();
             open_menu_at(&session, Selection::Process(id), &event);
         }

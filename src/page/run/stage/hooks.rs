@@ -46,10 +46,8 @@ fn button_areas(panel: &NodeRef, zoom: f64) -> Vec<Rect> {
         Rect { min: point(rect.left(), rect.top()), max: point(rect.right(), rect.bottom()) }
     };
     let place = panel.closest(".place").ok().flatten().unwrap_or(panel);
-    motion::query_selector_all(&place, ".stage-tools .chip, .alone-button")
-        .iter()
-        .map(area)
-        .collect()
+    let buttons = motion::query_selector_all(&place, ".stage-tools .chip, .alone-button");
+    buttons.iter().map(area).collect()
 }
 
 /// Lets playback move the messages in the SVG elements `drawing` and `crowd` without a Yew render.
@@ -69,12 +67,9 @@ pub fn use_message_animation(
     use_effect_with((picture.clone(), roving), move |(picture, _)| {
         if let Some(drawing) = drawing.cast::<Element>() {
             let crowd = crowd.cast::<Element>();
-            session.set_playhead_listener(motion::create_animation_callback(
-                &drawing,
-                crowd,
-                picture.clone(),
-                drawn,
-            ));
+            let listener =
+                motion::create_animation_callback(&drawing, crowd, picture.clone(), drawn);
+            session.set_playhead_listener(listener);
         }
     });
 }

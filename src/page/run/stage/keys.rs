@@ -2,6 +2,7 @@
 
 use super::offer::Click;
 use super::pointer::{Attention, PointerController, selection_from_event};
+use crate::components::arrow_direction;
 use crate::platform::focus;
 use crate::run::legend::refuse_click;
 use crate::run::shortcuts::{actions_for_shortcut, is_direct_key};
@@ -38,7 +39,7 @@ impl PointerController {
             } else if !event.repeat() {
                 refuse_click(&self.session);
             }
-        } else if let Some(step) = direction(&key).filter(|_| !event.shift_key()) {
+        } else if let Some(step) = arrow_direction(&key).filter(|_| !event.shift_key()) {
             self.arrow(thing, step);
         } else if !self.session.state().shortcuts || !has_menus {
             return;
@@ -110,16 +111,6 @@ impl PointerController {
     fn next_link(&self, link: (u32, u32), by: i32) -> (u32, u32) {
         let all = visible_links(&self.picture.view, self.picture.shows_all_links(), &self.groups);
         cyclic_neighbour(&all, |other| *other == link, by).copied().unwrap_or(link)
-    }
-}
-
-fn direction(key: &str) -> Option<(i32, i32)> {
-    match key {
-        "ArrowLeft" => Some((-1, 0)),
-        "ArrowRight" => Some((1, 0)),
-        "ArrowUp" => Some((0, -1)),
-        "ArrowDown" => Some((0, 1)),
-        _ => None,
     }
 }
 

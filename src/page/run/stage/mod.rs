@@ -27,7 +27,7 @@ use self::pointer::{
 use super::menu::ContextMenu;
 use super::menu::network::summarize_network_settings;
 use crate::components::fitted::{max_zoom, slide_zoom};
-use crate::components::{Drawing, icons, render_svg_element};
+use crate::components::{Controller, Drawing, icons, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::press::{use_escape, use_window_event};
 use crate::platform::touch::{use_second_finger, use_touch_drag};
@@ -273,9 +273,8 @@ fn tracks(picture: &StageLayout) -> SvgElement {
     for channel in &picture.channels {
         for token in &channel.tokens {
             let path = line_path(channel.line.from, positions[token.message_index]);
-            tracks
-                .children
-                .extend(draw_tail(picture, token).map(|it| it.with_attribute("d", path)));
+            let tail = draw_tail(picture, token).map(|it| it.with_attribute("d", path));
+            tracks.children.extend(tail);
         }
     }
     tracks.with_children(draw_arrows(picture))

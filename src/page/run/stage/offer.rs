@@ -65,8 +65,7 @@ impl Offer {
         let click = match direct_action(view, item) {
             // The menu has only the actions that the exercise allows.
             Some(_) if state.is_exercise() => Some(Click::OpenMenu),
-            Some(action) if is_refused(view, &action) => Some(Click::Explain(action)),
-            Some(action) => Some(Click::Apply(action)),
+            Some(action) => Some(Click::of(view, action)),
             None if matches!(item, Selection::Key(_)) => Some(Click::OpenMenu),
             None => None,
         };
@@ -95,13 +94,9 @@ impl Offer {
         }
 
         if let Selection::Process(id) = item
-            && let Some((act, defined)) = challenge.click_on(*id).zip(challenge.click.as_ref())
+            && let Some(defined) = defined_click(challenge, *id)
         {
-            let click = if state.lies_spend_budget() {
-                Click::OverBudget
-            } else {
-                Click::Defined { act: act.to_owned(), verb: defined.verb.clone() }
-            };
+            let click = if state.lies_spend_budget() { Click::OverBudget } else { defined };
             return Self { click: Some(click), drag: None };
         }
 
@@ -116,14 +111,9 @@ impl Offer {
             }
             _ => None,
         };
-        let click = action.map(|action| {
-            if state.lies_spend_budget() {
-                Click::OverBudget
-            } else if is_refused(view, &action) {
-                Click::Explain(action)
-            } else {
-                Click::Apply(action)
-            }
+        let click = action.map(|action| match state.lies_spend_budget() {
+            true => Click::OverBudget,
+            false => Click::of(view, action),
         });
 
         let running = match item {
@@ -199,6 +189,10 @@ pub fn key_hint(state: &PageState, picture: &StageLayout, item: &Selection) -> S
 }
 
 impl Click {
+    fn of(view: &RunView, action: Action) -> Self {
+        if is_refused(view, &action) { Self::Explain(action) } else { Self::Apply(action) }
+    }
+
     fn effect(&self, language: Language) -> Option<String> {
         Some(match self {
             Self::Apply(Action::Crash(_)) => say!(language, "to crash", "使其崩溃"),
@@ -223,12 +217,14 @@ impl Click {
     }
 }
 
+/// Returns the click that the challenge defines for a process, if it has one.
+fn defined_click(challenge: &ChallengeView, process: u32) -> Option<Click> {
+    let (act, click) = challenge.click_on(process).zip(challenge.click.as_ref())?;
+    Some(Click::Defined { act: act.to_owned(), verb: click.verb.clone() })
+}
+
 /// Returns the click on an item of a guided challenge. A process stands for its button.
 fn guided_click(view: &RunView, challenge: &ChallengeView, item: &Selection) -> Option<Click> {
-    let batch = |process: u32| {
-        let (act, click) = challenge.click_on(process).zip(challenge.click.as_ref())?;
-        Some(Click::Defined { act: act.to_owned(), verb: click.verb.clone() })
-    };
     let timeout = |process: u32| {
         let timer = TimerId::parse(&view.process(process)?.timers.first()?.id)?;
         Some(Click::Apply(Action::Fire(timer)))
@@ -236,11 +232,11 @@ fn guided_click(view: &RunView, challenge: &ChallengeView, item: &Selection) -> 
 
     match item {
         _ if !challenge.accepts_moves => None,
-        Selection::Process(id) => batch(*id).or_else(|| timeout(*id)),
+        Selection::Process(id) => defined_click(challenge, *id).or_else(|| timeout(*id)),
         Selection::Message(id) if challenge.accepts(Gesture::Deliver) => {
             MessageId::parse(id).map(Action::Deliver).map(Click::Apply)
         }
-        Selection::Message(id) => batch(view.message(id)?.to),
+        Selection::Message(id) => defined_click(challenge, view.message(id)?.to),
         _ => None,
     }
 }

@@ -49,11 +49,10 @@ impl DiagramCanvas {
         let state = self.0.borrow();
         let process = grip.sender.filter(|_| state.can_draw_events());
         let step = state.layout().map(|layout| layout.step_after(grip.start.x));
-        let session = state.session.clone();
         drop(state);
 
         if let Some((process, step)) = process.zip(step) {
-            session.draw_message((process, process), step, step);
+            self.session().draw_message((process, process), step, step);
         }
     }
 

@@ -209,12 +209,12 @@ impl CanvasState {
         let state = self.session.state();
         let challenge =
             state.open_challenge().filter(|it| it.budget == Some(1) && it.spent == 0)?;
-        let (run, camera) = self.run().zip(self.camera.as_ref())?;
-        let (step, event) = run.events.range(challenge.start..).next()?;
+        let layout = self.layout()?;
+        let (step, event) = layout.run.events.range(challenge.start..).next()?;
 
         let is_own_receive = event.process == Some(process) && event.received.is_some();
         // A drag that starts on the event's dot continues from that event.
-        let is_before = x + HIT_RADIUS.1 < DiagramLayout::new(run, camera).event_x(event);
+        let is_before = x + HIT_RADIUS.1 < layout.event_x(event);
         (is_own_receive && is_before).then_some(step)
     }
 
@@ -223,12 +223,12 @@ impl CanvasState {
     fn refuse_past_send(&self, x: f64) -> Option<String> {
         let state = self.session.state();
         let challenge = state.open_challenge().filter(|it| it.accepts_moves)?;
-        let (run, camera) = self.run().zip(self.camera.as_ref())?;
-        let (_, send) =
-            run.events.range(..=challenge.start).rfind(|(_, event)| !event.sends.is_empty())?;
+        let layout = self.layout()?;
+        let mut past = layout.run.events.range(..=challenge.start);
+        let (_, send) = past.rfind(|(_, event)| !event.sends.is_empty())?;
 
-        let is_before = x + HIT_RADIUS.1 < DiagramLayout::new(run, camera).event_x(send);
-        let name = run.view.name(send.process.filter(|_| is_before)?);
+        let is_before = x + HIT_RADIUS.1 < layout.event_x(send);
+        let name = layout.run.view.name(send.process.filter(|_| is_before)?);
         Some(say!(
             state.language,
             "That is in the past. Start to the right of {name}'s send.",
@@ -247,18 +247,12 @@ impl CanvasState {
         let tail = if keeps_tail { tail } else { present };
 
         let (sender, receiver) = (data.view.name(from), data.view.name(to));
-        Some(DragPreview {
-            message: String::new(),
-            tail,
-            from,
-            to,
-            x: head.max(tail),
-            is_blocked,
-            label: match is_blocked {
-                true => say!(data.language, "too early", "太早了"),
-                false => texts::describe_message_send(data.language, &sender, &receiver),
-            },
-        })
+        let label = match is_blocked {
+            true => say!(data.language, "too early", "太早了"),
+            false => texts::describe_message_send(data.language, &sender, &receiver),
+        };
+        let x = head.max(tail);
+        Some(DragPreview { message: String::new(), tail, from, to, x, is_blocked, label })
     }
 
     /// Returns the preview of an arrival at `step`, whose arrowhead is at `x`.
@@ -277,15 +271,8 @@ impl CanvasState {
             }
             None => say!(data.language, "arrives as step {step}", "在第 {step} 步送达"),
         };
-        Some(DragPreview {
-            message: delivery.message.clone(),
-            tail,
-            from: delivery.from,
-            to: delivery.to,
-            x,
-            is_blocked: refusal.is_some(),
-            label,
-        })
+        let MovableDelivery { message, from, to, .. } = delivery.clone();
+        Some(DragPreview { message, tail, from, to, x, is_blocked: refusal.is_some(), label })
     }
 }
 

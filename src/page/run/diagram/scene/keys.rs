@@ -1,14 +1,12 @@
 //! Keyboard input for the diagram.
 
 use super::DiagramCanvas;
+use crate::run::diagram::ZOOM_STEP;
 use crate::run::shortcuts::is_direct_key;
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::{NavigationDirection, Point, find_neighbour_event};
 use bivalent_wire::InputView;
 use yew::prelude::*;
-
-/// The zoom factor of one key press.
-const ZOOM_STEP: f64 = 1.4;
 
 /// The distance that one key press pans, in pixels.
 const PAN_STEP: f64 = 120.0;
@@ -112,8 +110,7 @@ impl DiagramCanvas {
     }
 
     pub(super) fn select_delivered_message(&self) -> bool {
-        let selected = self.0.borrow().selected;
-        let chosen = selected.and_then(|step| self.0.borrow().message_at(step));
+        let chosen = self.0.borrow().selected_delivery();
         chosen.map(|message| self.select_message(message)).is_some()
     }
 

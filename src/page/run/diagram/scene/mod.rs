@@ -10,6 +10,7 @@ mod pointer;
 mod simple;
 
 use self::pointer::PointerMode;
+use crate::components::Controller;
 use crate::platform::{browser, canvas, focus, media, timers};
 use crate::session::SessionHandle;
 use crate::state::event_log::EventConsumer;
@@ -105,11 +106,7 @@ struct CanvasState {
 #[derive(Clone)]
 pub struct DiagramCanvas(Rc<RefCell<CanvasState>>);
 
-impl PartialEq for DiagramCanvas {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
+impl Controller for DiagramCanvas {}
 
 impl DiagramCanvas {
     /// Creates an empty canvas state. `on_select_message` receives the selected message and `on_cut_moved` the moved
@@ -236,6 +233,10 @@ impl CanvasState {
         self.camera.map_or_default(|camera| camera.time)
     }
 
+    fn zoom(&self) -> f64 {
+        self.data.as_ref().map_or(1.0, |data| data.zoom)
+    }
+
     fn current_position(&self) -> f64 {
         self.layout().map_or(0.0, |layout| layout.run.current_position(layout.camera.axis))
     }
@@ -306,19 +307,16 @@ impl CanvasState {
         let clocks = data.view.clocks;
         let is_other = before.as_ref().is_none_or(|before| before.view.clocks != clocks);
         if (is_new || is_other || is_other_run) && !clocks.hidden && axis.shows_all() {
-            camera.ensure_spacing(
-                data.clocks.required_step_spacing(),
-                run.current_position(axis),
-                extent,
-            );
+            let spacing = data.clocks.required_step_spacing();
+            camera.ensure_spacing(spacing, run.current_position(axis), extent);
         }
         if camera.axis != axis {
             let was = run.current_position(camera.axis);
             let old = run.extent(camera.axis);
             camera.switch_axis(axis, was, run.current_position(axis), old, extent);
         }
-        let place =
-            |data: &DiagramData| (current_branch_id(&data.view), data.view.step, data.view.steps);
+        let branch = |data: &DiagramData| current_branch_id(&data.view);
+        let place = |data: &DiagramData| (branch(data), data.view.step, data.view.steps);
         let moved = is_new || is_other_run || before.as_ref().map(place) != Some(place(data));
         let is_held = matches!(
             self.gesture,
@@ -330,8 +328,7 @@ impl CanvasState {
         // A trace follows the cursor of its editor, and an edit leaves it where it is.
         let pointed = |data: &DiagramData| Some(data.view.trace.and((*data.cone).as_ref())?.step);
         let is_edited = before.as_ref().is_some_and(|it| {
-            it.view.trace.and(data.view.trace).is_some()
-                && current_branch_id(&it.view) < current_branch_id(&data.view)
+            it.view.trace.and(data.view.trace).is_some() && branch(it) < branch(data)
         });
         let (from, to) = camera.visible_axis_range();
         let target = pointed(data).filter(|step| before.as_ref().and_then(pointed) != Some(*step));
@@ -348,9 +345,7 @@ impl CanvasState {
         } else if (moved || is_replanned) && !is_held && !(is_new && data.view.by_hand) {
             camera.scroll_to_position(run.current_position(axis), extent);
         }
-        if before
-            .is_some_and(|before| current_branch_id(&before.view) != current_branch_id(&data.view))
-        {
+        if before.is_some_and(|before| branch(&before) != branch(data)) {
             self.ghost = None;
         }
     }
@@ -398,13 +393,12 @@ impl CanvasState {
         let (Some(data), Some(camera)) = (&self.data, &self.camera) else { return };
         let (first, last) = self.visible_steps();
         let lit: Vec<String> = data.witness.iter().map(ToString::to_string).collect();
+        let node = |step: u32, at: Point| {
+            let Point { x, y } = at.turned(camera.time);
+            format!("{step}:{:.0}:{:.0}", x * data.zoom, y * data.zoom)
+        };
         let nodes = DiagramLayout::new(data.run(), camera).visible_nodes();
-        let nodes: Vec<String> = nodes
-            .map(|(it, at)| (it, at.turned(camera.time)))
-            .map(|(it, Point { x, y })| {
-                format!("{}:{:.0}:{:.0}", it.step, x * data.zoom, y * data.zoom)
-            })
-            .collect();
+        let nodes: Vec<String> = nodes.map(|(event, at)| node(event.step, at)).collect();
         let facts = [
             ("data-nodes", nodes.join(" ")),
             ("data-time", camera.time.name().to_owned()),
@@ -423,17 +417,11 @@ impl CanvasState {
 
     /// Positions the menu at the selected arrowhead.
     fn place_menu(&self) {
-        let (Some(data), Some(camera), Some(menu)) =
-            (&self.data, &self.camera, self.menu.cast::<HtmlElement>())
-        else {
-            return;
-        };
-        let delivery = data
-            .selected_message
-            .as_ref()
-            .and_then(|chosen| MovableDelivery::from_message_id(data.run(), chosen));
+        let (Some(data), Some(camera)) = (&self.data, &self.camera) else { return };
+        let Some(menu) = self.menu.cast::<HtmlElement>() else { return };
+        let (run, chosen) = (data.run(), data.selected_message.as_ref());
+        let delivery = chosen.and_then(|chosen| MovableDelivery::from_message_id(run, chosen));
         let Some(delivery) = delivery else { return };
-        let run = data.run();
         let unit = delivery.arrival.and_then(|step| run.step_axis_position(camera.axis, step));
         let x = camera.axis_to_x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
         let y = run.row(delivery.to).map_or(0.0, |row| camera.row_to_y(row));
@@ -460,6 +448,11 @@ impl CanvasState {
         if let Some(row) = process.and_then(|process| run.row(process)) {
             camera.scroll_to_row(row, extent);
         }
+    }
+
+    /// Returns the id of the message that the selected event receives.
+    fn selected_delivery(&self) -> Option<String> {
+        self.message_at(self.selected?)
     }
 
     /// Returns the id of the message that is delivered or lost at `step`.

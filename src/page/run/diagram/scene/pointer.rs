@@ -3,6 +3,7 @@
 
 use super::drag::Drag;
 use super::{CanvasState, DiagramCanvas};
+use crate::components::position_in;
 use crate::platform::touch::distance;
 use crate::platform::{browser, press};
 use crate::state::SelectionAction;
@@ -45,12 +46,6 @@ pub(super) enum PointerMode {
 }
 
 impl DiagramCanvas {
-    /// Wraps a method as an event handler.
-    pub fn on<E: 'static>(&self, handler: fn(&Self, &E)) -> Callback<E> {
-        let scene = self.clone();
-        Callback::from(move |event| handler(&scene, &event))
-    }
-
     /// True if the pressed pointer drags a part of the diagram, or is about to.
     pub fn is_dragging_part(&self) -> bool {
         let state = self.0.borrow();
@@ -160,10 +155,9 @@ impl DiagramCanvas {
         let state = self.0.borrow();
         state.hold_clock(false);
         if matches!(state.gesture, PointerMode::None) && event.pointer_type() == "mouse" {
-            let session = state.session.clone();
             let selected = state.selected;
             drop(state);
-            session.dispatch(SelectionAction::HoverStep(selected));
+            self.session().dispatch(SelectionAction::HoverStep(selected));
         }
     }
 
@@ -205,15 +199,7 @@ impl DiagramCanvas {
 impl CanvasState {
     /// Returns the pointer's position along time and across the lines.
     pub(super) fn point(&self, event: &MouseEvent) -> Point {
-        self.canvas.cast::<Element>().map_or(Point::ZERO, |canvas| {
-            let zoom = self.data.as_ref().map_or(1.0, |data| data.zoom);
-            let rect = canvas.get_bounding_client_rect();
-            Point::new(
-                (f64::from(event.client_x()) - rect.left()) / zoom,
-                (f64::from(event.client_y()) - rect.top()) / zoom,
-            )
-            .turned(self.time())
-        })
+        position_in(&self.canvas, self.zoom(), event).unwrap_or_default().turned(self.time())
     }
 
     pub(super) fn hit(&self, at: Point, reach: f64) -> Option<DiagramHit> {
@@ -222,8 +208,7 @@ impl CanvasState {
 
     /// Returns the existing step closest to the x coordinate.
     fn step_at(&self, x: f64) -> Option<u32> {
-        let run = self.run()?;
-        let camera = self.camera.as_ref()?;
+        let DiagramLayout { run, camera, .. } = self.layout()?;
         let place = camera.x_to_axis(x);
         if camera.axis == DiagramAxis::Order {
             return Some((place.round().max(0.0) as u32).min(run.view.steps));
@@ -265,7 +250,7 @@ impl CanvasState {
             [(_, a), (_, b), ..] => PointerMode::Pinch(distance(a, b), midpoint(a, b)),
             _ if self.is_axis(at) => PointerMode::Scrub(self.run().map_or(0, |run| run.view.step)),
             _ => {
-                let hit = self.hit(at, if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 });
+                let hit = self.hit(at, hit_radius(is_touch));
                 let grip = self.grip(at, hit.as_ref(), is_touch);
                 PointerMode::Press(Press { grip, hit, is_touch })
             }
@@ -284,7 +269,7 @@ impl CanvasState {
             finger.1 = at;
         }
 
-        let zoom = self.data.as_ref().map_or(1.0, |data| data.zoom);
+        let zoom = self.zoom();
         let gesture = match std::mem::replace(&mut self.gesture, PointerMode::None) {
             PointerMode::Press(held) if press::is_drag(distance(held.grip.start, at) * zoom) => {
                 self.begin_drag(held, at)
@@ -331,23 +316,18 @@ impl CanvasState {
 
     /// Returns the process whose line the cut crosses under the pointer, if any.
     fn cut_handle_at(&self, at: Point, is_touch: bool) -> Option<u32> {
-        let data = self.data.as_ref()?;
-        let camera = self.camera.as_ref()?;
-        let layout = DiagramLayout::new(data.run(), camera);
-        let process = data.run().process_at(camera.row_at(at.y))?;
-        let Point { x, .. } = data.cut.as_ref()?.crossing_point(&layout, process)?;
-        let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
-        ((x - at.x).abs() <= reach).then_some(process)
+        let layout = self.layout()?;
+        let process = layout.run.process_at(layout.camera.row_at(at.y))?;
+        let cut = self.data.as_ref()?.cut.as_ref()?;
+        let Point { x, .. } = cut.crossing_point(&layout, process)?;
+        ((x - at.x).abs() <= hit_radius(is_touch)).then_some(process)
     }
 
     /// Returns the step of a process's last event left of `x`, or 0.
     fn last_before(&self, process: u32, x: f64) -> u32 {
-        let Some((run, camera)) = self.run().zip(self.camera.as_ref()) else { return 0 };
-        let layout = DiagramLayout::new(run, camera);
-        let own = run.events.values().rev().filter(|event| event.process == Some(process));
-        own.map(|event| &**event)
-            .find(|event| layout.event_x(event) <= x)
-            .map_or(0, |event| event.step)
+        let Some(layout) = self.layout() else { return 0 };
+        let mut own = layout.run.events.values().filter(|event| event.process == Some(process));
+        own.rfind(|event| layout.event_x(event) <= x).map_or(0, |event| event.step)
     }
 
     /// Moves the cut to just after `step` on the line of `process`.
@@ -364,8 +344,8 @@ impl CanvasState {
     pub(super) fn line_at(&self, at: Point, is_touch: bool) -> Option<u32> {
         let camera = self.camera.as_ref()?;
         let row = camera.row_at(at.y);
-        let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
-        self.run()?.process_at(row).filter(|_| (camera.row_to_y(row) - at.y).abs() <= reach)
+        let is_near = (camera.row_to_y(row) - at.y).abs() <= hit_radius(is_touch);
+        self.run()?.process_at(row).filter(|_| is_near)
     }
 
     fn pinch(&mut self, was: f64, from: Point) -> PointerMode {
@@ -393,4 +373,8 @@ impl CanvasState {
 
 fn midpoint(a: Point, b: Point) -> Point {
     Point::new((a.x + b.x) * 0.5, (a.y + b.y) * 0.5)
+}
+
+fn hit_radius(is_touch: bool) -> f64 {
+    if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 }
 }

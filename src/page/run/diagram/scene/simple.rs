@@ -65,8 +65,7 @@ impl DiagramCanvas {
 
     /// Drops the message that the selected event receives. Returns false if there is none.
     pub(super) fn drop_selected(&self) -> bool {
-        let selected = self.0.borrow().selected;
-        let message = selected.and_then(|step| self.0.borrow().message_at(step));
+        let message = self.0.borrow().selected_delivery();
         message.is_some_and(|message| self.drop_message(&message))
     }
 
@@ -102,14 +101,13 @@ impl DiagramCanvas {
     /// Opens the menu of the process or the arrow at a point.
     pub(super) fn open_menu(&self, at: Point, event: &MouseEvent) {
         let state = self.0.borrow();
-        let session = state.session.clone();
         let message = state.hit(at, HIT_RADIUS.1).and_then(|hit| match hit {
             DiagramHit::Tip(message) | DiagramHit::Arrow(message) => Some(message),
             DiagramHit::Event(step) => state.message_at(step),
         });
         drop(state);
         if let Some(id) = self.named_process(at) {
-            open_menu_at(&session, Selection::Process(id), event);
+            open_menu_at(&self.session(), Selection::Process(id), event);
         } else if let Some(message) = message {
             self.select_message(message);
         }

@@ -6,6 +6,7 @@ mod target;
 pub use target::selection_from_event;
 
 use self::target::StageTarget;
+use crate::components::Controller;
 use crate::platform::touch::{can_scroll, distance, is_second_finger};
 use crate::platform::{location, media, press, timers};
 use crate::run::legend::refuse_drag;
@@ -138,16 +139,12 @@ pub struct PointerController {
     pub attention: UseStateHandle<Option<Attention>>,
 }
 
-impl PointerController {
-    /// Returns a callback that passes its event to `handler`.
-    pub fn on<E: 'static>(&self, handler: fn(&Self, &E)) -> Callback<E> {
-        let controller = self.clone();
-        Callback::from(move |event| handler(&controller, &event))
-    }
+impl Controller for PointerController {}
 
+impl PointerController {
     /// Handles a `pointerdown` event.
     pub fn handle_pointer_down(&self, event: &PointerEvent) {
-        let is_on_button = press::closest(event, "[data-once]").is_some();
+        let is_on_button = press::is_target_within(event, "[data-once]");
         if is_second_finger(event) || is_on_button || event.button() != 0 {
             return;
         }

@@ -1,12 +1,12 @@
 //! Finds the item of the network view that a pointer means.
 
 use super::PointerController;
+use crate::components::position_in;
 use crate::platform::press;
 use crate::platform::touch::distance;
 use crate::state::Selection;
 use bivalent_draw::{HIT_RADIUS, Point};
 use bivalent_wire::intervention::TimerId;
-use web_sys::Element;
 use yew::prelude::*;
 
 /// The distance within which the pointer aims at a message on the simple screen.
@@ -21,6 +21,9 @@ const NODE_GRIP_MARGIN: f64 = 6.0;
 /// The elements that stand for an item.
 const ITEMS: &str =
     "[data-process], [data-invited], [data-message], [data-link], [data-timer], [data-key]";
+
+/// The elements that name an item.
+const NAMES: &str = ".id-name, .invitation, .name-tag";
 
 /// The item in the network view that a DOM event targets.
 #[derive(Debug)]
@@ -74,34 +77,31 @@ impl PointerController {
     /// Returns the item that an event targets, even if it has no DOM element. Where processes or
     /// messages overlap, returns the nearest.
     pub(super) fn target(&self, event: &Event, at: Point) -> Option<StageTarget> {
-        match target_of(event) {
+        let thing = match target_of(event) {
             // A name may stand nearer to another node or token than to its own.
-            named if press::closest(event, ".id-name, .invitation, .name-tag").is_some() => named,
+            named if press::is_target_within(event, NAMES) => return named,
             Some(StageTarget::Thing(Selection::Process(id))) => {
                 let nearest = nearest(&self.picture.points, at);
-                let id = nearest.map_or(id, |(place, _)| place as u32);
-                Some(StageTarget::Thing(Selection::Process(id)))
+                Selection::Process(nearest.map_or(id, |(place, _)| place as u32))
             }
-            Some(StageTarget::Thing(Selection::Message(id))) => Some(StageTarget::Thing(
-                Selection::Message(self.message_within(HIT_RADIUS, at).unwrap_or(id)),
-            )),
+            Some(StageTarget::Thing(Selection::Message(id))) => {
+                Selection::Message(self.message_within(HIT_RADIUS, at).unwrap_or(id))
+            }
             Some(StageTarget::Thing(Selection::Key(_))) => {
-                Some(StageTarget::Thing(Selection::Key(self.picture.id_layout()?.key_at(at))))
+                Selection::Key(self.picture.id_layout()?.key_at(at))
             }
-            under @ (None | Some(StageTarget::Thing(Selection::Link(..)))) => self
-                .crowded_message_at(at)
-                .map(|id| StageTarget::Thing(Selection::Message(id)))
-                .or(under),
-            other => other,
-        }
+            None | Some(StageTarget::Thing(Selection::Link(..)))
+                if let Some(id) = self.crowded_message_at(at) =>
+            {
+                Selection::Message(id)
+            }
+            other => return other,
+        };
+        Some(StageTarget::Thing(thing))
     }
 
     pub(super) fn point_of(&self, event: &MouseEvent) -> Point {
-        let Some(drawing) = self.drawing.cast::<Element>() else { return Point::ZERO };
-        let rect = drawing.get_bounding_client_rect();
-        let zoom = self.picture.viewport.zoom;
-        let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-        Point::new((x - rect.left()) / zoom, (y - rect.top()) / zoom)
+        position_in(&self.drawing, self.picture.viewport.zoom, event).unwrap_or_default()
     }
 }
 
@@ -132,10 +132,8 @@ fn target_of(event: &Event) -> Option<StageTarget> {
     }
     if let Some(link) = named("data-link") {
         let (a, b) = link.split_once('-')?;
-        return Some(StageTarget::Thing(Selection::from_link_ends(
-            a.parse().ok()?,
-            b.parse().ok()?,
-        )));
+        let link = Selection::from_link_ends(a.parse().ok()?, b.parse().ok()?);
+        return Some(StageTarget::Thing(link));
     }
     let process = named("data-process").or_else(|| named("data-invited"))?;
     Some(StageTarget::Thing(Selection::Process(process.parse().ok()?)))
