@@ -1,9 +1,9 @@
 //! User actions on a whole overlay network: lookups, failures, malicious nodes, repair and
 //! advancing time.
 
-use super::metrics::OverlayViewProps;
-use crate::components::{on_number, on_submit, text_button};
-use crate::context::use_page_context;
+use crate::components::{on_number, on_submit, quiet_line, quiet_span, subheading, text_button};
+use crate::context::{PageContext, use_page_context};
+use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
@@ -71,20 +71,17 @@ const REPAIR: Phrase =
     phrase!("Run a round of maintenance at every node", "让每个节点运行一轮维护");
 const REVIVE: Phrase = phrase!("Restart all nodes", "重启所有节点");
 
-/// Controls for the actions that the open overlay network supports, such as running lookups or
-/// failing nodes.
-#[component]
-pub fn ActionsPanel(props: &OverlayViewProps) -> Html {
-    let page = &use_page_context();
+/// Renders the controls for the actions that the open overlay network supports, such as running
+/// lookups or failing nodes.
+pub fn actions_panel(page: &PageContext, view: &OverlayView) -> Html {
     let language = page.language;
-    let view = &props.view;
     let all_back = view.live < view.nodes && view.supports("revive");
     let plain = |word: Phrase, act: &str| {
         text_button("chip", word.say(language), page.session.on_action_text(act.to_owned()))
     };
     let busy = view.work.is_some();
     html! {
-        <section class="overlay-actions">
+        <section key="actions" class="overlay-actions">
             { for SLIDER_ACTIONS.iter().enumerate().filter(|(_, action)| view.supports(action.verb)).map(|(nth, _)| html! {
                 <Slider {nth} {busy} key={nth} />
             }) }
@@ -126,12 +123,12 @@ fn Slider(props: &SliderProps) -> Html {
     };
     html! {
         <form class="overlay-action" {onsubmit}>
-            <h3>{ action.title.say(language) }</h3>
-            <p class="quiet">{ action.about.say(language) }</p>
+            { subheading(action.title.say(language)) }
+            { quiet_line(action.about.say(language)) }
             <div class="overlay-slider">
                 { field("range", step) }
                 { field("number", 1) }
-                <span class="quiet">{ action.unit.say(language) }</span>
+                { quiet_span(action.unit.say(language)) }
                 <button type="submit" class="chip" disabled={props.busy}>
                     { action.button.say(language) }
                 </button>

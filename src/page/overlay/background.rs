@@ -41,8 +41,8 @@ pub struct BaseLayer<'a> {
 
 impl BaseLayer<'_> {
     /// Paints everything that does not change when the pointer moves.
-    pub fn paint(&mut self, kind: PictureKind) -> PaintedNodes {
-        match kind {
+    pub fn paint(&mut self) -> PaintedNodes {
+        match self.scene.kind {
             PictureKind::Ring => self.paint_ring(),
             PictureKind::Plane => self.paint_plane(),
         }
@@ -59,11 +59,11 @@ impl BaseLayer<'_> {
             if visible.len() > MAX_DOTS {
                 self.paint_histogram(&visible);
             } else {
-                self.paint_dots(PictureKind::Ring, &visible, radius);
+                self.paint_dots(&visible, radius);
             }
             self.painter.put_buffer(self.buffer);
         }
-        self.paint_nodes(PictureKind::Ring, &visible, radius);
+        self.paint_nodes(&visible, radius);
         PaintedNodes { visible, radius }
     }
 
@@ -71,7 +71,7 @@ impl BaseLayer<'_> {
         let low = self.viewport.to_screen(Point::ZERO);
         let high = self.viewport.to_screen(Point::new(1.0, 1.0));
         let size = self.painter.size;
-        let visible = self.scene.visible_in_plane(self.viewport, size);
+        let visible = self.scene.visible_in_plane(self.viewport);
         let area = (high.x - low.x).min(self.viewport.to_world(Point::ZERO).x.abs() + size.width)
             * (high.y - low.y).min(size.height);
         let apart = (area / visible.len().max(1) as f64).sqrt();
@@ -82,13 +82,13 @@ impl BaseLayer<'_> {
             if visible.len() > MAX_DOTS {
                 self.paint_points(&visible);
             } else {
-                self.paint_dots(PictureKind::Plane, &visible, radius);
+                self.paint_dots(&visible, radius);
             }
             self.painter.put_buffer(self.buffer);
         } else {
             self.painter.draw_rectangle(low, high, PaletteColour::Rule);
         }
-        self.paint_nodes(PictureKind::Plane, &visible, radius);
+        self.paint_nodes(&visible, radius);
         PaintedNodes { visible, radius }
     }
 
@@ -120,12 +120,8 @@ impl BaseLayer<'_> {
             for (many, side, colour) in [(count.0, 1.0, up), (count.1, -1.0, down)] {
                 let end = 1.0 + side * f64::from(many) * unit;
                 if many > 0 {
-                    self.buffer.draw_line(
-                        foot,
-                        self.viewport.to_screen(Point::new(x * end, y * end)),
-                        BIN_WIDTH - 0.5,
-                        colour,
-                    );
+                    let tip = self.viewport.to_screen(Point::new(x * end, y * end));
+                    self.buffer.draw_line(foot, tip, BIN_WIDTH - 0.5, colour);
                 }
             }
         }
@@ -136,26 +132,21 @@ impl BaseLayer<'_> {
         let up = self.painter.rgb_of(PaletteColour::Foreground);
         // Half of One-Hop's nodes are always offline.
         let is_failure = self.scene.view.arcs.is_empty();
-        let down = self.painter.rgb_of(if is_failure {
-            PaletteColour::Violated
-        } else {
-            PaletteColour::Faint
-        });
+        let ink = if is_failure { PaletteColour::Violated } else { PaletteColour::Faint };
+        let down = self.painter.rgb_of(ink);
         for node in visible {
             let colour = if self.scene.is_up(*node) { up } else { down };
-            self.buffer.draw_pixel(
-                self.viewport.to_screen(self.scene.position(PictureKind::Plane, *node)),
-                colour,
-            );
+            let at = self.viewport.to_screen(self.scene.position(*node));
+            self.buffer.draw_pixel(at, colour);
         }
     }
 
     /// Draws one small dot per node.
-    fn paint_dots(&mut self, kind: PictureKind, visible: &[u32], radius: f64) {
+    fn paint_dots(&mut self, visible: &[u32], radius: f64) {
         let up = self.painter.rgb_of(PaletteColour::Foreground);
         let down = self.painter.rgb_of(PaletteColour::Faint);
         for node in visible {
-            let at = self.viewport.to_screen(self.scene.position(kind, *node));
+            let at = self.viewport.to_screen(self.scene.position(*node));
             if self.scene.is_up(*node) {
                 self.buffer.draw_disc(at, radius, up);
             } else {
@@ -165,22 +156,19 @@ impl BaseLayer<'_> {
     }
 
     /// Draws the nodes that need canvas strokes: large ones, and those that drop messages.
-    fn paint_nodes(&self, kind: PictureKind, visible: &[u32], radius: f64) {
+    fn paint_nodes(&self, visible: &[u32], radius: f64) {
         let is_large = radius >= MIN_STROKED_RADIUS;
         if visible.len() > MAX_DOTS || (!is_large && self.scene.view.droppers.is_empty()) {
             return;
         }
+        let jagged = radius.max(MIN_STROKED_RADIUS) + 2.0;
         for node in visible.iter().copied() {
-            let at = self.viewport.to_screen(self.scene.position(kind, node));
+            let at = self.viewport.to_screen(self.scene.position(node));
             if !self.viewport.is_visible(at, CULL_MARGIN) {
                 continue;
             }
             match (self.scene.is_up(node), self.scene.drops_messages(node)) {
-                (_, true) => self.painter.draw_jagged_disc(
-                    at,
-                    radius.max(MIN_STROKED_RADIUS) + 2.0,
-                    PaletteColour::Foreground,
-                ),
+                (_, true) => self.painter.draw_jagged_disc(at, jagged, PaletteColour::Foreground),
                 (true, _) if is_large => {
                     self.painter.draw_disc(at, radius, PaletteColour::Foreground)
                 }

@@ -70,12 +70,8 @@ impl PixelBuffer {
             for column in left.chain(right) {
                 let along = column as f64 + 0.5 - x;
                 let distance = (along * along + beside * beside).sqrt();
-                self.blend(
-                    column,
-                    row,
-                    colour,
-                    (outer - distance + 0.5).min(distance - inner + 0.5),
-                );
+                let covered = (outer - distance + 0.5).min(distance - inner + 0.5);
+                self.blend(column, row, colour, covered);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! A time slider that replays how news of a membership change spreads to all nodes of an overlay
 //! network.
 
-use crate::components::{IconButton, icons, on_text};
+use crate::components::{icon_button, icons, on_text};
 use crate::context::use_page_context;
 use crate::platform::{media, timers};
 use crate::state::IdentityRc;
@@ -69,7 +69,7 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
     });
     html! {
         <div class="wave-line">
-            <IconButton icon={icons::play()} label={texts::PLAY_LABEL.say(language)} {onclick} />
+            { icon_button(icons::play(), texts::PLAY_LABEL.say(language), onclick) }
             <label>
                 <span class="hidden">{ TITLE.say(language) }{ " " }</span>
                 <span>{ event.map(|event| event.describe(now, language)) }</span>

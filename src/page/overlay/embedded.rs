@@ -7,7 +7,7 @@ use super::picture::{OverlayPicture, PictureInput};
 use super::scene::PictureKind;
 use super::status_bar::{describe_live_nodes, progress_bar};
 use super::{LOADING, hex, id_prefix};
-use crate::components::{icons, text_button};
+use crate::components::{hidden_span, icons, plain_button, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
@@ -101,10 +101,8 @@ fn toggle(overlay: &OverlayState, node: u32) -> String {
 fn node_buttons(page: &PageContext, overlay: &OverlayState, selected: Option<u32>) -> Html {
     let language = page.language;
     let button = |label: String, action: String| {
-        let onclick = page.session.on_action_text(action);
-        html! {
-            <button type="button" class="chip" disabled={overlay.view.work.is_some()} {onclick}>{ label }</button>
-        }
+        let is_idle = overlay.view.work.is_none();
+        plain_button("chip", label.into(), is_idle, page.session.on_action_text(action))
     };
     let first_hop = overlay.view.route.as_ref().and_then(|route| Some(route.hops.first()?.to));
     let node = selected.or(first_hop).or(overlay.source(None)).unwrap_or(0);
@@ -136,7 +134,7 @@ pub fn verdict_line(language: Language, view: &OverlayView, figure: &Figure) -> 
             <span class="lane-sign" title={property.why.clone()}>
                 { icons::verdict(property.status) }
                 <span>{ &property.title }</span>
-                <span class="hidden">{ property.status.title().say(language) }</span>
+                { hidden_span(property.status.title().say(language)) }
             </span>
         }
     };

@@ -12,7 +12,6 @@ use bivalent_wire::overlays::overlay::{
 };
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The delay between two hops of a route's animation, in milliseconds.
@@ -111,11 +110,8 @@ pub fn use_verdict_announcement(
             };
             if *is_idle {
                 let all: Vec<String> = view.properties.iter().map(verdict).collect();
-                announcement.set(format!(
-                    "{} {}",
-                    describe_live_nodes(*language, &view),
-                    all.join(" ")
-                ));
+                let live = describe_live_nodes(*language, &view);
+                announcement.set(format!("{live} {}", all.join(" ")));
             }
         }
     });
@@ -127,39 +123,19 @@ pub fn use_verdict_announcement(
 #[hook]
 pub fn use_visible_hops(route: Option<&RouteView>, is_by_hand: bool) -> UseStateHandle<usize> {
     let hops = use_state_eq(|| 0_usize);
-    let generation = use_mut_ref(|| 0_u32);
     let known = route.map(|route| (route.from, route.key.clone(), route.hops.len(), route.end));
-    use_effect_with(known, {
-        let hops = hops.setter();
-        move |known| {
-            let count = known.as_ref().map_or(0, |(_, _, count, _)| *count);
-            *generation.borrow_mut() += 1;
-            if media::prefers_reduced_motion() || is_by_hand {
-                hops.set(count);
-            } else {
-                hops.set(0);
-                let now = *generation.borrow();
-                schedule_next_hop(hops, generation, now, (1, count));
-            }
-        }
+    let set_hops = hops.setter();
+    use_effect_with(known, move |known| {
+        let count = known.as_ref().map_or(0, |(_, _, count, _)| *count);
+        let first = if media::prefers_reduced_motion() || is_by_hand { count } else { 0 };
+        set_hops.set(first);
+
+        let schedule = |hop: usize| {
+            let set_hops = set_hops.clone();
+            timers::set_cancellable_timeout(HOP_MS * hop as i32, move || set_hops.set(hop))
+        };
+        let timers: Vec<_> = (first + 1..=count).map(schedule).collect();
+        move || drop(timers)
     });
     hops
-}
-
-/// Shows the next hop after a delay, unless the route has changed.
-fn schedule_next_hop(
-    hops: UseStateSetter<usize>,
-    generation: Rc<std::cell::RefCell<u32>>,
-    now: u32,
-    (next, count): (usize, usize),
-) {
-    if next > count {
-        return;
-    }
-    timers::set_timeout(HOP_MS, move || {
-        if *generation.borrow() == now {
-            hops.set(next);
-            schedule_next_hop(hops, generation, now, (next + 1, count));
-        }
-    });
 }

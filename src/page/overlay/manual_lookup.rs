@@ -4,11 +4,10 @@
 use super::node::routing_tables;
 use super::route::{explained_hop, route_title};
 use super::units::split_key_digits;
-use crate::context::use_page_context;
-use crate::platform::viewport::use_is_narrow_layout;
-use crate::state::IdentityRc;
+use crate::components::quiet_line;
+use crate::context::PageContext;
 use crate::state::overlay::OverlayState;
-use bivalent_wire::overlays::overlay::{ManualLookupView, NodeView, RouteView};
+use bivalent_wire::overlays::overlay::{ManualLookupView, RouteView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
@@ -20,31 +19,23 @@ const INSTRUCTIONS: Phrase = phrase!(
 );
 const HOPS_SO_FAR: Phrase = phrase!("The hops so far", "已经走过的跳");
 
-#[derive(PartialEq, Properties)]
-pub struct ManualRouteProps {
-    /// The current position of the lookup.
-    pub hand: ManualLookupView,
-    /// The hops that the lookup has taken so far.
-    pub route: RouteView,
-    pub overlay: OverlayState,
-    /// The state of the node at which the lookup waits, once fetched.
-    pub node: Option<IdentityRc<NodeView>>,
-    /// Called with the node to forward the lookup to.
-    pub onpass: Callback<u32>,
-}
-
-/// Shows a lookup that the user routes by hand, with the current node's routing tables from which
-/// to choose the next hop.
-#[component]
-pub fn ManualRoutePanel(props: &ManualRouteProps) -> Html {
-    let page = &use_page_context();
-    let ManualRouteProps { hand, route, overlay, node, onpass } = props;
-    let names = overlay.names();
-    let language = page.language;
+/// Renders the lookup that the user routes by hand, if there is one, with the current node's routing
+/// tables from which to choose the next hop.
+pub fn manual_route_panel(
+    page: &PageContext,
+    overlay: &OverlayState,
+    narrow: bool,
+) -> Option<Html> {
+    let (hand, route) = (overlay.view.hand.as_ref()?, overlay.view.route.as_ref()?);
+    let (names, language) = (overlay.names(), page.language);
+    let node = overlay.node.as_ref().filter(|node| node.node == hand.at);
+    let session = page.session.clone();
+    let onpass =
+        &Callback::from(move |node: u32| session.apply_action_text(format!("pass.{node}")));
     // In the wide layout, the caption below the picture announces the lookup's result.
-    let role = use_is_narrow_layout().then_some("status");
-    html! {
-        <section class="hand" aria-label={route_title(language, names, route)}>
+    let role = narrow.then_some("status");
+    Some(html! {
+        <section key="hand" class="hand" aria-label={route_title(language, names, route)}>
             <p class="route-head">{ route_title(language, names, route) }</p>
             if let Some(bits) = route.bits { { key_digits(language, hand, route, bits) } }
             <p {role} class={if route.right { "hand-told" } else { "warning" }}>{ &route.outcome }</p>
@@ -54,11 +45,11 @@ pub fn ManualRoutePanel(props: &ManualRouteProps) -> Html {
                 </div>
             }
             if let (Some(node), false) = (node, hand.over) {
-                <p class="quiet">{ INSTRUCTIONS.say(language) }</p>
+                { quiet_line(INSTRUCTIONS.say(language)) }
                 { routing_tables(language, node, onpass) }
             }
         </section>
-    }
+    })
 }
 
 /// The key, with the prefix shared with the current node and the next digit emphasized.

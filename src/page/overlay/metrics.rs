@@ -3,7 +3,10 @@
 use super::chart::{histogram, line_chart};
 use super::status_bar::CANCEL_LABEL;
 use super::units::{format_bytes, format_duration, format_percent, format_thousandths};
-use crate::components::{on_form_submit, on_number, select_option, text_button, use_field_value};
+use crate::components::{
+    column_heading, inline_field, on_form_submit, on_number, quiet_line, quiet_span, select_option,
+    subheading, table_row, text_button, use_field_value,
+};
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayComparison;
@@ -38,6 +41,14 @@ const SESSION: Phrase = phrase!("mean session", "节点平均在线");
 const LENGTH: Phrase = phrase!("minutes", "持续分钟数");
 const FAILED_NODES: Phrase = phrase!("failed nodes per thousand", "每一千个节点中失效的个数");
 const LOOKUP_COUNT: Phrase = phrase!("lookups", "查找次数");
+const HOPS: Phrase = phrase!("hops", "跳数");
+const STRETCH: Phrase = phrase!("stretch", "伸展度");
+const ENTRIES: Phrase = phrase!("entries per node", "每节点表项");
+const MESSAGES: Phrase = phrase!("messages per lookup", "每次查找消息数");
+const DELAYED: Phrase = phrase!("hit a failed node", "遇到失效节点");
+const FAILED: Phrase = phrase!("failed", "失败");
+const UPKEEP_RATE: Phrase = phrase!("maintenance, B/s per node", "维护（字节/秒，每节点）");
+const LOOKUP_RATE: Phrase = phrase!("lookups, B/s per node", "查找（字节/秒，每节点）");
 
 #[derive(PartialEq, Properties)]
 pub struct OverlayViewProps {
@@ -53,7 +64,7 @@ pub fn MeasurementsPanel(props: &OverlayViewProps) -> Html {
     if measured.lookups == 0 && props.view.samples.is_empty() {
         return html! {
             <>
-                <p class="quiet">{ NONE_YET.say(language) }</p>
+                { quiet_line(NONE_YET.say(language)) }
                 { table_sizes(language, &props.view) }
             </>
         };
@@ -62,7 +73,7 @@ pub fn MeasurementsPanel(props: &OverlayViewProps) -> Html {
         <section class="measures">
             if let Some(rate) = measured.event_rate {
                 <h3 class="event-rate">{ EVENT_RATE.say(language) }{ format_thousandths(rate) }</h3>
-                <p class="quiet">{ ABOUT_EVENTS.say(language) }</p>
+                { quiet_line(ABOUT_EVENTS.say(language)) }
             }
             if measured.lookups > 0 { { lookups(language, measured) } }
             { time_series(language, &props.view.samples) }
@@ -82,7 +93,7 @@ fn lookups(language: Language, measured: &LookupStatsView) -> Html {
     let failed = group_digits(measured.failed);
     html! {
         <>
-            <h3>{ HOPS_TITLE.say(language) }</h3>
+            { subheading(HOPS_TITLE.say(language)) }
             { histogram(&measured.hops, measured.published.as_ref(), HOPS_TITLE.say(language).into()) }
             if let Some(published) = &measured.published {
                 <p class="quiet published-source">{ &published.source }</p>
@@ -103,7 +114,7 @@ fn time_series(language: Language, samples: &[IntervalStatsView]) -> Html {
         let title = series.title().say(language);
         html! {
             <>
-                <h3>{ title }{ " " }<span class="quiet">{ now }</span></h3>
+                <h3>{ title }{ " " }{ quiet_span(&now) }</h3>
                 { line_chart(samples, series, title.into()) }
             </>
         }
@@ -113,7 +124,7 @@ fn time_series(language: Language, samples: &[IntervalStatsView]) -> Html {
             { chart(IntervalSeries::Failed, format_percent(last.failed, last.lookups)) }
             { chart(IntervalSeries::Bytes, format_bytes(last.bytes)) }
             { chart(IntervalSeries::Live, group_digits(last.live.into())) }
-            <p class="quiet">{ say!(language, "until {until}", "直到 {until}") }</p>
+            { quiet_line(&say!(language, "until {until}", "直到 {until}")) }
         </>
     }
 }
@@ -123,20 +134,10 @@ fn traffic(language: Language, kinds: &[TrafficView]) -> Html {
         return html! {};
     }
     let row = |kind: &TrafficView| {
-        html! {
-            <tr>
-                <th scope="row">{ &kind.kind }</th>
-                <td>{ group_digits(kind.messages) }</td>
-                <td>{ format_bytes(kind.bytes) }</td>
-            </tr>
-        }
+        let cells = [group_digits(kind.messages), format_bytes(kind.bytes)];
+        table_row(kind.kind.as_str().into(), &cells)
     };
-    html! {
-        <>
-            <h3>{ TRAFFIC.say(language) }</h3>
-            <table class="numbers"><tbody>{ for kinds.iter().map(row) }</tbody></table>
-        </>
-    }
+    html! { <>{ subheading(TRAFFIC.say(language)) }{ numbers_table(None, kinds.iter().map(row).collect()) }</> }
 }
 
 fn rates(language: Language, roles: &[BandwidthView]) -> Html {
@@ -144,25 +145,21 @@ fn rates(language: Language, roles: &[BandwidthView]) -> Html {
         return html! {};
     }
     let row = |rate: &BandwidthView| {
-        html! {
-            <tr>
-                <th scope="row">{ &rate.role }<code class="quiet" translate="no">{ " " }{ &rate.text }</code></th>
-                <td>{ format_thousandths(rate.measured) }</td>
-                <td>{ format_thousandths(rate.formula) }</td>
-            </tr>
-        }
+        let heading = html! { <>{ &rate.role }<code class="quiet" translate="no">{ " " }{ &rate.text }</code></> };
+        table_row(heading, &[rate.measured, rate.formula].map(format_thousandths))
     };
+    let columns = [MEASURED.say(language), FORMULA.say(language)];
+    let table = numbers_table(Some(&columns), roles.iter().map(row).collect());
+    html! { <>{ subheading(RATES.say(language)) }{ table }</> }
+}
+
+/// Renders a table of numbers. `columns` has the titles of those after the rows' headings.
+fn numbers_table(columns: Option<&[&str]>, rows: Html) -> Html {
     html! {
-        <>
-            <h3>{ RATES.say(language) }</h3>
-            <table class="numbers">
-                <thead><tr><td />
-                    <th scope="col">{ MEASURED.say(language) }</th>
-                    <th scope="col">{ FORMULA.say(language) }</th>
-                </tr></thead>
-                <tbody>{ for roles.iter().map(row) }</tbody>
-            </table>
-        </>
+        <table class="numbers">
+            if let Some(columns) = columns { <thead><tr><td />{ for columns.iter().copied().map(column_heading) }</tr></thead> }
+            <tbody>{ rows }</tbody>
+        </table>
     }
 }
 
@@ -185,7 +182,7 @@ fn table_sizes(language: Language, view: &OverlayView) -> Html {
             "虚拟时间 {now}内有 {events} 条消息和定时器。",
         );
     }
-    html! { <p class="quiet">{ told }</p> }
+    quiet_line(&told)
 }
 
 #[derive(PartialEq, Properties)]
@@ -217,31 +214,25 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
     });
     let oncancel =
         page.session.callback(|session| session.send_overlay_command(OverlayCommand::Cancel));
+    let number = |label: Phrase, field: NodeRef, min: &'static str, max: &'static str| {
+        inline_field(label.say(language), html! { <input ref={field} type="number" {min} {max} /> })
+    };
+    let option =
+        |minutes| select_option(minutes, &session_label(language, minutes), *stay == minutes);
     html! {
         <section class="compare-overlays">
-            <p class="quiet">{ COMPARE_ABOUT.say(language) }</p>
+            { quiet_line(COMPARE_ABOUT.say(language)) }
             <form class="overlay-form" {onsubmit}>
-                <label>{ FAILED_NODES.say(language) }{ " " }
-                    <input ref={dead} type="number" min="0" max="999" /></label>
-                <label>{ LOOKUP_COUNT.say(language) }{ " " }
-                    <input ref={many} type="number" min="1" max="1000000" /></label>
-                <label>{ SESSION.say(language) }{ " " }
-                    <select onchange={onstay}>
-                        { for SESSION_MINUTES.map(|minutes| select_option(minutes, &session_label(language, minutes), *stay == minutes)) }
-                    </select></label>
-                if *stay > 0 {
-                    <label>{ LENGTH.say(language) }{ " " }
-                        <input ref={length} type="number" min="1" max="1440" /></label>
-                }
+                { number(FAILED_NODES, dead, "0", "999") }
+                { number(LOOKUP_COUNT, many, "1", "1000000") }
+                { inline_field(SESSION.say(language), html! { <select onchange={onstay}>{ for SESSION_MINUTES.map(option) }</select> }) }
+                if *stay > 0 { { number(LENGTH, length, "1", "1440") } }
                 <button type="submit" class="chip">{ COMPARE.say(language) }</button>
             </form>
             if let Some(compared) = &props.compared { { side_by_side(language, compared, oncancel) } }
         </section>
     }
 }
-
-/// A function that formats one statistic of an overlay network, such as its mean hop count.
-type MeasurementFormatter = fn(&OverlayStatsView) -> String;
 
 /// Returns `measure`, or a dash if there are no lookups yet because the tables are still being
 /// built.
@@ -264,43 +255,24 @@ fn side_by_side(
     compared: &OverlayComparison,
     oncancel: Callback<MouseEvent>,
 ) -> Html {
-    let rows: [(Phrase, MeasurementFormatter); 6] = [
-        (phrase!("hops", "跳数"), |one| {
-            or_dash_without_lookups(one, format_thousandths(one.mean))
-        }),
-        (phrase!("stretch", "伸展度"), |one| {
-            or_dash_without_lookups(one, format_thousandths(one.stretch))
-        }),
-        (phrase!("entries per node", "每节点表项"), |one| format_thousandths(one.state)),
-        (phrase!("messages per lookup", "每次查找消息数"), |one| {
-            or_dash_without_lookups(one, format_thousandths(one.messages))
-        }),
-        (phrase!("hit a failed node", "遇到失效节点"), |one| {
-            or_dash_without_lookups(one, format_percent(one.delayed, one.lookups))
-        }),
-        (phrase!("failed", "失败"), |one| {
-            or_dash_without_lookups(one, format_percent(one.failed, one.lookups))
-        }),
-    ];
-    let sent: [(Phrase, MeasurementFormatter); 2] = [
-        (phrase!("maintenance, B/s per node", "维护（字节/秒，每节点）"), |one| {
-            format_thousandths(one.upkeep)
-        }),
-        (phrase!("lookups, B/s per node", "查找（字节/秒，每节点）"), |one| {
-            format_thousandths(one.looking)
-        }),
+    let row = |title: Phrase, value: fn(&OverlayStatsView) -> String| {
+        let values: Vec<String> = compared.overlays.iter().map(value).collect();
+        table_row(title.say(language).into(), &values)
+    };
+    let mut rows = vec![
+        row(HOPS, |one| or_dash_without_lookups(one, format_thousandths(one.mean))),
+        row(STRETCH, |one| or_dash_without_lookups(one, format_thousandths(one.stretch))),
+        row(ENTRIES, |one| format_thousandths(one.state)),
+        row(MESSAGES, |one| or_dash_without_lookups(one, format_thousandths(one.messages))),
+        row(DELAYED, |one| or_dash_without_lookups(one, format_percent(one.delayed, one.lookups))),
+        row(FAILED, |one| or_dash_without_lookups(one, format_percent(one.failed, one.lookups))),
     ];
     // Without churn there is no maintenance traffic.
-    let is_alive = compared.overlays.iter().any(|one| one.upkeep > 0);
-    let sent = sent.iter().filter(|_| is_alive);
-    let row = |(word, value): &(Phrase, MeasurementFormatter)| {
-        html! {
-            <tr>
-                <th scope="row">{ word.say(language) }</th>
-                { for compared.overlays.iter().map(|one| html! { <td>{ value(one) }</td> }) }
-            </tr>
-        }
-    };
+    if compared.overlays.iter().any(|one| one.upkeep > 0) {
+        rows.push(row(UPKEEP_RATE, |one| format_thousandths(one.upkeep)));
+        rows.push(row(LOOKUP_RATE, |one| format_thousandths(one.looking)));
+    }
+    let columns: Vec<&str> = compared.overlays.iter().map(|one| one.title.as_str()).collect();
     html! {
         <>
             if let Some(work) = &compared.work {
@@ -311,16 +283,7 @@ fn side_by_side(
                 </div>
             }
             <p class="quiet" role="status">{ sample_size_text(language, compared) }</p>
-            <div class="node-table-room">
-                <table class="numbers">
-                    <thead><tr><td />
-                        { for compared.overlays.iter().map(|one| html! {
-                            <th scope="col">{ &one.title }</th>
-                        }) }
-                    </tr></thead>
-                    <tbody>{ for rows.iter().chain(sent).map(row) }</tbody>
-                </table>
-            </div>
+            <div class="node-table-room">{ numbers_table(Some(&columns), Html::from_iter(rows)) }</div>
             { for compared.overlays.iter().filter(|one| !one.hops.is_empty()).map(|one| html! {
                 <>
                     <h4>{ &one.title }</h4>

@@ -21,7 +21,7 @@ mod status_bar;
 mod tabs;
 mod units;
 
-use self::actions::ActionsPanel;
+use self::actions::actions_panel;
 use self::dissemination::DisseminationSlider;
 use self::hooks::{
     use_automatic_tab_switch, use_clear_invalid_selection, use_fetch_node,
@@ -29,11 +29,11 @@ use self::hooks::{
     use_visible_hops,
 };
 use self::key_form::KeyForm;
-use self::manual_lookup::ManualRoutePanel;
+use self::manual_lookup::manual_route_panel;
 use self::metrics::{ComparePanel, MeasurementsPanel};
-use self::node::NodePanel;
+use self::node::node_panel;
 use self::picture::{OverlayPicture, PictureInput};
-use self::route::RoutePanel;
+use self::route::route_panel;
 use self::scene::PictureKind;
 use self::status_bar::{describe_live_nodes, status_bar};
 use self::tabs::{COMPARE_TAB, MEASUREMENTS_TAB, NODE_TAB, ROUTE_TAB, TAB_TITLES};
@@ -166,7 +166,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
         content: html! {
             <>
                 <div class="panel overlay-panel" tabindex="0">
-                    { active_panel(session, overlay, &selection, &hops) }
+                    { active_panel(page, overlay, &selection, &hops, narrow) }
                 </div>
                 <section class="panel lanes" aria-label={texts::PROPERTIES_TITLE.say(language)} tabindex="0">
                     <p class="hidden narration" aria-live="polite">{ (*announcement).clone() }</p>
@@ -229,12 +229,13 @@ fn use_selection(props: &OverlayPageProps, held: Option<u32>) -> OverlaySelectio
     OverlaySelection { selected, hovered, is_picking_key, tab }
 }
 
-/// The content of the active tab.
+/// The content of the active tab. The panels have keys, so that none inherits the elements of another.
 fn active_panel(
-    session: &SessionHandle,
+    page: &PageContext,
     overlay: &OverlayState,
     selection: &OverlaySelection,
     hops: &UseStateHandle<usize>,
+    narrow: bool,
 ) -> Html {
     let view = &overlay.view;
     let OverlaySelection { selected, tab, .. } = selection;
@@ -244,30 +245,18 @@ fn active_panel(
     };
     // Selecting a hop's node keeps the route tab open.
     let look_at = state_setter(selected).reform(Some);
-    let passing = session.clone();
-    let onpass = move |node: u32| passing.apply_action_text(format!("pass.{node}"));
-    match (**tab, &view.hand, &view.route) {
-        (ROUTE_TAB, Some(hand), Some(route)) => html! {
-            <ManualRoutePanel hand={hand.clone()} route={route.clone()} overlay={overlay.clone()}
-                node={overlay.node.clone().filter(|node| node.node == hand.at)} {onpass} />
-        },
-        (ROUTE_TAB, ..) => html! {
+    match **tab {
+        ROUTE_TAB if let Some(panel) = manual_route_panel(page, overlay, narrow) => panel,
+        ROUTE_TAB => html! {
             <>
                 <KeyForm overlay={overlay.clone()} selected={**selected} />
-                <RoutePanel overlay={overlay.clone()} hops={**hops} onhops={state_setter(hops)}
-                    onnode={look_at} />
+                { route_panel(page.language, overlay, hops, &look_at) }
             </>
         },
-        (NODE_TAB, ..) => html! {
-            <NodePanel overlay={overlay.clone()}
-                node={overlay.node.clone().filter(|node| Some(node.node) == **selected)}
-                onnode={choose} />
-        },
-        (MEASUREMENTS_TAB, ..) => html! { <MeasurementsPanel view={view.clone()} /> },
-        (COMPARE_TAB, ..) => html! {
-            <ComparePanel compared={overlay.comparison.clone()} />
-        },
-        _ => html! { <ActionsPanel view={view.clone()} /> },
+        NODE_TAB => node_panel(page, overlay, **selected, &choose),
+        MEASUREMENTS_TAB => html! { <MeasurementsPanel view={view.clone()} /> },
+        COMPARE_TAB => html! { <ComparePanel compared={overlay.comparison.clone()} /> },
+        _ => actions_panel(page, view),
     }
 }
 

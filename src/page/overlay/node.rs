@@ -2,12 +2,11 @@
 //! act on the node.
 
 use crate::components::routing::TableRenderer;
-use crate::components::{on_form_submit, text_button, use_field_value};
+use crate::components::{inline_field, on_form_submit, quiet_line, text_button, use_field_value};
 use crate::context::{PageContext, use_page_context};
-use crate::state::IdentityRc;
 use crate::state::overlay::OverlayState;
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
-use bivalent_wire::overlays::overlay::{EntryView, NodeView, TableView};
+use bivalent_wire::overlays::overlay::{EntryView, NodeView, OverlayView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -26,30 +25,25 @@ const RANDOM: Phrase = phrase!("Look up a random key from it", "从它查找一�
 /// The maximum number of rows shown per table. Empty rows are skipped.
 const MAX_ROWS: usize = 64;
 
-#[derive(PartialEq, Properties)]
-pub struct NodeProps {
-    pub overlay: OverlayState,
-    /// The state of the selected node, once fetched.
-    pub node: Option<IdentityRc<NodeView>>,
-    /// Called to select a node.
-    pub onnode: Callback<u32>,
-}
-
-#[component]
-pub fn NodePanel(props: &NodeProps) -> Html {
-    let page = &use_page_context();
+/// Renders the `selected` node, once its state is fetched. `onnode` selects another.
+pub fn node_panel(
+    page: &PageContext,
+    overlay: &OverlayState,
+    selected: Option<u32>,
+    onnode: &Callback<u32>,
+) -> Html {
     let language = page.language;
-    let Some(node) = &props.node else {
-        return html! { <p class="quiet">{ NONE_YET.say(language) }</p> };
+    let Some(node) = overlay.node.as_ref().filter(|node| Some(node.node) == selected) else {
+        return quiet_line(NONE_YET.say(language));
     };
-    let (number, name) = (node.node, props.overlay.names().name(node.node));
+    let (number, name) = (node.node, overlay.names().name(node.node));
     let title = say!(language, "node {name}", "节点 {name}");
     let id = &node.id;
     html! {
-        <section class="node" aria-label={title.clone()}>
+        <section key="node" class="node" aria-label={title.clone()}>
             <h3>{ title }<span class="quiet">{ " " }{ node.roles.join(", ") }</span></h3>
-            { action_buttons(page, props, node) }
-            { routing_tables(language, node, &props.onnode) }
+            { action_buttons(page, &overlay.view, node) }
+            { routing_tables(language, node, onnode) }
             <p class="quiet node-id">{ say!(
                 language,
                 "Full identifier, in hexadecimal: {id}. Links refer to this node by the number {number}.",
@@ -59,9 +53,8 @@ pub fn NodePanel(props: &NodeProps) -> Html {
     }
 }
 
-fn action_buttons(page: &PageContext, props: &NodeProps, node: &NodeView) -> Html {
+fn action_buttons(page: &PageContext, view: &OverlayView, node: &NodeView) -> Html {
     let language = page.language;
-    let view = &props.overlay.view;
     let number = node.node;
     let action_button = |word: Phrase, act: String| {
         text_button("chip", word.say(language), page.session.on_action_text(act))
@@ -107,9 +100,7 @@ fn KillArcForm(props: &KillArcProps) -> Html {
     });
     html! {
         <form class="ask" {onsubmit}>
-            <label>{ ARC.say(page.language) }{ " " }
-                <input ref={field} type="number" min="1" max="100000" />
-            </label>
+            { inline_field(ARC.say(page.language), html! { <input ref={field} type="number" min="1" max="100000" /> }) }
             <button type="submit" class="chip">{ KILL_ARC.say(page.language) }</button>
         </form>
     }
@@ -127,7 +118,7 @@ pub fn routing_tables(language: Language, node: &NodeView, onnode: &Callback<u32
         html! {
             <div class="node-table" key={table.name.clone()}>
                 { TableRenderer { language, name, is_down, onnode: Some(onnode) }.render(&peer_table(table, language)) }
-                <p class="quiet">{ &table.about }</p>
+                { quiet_line(&table.about) }
             </div>
         }
     };

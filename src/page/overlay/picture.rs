@@ -6,9 +6,9 @@
 use super::background::{BaseLayer, PaintedNodes};
 use super::bitmap::PixelBuffer;
 use super::brush::CanvasPainter;
-use super::camera::{OverlayCamera, OverlayViewport, angle_in_turns};
+use super::camera::{OverlayCamera, OverlayViewport, angle_in_turns, id_prefix_at};
 use super::scene::{OverlayScene, PictureKind, sort_by_x};
-use crate::components::{IconButton, icons, render_svg_element};
+use crate::components::{Controller, arrow_direction, icon_button, icons, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::press::{is_dragged, is_repeated, use_escape};
 use crate::platform::touch::distance;
@@ -45,6 +45,9 @@ const HIT_RADIUS: (f64, f64) = (16.0, 28.0);
 /// The zoom rate per pixel of wheel movement, and the zoom factor of a key or button.
 const WHEEL_ZOOM_RATE: f64 = 0.002;
 const ZOOM_STEP: f64 = 1.6;
+
+/// The distance that an arrow key moves a node, as a fraction of the plane's side.
+const KEY_STEP: f64 = 0.02;
 
 /// The maximum number of nodes for which any node in the plane can be dragged without first zooming
 /// in or selecting it.
@@ -93,8 +96,10 @@ pub struct OverlayPictureProps {
 }
 
 /// The state of the ring or plane view that persists between animation frames.
+#[derive(Default)]
 struct PictureState {
-    camera: OverlayCamera,
+    /// The camera, or `None` while the whole picture is shown.
+    camera: Option<OverlayCamera>,
     size: Size,
     scene: Option<OverlayScene>,
     buffer: PixelBuffer,
@@ -122,14 +127,10 @@ struct PictureController {
     canvas: NodeRef,
     set_drawing: UseStateSetter<Option<SvgElement>>,
     state: Rc<RefCell<PictureState>>,
-    ongesture: Rc<RefCell<Callback<PictureInput>>>,
+    ongesture: Callback<PictureInput>,
 }
 
-impl PartialEq for PictureController {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.state, &other.state)
-    }
-}
+impl Controller for PictureController {}
 
 /// Draws an overlay network as an identifier ring or as a plane of node locations, with zoom
 /// buttons.
@@ -142,10 +143,13 @@ pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
     let canvas = use_node_ref();
     let drawing = use_state_eq(|| None);
     let size = use_element_size(&room);
-    let controller =
-        use_memo((), |()| PictureController::new(kind, canvas.clone(), drawing.setter()));
-    let controller = (*controller).clone();
-    *controller.ongesture.borrow_mut() = props.ongesture.clone();
+    let controller = PictureController {
+        kind,
+        canvas: canvas.clone(),
+        set_drawing: drawing.setter(),
+        state: use_mut_ref(PictureState::default),
+        ongesture: props.ongesture.clone(),
+    };
     use_effect_with((props.clone(), size, language), {
         let controller = controller.clone();
         move |(props, size, language)| controller.show(props, *size, *language)
@@ -154,8 +158,7 @@ pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
     use_escape(Callback::from(move |()| escaped.cancel_drag()));
     let zoom = |icon: Html, word: Phrase, factor: Option<f64>| {
         let controller = controller.clone();
-        let onclick = Callback::from(move |()| controller.zoom(factor));
-        html! { <IconButton {icon} label={word.say(language)} {onclick} /> }
+        icon_button(icon, word.say(language), Callback::from(move |()| controller.zoom(factor)))
     };
     let (title, how) = match kind {
         PictureKind::Ring => (RING, RING_KEY_HELP),
@@ -185,32 +188,6 @@ pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
 }
 
 impl PictureController {
-    fn new(
-        kind: PictureKind,
-        canvas: NodeRef,
-        set_drawing: UseStateSetter<Option<SvgElement>>,
-    ) -> Self {
-        let state = PictureState {
-            camera: OverlayCamera::centred_on(kind.centre()),
-            size: Size::ZERO,
-            scene: None,
-            buffer: PixelBuffer::default(),
-            pressed: None,
-            pointers: BTreeMap::new(),
-            is_frame_requested: false,
-            is_base_stale: true,
-            painted: PaintedNodes::default(),
-            is_picking_key: false,
-        };
-        let ongesture = Rc::new(RefCell::new(Callback::noop()));
-        Self { kind, canvas, set_drawing, state: Rc::new(RefCell::new(state)), ongesture }
-    }
-
-    fn on<E: 'static>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
-        let controller = self.clone();
-        Callback::from(move |event| handler(&controller, event))
-    }
-
     fn emit(&self, input: PictureInput) {
         if let PictureInput::Hover(node) = input
             && let Some(scene) = &mut self.state.borrow_mut().scene
@@ -218,8 +195,7 @@ impl PictureController {
             // The next key press may come before the page re-renders.
             scene.hovered = node;
         }
-        let callback = self.ongesture.borrow().clone();
-        callback.emit(input);
+        self.ongesture.emit(input);
     }
 
     /// Updates the scene from the props. The canvas is repainted only if the nodes, the theme
@@ -243,6 +219,7 @@ impl PictureController {
             _ => [].into(),
         };
         state.scene = Some(OverlayScene {
+            kind: self.kind,
             view: props.overlay.view.clone(),
             outline,
             nodes_by_x,
@@ -281,24 +258,24 @@ impl PictureController {
         if std::mem::take(is_base_stale)
             && let Some(painter) = &CanvasPainter::new(&self.canvas, scene.shade, *size)
         {
-            *painted = BaseLayer { scene, painter, viewport: &viewport, buffer }.paint(self.kind);
+            *painted = BaseLayer { scene, painter, viewport: &viewport, buffer }.paint();
         }
-        self.set_drawing.set(Some(scene.draw(self.kind, &viewport, painted)));
+        self.set_drawing.set(Some(scene.draw(&viewport, painted)));
     }
 
     fn viewport(&self, state: &PictureState) -> OverlayViewport {
-        state.camera.viewport(state.size, self.kind.world_size())
+        let camera = state.camera.unwrap_or(OverlayCamera::centred_on(self.kind.centre()));
+        camera.viewport(state.size, self.kind.world_size())
     }
 
     fn set_camera(&self, camera: OverlayCamera) {
         let mut state = self.state.borrow_mut();
         // Recentre when fully zoomed out.
-        state.camera =
-            if camera.zoom <= 1.0 { OverlayCamera::centred_on(self.kind.centre()) } else { camera };
+        state.camera = (camera.zoom > 1.0).then_some(camera);
         state.is_base_stale = true;
         if let Some(over) = self.canvas.cast::<HtmlElement>() {
             // When zoomed in, a touch drag pans the picture. Otherwise it scrolls the page.
-            let is_near = state.camera.zoom > 1.0;
+            let is_near = state.camera.is_some();
             browser::set_style(&over, "touch-action", if is_near { "none" } else { "" });
         }
         drop(state);
@@ -308,31 +285,29 @@ impl PictureController {
     /// Zooms by a factor around the selected node if it is visible, or else around a default point.
     /// `None` resets the zoom.
     fn zoom(&self, factor: Option<f64>) {
-        let camera = {
-            let state = self.state.borrow();
-            let viewport = self.viewport(&state);
-            let chosen = state.scene.as_ref().and_then(|scene| {
-                let node = scene.selected.or(scene.hovered)?;
-                Some(viewport.to_screen(scene.position(self.kind, node)))
-                    .filter(|at| viewport.is_visible(*at, 0.0))
-            });
-            let top =
-                Point::new(state.size.width / 2.0, viewport.to_screen(Point::new(0.0, -1.0)).y);
-            let usual = match self.kind {
-                PictureKind::Ring if state.camera.zoom <= 1.0 => top,
-                _ => Point::new(state.size.width / 2.0, state.size.height / 2.0),
-            };
-            match factor {
-                Some(factor) => viewport.zoomed(factor, chosen.unwrap_or(usual)),
-                None => OverlayCamera::centred_on(self.kind.centre()),
-            }
+        let Some(factor) = factor else {
+            return self.set_camera(OverlayCamera::centred_on(self.kind.centre()));
         };
-        self.set_camera(camera);
+
+        let state = self.state.borrow();
+        let viewport = self.viewport(&state);
+        let chosen = state.scene.as_ref().and_then(|scene| {
+            let node = scene.selected.or(scene.hovered)?;
+            Some(viewport.to_screen(scene.position(node)))
+                .filter(|at| viewport.is_visible(*at, 0.0))
+        });
+        let y = match (self.kind, state.camera) {
+            (PictureKind::Ring, None) => viewport.to_screen(Point::new(0.0, -1.0)).y,
+            _ => state.size.height / 2.0,
+        };
+        let usual = Point::new(state.size.width / 2.0, y);
+        drop(state);
+        self.set_camera(viewport.zoomed(factor, chosen.unwrap_or(usual)));
     }
 
-    fn wheel(&self, event: WheelEvent) {
+    fn wheel(&self, event: &WheelEvent) {
         event.prevent_default();
-        let at = Point::new(f64::from(event.offset_x()), f64::from(event.offset_y()));
+        let at = pointer_position(event);
         let pixels = if event.delta_mode() == 0 { event.delta_y() } else { event.delta_y() * 16.0 };
         let camera =
             self.viewport(&self.state.borrow()).zoomed((-pixels * WHEEL_ZOOM_RATE).exp(), at);
@@ -344,11 +319,11 @@ impl PictureController {
         let state = self.state.borrow();
         let reach = if touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
         let viewport = self.viewport(&state);
-        state.scene.as_ref()?.nearest_node(self.kind, &viewport, at, reach)
+        state.scene.as_ref()?.nearest_node(&viewport, at, reach)
     }
 
-    fn press(&self, event: PointerEvent) {
-        let at = pointer_position(&event);
+    fn press(&self, event: &PointerEvent) {
+        let at = pointer_position(event);
         let touch = event.pointer_type() == "touch";
         if let Some(canvas) = self.canvas.cast::<Element>() {
             // Capturing a pointer that is down cannot fail.
@@ -369,8 +344,8 @@ impl PictureController {
         self.request_paint();
     }
 
-    fn drag(&self, event: PointerEvent) {
-        let at = pointer_position(&event);
+    fn drag(&self, event: &PointerEvent) {
+        let at = pointer_position(event);
         let pressed = self.state.borrow().pressed;
         let Some(press) = pressed else {
             let node = self.node_at(at, false);
@@ -400,7 +375,7 @@ impl PictureController {
         let few = |scene: &OverlayScene| {
             scene.selected == Some(node)
                 || scene.outline.ids.len() <= MAX_DRAGGABLE_NODES
-                || state.camera.zoom > 8.0
+                || state.camera.is_some_and(|camera| camera.zoom > 8.0)
         };
         self.kind == PictureKind::Plane
             && state.scene.as_ref().is_some_and(|scene| few(scene) && scene.view.supports("move"))
@@ -426,7 +401,7 @@ impl PictureController {
         self.request_paint();
     }
 
-    fn release(&self, event: PointerEvent) {
+    fn release(&self, event: &PointerEvent) {
         let (press, viewport, moving, aiming) = {
             let mut state = self.state.borrow_mut();
             state.pointers.remove(&event.pointer_id());
@@ -445,15 +420,14 @@ impl PictureController {
                 self.emit(PictureInput::ClickNode(node));
             }
             (_, PictureKind::Ring) => {
-                self.emit(PictureInput::ClickRing(super::camera::id_prefix_at(angle_in_turns(
-                    viewport.to_world(press.last),
-                ))));
+                let turn = angle_in_turns(viewport.to_world(press.last));
+                self.emit(PictureInput::ClickRing(id_prefix_at(turn)));
             }
             (_, PictureKind::Plane) => {}
         }
     }
 
-    fn cancel(&self, event: PointerEvent) {
+    fn cancel(&self, event: &PointerEvent) {
         self.state.borrow_mut().pointers.remove(&event.pointer_id());
         self.cancel_drag();
     }
@@ -473,7 +447,7 @@ impl PictureController {
         true
     }
 
-    fn leave(&self, _: PointerEvent) {
+    fn leave(&self, _: &PointerEvent) {
         self.set_hovered(None);
     }
 
@@ -484,7 +458,7 @@ impl PictureController {
         }
     }
 
-    fn key(&self, event: KeyboardEvent) {
+    fn key(&self, event: &KeyboardEvent) {
         let Some((count, here, chosen)) = self.keyboard_cursor() else { return };
         let far = (count / 64).max(1);
         let around = |by: u32| Some(PictureInput::Hover(Some((here + by) % count)));
@@ -496,9 +470,9 @@ impl PictureController {
             "Enter" | " " => Some(PictureInput::ClickNode(here)),
             "k" | "K" => Some(PictureInput::LookUp(here)),
             "Delete" | "Backspace" => Some(PictureInput::Toggle(here)),
-            "+" | "=" => return self.zoomed(&event, Some(ZOOM_STEP)),
-            "-" => return self.zoomed(&event, Some(1.0 / ZOOM_STEP)),
-            "0" => return self.zoomed(&event, None),
+            "+" | "=" => return self.zoomed(event, Some(ZOOM_STEP)),
+            "-" => return self.zoomed(event, Some(1.0 / ZOOM_STEP)),
+            "0" => return self.zoomed(event, None),
             key => chosen.and_then(|node| self.nudged(node, key)),
         };
         if let Some(input) = input {
@@ -525,23 +499,18 @@ impl PictureController {
 
     /// Returns the move of `node` by one step in the direction of an arrow key.
     fn nudged(&self, node: u32, key: &str) -> Option<PictureInput> {
-        let (dx, dy) = match key {
-            "ArrowRight" => (0.02, 0.0),
-            "ArrowLeft" => (-0.02, 0.0),
-            "ArrowDown" => (0.0, 0.02),
-            "ArrowUp" => (0.0, -0.02),
-            _ => return None,
-        };
+        let (right, down) = arrow_direction(key)?;
+        let (dx, dy) = (f64::from(right) * KEY_STEP, f64::from(down) * KEY_STEP);
         if !self.can_move(node) {
             return None;
         }
         let state = self.state.borrow();
-        let Point { x, y } = state.scene.as_ref()?.position(PictureKind::Plane, node);
+        let Point { x, y } = state.scene.as_ref()?.position(node);
         Some(PictureInput::Move(node, millionths(x + dx), millionths(y + dy)))
     }
 }
 
-fn pointer_position(event: &PointerEvent) -> Point {
+fn pointer_position(event: &MouseEvent) -> Point {
     Point::new(f64::from(event.offset_x()), f64::from(event.offset_y()))
 }
 

@@ -3,7 +3,7 @@
 
 use super::units::format_thousandths;
 use crate::components::routing::{Route, RouteHop, TableRenderer};
-use crate::context::use_page_context;
+use crate::components::{on_set, plain_button, quiet_line};
 use crate::state::overlay::OverlayState;
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::overlays::node_names::NodeNames;
@@ -21,51 +21,40 @@ const RESTART: Phrase = phrase!("From the start", "从头看");
 const NEXT: Phrase = phrase!("Next hop", "下一跳");
 const ALL: Phrase = phrase!("All hops", "所有跳");
 
-#[derive(PartialEq, Properties)]
-pub struct RouteProps {
-    pub overlay: OverlayState,
-    /// The number of hops shown.
-    pub hops: usize,
-    /// Called with the number of hops to show.
-    pub onhops: Callback<usize>,
-    /// Called to select a node.
-    pub onnode: Callback<u32>,
-}
-
-/// The user's latest single lookup, with controls to step through its hops.
-#[component]
-pub fn RoutePanel(props: &RouteProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    let Some(route) = &props.overlay.view.route else {
-        return html! { <p class="quiet">{ NONE_YET.say(language) }</p> };
+/// Renders the user's latest single lookup, with controls that change the number of `hops` shown.
+/// `onnode` selects a node.
+pub fn route_panel(
+    language: Language,
+    overlay: &OverlayState,
+    hops: &UseStateHandle<usize>,
+    onnode: &Callback<u32>,
+) -> Html {
+    let Some(route) = &overlay.view.route else {
+        return quiet_line(NONE_YET.say(language));
     };
-    let shown = props.hops.min(route.hops.len());
+    let shown = (**hops).min(route.hops.len());
     let button = |word: Phrase, to: usize, possible: bool| {
-        let onclick = props.onhops.reform(move |_| to);
-        html! {
-            <button type="button" class="chip" disabled={!possible} {onclick}>{ word.say(language) }</button>
-        }
+        plain_button("chip", word.say(language).into(), possible, on_set(hops, to))
     };
     let hop = |(index, hop): (usize, &HopView)| {
-        let (onhops, onnode, to) = (props.onhops.clone(), props.onnode.clone(), hop.to);
+        let (set_hops, onnode, to) = (hops.setter(), onnode.clone(), hop.to);
         let onclick = Callback::from(move |event: MouseEvent| {
             event.prevent_default();
-            onhops.emit(index + 1);
+            set_hops.set(index + 1);
             onnode.emit(to);
         });
         RouteHop {
             is_open: index < shown,
             is_ahead: index >= shown,
-            is_current: index + 1 == props.hops,
+            is_current: index + 1 == **hops,
             onclick: Some(onclick),
-            ..explained_hop(language, &props.overlay, route, index)
+            ..explained_hop(language, overlay, route, index)
         }
     };
     let matched = route.bits.map_or(0, |_| route.matched(shown));
     let panel = Route {
         title: say!(language, "Key", "键"),
-        destination: props.overlay.names().marked_key(&route.key, matched),
+        destination: overlay.names().marked_key(&route.key, matched),
         answer: html! {
             <>
                 <p class={if route.right { "quiet" } else { "warning" }}>{ &route.outcome }</p>
@@ -77,7 +66,7 @@ pub fn RoutePanel(props: &RouteProps) -> Html {
             </>
         },
         hops: route.hops.iter().enumerate().map(hop).collect(),
-        footer: html! { <p class="quiet">{ distances(language, route) }</p> },
+        footer: quiet_line(&distances(language, route)),
     };
     panel.render(language)
 }

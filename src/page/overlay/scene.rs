@@ -5,7 +5,7 @@ use super::background::PaintedNodes;
 use super::camera::{FULL_TURN, OverlayViewport, angle_in_turns, id_prefix_at, point_on_ring};
 use crate::state::IdentityRc;
 use crate::state::overlay::is_bit_set;
-use bivalent_draw::{LargeOverlay, Point, Size, SvgElement};
+use bivalent_draw::{LargeOverlay, Point, SvgElement};
 use bivalent_wire::ColourTheme;
 use bivalent_wire::overlays::overlay::{NodePositionsView, NodeView, OverlayView};
 use bivalent_wire::words::Language;
@@ -23,6 +23,7 @@ const MIN_RING_GAP: u32 = 1 << 26;
 
 /// The data needed to paint the ring or plane view of an overlay network.
 pub struct OverlayScene {
+    pub kind: PictureKind,
     pub view: IdentityRc<OverlayView>,
     pub outline: IdentityRc<NodePositionsView>,
     /// All nodes, sorted by their x coordinate in the plane.
@@ -72,8 +73,8 @@ impl PictureKind {
 
 impl OverlayScene {
     /// Returns a node's position in world coordinates.
-    pub fn position(&self, kind: PictureKind, node: u32) -> Point {
-        match (kind, self.dragged) {
+    pub fn position(&self, node: u32) -> Point {
+        match (self.kind, self.dragged) {
             (PictureKind::Ring, _) => {
                 let id = self.outline.ids.get(node as usize).copied().unwrap_or_default();
                 let (Point { x, y }, radius) =
@@ -114,12 +115,7 @@ impl OverlayScene {
     }
 
     /// Draws everything but the nodes.
-    pub fn draw(
-        &self,
-        kind: PictureKind,
-        viewport: &OverlayViewport,
-        nodes: &PaintedNodes,
-    ) -> SvgElement {
+    pub fn draw(&self, viewport: &OverlayViewport, nodes: &PaintedNodes) -> SvgElement {
         // A route replaces the selected node's routing entries, unless the user must choose the
         // next hop.
         let has_route = self.view.route.is_some() && self.hops.is_some_and(|hops| hops > 0);
@@ -130,10 +126,10 @@ impl OverlayScene {
             outline: &self.outline,
             language: self.language,
             size: viewport.size,
-            centre: viewport.to_screen(kind.centre()),
-            radius: if kind == PictureKind::Ring { viewport.scale } else { 0.0 },
+            centre: viewport.to_screen(self.kind.centre()),
+            radius: if self.kind == PictureKind::Ring { viewport.scale } else { 0.0 },
             node_radius: nodes.radius,
-            position: &|node| viewport.to_screen(self.position(kind, node)),
+            position: &|node| viewport.to_screen(self.position(node)),
             visible: &nodes.visible,
             hops: self.hops,
             moment: self.moment,
@@ -144,18 +140,12 @@ impl OverlayScene {
     }
 
     /// Returns the node nearest to a screen point, if it is within `reach` pixels.
-    pub fn nearest_node(
-        &self,
-        kind: PictureKind,
-        viewport: &OverlayViewport,
-        at: Point,
-        reach: f64,
-    ) -> Option<u32> {
+    pub fn nearest_node(&self, viewport: &OverlayViewport, at: Point, reach: f64) -> Option<u32> {
         let distance = |node: u32| {
-            let Point { x, y } = viewport.to_screen(self.position(kind, node));
+            let Point { x, y } = viewport.to_screen(self.position(node));
             (x - at.x).hypot(y - at.y)
         };
-        let near: Box<dyn Iterator<Item = u32>> = match kind {
+        let near: Box<dyn Iterator<Item = u32>> = match self.kind {
             PictureKind::Ring => Box::new(self.around(angle_in_turns(viewport.to_world(at)))),
             PictureKind::Plane => {
                 let across = viewport.to_world(Point::new(at.x - reach, 0.0)).x
@@ -189,7 +179,8 @@ impl OverlayScene {
     }
 
     /// Returns the visible nodes in the plane.
-    pub fn visible_in_plane(&self, viewport: &OverlayViewport, size: Size) -> Vec<u32> {
+    pub fn visible_in_plane(&self, viewport: &OverlayViewport) -> Vec<u32> {
+        let size = viewport.size;
         let Point { x: left, y: top } = viewport.to_world(Point::new(-CULL_MARGIN, -CULL_MARGIN));
         let Point { x: right, y: bottom } =
             viewport.to_world(Point::new(size.width + CULL_MARGIN, size.height + CULL_MARGIN));

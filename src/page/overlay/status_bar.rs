@@ -2,7 +2,7 @@
 //! a computation.
 
 use super::units::format_thousandths;
-use crate::components::{command_button, icons, text_button};
+use crate::components::{command_button, icons, quiet_span, text_button};
 use crate::context::PageContext;
 use crate::session::SessionHandle;
 use crate::texts;
@@ -36,7 +36,7 @@ pub fn progress_bar(session: &SessionHandle, language: Language, work: &JobProgr
     html! {
         <>
             <label class="overlay-work">
-                <span>{ &work.what }{ " " }<span class="quiet">{ format!("{part}%") }</span></span>
+                <span>{ &work.what }{ " " }{ quiet_span(&format!("{part}%")) }</span>
                 <progress max={work.total.max(1).to_string()} value={work.done.to_string()} />
             </label>
             if work.can_cancel {
