@@ -1,7 +1,7 @@
 //! The buttons that lie over the operations' bars in the editor. The user can drag a bar or either end,
 //! move it with keys, or click bars to propose an order.
 
-use crate::components::ValueBadge;
+use crate::components::{ValueBadge, arrow_direction};
 use crate::context::PageContext;
 use crate::platform::press;
 use crate::platform::touch::is_second_finger;
@@ -50,16 +50,12 @@ impl BarDrag {
     }
 }
 
-/// The end of the time axis, and a setter that freezes it during a drag.
-pub struct AxisEnd {
-    pub now: u32,
-    pub freeze: UseStateSetter<Option<u32>>,
-}
-
 /// The context for rendering operation bars.
 pub struct BarContext<'a> {
     pub page: &'a PageContext,
-    pub axis_end: &'a AxisEnd,
+    /// The end of the time axis, and a setter that freezes it during a drag.
+    pub axis_end: u32,
+    pub freeze: UseStateSetter<Option<u32>>,
     pub drag: &'a Rc<RefCell<Option<BarDrag>>>,
     pub set_selected: &'a Callback<Option<usize>>,
     /// The consistency verdict whose valid order or conflicting operations are marked on the bars.
@@ -133,11 +129,11 @@ impl BarContext<'_> {
     fn ondown(&self, index: usize, operation: &OperationView) -> Callback<PointerEvent> {
         let drag = self.drag.clone();
         let was = operation.clone();
-        let latest = self.axis_end.now;
+        let latest = self.axis_end;
         let Self { time, unit, .. } = *self;
-        let keep = self.axis_end.freeze.clone();
+        let keep = self.freeze.clone();
         Callback::from(move |event: PointerEvent| {
-            let Some(bar) = bar_of(&event).filter(|_| !is_second_finger(&event)) else { return };
+            let Some(bar) = grab_bar(&event) else { return };
             let area = bar.get_bounding_client_rect();
             let (start, length) = if time.is_down() {
                 (area.top(), area.height())
@@ -151,8 +147,7 @@ impl BarContext<'_> {
                 (_, after) if is_long && after < HANDLE_WIDTH && was.end.is_some() => BarPart::End,
                 _ => BarPart::Whole,
             };
-            // If the capture fails, dragging still works while the pointer is on the bar.
-            let _ = bar.set_pointer_capture(event.pointer_id());
+
             keep.set(Some(latest));
             *drag.borrow_mut() =
                 Some(BarDrag { index, part, at, unit, original: was.clone(), sent: was.text() });
@@ -182,7 +177,7 @@ impl BarContext<'_> {
 
     fn onup(&self) -> Callback<PointerEvent> {
         let drag = self.drag.clone();
-        let keep = self.axis_end.freeze.clone();
+        let keep = self.freeze.clone();
         self.page.session.callback(move |session| {
             keep.set(None);
             let Some(drag) = drag.take().filter(|_| press::is_dragged()) else { return };
@@ -208,18 +203,13 @@ impl BarContext<'_> {
         let chosen = self.set_selected.clone();
         Callback::from(move |event: KeyboardEvent| {
             let part = if event.shift_key() { BarPart::End } else { BarPart::Whole };
-            let by = match event.key().as_str() {
-                "ArrowLeft" => (-1, 0),
-                "ArrowRight" => (1, 0),
-                "ArrowUp" => (0, -1),
-                "ArrowDown" => (0, 1),
-                "Delete" | "Backspace" => {
-                    event.prevent_default();
-                    chosen.emit(None);
-                    return session.apply_action_text(format!("remove.{place}"));
-                }
-                _ => return,
-            };
+            if matches!(event.key().as_str(), "Delete" | "Backspace") {
+                event.prevent_default();
+                chosen.emit(None);
+                return session.apply_action_text(format!("remove.{place}"));
+            }
+
+            let Some(by) = arrow_direction(&event.key()) else { return };
             event.prevent_default();
             let now = dragged(&operation, part, time.turn(by));
             if now != operation {
@@ -254,8 +244,12 @@ pub fn position(event: &PointerEvent, time: TimeDirection) -> Point {
     Point::new(f64::from(event.client_x()), f64::from(event.client_y())).turned(time)
 }
 
-pub fn bar_of(event: &PointerEvent) -> Option<Element> {
-    event.target_dyn_into::<Element>()?.closest(".lab-bar").ok()?
+/// Returns the bar on which a drag may begin, and makes it keep the pointer.
+pub fn grab_bar(event: &PointerEvent) -> Option<Element> {
+    let bar = press::closest(event, ".lab-bar").filter(|_| !is_second_finger(event))?;
+    // If the capture fails, dragging still works while the pointer is on the bar.
+    let _ = bar.set_pointer_capture(event.pointer_id());
+    Some(bar)
 }
 
 /// Returns an operation after `part` of it was moved by `time` units and `clients` lines.

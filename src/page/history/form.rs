@@ -1,6 +1,6 @@
 //! The forms of the history editor, which add and change operations.
 
-use crate::components::{on_text, select_option, text_button, use_field_value};
+use crate::components::{inline_field, on_text, select_option, text_button, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::session::SessionHandle;
 use bivalent_wire::phrase;
@@ -29,30 +29,19 @@ const FROM: Phrase = phrase!("from", "开始");
 const TO: Phrase = phrase!("until", "结束");
 const UNKNOWN: Phrase = phrase!("unknown", "未知");
 
-/// Returns the short label of an operation kind, as shown on its bar.
-fn short_operation_label(op_kind: OperationKind) -> Phrase {
+/// Returns the label of an operation kind.
+fn kind_label(op_kind: OperationKind) -> Phrase {
     match op_kind {
         OperationKind::Read => phrase!("read", "读"),
         OperationKind::Write => phrase!("write", "写"),
         OperationKind::Append => phrase!("append", "追加"),
         OperationKind::Add => phrase!("add", "加"),
-        OperationKind::Swap => phrase!("set", "改"),
-        OperationKind::Miss => phrase!("failed", "失败"),
-        OperationKind::Enqueue => phrase!("enq", "入队"),
-        OperationKind::Dequeue => phrase!("deq", "出队"),
-        OperationKind::Acquire => phrase!("lock", "加锁"),
-        OperationKind::Release => phrase!("unlock", "解锁"),
-    }
-}
-
-/// Returns the full label of an operation kind.
-fn full_label(op_kind: OperationKind) -> Phrase {
-    match op_kind {
         OperationKind::Swap => phrase!("compare-and-set, successful", "比较并交换（CAS），成功"),
         OperationKind::Miss => phrase!("compare-and-set, failed", "比较并交换（CAS），失败"),
         OperationKind::Enqueue => phrase!("enqueue", "入队"),
         OperationKind::Dequeue => phrase!("dequeue", "出队"),
-        other => short_operation_label(other),
+        OperationKind::Acquire => phrase!("lock", "加锁"),
+        OperationKind::Release => phrase!("unlock", "解锁"),
     }
 }
 
@@ -68,18 +57,9 @@ fn add_label(op_kind: OperationKind) -> Phrase {
     }
 }
 
-/// The selector for the type of the shared object. It is hidden while the history is empty.
-pub fn object_select(page: &PageContext, view: &HistoryView) -> Html {
-    if view.operations.is_empty() {
-        return Html::default();
-    }
-    html! { <ObjectSelect object={view.object} label={SHARE.say(page.language)} /> }
-}
-
 #[derive(PartialEq, Properties)]
-struct ObjectProps {
-    object: ObjectType,
-    label: AttrValue,
+pub struct ObjectProps {
+    pub object: ObjectType,
 }
 
 const OBJECTS: [(ObjectType, &str, Phrase); 3] = [
@@ -88,20 +68,18 @@ const OBJECTS: [(ObjectType, &str, Phrase); 3] = [
     (ObjectType::Lock, "lock", LOCK),
 ];
 
+/// The selector for the type of the shared object.
 #[component]
-fn ObjectSelect(props: &ObjectProps) -> Html {
+pub fn ObjectSelect(props: &ObjectProps) -> Html {
     let page = &use_page_context();
     let now = OBJECTS.iter().find(|(object, ..)| *object == props.object).map_or("", |it| it.1);
     let field = use_field_value(now);
     let session = page.session.clone();
     let onchange = on_text(move |object| session.apply_action_text(format!("share.{object}")));
-    html! {
-        <label>{ &props.label }{ " " }
-            <select ref={field} {onchange}>
-                { for OBJECTS.iter().map(|(_, name, title)| select_option(name, title.say(page.language), false)) }
-            </select>
-        </label>
-    }
+    let options =
+        OBJECTS.map(|(_, name, title)| select_option(name, title.say(page.language), false));
+    let select = html! { <select ref={field} {onchange}>{ for options }</select> };
+    inline_field(SHARE.say(page.language), select)
 }
 
 #[derive(PartialEq, Properties)]
@@ -150,7 +128,7 @@ pub fn add_operation_button(
         session.apply_action_text(format!("add.{}", operation.text()));
         choose.set(Some(place));
     });
-    html! { <button type="button" {class} {onclick}>{ add_label(op_kind).say(page.language) }</button> }
+    text_button(class, add_label(op_kind).say(page.language), onclick)
 }
 
 #[derive(PartialEq, Properties)]
@@ -178,7 +156,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     let start = use_field_value(operation.start.to_string());
     let end = use_field_value(operation.end.map_or_default(|end| end.to_string()));
     let field = |word: Phrase, field: NodeRef, change: OperationField| {
-        let onchange = change.on_change(&page.session, props.place, operation);
+        let onchange = change.on_change(&page.session, props);
         let placeholder =
             if matches!(change, OperationField::End) { UNKNOWN.say(language) } else { "" };
         // A value may also be text or empty.
@@ -187,18 +165,20 @@ pub fn OperationForm(props: &OperationProps) -> Html {
         } else {
             "number"
         };
-        html! {
-            <label>{ word.say(language) }{ " " }
-                <input ref={field} type={kind} min="0" max="9999" inputmode="numeric" {placeholder} {onchange} />
-            </label>
-        }
+        let input = html! { <input ref={field} type={kind} min="0" max="9999" inputmode="numeric" {placeholder} {onchange} /> };
+        inline_field(word.say(language), input)
+    };
+    let select = |word: Phrase, field: NodeRef, change: OperationField, options: Html| {
+        let onchange = change.on_change(&page.session, props);
+        let select = html! { <select ref={field} {onchange}>{ options }</select> };
+        inline_field(word.say(language), select)
     };
     let session = page.session.clone();
     let place = props.place;
     let onremove =
         props.onremove.reform(move |_| session.apply_action_text(format!("remove.{place}")));
     let op_kind = |(nth, op_kind): (usize, &OperationKind)| {
-        select_option(nth, full_label(*op_kind).say(language), false)
+        select_option(nth, kind_label(*op_kind).say(language), false)
     };
     // Append operations come only from imported files.
     let is_offered = |(_, op_kind): &(usize, &OperationKind)| {
@@ -209,18 +189,10 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     html! {
         <div class="lab-form" role="group" aria-label={operation.description.clone()}>
             { field(CLIENT, client, OperationField::Client) }
-            <label>{ DOES.say(language) }{ " " }
-                <select ref={does} onchange={OperationField::Kind.on_change(&page.session, place, operation)}>
-                    { for op_kinds.iter().enumerate().filter(is_offered).map(op_kind) }
-                </select>
-            </label>
+            { select(DOES, does, OperationField::Kind, op_kinds.iter().enumerate().filter(is_offered).map(op_kind).collect()) }
             if operation.kind.has_expected() { { field(EXPECTED, expected, OperationField::Expected) } }
             if operation.kind.has_value() { { field(VALUE, value, OperationField::Value) } }
-            <label>{ OBJECT.say(language) }{ " " }
-                <select ref={of} onchange={OperationField::Object.on_change(&page.session, place, operation)}>
-                    { for (0..MAX_OBJECTS).map(object) }
-                </select>
-            </label>
+            { select(OBJECT, of, OperationField::Object, (0..MAX_OBJECTS).map(object).collect()) }
             { field(FROM, start, OperationField::Start) }
             { field(TO, end, OperationField::End) }
             { text_button("button", REMOVE.say(language), onremove) }
@@ -241,14 +213,9 @@ enum OperationField {
 }
 
 impl OperationField {
-    fn on_change(
-        self,
-        session: &SessionHandle,
-        place: usize,
-        operation: &OperationView,
-    ) -> Callback<Event> {
+    fn on_change(self, session: &SessionHandle, props: &OperationProps) -> Callback<Event> {
         let session = session.clone();
-        let operation = operation.clone();
+        let (place, operation) = (props.place, props.operation.clone());
         on_text(move |text| {
             let mut now = operation.clone();
             let number = text.trim().parse::<u32>().ok();
@@ -257,10 +224,8 @@ impl OperationField {
                 Self::Client => now.client = number.unwrap_or(now.client),
                 Self::Kind => {
                     let op_kinds = now.kind.object().operation_kinds();
-                    now.kind = number
-                        .and_then(|nth| op_kinds.get(nth as usize))
-                        .copied()
-                        .unwrap_or(now.kind);
+                    let chosen = number.and_then(|nth| op_kinds.get(nth as usize));
+                    now.kind = chosen.copied().unwrap_or(now.kind);
                     if now.kind.has_expected() && now.expected == HistoryValue::Nothing {
                         now.expected = HistoryValue::Number(0);
                     }

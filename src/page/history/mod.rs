@@ -8,11 +8,11 @@ mod moves;
 pub use bars::interval;
 pub use form::InitialField;
 
-use self::bars::{AxisEnd, BarContext, BarDrag};
-use self::form::{OperationForm, add_operation_button, object_select};
+use self::bars::{BarContext, BarDrag};
+use self::form::{ObjectSelect, OperationForm, add_operation_button};
 use self::moves::{Held, MoveBar, Slide, hinted_operation};
 use crate::components::fitted::min_zoom;
-use crate::components::{Drawing, command_button, icons, on_set, state_setter};
+use crate::components::{Drawing, command_button, icons, on_set, state_setter, toggle_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::press::use_escape;
 use crate::platform::touch::use_second_finger;
@@ -167,12 +167,12 @@ impl Editor {
         let (view, is_picking) = (&self.view, self.is_picking());
         let (session, picks) = (page.session.clone(), self.picks.setter());
         let has_order = !view.proposed.is_empty();
-        let propose = move |_: MouseEvent| {
+        let propose = Callback::from(move |_| {
             if has_order {
                 session.apply_action_text("order.");
             }
             picks.set(!is_picking);
-        };
+        });
 
         let add = |kind: &OperationKind| {
             add_operation_button(page, view, &self.chosen.setter(), *kind, class)
@@ -180,9 +180,7 @@ impl Editor {
         html! {
             <>
                 { for view.object.operation_kinds()[..2].iter().map(add) }
-                <button type="button" {class} aria-pressed={is_picking.to_string()} onclick={propose}>
-                    { PROPOSE.say(page.language) }
-                </button>
+                { toggle_button(class, PROPOSE.say(page.language), is_picking, propose) }
             </>
         }
     }
@@ -208,7 +206,7 @@ pub fn HistoryEditor(HistoryEditorProps { view, waits }: &HistoryEditorProps) ->
             <div class="lab-board">
                 { editor.board(false) }
                 <div class="lab-tools">
-                    { object_select(page, view) }
+                    if !view.operations.is_empty() { <ObjectSelect object={view.object} /> }
                     { editor.buttons(page, "button") }
                     <span class="lab-undo">
                         { command_button(page, icons::undo(), texts::UNDO_LABEL, Command::Undo, !view.can_undo) }
@@ -310,8 +308,7 @@ fn Board(props: &BoardProps) -> Html {
 
     // Freeze the time scale and the height during a drag, or the operation would move away from the pointer.
     let frozen = use_state_eq(|| None::<u32>);
-    let now = frozen.unwrap_or_else(|| axis_end(view).max(*first_end));
-    let end = AxisEnd { now, freeze: frozen.setter() };
+    let end = frozen.unwrap_or_else(|| axis_end(view).max(*first_end));
     let cancel = Callback::from({
         let (session, drag, freeze) = (page.session.clone(), drag.clone(), frozen.setter());
         let (release, pressed_at) = (slide.held.setter(), slide.pressed_at.clone());
@@ -336,7 +333,7 @@ fn Board(props: &BoardProps) -> Html {
     }
     let draw = |width: f64| {
         let options = PictureOptions::new(&figure, width, page.language);
-        draw_history_board(shown, check.as_ref(), end.now, &options)
+        draw_history_board(shown, check.as_ref(), end, &options)
     };
     let fit = use_mut_ref(|| (0.0_f64, 1.0_f64));
     if *is_fitted && frozen.is_none() {
@@ -365,7 +362,8 @@ fn Board(props: &BoardProps) -> Html {
     };
     let context = BarContext {
         page,
-        axis_end: &end,
+        axis_end: end,
+        freeze: frozen.setter(),
         drag: &drag,
         set_selected: choose,
         check: check.as_ref(),

@@ -3,9 +3,8 @@
 //! The engine judges every move that it gets. So an operation that is being slid stays in the page
 //! until the user lets go of it.
 
-use super::bars::{BarContext, bar_of, interval, position};
+use super::bars::{BarContext, grab_bar, interval, position};
 use crate::platform::press;
-use crate::platform::touch::is_second_finger;
 use crate::state::PageState;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ChallengeView, Gesture, Move, OperationView, phrase, say};
@@ -111,7 +110,7 @@ impl MoveBar<'_> {
         html! {
             <key={place}>
                 <button type="button" role="slider" data-place={place.to_string()} {class} aria-label={shown.description.clone()}
-                    aria-valuemax={context.axis_end.now.to_string()} aria-valuenow={shown.start.to_string()}
+                    aria-valuemax={context.axis_end.to_string()} aria-valuenow={shown.start.to_string()}
                     aria-valuetext={say!(language, "{times}. {hint}", "{times}。{hint}")}
                     {onclick} onkeydown={self.onkey(held)} onblur={awaits_enter.then(|| cancel.reform(|_: FocusEvent| ()))}
                     onpointerdown={self.ondown()} onpointermove={self.onmove(SlideInput::Drag)}
@@ -137,7 +136,7 @@ impl MoveBar<'_> {
     fn slider(&self) -> impl Fn(i32) -> OperationView + use<> {
         let operation = self.operation.clone();
         let length = operation.end.map_or(0, |end| end - operation.start);
-        let latest = self.context.axis_end.now.saturating_sub(length);
+        let latest = self.context.axis_end.saturating_sub(length);
         move |by| operation.starting_at(operation.start.saturating_add_signed(by).min(latest))
     }
 
@@ -154,10 +153,9 @@ impl MoveBar<'_> {
     fn ondown(&self) -> Callback<PointerEvent> {
         let (pressed_at, time) = (self.slide.pressed_at.clone(), self.context.time);
         Callback::from(move |event: PointerEvent| {
-            let Some(bar) = bar_of(&event).filter(|_| !is_second_finger(&event)) else { return };
-            // If the capture fails, dragging still works while the pointer is on the bar.
-            let _ = bar.set_pointer_capture(event.pointer_id());
-            pressed_at.replace(Some(position(&event, time).x));
+            if grab_bar(&event).is_some() {
+                pressed_at.replace(Some(position(&event, time).x));
+            }
         })
     }
 

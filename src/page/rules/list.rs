@@ -3,7 +3,7 @@
 use super::RULES;
 use super::marks::use_marked_rules;
 use super::sentence::without_it;
-use crate::components::{IconButton, icons, session_button};
+use crate::components::{icon_button, icons, session_button, subheading};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::catalog_notice;
 use crate::platform::scroll;
@@ -61,15 +61,11 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
             used.chain(restored.map(|(switch, _)| switch.rule)).collect()
         }
     };
-    let remark = match (off, restored) {
-        (Some(switch), _) => Some((switch.rule, off_remark(switch, language))),
-        (_, Some((switch, difference))) => {
-            Some((switch.rule, without_it(view, difference, language)))
-        }
-        _ => None,
-    };
+    let mut items = Items { marked, has_controls, ..Items::plain(page, rules, off) };
+    if let Some((switch, difference)) = restored.filter(|_| off.is_none()) {
+        items.remark = Some((switch.rule, without_it(view, difference, language)));
+    }
 
-    let items = Items { page, rules, off, marked, remark, has_controls };
     html! {
         <section class={classes!("rules", blamed.is_some().then_some("has-failed"))} aria-label={RULES.say(language)}>
             <div class="rules-head">
@@ -80,8 +76,7 @@ pub fn Rules(RulesProps { state, is_closable }: &RulesProps) -> Html {
                     { free_play_link(page, view) }
                 }
                 if *is_closable {
-                    <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)}
-                        onclick={page.session.callback(|session| session.show_rules(false))} />
+                    { icon_button(icons::close(), texts::CLOSE_LABEL.say(language), page.session.callback(|session| session.show_rules(false))) }
                 }
             </div>
             { items.render() }
@@ -193,7 +188,7 @@ impl<'a> Items<'a> {
         let group = |rules: &[(usize, &Rule)]| {
             html! {
                 <>
-                    <h3>{ &rules[0].1.role }</h3>
+                    { subheading(&rules[0].1.role) }
                     <ol class="plain">{ for rules.iter().map(|(index, rule)| self.item(*index, rule)) }</ol>
                 </>
             }

@@ -1,6 +1,6 @@
 //! The sentences and buttons about a clause that is off, or that has been switched on again.
 
-use crate::components::sentence::SentenceProps;
+use crate::components::sentence::{SentenceProps, Tone};
 use crate::components::session_button;
 use crate::gallery::scenarios::open_scenario;
 use crate::session::SessionHandle;
@@ -52,7 +52,7 @@ pub fn difference_sentence(state: &PageState, view: &RunView) -> Option<Sentence
             [happened, without_it(view, difference, language)].join(language.gap()),
         ),
     };
-    Some(SentenceProps { headline: headline.into(), text: text.into(), ..SentenceProps::default() })
+    Some(SentenceProps::new(Tone::Watching, headline, text))
 }
 
 /// Says what happens at the differing step of the run without the rule.
@@ -81,13 +81,10 @@ fn sentences_not_in<'a>(line: &'a str, other: &str) -> Vec<&'a str> {
 
 /// Returns the sentence that asks the visitor to break the algorithm without a clause of a rule.
 pub fn invitation(number: usize, algorithm: &str, language: Language) -> SentenceProps {
-    SentenceProps {
-        headline: say!(language, "Part of rule {number} is off.", "规则 {number} 的一部分已关闭。")
-            .into(),
-        text: say!(language, "Can you break {algorithm} now?", "现在你能让 {algorithm} 出错吗？")
-            .into(),
-        ..SentenceProps::default()
-    }
+    let headline =
+        say!(language, "Part of rule {number} is off.", "规则 {number} 的一部分已关闭。");
+    let text = say!(language, "Can you break {algorithm} now?", "现在你能让 {algorithm} 出错吗？");
+    SentenceProps::new(Tone::Watching, headline, text)
 }
 
 /// Renders the button that plays the prepared run of the clause that is off, unless it is open.

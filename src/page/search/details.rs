@@ -1,7 +1,7 @@
 //! The details of a search's result: its bounds, its properties, and other searches to try.
 
 use super::limits::FaultLimits;
-use crate::components::{on_set, text_button, with_code};
+use crate::components::{column_heading, on_set, text_button, with_code};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::session::SessionHandle;
@@ -66,12 +66,13 @@ fn reach(search: &SearchPortfolio, language: Language) -> Html {
     let mut rows: Vec<_> = table.asked_properties().collect();
     rows.sort_by_key(|row| std::cmp::Reverse(row.result));
     let group = |rows: &[&PropertyRow]| {
-        let sentence = |same: &[&PropertyRow]| match (
-            list(language, same.iter().map(|row| &row.title)),
-            &same[0].note,
-        ) {
-            (titles, note) if note.is_empty() => titles,
-            (titles, note) => say!(language, "{titles}: {note}", "{titles}：{note}"),
+        let sentence = |same: &[&PropertyRow]| {
+            let (titles, note) = (list(language, same.iter().map(|row| &row.title)), &same[0].note);
+            if note.is_empty() {
+                titles
+            } else {
+                say!(language, "{titles}: {note}", "{titles}：{note}")
+            }
         };
         let sentences = rows.chunk_by(|one, next| one.note == next.note).map(sentence);
         html! {
@@ -108,7 +109,7 @@ fn fault_bounds(table: &ResultTable, language: Language) -> Html {
     html! {
         if !table.faults.is_empty() {
             <table class="fault-bounds">
-                <thead><tr><th scope="col">{ ResultTable::FAULT.say(language) }</th>{ for heads }</tr></thead>
+                <thead><tr>{ column_heading(ResultTable::FAULT.say(language)) }{ for heads }</tr></thead>
                 <tbody>{ for table.possible_faults().map(row) }</tbody>
             </table>
         }
@@ -152,16 +153,11 @@ pub fn nontermination_button(
     class: &'static str,
     search: &SearchState,
 ) -> Html {
-    let is_offered = search.request.goal == SearchGoal::Violation
+    let SearchRequest { goal, limits, .. } = *search.request;
+    let scope = search.series.as_ref().map(|series| series.reported().1.scope());
+    let is_offered = goal == SearchGoal::Violation
         && !matches!(search.status, SearchStatus::Shown { .. })
-        && search
-            .series
-            .as_ref()
-            .is_some_and(|series| series.reported().1.scope().has_liveness_assumptions);
-    let options = SearchOptions {
-        goal: SearchGoal::Nontermination,
-        step: Some(0),
-        limits: search.request.limits,
-    };
+        && scope.is_some_and(|scope| scope.has_liveness_assumptions);
+    let options = SearchOptions { goal: SearchGoal::Nontermination, step: Some(0), limits };
     html! { if is_offered { { search_button(page, class, NONTERMINATION, options) } } }
 }

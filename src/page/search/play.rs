@@ -4,7 +4,9 @@ use super::details::nontermination_button;
 use super::notes::{assumption_notes, liveness_replays};
 use super::result::SearchResult;
 use crate::components::data_flow::quoted_lines;
-use crate::components::{icons, outcome_button, session_button, stop_class, text_button};
+use crate::components::{
+    icons, outcome_button, session_button, stop_class, subheading, text_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::viewport::use_is_narrow_layout;
@@ -137,7 +139,7 @@ fn stop_list(page: &PageContext, view: &RunView, is_violated: bool) -> Html {
     let title = if is_key { KEY_STEPS } else { STOPS }.say(language);
     html! {
         <>
-            if is_key { <h3>{ title }</h3> }
+            if is_key { { subheading(title) } }
             <ol class={classes!("stops", is_key.then_some("tight"))} aria-label={title}>
                 { for script.stops.iter().enumerate().map(row) }
             </ol>

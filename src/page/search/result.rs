@@ -94,22 +94,22 @@ fn has_found_nothing(search: &SearchState) -> bool {
     series.is_some_and(|series| series.best_finding().is_none())
 }
 
-fn lines(tone: Tone, headline: String, text: String) -> SentenceProps {
-    SentenceProps { tone, headline: headline.into(), text: text.into(), ..SentenceProps::default() }
-}
-
 fn describe(search: &SearchState, language: Language) -> SentenceProps {
     let SearchSummary { conclusion, headline, text } = match &search.status {
         SearchStatus::Running { .. } => return describe_progress(search, language),
         SearchStatus::Failed(why) => {
-            return lines(Tone::Open, FAILED.say(language).to_owned(), why.clone());
+            return SentenceProps::new(Tone::Open, FAILED.say(language).to_owned(), why.clone());
         }
         SearchStatus::Refused(why) => {
-            return lines(Tone::Open, NOT_SOLVED.say(language).to_owned(), why.clone());
+            return SentenceProps::new(
+                Tone::Open,
+                NOT_SOLVED.say(language).to_owned(),
+                why.clone(),
+            );
         }
         SearchStatus::Shown { finding, .. } => SearchSummary::of_finding(finding),
         SearchStatus::Ended | SearchStatus::Stopped if awaits_grade(search) => {
-            return lines(Tone::Open, STOPPED.say(language).to_owned(), String::new());
+            return SentenceProps::new(Tone::Open, STOPPED.say(language).to_owned(), String::new());
         }
         SearchStatus::Ended => summarize(search, language),
         SearchStatus::Stopped => match summarize(search, language) {
@@ -129,9 +129,9 @@ fn describe(search: &SearchState, language: Language) -> SentenceProps {
     // The grader has accepted every program of a task that is searched.
     if search.request.task.is_some() && has_passed(search) {
         let text = join_sentences(&[&headline, &text], language);
-        return lines(tone, SOLVED.say(language).to_owned(), text);
+        return SentenceProps::new(tone, SOLVED.say(language).to_owned(), text);
     }
-    lines(tone, headline, text)
+    SentenceProps::new(tone, headline, text)
 }
 
 /// Summarizes a search that has ended without showing a counterexample.
@@ -140,11 +140,8 @@ fn summarize(search: &SearchState, language: Language) -> SearchSummary {
         return SearchSummary::unproved(String::new(), language);
     };
     let summary = series.summary(language);
-    let violated = search
-        .request
-        .view
-        .failure()
-        .filter(|property| property.verdict == VerdictStatus::Violated);
+    let failure = search.request.view.failure();
+    let violated = failure.filter(|property| property.verdict == VerdictStatus::Violated);
     match (summary.conclusion, violated) {
         (Conclusion::Verified | Conclusion::Unproved, Some(property)) => {
             let title = as_noun(&property.name, &property.title, language);
@@ -162,13 +159,11 @@ fn summarize(search: &SearchState, language: Language) -> SearchSummary {
 fn describe_progress(search: &SearchState, language: Language) -> SentenceProps {
     let watching = |headline, text| SentenceProps {
         mark: Some(icons::explore()),
-        ..lines(Tone::Watching, headline, text)
+        ..SentenceProps::new(Tone::Watching, headline, text)
     };
     if awaits_grade(search) {
-        return watching(
-            say!(language, "Checking your solution…", "正在检查你的解答……"),
-            String::new(),
-        );
+        let headline = say!(language, "Checking your solution…", "正在检查你的解答……");
+        return watching(headline, String::new());
     }
 
     let headline = match (search.request.goal, search.request.step) {
