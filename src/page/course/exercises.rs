@@ -4,7 +4,9 @@
 use super::authoring::update_draft_callback;
 use super::line_field;
 use super::print::{PrintableWorksheet, short_worksheet_url};
-use crate::components::{Collapsible, IconButton, LinkField, ProtocolProps, icons, text_button};
+use crate::components::{
+    Collapsible, LinkField, ProtocolProps, icon_button, icons, quiet_line, text_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::{catalog_notice, use_data};
 use crate::gallery::scenarios::{exercise_button, list_button};
@@ -114,7 +116,7 @@ pub fn ExerciseIndex() -> Html {
     };
     html! {
         <div class="exercises">
-            <p class="quiet">{ ABOUT.say(language) }</p>
+            { quiet_line(ABOUT.say(language)) }
             if !composed.tasks.is_empty() {
                 { worksheet_editor(language, &composed, all) }
             }
@@ -184,7 +186,7 @@ fn worksheet_editor(
                 if index > 0 {
                     <button type="button" class="tool" aria-label={MOVE_UP.say(language)} onclick={onup}>{ "↑" }</button>
                 }
-                <IconButton icon={icons::close()} label={REMOVE.say(language)} onclick={onremove} />
+                { icon_button(icons::close(), REMOVE.say(language), onremove) }
             </li>
         }
     };

@@ -4,7 +4,7 @@ use super::check::Check;
 use super::drafts::{draft_menu, title};
 use super::figure::Position;
 use super::text::EditorPaneProps;
-use crate::components::{Popover, icons, state_setter, text_button};
+use crate::components::{Popover, alert_line, icons, plain_button, state_setter, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::session::SessionHandle;
 use crate::shell::header::use_tab_title;
@@ -45,7 +45,7 @@ pub fn TitleRow(EditorPaneProps { editor, check, position }: &EditorPaneProps) -
                     { text_button("text-link", texts::UNDO_LABEL.say(language), page.session.callback(SessionHandle::restore_draft)) }
                 </p>
             }
-            if editor.storage == Storage::Failed { <p class="warning" role="alert">{ UNSAVED.say(language) }</p> }
+            if editor.storage == Storage::Failed { { alert_line(UNSAVED.say(language)) } }
         </div>
     }
 }
@@ -68,9 +68,6 @@ fn workbench_button(page: &PageContext, check: &Check, position: Position) -> Ht
             (texts::WORKBENCH_LABEL, open)
         }
     };
-    html! {
-        <button type="button" class="tool editor-workbench" disabled={onclick.is_none()} {onclick}>
-            { label.say(page.language) }{ icons::step_forward() }
-        </button>
-    }
+    let content = html! { <>{ label.say(page.language) }{ icons::step_forward() }</> };
+    plain_button("tool editor-workbench", content, onclick.is_some(), onclick.unwrap_or_default())
 }

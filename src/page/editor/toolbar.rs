@@ -4,7 +4,7 @@ use super::check::Check;
 use super::figure::Position;
 use super::insertions::{self, Inserted};
 use super::{directives, recording, text};
-use crate::components::{Popover, icons, state_setter, text_button};
+use crate::components::{Popover, icons, plain_button, state_setter, text_button, toggle_button};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::{ManualPage, manual_links};
 use crate::session::SessionHandle;
@@ -68,6 +68,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         _ => add_button(page, FIX, add_fix(page, props)),
     };
     let shows_reference = props.shows_reference;
+    let onreference = props.onreference.reform(move |_| !shows_reference);
     html! {
         <div class="editor-toolbar">
             { first }
@@ -75,21 +76,15 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             { add_button(page, NOTE, add_note(page, props)) }
             <span class="editor-gap" />
             { popover(Menu::Examples, EXAMPLES, html! { <Examples onchoose={close.clone()} /> }) }
-            <button type="button" class="tool" aria-pressed={shows_reference.to_string()}
-                onclick={props.onreference.reform(move |_| !shows_reference)}>
-                { texts::PROGRAM_REFERENCE_TITLE.say(language) }
-            </button>
+            { toggle_button("tool", texts::PROGRAM_REFERENCE_TITLE.say(language), shows_reference, onreference) }
         </div>
     }
 }
 
 /// Renders a button that adds to the text. It is disabled without an action.
 fn add_button(page: &PageContext, label: Phrase, onclick: Option<Callback<MouseEvent>>) -> Html {
-    html! {
-        <button type="button" class="tool" disabled={onclick.is_none()} {onclick}>
-            { icons::plus() }{ label.say(page.language) }
-        </button>
-    }
+    let content = html! { <>{ icons::plus() }{ label.say(page.language) }</> };
+    plain_button("tool", content, onclick.is_some(), onclick.unwrap_or_default())
 }
 
 /// Returns a handler that replaces the editor's text with what `insert` makes of it.

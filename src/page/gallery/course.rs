@@ -5,7 +5,7 @@ use super::fault_tolerance::FAULT_TABLE_TITLE;
 use super::lessons::count_parts;
 use super::scenarios::list_button;
 use super::switcher::{ALL_EXERCISES, dialog_link};
-use crate::components::session_button;
+use crate::components::{session_button, subheading};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::course::{Core, Course, continue_course};
@@ -33,7 +33,7 @@ pub fn LessonIndex() -> Html {
         <div class="lesson-index">
             { head(page, &course) }
             <ol class="plain course-path">{ for (0..course.cores.len()).map(|index| step(page, &course, index)) }</ol>
-            <h3>{ IN_DEPTH.say(page.language) }</h3>
+            { subheading(IN_DEPTH.say(page.language)) }
             <ul class="plain lesson-list">{ for others.iter().map(|lesson| other_lesson(page, lesson)) }</ul>
             <p class="course-links">
                 { dialog_link(page, FAULT_TABLE_TITLE, Dialog::FaultTolerance) }
@@ -55,7 +55,7 @@ fn head(page: &PageContext, course: &Course<'_>) -> Html {
     html! {
         <div class="course-head">
             <div>
-                <h3>{ TITLE.say(language) }</h3>
+                { subheading(TITLE.say(language)) }
                 <p class="quiet">{ ABOUT.say(language) }if done > 0 { { count } }</p>
             </div>
             if done < total { { session_button(&page.session, "button primary", label.into(), continue_course) } }

@@ -2,7 +2,9 @@
 
 use super::data::use_data;
 use super::scenarios::{described, on_open_scenario};
-use crate::components::{icons, session_button};
+use crate::components::{
+    column_heading, icons, quiet_line, quiet_span, session_button, toggle_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
@@ -55,11 +57,11 @@ pub fn FailureTable(props: &FailureTableProps) -> Html {
     };
     html! {
         <section class="failures">
-            <p class="quiet">{ ABOUT.say(language) }</p>
+            { quiet_line(ABOUT.say(language)) }
             { table(page, &rows, &chosen) }
             { legend(page) }
             { for chosen.map(|column| side_by_side(page, &rows, thumbnails, column)) }
-            <p class="quiet">{ SOURCE.say(language) }</p>
+            { quiet_line(SOURCE.say(language)) }
         </section>
     }
 }
@@ -81,13 +83,7 @@ fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option
             setter.set((!is_chosen).then_some(column));
             timers::next_frame(|_| scroll::scroll_to_selector(".side-by-side", ".sheet"));
         });
-        html! {
-            <th scope="col">
-                <button type="button" class="name" aria-pressed={is_chosen.to_string()} {onclick}>
-                    { &cell.protocol }
-                </button>
-            </th>
-        }
+        html! { <th scope="col">{ toggle_button("name", &cell.protocol, is_chosen, onclick) }</th> }
     };
     html! {
         <table>
@@ -95,7 +91,7 @@ fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option
                 <tr>
                     <td></td>
                     { for names.iter().enumerate().map(name) }
-                    <th scope="col">{ NEEDED.say(page.language) }</th>
+                    { column_heading(NEEDED.say(page.language)) }
                 </tr>
             </thead>
             <tbody>{ for rows.iter().map(|row| line(page, row)) }</tbody>
@@ -144,7 +140,7 @@ fn line(page: &PageContext, row: &FailureRow) -> Html {
         <tr key={row.title.clone()}>
             <th scope="row">
                 { &row.title }
-                <span class="quiet">{ &row.about }</span>
+                { quiet_span(&row.about) }
             </th>
             { for row.cells.iter().map(|cell| html! { <td>{ verdict_button(page, cell) }</td> }) }
             <td class="quiet">{ if row.needed.is_empty() { "–" } else { &row.needed } }</td>

@@ -2,6 +2,7 @@
 
 use super::data::catalog_notice;
 use super::scenarios::{list_button, open_scenario};
+use crate::components::quiet_line;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::focus;
 use crate::session::lesson;
@@ -22,7 +23,7 @@ pub fn PaperList() -> Html {
     stops.compact_sort_by_key(|stop| stop.year);
     html! {
         <div class="tour">
-            <p class="quiet">{ PAPERS_ABOUT.say(page.language) }</p>
+            { quiet_line(PAPERS_ABOUT.say(page.language)) }
             <ol class="plain lesson-list">{ for stops.into_iter().map(|stop| entry(page, stop)) }</ol>
         </div>
     }

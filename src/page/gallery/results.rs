@@ -4,7 +4,7 @@ use super::data::use_data;
 use super::filter::{Found, Query};
 use super::scenarios::{described, list_button, open_scenario};
 use super::switcher::open_dialog;
-use crate::components::{on_set, text_button};
+use crate::components::{on_set, subheading, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::{focus, location};
 use crate::session::lesson;
@@ -76,7 +76,7 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
         };
         html! {
             <section>
-                <h3>{ heading(kind).say(language) }</h3>
+                { subheading(heading(kind).say(language)) }
                 <ul class="plain">{ for entries.take(shown).map(|entry| result(page, entry)) }</ul>
                 if count > FIRST_RESULTS { { text_button("text-link", &label, onclick) } }
             </section>

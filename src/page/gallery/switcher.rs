@@ -5,7 +5,7 @@ use super::fault_tolerance::FAULT_TABLE_LABEL;
 use super::filter::Query;
 use super::results::SearchResults;
 use super::stars::{ladder_progress, ladder_stars, total};
-use crate::components::{ProtocolProps, icons, on_text, text_button};
+use crate::components::{ProtocolProps, icons, on_text, subheading, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::manual::ManualPage;
 use crate::platform::press::intercept_click;
@@ -48,7 +48,7 @@ pub fn Switcher(props: &ProtocolProps) -> Html {
     let group = |members: &[Algorithm]| {
         html! {
             <section>
-                <h3>{ &members[0].group }</h3>
+                { subheading(&members[0].group) }
                 { for members.iter().map(link) }
             </section>
         }

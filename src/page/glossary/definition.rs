@@ -1,6 +1,7 @@
 //! The popover that explains an underlined term.
 
 use super::TERM_CLASS;
+use crate::components::quiet_span;
 use crate::context::use_page_context;
 use crate::platform::{browser, focus, media, press};
 use wasm_bindgen::{JsCast, closure::Closure};
@@ -29,7 +30,7 @@ pub fn TermDefinition() -> Html {
     html! {
         <div ref={node} class="definition" aria-live="polite">
             if let Some(term) = term {
-                <p><b>{ &term.title }</b>{ " " }<span class="quiet">{ &term.translation }</span></p>
+                <p><b>{ &term.title }</b>{ " " }{ quiet_span(&term.translation) }</p>
                 <p>{ &term.meaning }</p>
             }
         </div>

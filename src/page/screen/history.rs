@@ -5,7 +5,7 @@ use super::challenge::ChallengeBar;
 use super::heading;
 use super::title_tools::TitleTools;
 use crate::components::sentence::Sentence;
-use crate::components::{ACTIONS, IconButton, icons, labelled, on_set};
+use crate::components::{ACTIONS, icon_button, icons, labelled, on_set, plain_button};
 use crate::context::use_page_context;
 use crate::figure::verdict_chip;
 use crate::history::{
@@ -79,7 +79,8 @@ pub fn HistoryCard(HistoryCardProps { state, view }: &HistoryCardProps) -> Html 
     let waits = state.course.has_unanswered_question() || state.course.awaits_prediction();
     let editor = &use_editor(view.clone(), waits);
 
-    let close = html! { <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={on_set(&editor.chosen, None)} /> };
+    let close = icon_button(icons::close(), CLOSE.say(language), on_set(&editor.chosen, None));
+    let undo = labelled(icons::undo(), texts::UNDO_LABEL.say(language));
     let verdicts = view.properties.iter().map(|verdict| verdict_button(state, editor, verdict));
     let card = Card {
         // A history cannot be changed before its question is answered.
@@ -109,10 +110,7 @@ pub fn HistoryCard(HistoryCardProps { state, view }: &HistoryCardProps) -> Html 
             if !waits {
                 <div class="screen-actions" role="group" aria-label={ACTIONS.say(language)}>
                     { editor.buttons(page, "button move") }
-                    <button type="button" class="button history-undo" disabled={!view.can_undo}
-                        onclick={page.session.on_command(Command::Undo)}>
-                        { labelled(icons::undo(), texts::UNDO_LABEL.say(language)) }
-                    </button>
+                    { plain_button("button history-undo", undo, view.can_undo, page.session.on_command(Command::Undo)) }
                 </div>
             }
         </div>

@@ -1,6 +1,6 @@
 //! The parts of the simple screen for course questions about a small overlay.
 
-use crate::components::{on_set, session_button};
+use crate::components::{on_set, session_button, toggle_button};
 use crate::context::PageContext;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::route::large_overlay_link;
@@ -64,13 +64,12 @@ pub fn links(page: &PageContext, view: &RunView, shows_tables: &UseStateHandle<b
         session.pause();
         session.dispatch(LayoutAction::OpenDialog(Dialog::Network));
     };
-    let pressed = shows_tables.to_string();
     html! {
         <p class="overlay-links">
             if view.challenge.is_none() {
                 { session_button(&page.session, "text-link", texts::OWN_NETWORK_LABEL.say(language).into(), open_form) }
             }
-            <button type="button" class="text-link" aria-pressed={pressed} onclick={on_set(shows_tables, !**shows_tables)}>{ TABLES.say(language) }</button>
+            { toggle_button("text-link", TABLES.say(language), **shows_tables, on_set(shows_tables, !**shows_tables)) }
             if view.challenge.is_none() { { large_overlay_link(page, &space.large_link) } }
         </p>
     }

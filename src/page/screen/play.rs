@@ -9,7 +9,7 @@ use super::sentence::sentence;
 use super::title_tools::TitleTools;
 use super::track::{play_button, run_track, skip_button, speed_button, step_buttons, undo_button};
 use crate::components::{
-    ACTIONS, IconButton, StateProps, icons, labelled, named_buttons, session_button,
+    ACTIONS, IconButton, StateProps, icons, labelled, named_buttons, session_button, toggle_button,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::figure::playback::use_figure_playback;
@@ -150,9 +150,7 @@ fn clock_switch(page: &PageContext, view: &RunView) -> Option<Html> {
     let onclick = page.session.callback(move |session| session.show_clocks(toggled));
     Some(html! {
         <>
-            <button type="button" class="button clock-switch" aria-pressed={is_on.to_string()} {onclick}>
-                { VECTOR_CLOCKS.say(page.language) }
-            </button>
+            { toggle_button("button clock-switch", VECTOR_CLOCKS.say(page.language), is_on, onclick) }
             if is_on && !view.broken_rules.is_empty() { <p class="allowed-note">{ IDEAL_CLOCKS.say(page.language) }</p> }
         </>
     })

@@ -1,7 +1,7 @@
 //! The controls beside the title: a challenge's steps or the scenarios, and the rules.
 
 use super::challenge::{rungs, steps};
-use crate::components::{IconButton, StateProps, icons};
+use crate::components::{IconButton, StateProps, icons, toggle_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::scenarios::scenarios_button;
 use crate::platform::viewport::use_is_narrow_layout;
@@ -45,11 +45,9 @@ fn rules_button(page: &PageContext, state: &PageState, is_narrow: bool) -> Html 
     let invites = has_switches && !is_narrow && state.off_switch().is_none();
     let label = if invites { RULES_WITH_SWITCHES } else { RULES };
 
-    let (session, is_open) = (page.session.clone(), state.card_shows_rules(is_narrow));
-    html! {
-        <button type="button" class={classes!("button", "rules-button", has_switches.then_some("has-switches"))}
-            aria-pressed={is_open.to_string()} onclick={move |_| session.show_rules(!is_open)}>
-            { label.say(page.language) }
-        </button>
-    }
+    let class =
+        if has_switches { "button rules-button has-switches" } else { "button rules-button" };
+    let is_open = state.card_shows_rules(is_narrow);
+    let onclick = page.session.callback(move |session| session.show_rules(!is_open));
+    toggle_button(class, label.say(page.language), is_open, onclick)
 }

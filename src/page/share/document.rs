@@ -9,7 +9,7 @@ use super::link::{OfferedLink, state_checkbox};
 use super::poster::{picture_choice, title_field};
 use super::presentation::{Presentation, use_is_settled};
 use super::preview::{address_at, preview_page, use_preview_page};
-use crate::components::{icons, session_button};
+use crate::components::{icons, session_button, subheading};
 use crate::context::use_page_context;
 use crate::figure::shared::{SharedLink, use_shared_link};
 use crate::platform::location;
@@ -180,10 +180,10 @@ pub fn DocumentShare(
     };
     let annotation = html! {
         <>
-            <h3>{ CAPTIONS.say(language) }</h3>
+            { subheading(CAPTIONS.say(language)) }
             <p>{ ABOUT_CAPTIONS.say(language) }</p>
             { session_button(&page.session, "button what-if", edit, open_editor) }
-            <h3>{ QUESTION.say(language) }</h3>
+            { subheading(QUESTION.say(language)) }
             { question_form.clone() }
         </>
     };

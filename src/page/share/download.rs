@@ -1,7 +1,7 @@
 //! The layout of a tab that downloads a file: its preview, its options and its button.
 
 use super::archive;
-use crate::components::choice_chip;
+use crate::components::{alert_line, choice_chip, plain_button};
 use crate::platform::files;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, phrase};
@@ -44,7 +44,7 @@ pub fn file_panel(
             </div>
             <div class="share-panel">
                 <>{ options }</>
-                if let Some(Err(error)) = result { <p class="warning" role="alert">{ error }</p> }
+                if let Some(Err(error)) = result { { alert_line(error) } }
                 <p class="quiet" role="status">{ file.and_then(|file| file.remark.clone()) }</p>
                 <div class="share-actions">
                     <span class="quiet">{ facts }</span>
@@ -58,9 +58,9 @@ pub fn file_panel(
 
 /// Renders the button that downloads `file`. It is disabled until there is one.
 pub fn download_button(file: Option<ExportedFile>, language: Language) -> Html {
-    let disabled = file.is_none();
+    let has_file = file.is_some();
     let onclick = move |_| file.iter().for_each(files::download_file);
-    html! { <button type="button" class="button primary" {disabled} {onclick}>{ DOWNLOAD.say(language) }</button> }
+    plain_button("button primary", DOWNLOAD.say(language).into(), has_file, onclick.into())
 }
 
 /// Renders chips that are alternatives. `label` names the choice for screen readers.

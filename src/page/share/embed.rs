@@ -7,7 +7,7 @@ use super::page_frame::page_iframe;
 use super::standalone::{
     folder_field, lends_engine, remembered_folder, standalone_code, use_standalone_archive,
 };
-use crate::components::{choice_chip, use_copy_field, with_code};
+use crate::components::{alert_line, choice_chip, use_copy_field, with_code};
 use crate::context::use_page_context;
 use crate::manual::ManualPage;
 use crate::platform::location;
@@ -213,7 +213,7 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
                 { copy.field.clone() }
                 { figure.program_notice(language) }
                 <>{ choice.clone() }</>
-                if let Some(error) = error { <p class="warning" role="alert">{ error }</p> }
+                if let Some(error) = error { { alert_line(&error) } }
                 if !is_files { { local_notice(language) } }
                 { copy.status.clone() }
                 <div class="share-actions">

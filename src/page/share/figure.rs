@@ -1,5 +1,6 @@
 //! The figure that the tabs *Embed* and *Picture* publish.
 
+use crate::components::quiet_line;
 use crate::context::use_page_context;
 use crate::platform::job::use_worker_result;
 use crate::platform::location;
@@ -61,7 +62,7 @@ impl SharedFigure {
     /// Renders the notice that the figure's link contains a program, if it does.
     pub(super) fn program_notice(&self, language: Language) -> Html {
         let has_program = LinkFragment::read(&self.link).is_ok_and(|it| it.field("code").is_some());
-        html! { if has_program { <p class="quiet">{ HAS_PROGRAM.say(language) }</p> } }
+        html! { if has_program { { quiet_line(HAS_PROGRAM.say(language)) } } }
     }
 
     pub(super) fn recorded(&self) -> Option<&FigureFiles> {

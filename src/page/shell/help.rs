@@ -1,7 +1,7 @@
 //! The help dialog: keyboard shortcuts, pointer gestures and the legend.
 
 use super::keyboard;
-use crate::components::{Collapsible, ValueBadge, icons};
+use crate::components::{Collapsible, ValueBadge, column_heading, icons, subheading};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::fault_tolerance;
 use crate::manual::{ManualPage, manual_links};
@@ -231,7 +231,7 @@ pub fn HelpContent(props: &HelpContentProps) -> Html {
         </>
     };
     let title = texts::KEYBOARD_SHORTCUTS_TITLE.say(language);
-    let gestures = html! { <><h3>{ GESTURES.say(language) }</h3>{ gestures(language) }</> };
+    let gestures = html! { <>{ subheading(GESTURES.say(language)) }{ gestures(language) }</> };
     html! {
         <>
             <p>{ texts::HELP_INTRO_TEXT.say(language) }</p>
@@ -267,7 +267,7 @@ fn legend(language: Language) -> Html {
     let signs = discs.chain(verdicts).chain(others);
     html! {
         <>
-            <h3>{ texts::LEGEND_TITLE.say(language) }</h3>
+            { subheading(texts::LEGEND_TITLE.say(language)) }
             <ul class="plain signs">
                 { for signs.map(|(icon, word)| html! { <li>{ icon }{ word.say(language) }</li> }) }
                 <li class="values">
@@ -339,7 +339,7 @@ fn gestures(language: Language) -> Html {
     html! {
         <table class="gesture-table">
             <thead>
-                <tr>{ for heads.map(|head| html! { <th scope="col">{ head.say(language) }</th> }) }</tr>
+                <tr>{ for heads.map(|head| column_heading(head.say(language))) }</tr>
             </thead>
             <tbody>{ for GESTURE_ROWS.iter().map(row) }</tbody>
         </table>

@@ -1,6 +1,6 @@
 //! The form for one's own small overlay: its notation, width, nodes and keys.
 
-use crate::components::{on_text, select_option};
+use crate::components::{alert_line, on_text, select_option};
 use crate::context::use_page_context;
 use crate::state::{LayoutAction, PageAction};
 use bivalent_wire::overlays::id_list::{ListEntry, infer_bits, infer_radix, parse_list};
@@ -228,7 +228,7 @@ fn IdentifierForm(props: &IdentifierFormProps) -> Html {
         <form class="parameters identifier-form" {onsubmit}>
             <>{ for fields.iter().enumerate().map(row) }</>
             <div class="identifier-submit">
-                if let Some(message) = &*error { <p class="warning" role="alert">{ message }</p> }
+                if let Some(message) = &*error { { alert_line(message) } }
                 <button class="button primary">{ say!(language, "Start with this network", "用这个网络开始") }</button>
             </div>
         </form>

@@ -3,7 +3,8 @@
 use super::identifiers::{FIELDS, identifier_form};
 use super::system_size::SystemSize;
 use crate::components::{
-    StateProps, on_text, select_option, set_field_value, state_setter, text_button, use_field_value,
+    StateProps, alert_line, on_text, quiet_line, select_option, set_field_value, state_setter,
+    text_button, use_field_value,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
@@ -103,7 +104,7 @@ pub fn Settings(StateProps { state }: &StateProps) -> Html {
     };
     html! {
         <>
-            <p class="quiet">{ about.say(page.language) }</p>
+            { quiet_line(about.say(page.language)) }
             if let Some(gallery) = &state.gallery { { algorithm_select(page, gallery, protocol, algorithm_field) } }
             { identifiers.unwrap_or_default() }
             { for ParameterGroup::ALL.map(group) }
@@ -165,7 +166,7 @@ fn row(
             }
             if parameter.name == SEED { { new_seed(parameter, onset.clone(), page.language) } }
             <p class="quiet" id={help}>{ &parameter.help }</p>
-            if let Some(why) = why { <p class="warning" role="alert">{ why }</p> }
+            if let Some(why) = why { { alert_line(why) } }
             if let Some(scenario) = bug_scenario { { bug_scenario_hint(page, scenario) } }
         </div>
     }

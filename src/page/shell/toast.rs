@@ -1,6 +1,6 @@
 //! A transient error message.
 
-use crate::components::{IconButton, error_text, icons};
+use crate::components::{error_text, icon_button, icons};
 use crate::context::use_page_context;
 use crate::manual::{ManualPage, manual_links};
 use crate::state::{PageAction, PageState};
@@ -35,7 +35,7 @@ fn Toast(props: &ToastProps) -> Html {
                 <p>{ error_text(&props.message) }</p>
                 { manual_links(props.help.as_slice(), page.language) }
             </div>
-            <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(page.language)} {onclick} />
+            { icon_button(icons::close(), texts::CLOSE_LABEL.say(page.language), onclick) }
         </div>
     }
 }

@@ -5,7 +5,7 @@ use super::fields::{
     OPTIONAL_PLACEHOLDER, checkbox, on_input_value, render_question_url, signature_option,
     text_field, update_draft_callback as change,
 };
-use crate::components::{text_button, use_answer};
+use crate::components::{quiet_line, text_button, use_answer};
 use crate::context::{PageContext, use_page_context};
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -120,7 +120,7 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
     let is_overlay = given.run.is_none() && !given.has_history;
     html! {
         <>
-            <p class="quiet">{ ABOUT.say(language) }</p>
+            { quiet_line(ABOUT.say(language)) }
             { text_field(TEXT.say(language), &draft.text, TEXT_PLACEHOLDER.say(language), ontext) }
             <fieldset>
                 <legend>{ TITLE.say(language) }</legend>
@@ -140,7 +140,7 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
                 { checkbox(LOOKUPS.say(language), draft.has_lookups, onlookups) }
             }
             if let Some(RunOutcomeView { step, description, .. }) = &outcome {
-                <p class="quiet">{ say!(language, "Step {step} of the run: {description}", "运行的第 {step} 步：{description}") }</p>
+                { quiet_line(&say!(language, "Step {step} of the run: {description}", "运行的第 {step} 步：{description}")) }
             }
             { signature_option(language, draft.signed.as_ref(), onsign) }
             if let Some(doubt) = doubt { <p class="warning" role="status">{ doubt }</p> }

@@ -6,7 +6,7 @@ use super::fields::{
     update_draft_callback,
 };
 use super::program::{self, ProgramDraft, ProgramForm};
-use crate::components::{event_value, select_option, use_answer};
+use crate::components::{event_value, quiet_line, select_option, use_answer};
 use crate::context::use_page_context;
 use crate::course::line_field;
 use crate::share::ShareTarget;
@@ -115,7 +115,7 @@ pub fn TaskForm(TaskFormProps { given, draft }: &TaskFormProps) -> Html {
             Answer::TaskSuggestions(posed) => Some((**posed).clone()),
             _ => None,
         });
-    let about = |text: Phrase| html! { <p class="quiet">{ text.say(language) }</p> };
+    let about = |text: Phrase| quiet_line(text.say(language));
 
     let form = match (draft.original.as_ref().filter(|_| draft.keeps_original), &posed) {
         (Some((task, start)), _) => {

@@ -1,7 +1,9 @@
 //! The answer controls of a question. Once it is answered, they show the feedback and the run
 //! continues.
 
-use crate::components::{answer_choices, correction, icons, on_form_submit, text_button};
+use crate::components::{
+    answer_choices, correction, icons, on_form_submit, plain_button, quiet_line, text_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::session::SessionHandle;
 use crate::state::{CourseAction, OpenQuestion};
@@ -56,7 +58,7 @@ pub fn answer_section(page: &PageContext, asked: &OpenQuestion, answers: &Answer
                     { text_button("button", WATCH.say(language), onplay) }
                 }
             } else {
-                <p class="quiet">{ ANSWER_FIRST.say(language) }</p>
+                { quiet_line(ANSWER_FIRST.say(language)) }
             }
         </>
     }
@@ -148,9 +150,7 @@ fn MultipleChoice(props: &AnswerInputProps) -> Html {
             if !is_over {
                 <p class="all-answers">
                     { ALL.say(language) }{ " " }
-                    <button type="button" class="button primary" disabled={ticked.is_empty()} {onclick}>
-                        { CHECK.say(language) }
-                    </button>
+                    { plain_button("button primary", CHECK.say(language).into(), !ticked.is_empty(), onclick) }
                 </p>
             }
         </>

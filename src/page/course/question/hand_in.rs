@@ -1,7 +1,7 @@
 //! Builds the URL that a student hands in: their name, and the solution of a task or all solutions
 //! of a worksheet. The page itself sends no data anywhere.
 
-use crate::components::CopyField;
+use crate::components::{CopyField, quiet_line};
 use crate::context::use_page_context;
 use crate::course::line_field;
 use crate::platform::location;
@@ -76,7 +76,7 @@ pub fn HandIn(props: &HandInProps) -> Html {
             if !needs_name {
                 <CopyField label={LINK.say(language)} text={location::page_url() + &seal(&link)} copy={COPY} />
             }
-            if let Some(note) = note { <p class="quiet">{ note.say(language) }</p> }
+            if let Some(note) = note { { quiet_line(note.say(language)) } }
         </div>
     }
 }

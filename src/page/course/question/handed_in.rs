@@ -1,6 +1,6 @@
 //! The button that makes the work in a handed-in link the visitor's own.
 
-use crate::components::text_button;
+use crate::components::{quiet_line, text_button};
 use crate::context::use_page_context;
 use crate::platform::focus;
 use crate::session::SessionHandle;
@@ -51,7 +51,7 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
     if replaced.is_empty() {
         return html! {
             <div key="offer" class="hand-in">
-                <p class="quiet">{ ONLY_SHOWN.say(language) }</p>
+                { quiet_line(ONLY_SHOWN.say(language)) }
                 <div class="link-row">{ text_button("button restore-work", RESTORE.say(language), onrestore) }</div>
             </div>
         };
@@ -72,7 +72,7 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
                 <b>{ REPLACES.say(language) }</b>
                 <ul>{ for replaced.iter().map(item) }</ul>
             </div>
-            if has_program { <p class="quiet">{ KEEPS_PROGRAMS.say(language) }</p> }
+            if has_program { { quiet_line(KEEPS_PROGRAMS.say(language)) } }
             <div class="link-row">
                 { text_button("button keep-work", CANCEL.say(language), oncancel.into()) }
                 { text_button("button primary", REPLACE.say(language), onreplace) }

@@ -13,7 +13,7 @@ use self::hand_in::HandIn;
 use self::handed_in::RestoreWork;
 use self::task::{HandedInResult, TaskSection};
 use super::worksheet::{render_next_button, worksheet_nav};
-use crate::components::{IconButton, icons, text_button};
+use crate::components::{icon_button, icons, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::{listeners, location, scroll};
@@ -134,7 +134,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
                 <span>{ title.unwrap_or(kind.say(language)) }</span>
                 // An embedded question cannot be opened again.
                 if is_started || !location::is_embedded() {
-                    <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={onclose} />
+                    { icon_button(icons::close(), CLOSE.say(language), onclose) }
                 }
             </div>
             if let Some(working) = worksheet { { worksheet_nav(page, working) } }

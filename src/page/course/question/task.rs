@@ -1,6 +1,6 @@
 //! Shows a task's goals and rules with their status, until it is solved.
 
-use crate::components::{icons, on_set, render_success_status, text_button};
+use crate::components::{icons, on_set, quiet_span, render_success_status, text_button};
 use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
 use crate::state::{CourseAction, OpenQuestion};
@@ -123,7 +123,7 @@ fn checks(title: Phrase, checks: &[ChecklistItem], language: Language) -> Html {
                 <span>
                     { text }
                     if let Some(current) = current.filter(|_| *status != VerdictStatus::Holds) {
-                        <span class="quiet">{ say!(language, " (now {current})", "（当前为 {current}）") }</span>
+                        { quiet_span(&say!(language, " (now {current})", "（当前为 {current}）")) }
                     }
                 </span>
             </li>

@@ -4,7 +4,7 @@
 use super::bar::{HINT, PRIMARY, SECONDARY, TRY_AGAIN};
 use super::sentence::{WAITING, with_hint, without_star};
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
-use crate::components::{StateProps, session_button};
+use crate::components::{StateProps, plain_button, session_button};
 use crate::context::use_page_context;
 use crate::platform::focus;
 use crate::run::narration::plain;
@@ -71,12 +71,9 @@ fn buttons(
     let is_won = state.has_won_challenge();
     let is_lost = state.reached_verdict().is_some() && !is_won;
 
-    let undo = html! {
-        <button type="button" class={if is_lost { PRIMARY } else { SECONDARY }} disabled={!view.can_undo}
-            onclick={session.on_command(Command::Undo)}>
-            { texts::UNDO_LABEL.say(language) }
-        </button>
-    };
+    let class = if is_lost { PRIMARY } else { SECONDARY };
+    let label = texts::UNDO_LABEL.say(language).into();
+    let undo = plain_button(class, label, view.can_undo, session.on_command(Command::Undo));
 
     let index = challenge.index as usize;
     let other = if is_won {

@@ -1,6 +1,6 @@
 //! The numbered steps of a ladder.
 
-use crate::components::session_button;
+use crate::components::{hidden_span, session_button};
 use crate::context::PageContext;
 use crate::gallery::stars::step_mark;
 use crate::session::layout::show_menu;
@@ -82,7 +82,7 @@ fn step_button(page: &PageContext, state: &PageState, ladder: &Ladder, index: us
             { step_mark(ladder, index, &state.challenge) }
             if !step.failure_model.is_empty() {
                 <span>{ &step.failure_model }</span>
-                if is_solved { <span class="hidden">{ texts::SOLVED.say(language) }</span> }
+                if is_solved { { hidden_span(texts::SOLVED.say(language)) } }
             }
         </button>
     }

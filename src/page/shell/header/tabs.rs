@@ -2,6 +2,7 @@
 
 use super::HeaderProps;
 use super::place::Place;
+use crate::components::hidden_span;
 use crate::context::{PageContext, use_page_context};
 use crate::course::exercises::AlgorithmExercises;
 use crate::gallery::lessons::AlgorithmLessons;
@@ -51,7 +52,7 @@ fn ChallengeList(ChallengeListProps { ladder, current, progress }: &ChallengeLis
         html! {
             <button type="button" aria-current={current} onclick={move |_| session.go_to_named_challenge(&name)}>
                 { step_mark(ladder, index, progress) }{ &step.title }
-                if progress.is_solved(step) { <span class="hidden">{ texts::SOLVED.say(page.language) }</span> }
+                if progress.is_solved(step) { { hidden_span(texts::SOLVED.say(page.language)) } }
             </button>
         }
     };
