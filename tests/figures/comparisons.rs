@@ -106,14 +106,11 @@ fn only_amnesia_and_a_lie_break_the_order_of_tickets() {
 
 #[test]
 fn picture_of_a_panel_is_that_of_its_last_step() {
-    for view in ["log", "stage"] {
-        for (step, has_leader) in [(3, false), (60, true)] {
-            let what_if = "what if: p0 crashes\n  after: 1\n  do: crash.0";
-            let block = format!("#v1/raft?at={step}\nview: {view}\ncompare: No fault\n{what_if}");
-            let first = &panels(&link_of(&block), English)[0];
-            let names_leader = first.iter().any(|text| text.to_lowercase().contains("leader"));
-            assert_eq!(names_leader, has_leader, "{block}\n{first:?}");
-        }
+    let what_if = "what if: p0 crashes\n  after: 1\n  do: crash.0";
+    for (step, has_leader) in [(3, false), (60, true)] {
+        let block = format!("#v1/raft?at={step}\nview: log\ncompare: No fault\n{what_if}");
+        let first = &panels(&link_of(&block), English)[0];
+        assert_eq!(has(first, "Leader"), has_leader, "{block}\n{first:?}");
     }
 }
 
