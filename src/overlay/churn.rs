@@ -3,6 +3,7 @@
 //! The nodes are a fixed pool. Each alternates between up and down, for exponentially distributed
 //! times. The schedule depends only on the seed, so different overlays can be given the same one.
 
+use crate::population::choose_exactly;
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -36,13 +37,7 @@ fn log2(number: u64) -> u64 {
 /// Chooses a uniformly random half of a pool as the nodes that are up at the start.
 pub fn half(pool: u32, seed: u64) -> Vec<bool> {
     let mut rng = KeyedRng::keyed(seed, RngStream::Workload, pool, u64::MAX);
-    let mut remaining = pool / 2;
-    let choose = |node| {
-        let chosen = rng.below(pool - node) < remaining;
-        remaining -= u32::from(chosen);
-        chosen
-    };
-    (0..pool).map(choose).collect()
+    choose_exactly(pool / 2, pool, &mut rng)
 }
 
 /// The arrivals and failures of a pool of nodes, in time order.

@@ -20,7 +20,8 @@
 //! | [`compare`] | All four overlays with the same nodes, keys and failures |
 //! | [`open`] | Large overlays opened by a link: actions, undo, jobs and views |
 //!
-//! Long operations implement [`Work`], so that a worker can run them in slices and cancel them.
+//! Long operations take a budget of steps and report their [`Progress`], so that a worker can run them
+//! in slices and cancel them.
 #![deny(clippy::float_arithmetic)]
 
 pub mod agenda;
@@ -56,17 +57,5 @@ pub struct Progress {
 impl Progress {
     pub const fn is_done(self) -> bool {
         self.done >= self.total
-    }
-}
-
-/// A long operation that runs in slices.
-pub trait Work {
-    /// Takes about `budget` steps: joins, lookups or table rows. A step takes at most a few
-    /// milliseconds.
-    fn advance(&mut self, budget: u64) -> Progress;
-
-    /// Runs to completion.
-    fn finish(&mut self) {
-        while !self.advance(1 << 10).is_done() {}
     }
 }

@@ -105,16 +105,13 @@ impl LookupResult {
     /// Measures a lookup whose path ends with the node that it found, and whose key belongs to `owner`.
     pub fn of(trace: &LookupTrace, population: &Population, owner: Option<Node>) -> Self {
         let source = trace.path[0];
+        let legs = trace.path.array_windows();
         Self {
             right: owner.is_some() && trace.owner == owner,
             hops: trace.path.len() as u32 - 1,
             messages: trace.requests,
             timeouts: trace.timeouts,
-            travelled: trace
-                .path
-                .array_windows()
-                .map(|&[from, to]| population.distance(from, to))
-                .sum(),
+            travelled: legs.map(|&[from, to]| population.distance(from, to)).sum(),
             direct: population.distance(source, owner.unwrap_or(source)),
         }
     }

@@ -132,6 +132,16 @@ pub fn shuffle(nodes: &mut [Node], rng: &mut KeyedRng) {
     }
 }
 
+/// Chooses `wanted` of `count` items uniformly. Returns, for each item, whether it is chosen.
+pub fn choose_exactly(mut wanted: u32, count: u32, rng: &mut KeyedRng) -> Vec<bool> {
+    let choose = |index| {
+        let is_chosen = rng.below(count - index) < wanted;
+        wanted -= u32::from(is_chosen);
+        is_chosen
+    };
+    (0..count).map(choose).collect()
+}
+
 /// A set of nodes, as a bit vector.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodeSet {
@@ -214,6 +224,13 @@ impl NodeSet {
     /// Returns the next node counterclockwise, or `node` if there is no other.
     pub fn before(&self, node: Node) -> Node {
         self.previous(node).or_else(|| self.previous(NO_NODE)).unwrap_or(node)
+    }
+
+    /// Returns up to `count` nodes that are next to each other around the ring, from `first` on.
+    pub fn adjacent(&self, first: Node, count: u32) -> Vec<Node> {
+        let start = if self.contains(first) { first } else { self.after(first) };
+        let around = std::iter::successors(Some(start), |node| Some(self.after(*node)));
+        around.take(count.min(self.len) as usize).collect()
     }
 
     /// Returns the nodes in ascending order.

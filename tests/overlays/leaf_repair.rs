@@ -61,7 +61,7 @@ fn large_overlay_survives_fewer_than_half_a_leaf_set_of_adjacent_failures() {
 
             // The nodes notice the failures either in turn or all at once.
             if seed % 2 == 0 {
-                Upkeep::new().finish(&mut pastry);
+                Upkeep::default().finish(&mut pastry);
             } else {
                 ring.iter().for_each(|node| pastry.network.run_tasks(*node));
                 pastry.network.settle();

@@ -231,7 +231,7 @@ fn leaf_sets_are_repaired_after_a_tenth_of_nodes_fail() {
     let mut pastry = converged(1_000, Settings::default());
     (0..1_000).step_by(10).for_each(|node| pastry.network.crash(node));
     assert_ne!(leaf_sets(&pastry), ideal_leaf_sets(&pastry));
-    Upkeep::new().finish(&mut pastry);
+    Upkeep::default().finish(&mut pastry);
     assert_eq!(leaf_sets(&pastry), ideal_leaf_sets(&pastry));
     let repairs = pastry.repairs();
     assert!(repairs.leaves >= 1_600 && repairs.neighbours > 0 && repairs.checks > 0);
@@ -241,7 +241,7 @@ fn leaf_sets_are_repaired_after_a_tenth_of_nodes_fail() {
 fn misdelivers(base: &Pastry, first: Node, arc: u32) -> bool {
     let mut pastry = base.clone();
     pastry.crash_arc(first, arc);
-    Upkeep::new().finish(&mut pastry);
+    Upkeep::default().finish(&mut pastry);
     let count = pastry.population().len();
     (0..arc + 2).any(|nth| {
         let key = pastry.population().id((first + nth) % count);
@@ -348,7 +348,7 @@ fn lookups_under_churn_nearly_all_succeed_and_are_deterministic() {
 fn recovered_node_rejoins_and_serves_its_keys() {
     let mut pastry = converged(200, Settings::default());
     pastry.network.crash(50);
-    Upkeep::new().finish(&mut pastry);
+    Upkeep::default().finish(&mut pastry);
     pastry.network.join(50);
     pastry.network.settle();
     let key = pastry.population().id(50);

@@ -386,7 +386,7 @@ fn overlay_tables_are_current() {
         let act = OverlayAction::parse(example).expect("the example is valid");
         let supports = |kind: &open::OverlayKind| OverlayLink::plain(*kind).allows(&act).is_ok();
         let supporting = open::OverlayKind::ALL.into_iter().filter(supports);
-        let names: Vec<&str> = supporting.map(|kind| kind.title().en).collect();
+        let names: Vec<&str> = supporting.map(|kind| kind.info().title.en).collect();
         let is_universal = names.len() == open::OverlayKind::ALL.len();
         let overlays = if is_universal { "all".to_owned() } else { names.join(", ") };
         [code(syntax), (*effect).to_owned(), code(example), overlays]
@@ -400,7 +400,8 @@ fn overlay_tables_are_current() {
     let sections = open::OverlayKind::ALL.map(|kind| {
         let bugs = bug_table(&OverlayLink::plain(kind).settings, |_, _| &[]);
         let tables = shared.table_for(rows(kind)) + &bugs;
-        format!("\n### {}\n\n`#v1/{}`. {}\n{tables}", kind.title().en, kind.name(), kind.paper())
+        let info = kind.info();
+        format!("\n### {}\n\n`#v1/{}`. {}\n{tables}", info.title.en, kind.name(), info.paper)
     });
     let text = format!("{}\n### Shared parameters\n{}", sections.concat(), shared.table());
     assert_current("overlays.md", "parameters", &text);

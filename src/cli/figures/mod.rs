@@ -3,7 +3,7 @@
 
 mod plot;
 
-use super::overlay::progress_bar;
+use super::overlay::{format_fixed_point, progress_bar};
 use super::{CommandResult, NOT_WRITTEN, OutputFormat, Report, VIOLATED, files, print, text};
 use bivalent_validation::papers::{
     ExperimentSize, PaperFigure, ProgressMeter, ResultCell, ResultRow, ResultTable, all_figures,
@@ -80,9 +80,7 @@ pub fn reproduce_figures(arguments: &Arguments, language: Language) -> CommandRe
 
 fn decimal(value: i64) -> String {
     let sign = if value < 0 { "-" } else { "" };
-    let whole = value.unsigned_abs() / 10_000;
-    let part = value.unsigned_abs() % 10_000;
-    format!("{sign}{whole}.{part:04}")
+    format!("{sign}{}", format_fixed_point(value.unsigned_abs(), 4))
 }
 
 /// Formats a value given in ten-thousandths as a decimal without trailing zeros.

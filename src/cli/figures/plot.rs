@@ -71,13 +71,8 @@ pub fn render_svg(figure: &PaperFigure, table: &ResultTable, language: Language)
             HEADER_HEIGHT + PANEL.1 * (nth / PANELS_PER_ROW) as f64,
         );
         let panel = Panel::of(figure, &table.rows, nth, (corner, wide));
-        text(
-            &mut out,
-            "column",
-            "start",
-            (corner.0 + SIDE_MARGIN, corner.1 + 16.0),
-            column.title.say(language),
-        );
+        let title_at = (corner.0 + SIDE_MARGIN, corner.1 + 16.0);
+        text(&mut out, "column", "start", title_at, column.title.say(language));
         match figure.x_axis {
             XAxis::Categorical(..) => panel.bars(&mut out, language),
             XAxis::Linear(_) | XAxis::Logarithmic(_) => panel.curve(&mut out, language),
@@ -167,11 +162,10 @@ impl<'a> Panel<'a> {
                 self.over.category(row.at).map_or("", |category| category.title.say(language));
             text(out, "small", "start", (left, top + 11.0), name);
             let Some(cell) = row.cells.get(self.column) else { continue };
-            let middle = top + 15.0 + (each - 20.0).clamp(4.0, 14.0) / 2.0;
+            let (y, high) = (top + 15.0, (each - 20.0).clamp(4.0, 14.0));
+            let middle = y + high / 2.0;
             if let Some(measured) = cell.measured.map(value) {
                 let wide = measured * scale;
-                let y = top + 15.0;
-                let high = (each - 20.0).clamp(4.0, 14.0);
                 let _ = write!(
                     out,
                     "<rect class=\"bar\" x=\"{left:.1}\" y=\"{y:.1}\" width=\"{wide:.1}\" height=\"{high:.1}\"/>"
@@ -246,10 +240,7 @@ fn number(value: f64) -> String {
     };
     let decimals = if scaled.abs() >= 100.0 { 1 } else { 4 };
     let text = format!("{scaled:.decimals$}");
-    let text = match text.contains('.') {
-        true => text.trim_end_matches('0').trim_end_matches('.'),
-        false => text.as_str(),
-    };
+    let text = text.trim_end_matches('0').trim_end_matches('.');
     format!("{text}{unit}")
 }
 

@@ -4,9 +4,10 @@ use super::super::CommandResult;
 use super::shared::SharedArguments;
 use super::{Measurements, seconds};
 use bivalent_engine::sim::Time;
-use bivalent_overlay::chord::node::Config;
-use bivalent_overlay::chord::{self, Chord};
-use bivalent_overlay::dht::Workload;
+use bivalent_overlay::chord;
+use bivalent_overlay::chord::node::{ChordNode, Config};
+use bivalent_overlay::dht::{Stats, Workload};
+use bivalent_overlay::measure::LookupStats;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 
@@ -24,37 +25,30 @@ pub struct Arguments {
 
 /// Simulates Chord and reports its measurements.
 pub fn measure_chord(arguments: &Arguments, language: Language) -> CommandResult {
-    match arguments.usual.session {
-        Some(session) => run_with_churn(arguments, session, language),
-        None => run_static(arguments, language),
-    }
+    let (usual, config) = (&arguments.usual, chord::config(arguments.list));
+    let Some(session) = usual.session else {
+        return usual.run_without_churn::<ChordNode>(config, add_path_lengths, language);
+    };
+
+    // As in figure 12 of the paper, there is one lookup per second and none is retried.
+    let config = Config { period: arguments.stabilize, retries: false, ..config };
+    let workload = Workload::churn(session).with_lookups(Time::millis(1_000));
+    usual.run_with_churn::<ChordNode>(config, workload, add_effects_of_churn, language)
 }
 
-fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
-    let usual = &arguments.usual;
-    let mut ring: Chord = usual.overlay(chord::config(arguments.list));
-    let result = usual.run_without_churn(&mut ring);
-    let mut measurements = result.node_counts();
-    let hops = &result.lookups.hops;
-    add_means(&mut measurements, hops.mean());
-    measurements.add_thousandths(
-        "half_log2",
-        phrase!("half of log2 N (rounded down)", "log2 N（向下取整）的一半"),
-        u64::from(ring.population().len().ilog2()) * 500,
-    );
+fn add_path_lengths(measurements: &mut Measurements, lookups: &LookupStats, nodes: u32) {
+    let hops = &lookups.hops;
+    add_means(measurements, hops.mean());
+    let label = phrase!("half of log2 N (rounded down)", "log2 N（向下取整）的一半");
+    measurements.add_thousandths("half_log2", label, u64::from(nodes.ilog2()) * 500);
     for (key, name, percent) in [
         ("path_p1", phrase!("1st percentile", "第 1 百分位"), 1),
         ("path_p99", phrase!("99th percentile", "第 99 百分位"), 99),
     ] {
         measurements.add(key, name, hops.percentile(percent).saturating_sub(1));
     }
-    measurements.add(
-        "paths",
-        phrase!("lookups by path length from 0", "按路径长度（从 0 起）的查找数"),
-        hops.counts().iter().skip(1).copied().collect::<Vec<u64>>(),
-    );
-    result.add_cost_measurements(&mut measurements, &ring);
-    measurements.report(&usual.format, language, result.format_elapsed_times(language))
+    let label = phrase!("lookups by path length from 0", "按路径长度（从 0 起）的查找数");
+    measurements.add("paths", label, hops.counts().iter().skip(1).copied().collect::<Vec<u64>>());
 }
 
 /// Adds the mean hop count (`hops`, in thousandths), and the paper's mean path length, which omits
@@ -69,21 +63,8 @@ fn add_means(measurements: &mut Measurements, hops: u64) {
     measurements.add_thousandths("mean_path", before, hops.saturating_sub(1000));
 }
 
-fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> CommandResult {
-    let usual = &arguments.usual;
-    // As in figure 12 of the paper, there is one lookup per second and none is retried.
-    let config =
-        Config { period: arguments.stabilize, retries: false, ..chord::config(arguments.list) };
-    let workload = Workload::churn(session).with_lookups(Time::millis(1_000));
-    let mut ring = Chord::half_up(usual.nodes, config, workload, usual.seed);
-    let (mut measurements, elapsed) = usual.run_with_churn(&mut ring, language);
-    let counts = ring.stats();
-
-    measurements.add(
-        "wrong",
-        phrase!("lookups that returned a wrong node", "给出错误节点的查找"),
-        counts.wrong,
-    );
-    add_means(&mut measurements, counts.lookups.hops.mean());
-    measurements.report(&usual.format, language, elapsed)
+fn add_effects_of_churn(measurements: &mut Measurements, stats: &Stats<()>) {
+    let label = phrase!("lookups that returned a wrong node", "给出错误节点的查找");
+    measurements.add("wrong", label, stats.wrong);
+    add_means(measurements, stats.lookups.hops.mean());
 }

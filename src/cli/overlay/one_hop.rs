@@ -112,60 +112,35 @@ fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
     measurements.add("nodes", phrase!("nodes up", "在线节点"), system.live());
     measurements.add("slices", phrase!("slices", "切片"), settings.slices);
     measurements.add("units", phrase!("units per slice", "每切片单元数"), settings.units);
-    measurements.add_thousandths(
-        "events_per_second",
-        phrase!("events per second", "每秒事件数"),
-        rate,
-    );
-    measurements.add_thousandths(
-        "seconds_to_hear",
-        phrase!("mean dissemination time, s", "平均传播时间（秒）"),
-        spread.mean_delay().0 / 1000,
-    );
+    let label = phrase!("events per second", "每秒事件数");
+    measurements.add_thousandths("events_per_second", label, rate);
+    let label = phrase!("mean dissemination time, s", "平均传播时间（秒）");
+    measurements.add_thousandths("seconds_to_hear", label, spread.mean_delay().0 / 1000);
     measurements.add("lookups", phrase!("lookups", "查找"), lookups.asked);
-    measurements.add(
-        "percent_first_try_failed",
-        phrase!("first attempt failed, %", "首次失败（%）"),
-        format_fixed_point(lookups.failed_in_a_million(), 4),
-    );
-    let predicted = u128::from(rate) * u128::from(spread.mean_delay().0);
-    measurements.add(
-        "percent_by_formula",
-        phrase!("r t / N, % (this project's formula)", "r t / N（%，本项目公式）"),
-        format_fixed_point((predicted / 1000 / u128::from(system.live().max(1))) as u64, 4),
-    );
-    measurements.add(
-        "hops",
-        phrase!("lookups of 0, 1, 2, ... hops", "0、1、2……跳的查找数"),
-        lookups.hops.to_vec(),
-    );
+    let label = phrase!("first attempt failed, %", "首次失败（%）");
+    let percent = format_fixed_point(lookups.failed_in_a_million(), 4);
+    measurements.add("percent_first_try_failed", label, percent);
+
+    let label = phrase!("r t / N, % (this project's formula)", "r t / N（%，本项目公式）");
+    let percent = format_fixed_point(system.predicted_failures(rate), 4);
+    measurements.add("percent_by_formula", label, percent);
+    let label = phrase!("lookups of 0, 1, 2, ... hops", "0、1、2……跳的查找数");
+    measurements.add("hops", label, lookups.hops.to_vec());
     measurements.add("abandoned", phrase!("lookups abandoned", "放弃的查找"), lookups.abandoned);
-    measurements.add(
-        "heard_twice",
-        phrase!("events received twice", "重复获知的事件"),
-        spread.twice,
-    );
+    let label = phrase!("events received twice", "重复获知的事件");
+    measurements.add("heard_twice", label, spread.twice);
     measurements.add("lost", phrase!("events lost", "途中丢失的事件"), spread.lost);
-    measurements.add(
-        "leaders_lost",
-        phrase!("slice leaders that failed", "失效的切片领导者"),
-        spread.leaders_lost,
-    );
+    let label = phrase!("slice leaders that failed", "失效的切片领导者");
+    measurements.add("leaders_lost", label, spread.leaders_lost);
     for role in Role::ALL {
         bandwidth(&mut measurements, system, role, rate);
     }
     let across = system.traffic().messages[Kind::ToSlice as usize];
-    measurements.add(
-        "messages_across",
-        phrase!("messages between slice leaders", "切片领导者间消息"),
-        across,
-    );
+    let label = phrase!("messages between slice leaders", "切片领导者间消息");
+    measurements.add("messages_across", label, across);
     measurements.add_memory(system.table_bytes(), system.live());
-    measurements.add(
-        "table_entries",
-        phrase!("entries without table sharing", "若各节点自存的表项数"),
-        system.table_entries(),
-    );
+    let label = phrase!("entries without table sharing", "若各节点自存的表项数");
+    measurements.add("table_entries", label, system.table_entries());
     measurements
 }
 

@@ -132,9 +132,7 @@ pub fn measure_pastry(arguments: &Arguments, language: Language) -> CommandResul
 }
 
 fn settings(arguments: &Arguments) -> Settings {
-    let aim = arguments
-        .copies
-        .map_or(Aim::Closest, |k| Aim::Replica { k, heuristic: Heuristic::Estimation });
+    let replica = |k| Aim::Replica { k, heuristic: Heuristic::Estimation };
     Settings {
         bits: arguments.b,
         leaves: arguments.leaves,
@@ -144,7 +142,7 @@ fn settings(arguments: &Arguments) -> Settings {
             JoinMethod::Wt => JoinMode::WholeTables,
             JoinMethod::Ideal | JoinMethod::Wtf => JoinMode::WholeTablesAndFetch,
         },
-        aim,
+        aim: arguments.copies.map_or(Aim::Closest, replica),
         best: arguments.best,
         repair: !arguments.no_repair,
         keep_alive: arguments.keep_alive,
@@ -174,11 +172,8 @@ fn add_costs(measurements: &mut Measurements, pastry: &Pastry) {
     let nodes = u64::from(pastry.members().len()).max(1);
     measurements.add("bytes_per_node", BYTES_PER_NODE, pastry.bytes() / nodes);
     if pastry.join_requests() > 0 {
-        measurements.add(
-            "requests_per_join",
-            phrase!("requests per join", "每次加入的请求数"),
-            pastry.join_requests() / nodes,
-        );
+        let label = phrase!("requests per join", "每次加入的请求数");
+        measurements.add("requests_per_join", label, pastry.join_requests() / nodes);
     }
 }
 
@@ -192,7 +187,7 @@ fn look_up(
     let failed = inject_faults(pastry, arguments);
     pastry.network.reset_traffic();
     if failed > 0 && !arguments.no_repair {
-        seconds.push(run_job("repairs", &mut Upkeep::new(), pastry, 100));
+        seconds.push(run_job("repairs", &mut Upkeep::default(), pastry, 100));
     }
     let keys = if arguments.any_key { Keys::Uniform } else { Keys::Nodes };
     let mut lookups = Lookups::new(keys, arguments.lookups).attempts(arguments.attempts);
@@ -200,11 +195,8 @@ fn look_up(
     if failed > 0 {
         measurements.add("failed_nodes", phrase!("nodes that failed", "静默失效的节点"), failed);
         let each = pastry.repairs().all() * 1000 / u64::from(failed);
-        measurements.add_thousandths(
-            "requests_per_failure",
-            phrase!("repair requests per failed node", "每个失效节点的修复请求数"),
-            each,
-        );
+        let label = phrase!("repair requests per failed node", "每个失效节点的修复请求数");
+        measurements.add_thousandths("requests_per_failure", label, each);
     }
     pastry.take_stats()
 }
@@ -248,40 +240,27 @@ fn run_with_churn(
     let (came, went) = (pastry.stats().joins, pastry.stats().changes - pastry.stats().joins);
     measurements.add("came", phrase!("nodes that joined", "加入的节点"), came);
     measurements.add("went", phrase!("nodes that left", "离开的节点"), went);
-    measurements.add(
-        "at_the_end",
-        phrase!("nodes at the end", "结束时的节点"),
-        pastry.members().len(),
-    );
+    let label = phrase!("nodes at the end", "结束时的节点");
+    measurements.add("at_the_end", label, pastry.members().len());
     let bytes = pastry.network.bytes_sent();
     let up = u128::from(pastry.network.up().len()).max(1);
     let spent = (up * u128::from(arguments.time.0)).max(1);
-    measurements.add_thousandths(
-        "upkeep_bytes",
-        phrase!("joins and maintenance, B/s per node", "加入与维护开销（每节点每秒字节数）"),
-        (u128::from(bytes) * 1_000_000_000 / spent) as u64,
-    );
+    let label =
+        phrase!("joins and maintenance, B/s per node", "加入与维护开销（每节点每秒字节数）");
+    let rate = (u128::from(bytes) * 1_000_000_000 / spent) as u64;
+    measurements.add_thousandths("upkeep_bytes", label, rate);
     pastry.take_stats()
 }
 
 fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found: &Found) {
     measurements.add("lookups", phrase!("lookups", "查找"), found.lookups.total());
-    measurements.add_thousandths(
-        "mean_hops",
-        phrase!("average hops", "平均跳数"),
-        found.lookups.hops.mean(),
-    );
+    let label = phrase!("average hops", "平均跳数");
+    measurements.add_thousandths("mean_hops", label, found.lookups.hops.mean());
     measurements.add("max_hops", phrase!("maximum hops", "最大跳数"), found.lookups.hops.max());
-    measurements.add(
-        "hops",
-        phrase!("lookups by hops from 0", "按跳数（从 0 起）的查找数"),
-        found.lookups.hops.counts().to_vec(),
-    );
-    measurements.add_thousandths(
-        "stretch",
-        phrase!("stretch (route distance / direct distance)", "路由距离与直线距离之比"),
-        found.lookups.stretch(),
-    );
+    let label = phrase!("lookups by hops from 0", "按跳数（从 0 起）的查找数");
+    measurements.add("hops", label, found.lookups.hops.counts().to_vec());
+    let label = phrase!("stretch (route distance / direct distance)", "路由距离与直线距离之比");
+    measurements.add_thousandths("stretch", label, found.lookups.stretch());
     for (key, name, count) in [
         ("rare", phrase!("hops routed by the rare case", "罕见情形的跳数"), found.counts.rare),
         ("timeouts", phrase!("timeouts", "超时"), found.timeouts),
@@ -302,15 +281,10 @@ fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found
     }
     if let Some(&Lookup { source, key, at, owner: Some(closer), .. }) = found.misrouted.front() {
         let id = |node| pastry.population().id(node);
-        measurements.add(
-            "witness",
-            phrase!("first misrouted lookup", "第一次路由错误的查找"),
-            format!("{source}: {key} -> {at} ({}), {closer} ({})", id(at), id(closer)),
-        );
+        let label = phrase!("first misrouted lookup", "第一次路由错误的查找");
+        let witness = format!("{source}: {key} -> {at} ({}), {closer} ({})", id(at), id(closer));
+        measurements.add("witness", label, witness);
     }
-    measurements.add(
-        "events",
-        phrase!("messages and timeouts", "消息与超时事件"),
-        pastry.network.events(),
-    );
+    let label = phrase!("messages and timeouts", "消息与超时事件");
+    measurements.add("events", label, pastry.network.events());
 }

@@ -41,6 +41,7 @@ impl DhtView for ChordNode {
         phrase!("notifications and pings", "通知与探测"),
     ];
     const PREDECESSOR_REPAIRS_AFTER_JOIN: bool = true;
+    const BOUNDS_FAILURES: bool = true;
 
     type Controls = ();
 
@@ -110,10 +111,6 @@ impl DhtView for ChordNode {
 
     fn gap_width(config: &Config) -> u32 {
         config.list
-    }
-
-    fn breaking(config: &Config) -> Option<u32> {
-        Some(config.list)
     }
 
     fn cause(chord: &Chord, lookup: &Lookup) -> Option<Phrase> {

@@ -58,10 +58,6 @@ impl ChurningOneHop {
 }
 
 impl Compared for ChurningOneHop {
-    fn name(&self) -> &'static str {
-        "one-hop"
-    }
-
     fn crash(&mut self, node: Node) {
         self.system.ask(self.system.now(), node, false);
     }

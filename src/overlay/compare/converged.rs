@@ -10,7 +10,7 @@ use crate::peer::LookupTrace;
 ///
 /// All overlays number their nodes in the order of the identifiers, so that they can share a
 /// population and its failures.
-pub trait Converged: Compared {
+pub(super) trait Converged: Compared {
     /// Returns the live node that owns a key, by this overlay's metric.
     fn owner(&self, key: Id) -> Option<Node>;
 
@@ -57,10 +57,6 @@ impl ConvergedOneHop {
 }
 
 impl Compared for ConvergedOneHop {
-    fn name(&self) -> &'static str {
-        "one-hop"
-    }
-
     fn crash(&mut self, node: Node) {
         self.live[node as usize] = false;
     }

@@ -10,12 +10,11 @@ mod converged;
 mod with_churn;
 mod without_churn;
 
-pub use converged::Converged;
-
 use super::dht::{Dht, DhtPeer};
 use super::measure::{Histogram, LookupStats};
-use super::{Node, Progress, Work};
+use super::{Node, Progress};
 use bivalent_engine::sim::Time;
+use bivalent_wire::overlays::overlay::OVERLAY_NAMES;
 use with_churn::WithChurn;
 use without_churn::WithoutChurn;
 
@@ -35,8 +34,9 @@ pub struct Summary {
 }
 
 impl Summary {
-    fn new(name: &'static str) -> Self {
-        Self { name, ..Self::default() }
+    /// Returns an empty summary of each overlay, in the order in which a comparison has them.
+    fn all() -> Vec<Self> {
+        OVERLAY_NAMES.map(|name| Self { name, ..Self::default() }).into()
     }
 }
 
@@ -71,15 +71,16 @@ impl Plan {
 }
 
 /// A running comparison of the four overlays.
-pub trait Comparison: Work {
+pub trait Comparison {
+    /// Takes about `budget` steps: table rows, lookups or events.
+    fn advance(&mut self, budget: u64) -> Progress;
+
     /// Returns the measurements so far.
     fn summaries(&self) -> &[Summary];
 }
 
 /// An overlay that takes part in a comparison.
-pub trait Compared {
-    fn name(&self) -> &'static str;
-
+trait Compared {
     /// Builds the initial tables of about `budget` more nodes.
     fn build(&mut self, _budget: u64) -> Progress {
         Progress::default()
@@ -92,10 +93,6 @@ pub trait Compared {
 }
 
 impl<P: DhtPeer> Compared for Dht<P> {
-    fn name(&self) -> &'static str {
-        P::NAME
-    }
-
     fn build(&mut self, budget: u64) -> Progress {
         Dht::build(self, budget)
     }

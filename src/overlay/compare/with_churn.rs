@@ -6,7 +6,7 @@ use crate::churn::{Churn, half};
 use crate::id::Id;
 use crate::measure::{ratio, table_sizes};
 use crate::population::NodeSet;
-use crate::{Node, Progress, Work};
+use crate::{Node, Progress};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 
 pub(super) struct WithChurn {
@@ -41,7 +41,7 @@ impl WithChurn {
         let up = NodeSet::filtered(pool.len() as u32, |node| pool[node as usize]);
         let first = plan.lookups.div_ceil(3).max(1);
         Self {
-            summaries: overlays.iter().map(|overlay| Summary::new(overlay.name())).collect(),
+            summaries: Summary::all(),
             churn: Churn::new(plan.seed, &pool, churn_plan.session, churn_plan.session),
             steps: first + plan.lookups,
             overlays,
@@ -122,16 +122,14 @@ impl WithChurn {
     }
 }
 
+/// The maximum number of draws of a node that is a member of all overlays.
+const TRIES: u32 = 64;
+
 impl Comparison for WithChurn {
     fn summaries(&self) -> &[Summary] {
         &self.summaries
     }
-}
 
-/// The maximum number of draws of a node that is a member of all overlays.
-const TRIES: u32 = 64;
-
-impl Work for WithChurn {
     fn advance(&mut self, budget: u64) -> Progress {
         let all = self.overlays.len();
         let total = all as u64 * (SHARE + self.steps + 1);
@@ -169,7 +167,7 @@ mod tests {
             ChurnPlan { session: Time::millis(session * 1000), time: Time::millis(400_000) };
         let plan = Plan { nodes: 150, dead, lookups, churn: Some(churn_plan), seed: 3 };
         let mut comparison = WithChurn::new(plan, churn_plan);
-        comparison.finish();
+        while !comparison.advance(1 << 10).is_done() {}
         comparison.summaries().to_vec()
     }
 

@@ -2,6 +2,7 @@
 
 use super::converged::{Converged, ConvergedOneHop};
 use super::{Comparison, Plan, SAMPLE, SHARE, Summary};
+use crate::Progress;
 use crate::chord::{self, Chord};
 use crate::dht::Workload;
 use crate::id::Id;
@@ -9,7 +10,6 @@ use crate::kademlia::Kademlia;
 use crate::measure::{LookupResult, table_sizes};
 use crate::pastry::Pastry;
 use crate::population::{NodeSet, Population};
-use crate::{Progress, Work};
 use bivalent_engine::sim::{KeyedRng, RngStream};
 
 pub(super) struct WithoutChurn {
@@ -35,7 +35,7 @@ impl WithoutChurn {
             Box::new(Kademlia::new(population.clone(), Default::default(), Workload::NONE, seed)),
         ];
         Self {
-            summaries: overlays.iter().map(|overlay| Summary::new(overlay.name())).collect(),
+            summaries: Summary::all(),
             live: survivors(&plan, population.len()),
             population,
             overlays,
@@ -65,19 +65,17 @@ impl WithoutChurn {
     }
 }
 
-impl Comparison for WithoutChurn {
-    fn summaries(&self) -> &[Summary] {
-        &self.summaries
-    }
-}
-
 /// Chooses the nodes that do not crash, out of `count`.
 fn survivors(plan: &Plan, count: u32) -> NodeSet {
     let mut rng = KeyedRng::keyed(plan.seed, RngStream::Workload, count, 61);
     NodeSet::filtered(count, |_| !rng.chance(plan.dead))
 }
 
-impl Work for WithoutChurn {
+impl Comparison for WithoutChurn {
+    fn summaries(&self) -> &[Summary] {
+        &self.summaries
+    }
+
     fn advance(&mut self, budget: u64) -> Progress {
         let all = self.overlays.len();
         let total = all as u64 * SHARE + self.plan.lookups;
@@ -106,7 +104,7 @@ mod tests {
     fn compared(dead: u16, seed: u64) -> WithoutChurn {
         let mut comparison =
             WithoutChurn::new(Plan { nodes: 500, dead, lookups: 1000, churn: None, seed });
-        comparison.finish();
+        while !comparison.advance(1 << 10).is_done() {}
         comparison
     }
 

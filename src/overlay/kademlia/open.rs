@@ -83,10 +83,6 @@ impl DhtView for KademliaNode {
         vec![table("buckets", say!(language, "k-buckets", "k 桶"), about, rows.collect())]
     }
 
-    fn digit_bits(_: &Config) -> Option<u32> {
-        Some(1)
-    }
-
     fn gap_width(config: &Config) -> u32 {
         config.k
     }

@@ -27,17 +27,17 @@ impl Layout {
             positions.partition_point(|&position| u128::from(position) < place) as u32
         };
         let arcs = slices * units;
-        let half = |halves: u64, state: u32| boundary(halves, 2 * u64::from(state));
+        let start = |arc: u32| at_or_after(boundary(arc.into(), arcs.into()));
+        let middle =
+            |arc: u32, all: u32| at_or_after(boundary(2 * u64::from(arc) + 1, 2 * u64::from(all)));
         let unit_at = |&position: &u64| ((u128::from(position) * u128::from(arcs)) >> 64) as u32;
         Self {
             slices,
             units,
             unit_of: positions.iter().map(unit_at).collect(),
-            starts: (0..=arcs).map(|arc| at_or_after(half(2 * u64::from(arc), arcs))).collect(),
-            middles: (0..arcs).map(|arc| at_or_after(half(2 * u64::from(arc) + 1, arcs))).collect(),
-            slice_middles: (0..slices)
-                .map(|slice| at_or_after(half(2 * u64::from(slice) + 1, slices)))
-                .collect(),
+            starts: (0..=arcs).map(start).collect(),
+            middles: (0..arcs).map(|unit| middle(unit, arcs)).collect(),
+            slice_middles: (0..slices).map(|slice| middle(slice, slices)).collect(),
         }
     }
 

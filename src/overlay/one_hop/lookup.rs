@@ -26,8 +26,6 @@ pub struct Lookups {
     pub travelled: u64,
     /// The total direct distance from origin to owner.
     pub direct: u64,
-    /// The total latency of successful lookups, in microseconds.
-    pub time: u64,
 }
 
 impl Lookups {
@@ -119,7 +117,6 @@ impl OneHop {
             self.lookups.hops[(lookup.hops as usize).min(last)] += 1;
             self.lookups.travelled += lookup.travelled;
             self.lookups.direct += self.distance(from, owner);
-            self.lookups.time += lookup.spent.0;
         }
         Some(Trace { requests: lookup.requests, found, right, travelled: lookup.travelled })
     }

@@ -61,6 +61,7 @@ use super::churn::{Churn, half};
 use super::id::Id;
 use super::plane::Position;
 use super::population::Population;
+use super::queue::{HEADER_BYTES, NODE_BYTES};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use slice::Slice;
 use std::collections::BTreeSet;
@@ -100,10 +101,6 @@ pub struct Settings {
     pub session: Time,
     /// Lookups per second, over all nodes.
     pub lookups: u32,
-    /// The size of an event in a message.
-    pub event_bytes: u32,
-    /// The size in bytes of a message without events.
-    pub overhead: u32,
     /// Recovers the events that only a failed node held: a new slice leader asks another leader and
     /// the reporters, and new neighbours compare their tables.
     pub catch_up: bool,
@@ -136,8 +133,6 @@ impl Settings {
             attempts: 3,
             session: Time::millis(2_900 * 3_600),
             lookups: (nodes / 100).clamp(1, 1000),
-            event_bytes: 10,
-            overhead: 20,
             catch_up: true,
             representatives: None,
             log: false,
@@ -259,8 +254,6 @@ pub struct DisseminationStats {
     pub delay: u128,
     /// The number of deliveries that were lost with a failed node.
     pub lost: u64,
-    /// The number of events that slice leaders logged.
-    pub logged: u64,
     /// The number of slice leader failures.
     pub leaders_lost: u64,
 }
@@ -436,9 +429,7 @@ impl OneHop {
         if from == to {
             return Time(0);
         }
-        let settings = &self.settings;
-        let bytes =
-            u64::from(settings.overhead) + u64::from(settings.event_bytes) * u64::from(events);
+        let bytes = HEADER_BYTES + NODE_BYTES * u64::from(events);
         self.traffic.message(kind, self.role(from), self.role(to), bytes);
         self.latency(from, to)
     }
@@ -449,9 +440,8 @@ impl OneHop {
         self.counted_until = self.now;
         let [units, slices, both] = self.leader_counts;
         let ordinary = u64::from(self.live).saturating_sub(units + slices - both);
-        for (presence, count) in
-            self.traffic.presence.iter_mut().zip([ordinary, units - both, slices])
-        {
+        let counts = [ordinary, units - both, slices];
+        for (presence, count) in self.traffic.presence.iter_mut().zip(counts) {
             *presence += u128::from(count) * span;
         }
     }
@@ -475,10 +465,8 @@ impl OneHop {
         let before = self.leaders_of(slice);
         change(self);
         let after = self.leaders_of(slice);
-        for (total, (before, after)) in
-            self.leader_counts.iter_mut().zip(before.into_iter().zip(after))
-        {
-            *total = *total + after - before;
+        for (index, total) in self.leader_counts.iter_mut().enumerate() {
+            *total = *total + after[index] - before[index];
         }
     }
 
@@ -540,6 +528,14 @@ impl OneHop {
 
     pub fn spread(&self) -> &DisseminationStats {
         &self.spread
+    }
+
+    /// Predicts the failed first attempts per million lookups: the event `rate`, in events per 1,000
+    /// seconds, times the mean delay of an event, divided by the number of nodes.
+    pub fn predicted_failures(&self, rate: u64) -> u64 {
+        let unheard = u128::from(rate) * u128::from(self.spread.mean_delay().0);
+        // Convert from thousandths times microseconds to parts per million.
+        (unheard / 1000 / u128::from(self.live.max(1))) as u64
     }
 
     /// Returns the number of simulation steps so far.

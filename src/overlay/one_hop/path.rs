@@ -53,17 +53,10 @@ impl OneHop {
         let is_recorded =
             |event: &u32| self.settings.log || self.watched.is_none_or(|it| it == *event);
         let events: Vec<u32> = events.iter().copied().filter(is_recorded).collect();
-        let step = |kind, from, to, arrived: Time| Step {
-            kind,
-            from,
-            to,
-            sent: if arrived == Time::NEVER {
-                arrived
-            } else {
-                arrived.since(self.latency(from, to))
-            },
-            arrived,
-            events: events.clone(),
+        let step = |kind, from, to, arrived: Time| {
+            let is_lost = arrived == Time::NEVER;
+            let sent = if is_lost { arrived } else { arrived.since(self.latency(from, to)) };
+            Step { kind, from, to, sent, arrived, events: events.clone() }
         };
         let mut steps = Vec::new();
         if wave.sender != wave.leader {

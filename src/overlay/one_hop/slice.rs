@@ -137,7 +137,6 @@ impl OneHop {
 
     /// Appends an event to the log of `slice`, which starts its dissemination.
     pub(super) fn log_event(&mut self, slice: u32, event: u32) {
-        self.spread.logged += 1;
         self.update_representatives(self.layout.slice_of(self.history.event(event).node), event);
         let state = &mut self.slices[slice as usize];
         let number = state.own.len() as u32;

@@ -1,6 +1,7 @@
 //! Traffic by role and message kind, and the formula that predicts it.
 
 use super::Settings;
+use crate::queue::{HEADER_BYTES, NODE_BYTES};
 use bivalent_engine::sim::Time;
 
 /// A node's role. A slice leader that also leads a unit counts as a slice leader.
@@ -100,7 +101,7 @@ impl TrafficStats {
 
 /// Returns the bytes per 1,000 seconds of empty keep-alives to both neighbours.
 fn keep_alive_rate(settings: &Settings) -> u64 {
-    2 * u64::from(settings.overhead) * 1_000_000_000 / settings.t_small.0.max(1)
+    2 * HEADER_BYTES * 1_000_000_000 / settings.t_small.0.max(1)
 }
 
 /// Predicts the bytes per 1,000 seconds that a node of this role sends: `m r + 2 v` for an ordinary
@@ -110,9 +111,8 @@ fn keep_alive_rate(settings: &Settings) -> u64 {
 /// `events` is `r`, in events per 1,000 seconds. The formula is this project's derivation, and is
 /// not attributed to the paper.
 pub fn formula(role: Role, settings: &Settings, events: u64) -> u64 {
-    let (m, v) = (u64::from(settings.event_bytes), u64::from(settings.overhead));
-    let stream = m * events;
-    let each = |span: Time| v * 1_000_000_000 / span.0.max(1);
+    let stream = NODE_BYTES * events;
+    let each = |span: Time| HEADER_BYTES * 1_000_000_000 / span.0.max(1);
     let keep_alives = keep_alive_rate(settings);
     match role {
         Role::Ordinary => stream + keep_alives,

@@ -2,6 +2,8 @@
 
 use super::slice::Totals;
 use super::{Kind, NONE, OneHop, Role, Variant};
+use crate::queue::NODE_BYTES;
+use Direction::{Clockwise, CounterClockwise};
 use bivalent_engine::sim::Time;
 use std::collections::VecDeque;
 
@@ -133,7 +135,7 @@ impl OneHop {
             paths: [Vec::new(), Vec::new()],
             done: self.now,
         };
-        for direction in [Direction::Clockwise, Direction::CounterClockwise] {
+        for direction in [Clockwise, CounterClockwise] {
             self.walk(unit, &mut wave, direction, leader, self.now);
         }
         wave.settle();
@@ -160,8 +162,8 @@ impl OneHop {
             arc.end = beyond_border.map_or(arc.end, |neighbour| neighbour + 1);
         }
         match direction {
-            Direction::Clockwise => (from + 1..arc.end).find(live),
-            Direction::CounterClockwise => (arc.start..from).rev().find(live),
+            Clockwise => (from + 1..arc.end).find(live),
+            CounterClockwise => (arc.start..from).rev().find(live),
         }
     }
 
@@ -190,15 +192,11 @@ impl OneHop {
         for wave in &mut waves {
             if wave.leader == node {
                 if self.next_keep_alive(node, wave.start) > self.now {
-                    self.resume(unit, wave, Direction::Clockwise, 0, node);
-                    self.resume(unit, wave, Direction::CounterClockwise, 0, node);
+                    self.resume(unit, wave, Clockwise, 0, node);
+                    self.resume(unit, wave, CounterClockwise, 0, node);
                 }
             } else {
-                let direction = if node > wave.leader {
-                    Direction::Clockwise
-                } else {
-                    Direction::CounterClockwise
-                };
+                let direction = if node > wave.leader { Clockwise } else { CounterClockwise };
                 let path = &wave.paths[direction as usize];
                 if let Some(nth) = path.iter().position(|reached| reached.node == node) {
                     let passed = path[nth].after != Delivery::NEVER
@@ -262,7 +260,7 @@ impl OneHop {
             _ => Role::Ordinary,
         };
         // The bytes that a batch adds to a keep-alive.
-        let bytes = u64::from(self.settings.event_bytes) * events;
+        let bytes = NODE_BYTES * events;
         let leader = Delivery { node: wave.leader, from: wave.sender, after: 0 };
         for reached in std::iter::once(&leader).chain(wave.paths.iter().flatten()) {
             if reached.after == Delivery::NEVER {
@@ -276,12 +274,8 @@ impl OneHop {
             self.spread.heard += events;
             self.spread.delay += u128::from(wave.time(reached).0 * events - times);
             if reached.node != wave.leader {
-                self.traffic.message(
-                    Kind::KeepAlive,
-                    role(reached.from),
-                    role(reached.node),
-                    bytes,
-                );
+                let (sender, receiver) = (role(reached.from), role(reached.node));
+                self.traffic.message(Kind::KeepAlive, sender, receiver, bytes);
             }
             // The node also gets the batch from its own unit.
             let elsewhere = self.layout.unit_of(reached.node) != unit;

@@ -108,35 +108,35 @@ impl OverlayAction {
 
     pub fn verb(&self) -> &'static str {
         match self {
-            OverlayAction::Kill(..) => "kill",
-            OverlayAction::Fail(_) => "fail",
-            OverlayAction::Revive(..) => "revive",
-            OverlayAction::Move(..) => "move",
-            OverlayAction::Turn(..) => "turn",
-            OverlayAction::Traitors(_) => "traitors",
-            OverlayAction::Repair(_) => "repair",
-            OverlayAction::Route(..) => "route",
-            OverlayAction::Hand(..) => "hand",
-            OverlayAction::Pass(_) => "pass",
-            OverlayAction::Lookups(_) => "lookups",
-            OverlayAction::Live(_) => "live",
+            Self::Kill(..) => "kill",
+            Self::Fail(_) => "fail",
+            Self::Revive(..) => "revive",
+            Self::Move(..) => "move",
+            Self::Turn(..) => "turn",
+            Self::Traitors(_) => "traitors",
+            Self::Repair(_) => "repair",
+            Self::Route(..) => "route",
+            Self::Hand(..) => "hand",
+            Self::Pass(_) => "pass",
+            Self::Lookups(_) => "lookups",
+            Self::Live(_) => "live",
         }
     }
 
     pub fn node(&self) -> Option<Node> {
         match self {
-            OverlayAction::Kill(node, _)
-            | OverlayAction::Revive(node, _)
-            | OverlayAction::Move(node, _)
-            | OverlayAction::Turn(node, _)
-            | OverlayAction::Hand(node, _)
-            | OverlayAction::Pass(node)
-            | OverlayAction::Route(node, ..) => Some(*node),
-            OverlayAction::Fail(_)
-            | OverlayAction::Traitors(_)
-            | OverlayAction::Repair(_)
-            | OverlayAction::Lookups(_)
-            | OverlayAction::Live(_) => None,
+            Self::Kill(node, _)
+            | Self::Revive(node, _)
+            | Self::Move(node, _)
+            | Self::Turn(node, _)
+            | Self::Hand(node, _)
+            | Self::Pass(node)
+            | Self::Route(node, ..) => Some(*node),
+            Self::Fail(_)
+            | Self::Traitors(_)
+            | Self::Repair(_)
+            | Self::Lookups(_)
+            | Self::Live(_) => None,
         }
     }
 }
@@ -203,28 +203,20 @@ impl fmt::Display for OverlayAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.verb())?;
         match self {
-            OverlayAction::Kill(node, 1) | OverlayAction::Revive(node, 1) => write!(f, ".{node}"),
-            OverlayAction::Revive(0, ALL) | OverlayAction::Repair(ALL) => Ok(()),
-            OverlayAction::Kill(node, count) | OverlayAction::Revive(node, count) => {
-                write!(f, ".{node}.{count}")
-            }
-            OverlayAction::Fail(permille) | OverlayAction::Traitors(permille) => {
-                write!(f, ".{permille}")
-            }
-            OverlayAction::Move(node, Position { x, y }) => write!(f, ".{node}.{x}.{y}"),
-            OverlayAction::Turn(node, drops) => {
+            Self::Kill(node, 1) | Self::Revive(node, 1) => write!(f, ".{node}"),
+            Self::Revive(0, ALL) | Self::Repair(ALL) => Ok(()),
+            Self::Kill(node, count) | Self::Revive(node, count) => write!(f, ".{node}.{count}"),
+            Self::Fail(permille) | Self::Traitors(permille) => write!(f, ".{permille}"),
+            Self::Move(node, Position { x, y }) => write!(f, ".{node}.{x}.{y}"),
+            Self::Turn(node, drops) => {
                 write!(f, ".{node}.{}", if *drops { "drop" } else { "correct" })
             }
-            OverlayAction::Repair(count)
-            | OverlayAction::Lookups(count)
-            | OverlayAction::Live(count) => write!(f, ".{count}"),
-            OverlayAction::Pass(node) => write!(f, ".{node}"),
-            OverlayAction::Route(node, key, None) | OverlayAction::Hand(node, key) => {
+            Self::Repair(count) | Self::Lookups(count) | Self::Live(count) => write!(f, ".{count}"),
+            Self::Pass(node) => write!(f, ".{node}"),
+            Self::Route(node, key, None) | Self::Hand(node, key) => {
                 write!(f, ".{node}.{}", write_key(*key))
             }
-            OverlayAction::Route(node, key, Some(nth)) => {
-                write!(f, ".{node}.{}.{nth}", write_key(*key))
-            }
+            Self::Route(node, key, Some(nth)) => write!(f, ".{node}.{}.{nth}", write_key(*key)),
         }
     }
 }

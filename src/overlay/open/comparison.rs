@@ -9,7 +9,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
 
 pub struct ComparisonJob {
-    plan: Plan,
+    pub plan: Plan,
     comparison: Box<dyn Comparison>,
     progress: Progress,
     /// True if the user has stopped it.
@@ -55,10 +55,6 @@ impl ComparisonJob {
         }
     }
 
-    pub fn plan(&self) -> Plan {
-        self.plan
-    }
-
     /// True if it is neither done nor stopped.
     pub fn is_running(&self) -> bool {
         !self.is_stopped && !self.progress.is_done()
@@ -98,7 +94,7 @@ fn compared(summary: &Summary, language: Language) -> OverlayStatsView {
     let (kind, found) = (OverlayKind::named(summary.name), &summary.found);
     OverlayStatsView {
         name: summary.name.to_owned(),
-        title: kind.map_or(summary.name, |kind| kind.title().say(language)).to_owned(),
+        title: kind.map_or(summary.name, |kind| kind.info().title.say(language)).to_owned(),
         hops: found.hops.counts().to_vec(),
         lookups: found.total(),
         mean: found.hops.mean(),

@@ -1,7 +1,7 @@
 //! The built-in scenarios of large overlays.
 
 use crate::open::link::OverlayLink;
-use crate::open::parameters::{self, OverlayKind};
+use crate::open::parameters::{self, OverlayInfo, OverlayKind};
 use crate::open::properties;
 use bivalent_engine::run::{
     RunSpec, ScenarioSpec, describe_changed_parameters, title_with_changes,
@@ -37,9 +37,9 @@ fn link_of(kind: OverlayKind, spec: &ScenarioSpec) -> Option<OverlayLink> {
 pub fn overlays(language: Language) -> Vec<ProtocolView> {
     let overlay = |kind: OverlayKind| ProtocolView {
         name: kind.name().to_owned(),
-        title: kind.title().say(language).to_owned(),
-        about: kind.about().say(language).to_owned(),
-        paper: kind.paper().to_owned(),
+        title: kind.info().title.say(language).to_owned(),
+        about: kind.info().about.say(language).to_owned(),
+        paper: kind.info().paper.to_owned(),
         scenarios: specs(kind).iter().map(|built_in| scenario(kind, built_in, language)).collect(),
         milestones: vec![milestone(kind, language)],
         exercise: None,
@@ -48,13 +48,13 @@ pub fn overlays(language: Language) -> Vec<ProtocolView> {
 }
 
 fn milestone(kind: OverlayKind, language: Language) -> MilestoneView {
-    let (year, idea) = kind.milestone();
+    let OverlayInfo { year, idea, paper, lesson, .. } = *kind.info();
     let link = || MilestoneTarget::Link(format!("#v1/{}", kind.name()));
     MilestoneView {
         year,
         idea: idea.say(language).to_owned(),
-        paper: kind.paper().to_owned(),
-        play: kind.lesson().map_or_else(link, |lesson| MilestoneTarget::Lesson(lesson.to_owned())),
+        paper: paper.to_owned(),
+        play: lesson.map_or_else(link, |lesson| MilestoneTarget::Lesson(lesson.to_owned())),
     }
 }
 
@@ -93,7 +93,7 @@ pub fn describe(link: &OverlayLink, language: Language) -> (String, String) {
 
     let (title, about) = match built_in {
         Some(built_in) => (built_in.title, built_in.about),
-        None => (link.kind.title(), link.kind.about()),
+        None => (link.kind.info().title, link.kind.info().about),
     };
     (title.say(language).to_owned(), about.say(language).to_owned())
 }

@@ -75,7 +75,7 @@ impl OverlayLink {
 
     /// Creates a link with default parameters and no actions.
     pub fn plain(kind: OverlayKind) -> Self {
-        let settings = ProtocolSettings::new(parameters::of(kind));
+        let settings = ProtocolSettings::new(kind.info().parameters);
         Self {
             kind,
             name: None,
@@ -196,7 +196,7 @@ impl OverlayLink {
     /// # Errors
     /// Returns an error if the verb is unsupported or the node does not exist.
     pub fn allows(&self, action: &OverlayAction) -> Result<(), ActionError> {
-        let known = parameters::verbs(self.kind);
+        let known = self.kind.info().verbs;
         let (verb, nodes) = (action.verb(), parameters::total_nodes(self));
         if !known.contains(&verb) {
             let overlay = self.kind.name();
@@ -236,11 +236,9 @@ impl OverlayLink {
 
     /// Returns the fragment in the given encoding, including `#`.
     pub fn write_as(&self, form: LinkEncoding) -> String {
-        let mut fields: Vec<String> = self
-            .settings
-            .non_default_values()
-            .map(|(name, value)| format!("{name}={value}"))
-            .collect();
+        let changed = self.settings.non_default_values();
+        let mut fields: Vec<String> =
+            changed.map(|(name, value)| format!("{name}={value}")).collect();
         if self.seed != 1 {
             fields.push(format!("seed={}", self.seed));
         }

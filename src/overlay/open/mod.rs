@@ -35,5 +35,5 @@ mod violations;
 pub use action::{ActionError, OverlayAction};
 pub use gallery::overlays;
 pub use link::{MAX_ACTIONS, OverlayError, OverlayLink};
-pub use parameters::OverlayKind;
+pub use parameters::{OverlayInfo, OverlayKind};
 pub use session::OverlaySession;

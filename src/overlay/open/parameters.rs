@@ -36,95 +36,104 @@ impl OverlayKind {
         bivalent_wire::overlays::overlay::OVERLAY_NAMES[self as usize]
     }
 
-    /// The display name.
-    pub const fn title(self) -> Phrase {
+    /// Returns the overlay's texts, parameters and verbs.
+    pub const fn info(self) -> &'static OverlayInfo {
         match self {
-            OverlayKind::Pastry => phrase!("Pastry", "Pastry"),
-            OverlayKind::OneHop => phrase!("One-Hop", "One-Hop"),
-            OverlayKind::Chord => phrase!("Chord", "Chord"),
-            OverlayKind::Kademlia => phrase!("Kademlia", "Kademlia"),
-        }
-    }
-
-    /// A one-sentence description.
-    pub const fn about(self) -> Phrase {
-        match self {
-            OverlayKind::Pastry => phrase!(
-                "Finds the node closest to a key by matching one more digit with every hop.",
-                "每一跳多匹配一位数字，从而找到与键最接近的节点。"
-            ),
-            OverlayKind::OneHop => phrase!(
-                "Every node knows every other, so a key is one hop away. The cost: every membership change must reach every node. At this size an aggregate model stands in for the nodes.",
-                "每个节点都认识所有其他节点，一跳就能找到键；代价是每次变动都要通知所有节点。此规模下用聚合模型代替逐个节点的模拟。"
-            ),
-            OverlayKind::Chord => phrase!(
-                "Consistent hashing: nodes and keys on one ring. Each node knows its successors, and fingers that halve the remaining distance.",
-                "一致性哈希（consistent hashing）：节点与键排在同一个环上。每个节点知道自己的后继，指针表使剩余距离逐次减半。"
-            ),
-            OverlayKind::Kademlia => phrase!(
-                "The distance between identifiers is their XOR. A lookup queries the closest known nodes for closer ones.",
-                "两个标识符的距离是它们的异或。查找时，不断向已知最近的节点询问更近的节点。"
-            ),
-        }
-    }
-
-    /// The year and the main idea of the paper.
-    pub const fn milestone(self) -> (u32, Phrase) {
-        match self {
-            OverlayKind::Pastry => (
-                2001,
-                phrase!(
-                    "Pastry: prefix routing with network locality.",
-                    "Pastry：兼顾网络邻近性的前缀路由。"
-                ),
-            ),
-            OverlayKind::OneHop => (
-                2003,
-                phrase!(
-                    "One hop is enough if every node learns of every change.",
-                    "只要每个节点都能得知所有变化，一跳就够了。"
-                ),
-            ),
-            OverlayKind::Chord => (
-                2001,
-                phrase!(
-                    "Chord: key lookup with fingers at doubling distances.",
-                    "Chord：以倍增的距离，在众多节点中找到一个键。"
-                ),
-            ),
-            OverlayKind::Kademlia => (
-                2002,
-                phrase!("Kademlia: XOR as the distance metric.", "Kademlia：用异或来度量距离。"),
-            ),
-        }
-    }
-
-    /// The name of the lesson about the overlay.
-    pub const fn lesson(self) -> Option<&'static str> {
-        match self {
-            OverlayKind::Pastry => Some("keys"),
-            _ => None,
-        }
-    }
-
-    /// The citation of the paper.
-    pub const fn paper(self) -> &'static str {
-        match self {
-            OverlayKind::Pastry => {
-                "Rowstron, Druschel: Pastry: Scalable, Decentralized Object Location and Routing for Large-Scale Peer-to-Peer Systems (2001)"
-            }
-            OverlayKind::OneHop => {
-                "Gupta, Liskov, Rodrigues: One Hop Lookups for Peer-to-Peer Overlays (2003)"
-            }
-            OverlayKind::Chord => {
-                "Stoica, Morris, Karger, Kaashoek, Balakrishnan: Chord: A Scalable Peer-to-peer Lookup Service for Internet Applications (2001)"
-            }
-            OverlayKind::Kademlia => {
-                "Maymounkov, Mazières: Kademlia: A Peer-to-peer Information System Based on the XOR Metric (2002)"
-            }
+            Self::Pastry => &PASTRY,
+            Self::OneHop => &ONE_HOP,
+            Self::Chord => &CHORD,
+            Self::Kademlia => &KADEMLIA,
         }
     }
 }
+
+/// The constant description of an overlay.
+pub struct OverlayInfo {
+    /// The display name.
+    pub title: Phrase,
+    /// A one-sentence description.
+    pub about: Phrase,
+    /// The citation of the paper.
+    pub paper: &'static str,
+    /// The year of the paper.
+    pub year: u32,
+    /// The main idea of the paper.
+    pub idea: Phrase,
+    /// The name of the lesson about the overlay.
+    pub lesson: Option<&'static str>,
+    /// The parameters, except the seed.
+    pub parameters: &'static [Parameter],
+    /// The verbs of the actions that the overlay supports.
+    pub verbs: &'static [&'static str],
+}
+
+const PASTRY: OverlayInfo = OverlayInfo {
+    title: phrase!("Pastry", "Pastry"),
+    about: phrase!(
+        "Finds the node closest to a key by matching one more digit with every hop.",
+        "每一跳多匹配一位数字，从而找到与键最接近的节点。"
+    ),
+    paper: "Rowstron, Druschel: Pastry: Scalable, Decentralized Object Location and Routing for Large-Scale Peer-to-Peer Systems (2001)",
+    year: 2001,
+    idea: phrase!(
+        "Pastry: prefix routing with network locality.",
+        "Pastry：兼顾网络邻近性的前缀路由。"
+    ),
+    lesson: Some("keys"),
+    parameters: &pastry::parameters::ALL,
+    verbs: &[
+        "kill", "fail", "revive", "move", "turn", "traitors", "repair", "route", "hand", "pass",
+        "lookups", "live",
+    ],
+};
+
+const ONE_HOP: OverlayInfo = OverlayInfo {
+    title: phrase!("One-Hop", "One-Hop"),
+    about: phrase!(
+        "Every node knows every other, so a key is one hop away. The cost: every membership change must reach every node. At this size an aggregate model stands in for the nodes.",
+        "每个节点都认识所有其他节点，一跳就能找到键；代价是每次变动都要通知所有节点。此规模下用聚合模型代替逐个节点的模拟。"
+    ),
+    paper: "Gupta, Liskov, Rodrigues: One Hop Lookups for Peer-to-Peer Overlays (2003)",
+    year: 2003,
+    idea: phrase!(
+        "One hop is enough if every node learns of every change.",
+        "只要每个节点都能得知所有变化，一跳就够了。"
+    ),
+    lesson: None,
+    parameters: &one_hop::parameters::ALL,
+    verbs: &["kill", "fail", "revive", "route", "lookups", "live"],
+};
+
+const CHORD: OverlayInfo = OverlayInfo {
+    title: phrase!("Chord", "Chord"),
+    about: phrase!(
+        "Consistent hashing: nodes and keys on one ring. Each node knows its successors, and fingers that halve the remaining distance.",
+        "一致性哈希（consistent hashing）：节点与键排在同一个环上。每个节点知道自己的后继，指针表使剩余距离逐次减半。"
+    ),
+    paper: "Stoica, Morris, Karger, Kaashoek, Balakrishnan: Chord: A Scalable Peer-to-peer Lookup Service for Internet Applications (2001)",
+    year: 2001,
+    idea: phrase!(
+        "Chord: key lookup with fingers at doubling distances.",
+        "Chord：以倍增的距离，在众多节点中找到一个键。"
+    ),
+    lesson: None,
+    parameters: &chord::parameters::ALL,
+    verbs: &["kill", "fail", "revive", "move", "repair", "route", "lookups", "live"],
+};
+
+const KADEMLIA: OverlayInfo = OverlayInfo {
+    title: phrase!("Kademlia", "Kademlia"),
+    about: phrase!(
+        "The distance between identifiers is their XOR. A lookup queries the closest known nodes for closer ones.",
+        "两个标识符的距离是它们的异或。查找时，不断向已知最近的节点询问更近的节点。"
+    ),
+    paper: "Maymounkov, Mazières: Kademlia: A Peer-to-peer Information System Based on the XOR Metric (2002)",
+    year: 2002,
+    idea: phrase!("Kademlia: XOR as the distance metric.", "Kademlia：用异或来度量距离。"),
+    lesson: None,
+    parameters: &kademlia::parameters::ALL,
+    verbs: CHORD.verbs,
+};
 
 pub const MAX_NODES: u32 = 200_000;
 /// The maximum number of nodes whose tables are built by joins.
@@ -171,43 +180,24 @@ pub const RATE: Parameter = Parameter::new_number(
 )
 .in_group(ParameterGroup::Churn);
 
-/// Returns the parameters of an overlay, except the seed.
-pub fn of(kind: OverlayKind) -> &'static [Parameter] {
-    match kind {
-        OverlayKind::Pastry => &pastry::parameters::ALL,
-        OverlayKind::OneHop => &one_hop::parameters::ALL,
-        OverlayKind::Chord => &chord::parameters::ALL,
-        OverlayKind::Kademlia => &kademlia::parameters::ALL,
-    }
-}
-
-/// Returns the verbs that an overlay supports.
-pub fn verbs(kind: OverlayKind) -> &'static [&'static str] {
-    match kind {
-        OverlayKind::Pastry => &[
-            "kill", "fail", "revive", "move", "turn", "traitors", "repair", "route", "hand",
-            "pass", "lookups", "live",
-        ],
-        OverlayKind::OneHop => &["kill", "fail", "revive", "route", "lookups", "live"],
-        OverlayKind::Chord | OverlayKind::Kademlia => {
-            &["kill", "fail", "revive", "move", "repair", "route", "lookups", "live"]
-        }
-    }
-}
-
 /// Returns the number of nodes, including those that start offline.
 pub fn total_nodes(link: &OverlayLink) -> u32 {
     let nodes = link.nodes();
     if link.kind == OverlayKind::OneHop { 2 * nodes } else { nodes }
 }
 
+/// Returns the bits per digit, if the overlay compares identifiers digit by digit.
+pub fn prefix_bits(link: &OverlayLink) -> Option<u32> {
+    match link.kind {
+        OverlayKind::Pastry => Some(link.settings.get(&pastry::parameters::B)),
+        OverlayKind::Kademlia => Some(1),
+        OverlayKind::OneHop | OverlayKind::Chord => None,
+    }
+}
+
 /// Returns the bits per digit of the base in which the overlay's nodes and keys are written.
 pub fn digit_bits(link: &OverlayLink) -> u32 {
-    match link.kind {
-        OverlayKind::Pastry => link.settings.get(&pastry::parameters::B),
-        OverlayKind::Kademlia => 1,
-        OverlayKind::OneHop | OverlayKind::Chord => 4,
-    }
+    prefix_bits(link).unwrap_or(4)
 }
 
 /// Checks the size limits.

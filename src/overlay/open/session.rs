@@ -288,7 +288,7 @@ impl OverlaySession {
         let nodes = parameters::total_nodes(&self.link);
         let plan = comparison::plan(self.link.seed, nodes, workload, churn);
         let mut job = match self.comparison.take() {
-            Some(job) if job.plan() == plan => job,
+            Some(job) if job.plan == plan => job,
             _ => ComparisonJob::new(plan),
         };
         job.advance(IMMEDIATE_COMPARISON_STEPS);
@@ -315,12 +315,8 @@ impl OverlaySession {
         let population = self.simulation.overlay.population();
         let (xs, ys) =
             population.positions().iter().map(|position| (position.x, position.y)).unzip();
-        NodePositionsView {
-            ids: self.short_ids(),
-            xs,
-            ys,
-            bits: parameters::digit_bits(&self.link),
-        }
+        let bits = parameters::digit_bits(&self.link);
+        NodePositionsView { ids: self.short_ids(), xs, ys, bits }
     }
 
     pub fn set_figure(&mut self, figure: bivalent_wire::link::figure::Figure) {
@@ -339,14 +335,14 @@ impl OverlaySession {
             title,
             about,
             broken_rules: self.link.settings.injected_bugs(language),
-            paper: kind.paper().to_owned(),
+            paper: kind.info().paper.to_owned(),
             link: self.link.text(),
             parameters: parameters::view(&self.link, language),
             work: self.work(language),
             comparing: self.comparison.as_ref().is_some_and(ComparisonJob::is_running),
             can_undo: !self.gestures.is_empty(),
             can_redo: !self.undone.is_empty(),
-            verbs: parameters::verbs(kind).iter().map(|verb| (*verb).to_owned()).collect(),
+            verbs: kind.info().verbs.iter().map(|verb| (*verb).to_owned()).collect(),
             warnings: self.damage.iter().map(|damage| damage_warning(damage, language)).collect(),
             ..OverlayView::default()
         };

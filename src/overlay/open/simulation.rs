@@ -7,7 +7,7 @@ use crate::open::action::OverlayAction;
 use crate::open::overlay::Overlay;
 use crate::open::samples::Samples;
 use crate::open::violations::Violations;
-use crate::population::NodeSet;
+use crate::population::{NodeSet, choose_exactly};
 use crate::{Node, Progress};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_wire::overlays::overlay::{JobProgressView, NodeView, OverlayView};
@@ -79,7 +79,7 @@ impl Simulation {
         let (mut joining, mut total) = (Vec::new(), 0);
         match *action {
             OverlayAction::Kill(first, count) => {
-                let nodes = adjacent(overlay.up(), first, count);
+                let nodes = overlay.up().adjacent(first, count);
                 overlay.set_online(&nodes, false);
             }
             OverlayAction::Fail(permille) => {
@@ -256,13 +256,6 @@ impl Job {
     }
 }
 
-/// Up to `count` nodes of a set that are next to each other around the ring, from `first` on.
-fn adjacent(set: &NodeSet, first: Node, count: u32) -> Vec<Node> {
-    let start = if set.contains(first) { first } else { set.after(first) };
-    let around = std::iter::successors(Some(start), |node| Some(set.after(*node)));
-    around.take(count.min(set.len()) as usize).collect()
-}
-
 /// Up to `count` nodes that are down, around the ring from `first` on.
 fn down(overlay: &dyn Overlay, first: Node, count: u32) -> Vec<Node> {
     let all = overlay.population().len();
@@ -273,17 +266,9 @@ fn down(overlay: &dyn Overlay, first: Node, count: u32) -> Vec<Node> {
 /// Chooses `permille` thousandths of a set at random, for the action at `index` in the link.
 pub fn choose_share(set: &NodeSet, permille: u16, seed: u64, index: u32) -> Vec<Node> {
     let mut rng = KeyedRng::keyed(seed, RngStream::Workload, index, SHARE);
-    let mut left = set.len();
-    let mut due = (u64::from(left) * u64::from(permille) / 1000) as u32;
-    let mut drawn = Vec::with_capacity(due as usize);
-    for node in set.iter() {
-        if rng.below(left) < due {
-            drawn.push(node);
-            due -= 1;
-        }
-        left -= 1;
-    }
-    drawn
+    let wanted = (u64::from(set.len()) * u64::from(permille) / 1000) as u32;
+    let choices = set.iter().zip(choose_exactly(wanted, set.len(), &mut rng));
+    choices.filter_map(|(node, is_chosen)| is_chosen.then_some(node)).collect()
 }
 
 /// Keys the random choices of [`choose_share`].

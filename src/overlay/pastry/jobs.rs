@@ -80,12 +80,6 @@ pub struct Upkeep {
     next: Node,
 }
 
-impl Upkeep {
-    pub fn new() -> Self {
-        Self::default()
-    }
-}
-
 impl Job for Upkeep {
     fn advance(&mut self, pastry: &mut Pastry, budget: u64) -> Progress {
         let end = pastry.population().len();

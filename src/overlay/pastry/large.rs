@@ -148,12 +148,8 @@ impl Pastry {
 
     /// Crashes `count` adjacent live nodes, from `first` on.
     pub fn crash_arc(&mut self, first: Node, count: u32) {
-        let mut next = first;
-        for _ in 0..count.min(self.network.up().len()) {
-            if !self.network.up().contains(next) {
-                next = self.network.up().after(next);
-            }
-            self.network.crash(next);
+        for node in self.network.up().adjacent(first, count) {
+            self.network.crash(node);
         }
     }
 

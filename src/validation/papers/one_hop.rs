@@ -116,14 +116,6 @@ impl SteadyStateRun {
         let spent = u128::from(span.0) * u128::from(system.live().max(1));
         Self { system, rate, steps_per_node_hour: from_ratio(steps, spent) }
     }
-
-    /// Returns the predicted share of lookups whose first attempt fails, in parts per million:
-    /// event rate times mean propagation delay, divided by the number of nodes.
-    fn predicted(&self) -> i64 {
-        let unheard = u128::from(self.rate) * u128::from(self.system.spread().mean_delay().0);
-        // Convert from thousandths times microseconds to parts per million.
-        (unheard / 1000 / u128::from(self.system.live().max(1))) as i64
-    }
 }
 
 fn seconds(time: Time) -> i64 {
@@ -169,7 +161,7 @@ fn failures(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTabl
         let cells = vec![
             measured_cell(seconds(run.system.spread().mean_delay())),
             measured_cell(run.system.lookups().failed_in_a_million() as i64),
-            measured_cell(run.predicted()),
+            measured_cell(run.system.predicted_failures(run.rate) as i64),
         ];
         rows.push(ResultRow { at, cells });
     }
@@ -198,15 +190,14 @@ fn two_hops(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> ResultTabl
         let representatives = (count > 0).then_some(count);
         let settings = Settings { representatives, seed, ..Settings::for_nodes(nodes) };
         let system = SteadyStateRun::measure(settings, Time::millis(span), meter).system;
-        let hops = &system.lookups().hops;
-        let asked: u64 = hops.iter().sum();
-        let weighed: u64 = hops.iter().enumerate().map(|(hop, times)| hop as u64 * times).sum();
+        let lookups = system.lookups();
+        let found: u64 = lookups.hops.iter().sum();
         let sent = system.traffic().rate(Role::Ordinary, true, system.settings());
         let cells = vec![
             measured_cell(from_integer(system.table_entries() / u64::from(system.live().max(1)))),
             measured_cell(from_thousandths(sent)),
-            measured_cell(system.lookups().failed_in_a_million() as i64),
-            measured_cell(from_thousandths(weighed * 1000 / asked.max(1))),
+            measured_cell(lookups.failed_in_a_million() as i64),
+            measured_cell(from_thousandths(lookups.all_hops() * 1000 / found.max(1))),
         ];
         rows.push(ResultRow { at: count.into(), cells });
     }

@@ -287,10 +287,9 @@ impl Peer for OneHopNode {
             Event::Leave => {
                 let change = Change { node: cx.me, version: self.latest(cx.me).version + 1 };
                 let neighbours = [Route::Predecessor, Route::Successor].map(|it| self.partner(it));
-                neighbours
-                    .into_iter()
-                    .flatten()
-                    .for_each(|to| out.send(to, Message::Leave(change)));
+                for to in neighbours.into_iter().flatten() {
+                    out.send(to, Message::Leave(change));
+                }
                 return;
             }
             Event::Lookup(key) => {

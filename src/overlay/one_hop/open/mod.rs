@@ -203,6 +203,7 @@ fn settings(link: &OverlayLink) -> Settings {
     let usual = Settings::for_nodes(get(&parameters::NODES));
     let or = |parameter, usual| Some(get(parameter)).filter(|value| *value > 0).unwrap_or(usual);
     let seconds = |parameter| Time(u64::from(get(parameter)) * SECOND);
+    let has_churn = get(&parameters::SESSION) > 0;
     let variants =
         [Variant::AsDescribed, Variant::CrossesUnits, Variant::LeaderAnywhere, Variant::AllAtOnce];
     Settings {
@@ -212,11 +213,7 @@ fn settings(link: &OverlayLink) -> Settings {
         t_wait: seconds(&parameters::T_WAIT),
         t_small: seconds(&parameters::T_SMALL),
         attempts: get(&parameters::MISSES),
-        session: if get(&parameters::SESSION) == 0 {
-            Time::NEVER
-        } else {
-            seconds(&parameters::SESSION)
-        },
+        session: if has_churn { seconds(&parameters::SESSION) } else { Time::NEVER },
         lookups: get(&parameters::RATE),
         catch_up: get(&parameters::REPAIR) == 0,
         representatives: Some(get(&parameters::REPRESENTATIVES)).filter(|count| *count > 0),

@@ -104,14 +104,14 @@ fn once(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
     let (spread, history) = (open.system.spread(), open.system.history());
     let [heard, twice, lost] = [spread.heard, spread.twice, spread.lost].map(group_digits);
     let verdict = match (spread.heard, spread.twice) {
-        (0, _) => (
-            VerdictStatus::Pending,
-            say!(
+        (0, _) => {
+            let why = say!(
                 language,
                 "no event has passed through a whole unit yet",
                 "还没有事件传遍一个单元"
-            ),
-        ),
+            );
+            (VerdictStatus::Pending, why)
+        }
         (_, 0) => {
             // A lookup can find a failure of which its own slice leader has not heard.
             let has_second_report = (0..history.len()).any(|it| history.event(it).logged.len() > 1);

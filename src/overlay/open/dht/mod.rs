@@ -32,14 +32,13 @@ pub trait DhtView: DhtPeer {
     /// lookup would find the node.
     const PREDECESSOR_REPAIRS_AFTER_JOIN: bool = false;
 
+    /// True if the paper gives [`Self::gap_width`] as the fewest adjacent failures that may break
+    /// lookups.
+    const BOUNDS_FAILURES: bool = false;
+
     type Controls: Controls<Self>;
 
     fn config(link: &OverlayLink) -> Self::Config;
-
-    /// Returns the bits per digit, if identifiers are compared digit by digit.
-    fn digit_bits(_: &Self::Config) -> Option<u32> {
-        None
-    }
 
     /// Returns the nodes in the order in which they join, or none if their tables start converged.
     fn newcomers(_: &Dht<Self>, _: &OverlayLink) -> Vec<Node> {
@@ -73,11 +72,6 @@ pub trait DhtView: DhtPeer {
     /// Returns the sources and keys of the probes of a gap between two live nodes.
     fn gap_probes(population: &Population, (low, high): (Node, Node)) -> Vec<(Node, Id)> {
         vec![(low, population.id(high))]
-    }
-
-    /// Returns the fewest adjacent failures that may break lookups, if the paper gives a bound.
-    fn breaking(_: &Self::Config) -> Option<u32> {
-        None
     }
 
     /// Returns the broken assumption that explains a failed lookup.
@@ -319,7 +313,7 @@ impl<P: DhtView> Overlay for DhtOverlay<P> {
         view.events = self.dht.network.events();
         view.route = self.route.as_ref().map(|route| self.route_view(route, language));
         view.measured = self.measured(language);
-        view.breaking = P::breaking(self.dht.network.config());
+        view.breaking = P::BOUNDS_FAILURES.then(|| P::gap_width(self.dht.network.config()));
         self.controls.describe(&self.dht, view, language);
     }
 

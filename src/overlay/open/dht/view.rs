@@ -5,6 +5,7 @@ use super::{DhtOverlay, DhtView, Hop};
 use crate::dht::{End, Lookup, Stats};
 use crate::measure::table_sizes;
 use crate::open::overlay::{self, with_timeouts};
+use crate::open::parameters::prefix_bits;
 use crate::open::properties::{self, Misroute};
 use bivalent_wire::overlays::overlay::{
     HopView, LookupStatsView, OverlayPropertyStatus, RouteView, TrafficView,
@@ -60,7 +61,7 @@ impl<P: DhtView> DhtOverlay<P> {
         language: Language,
     ) -> RouteView {
         let Lookup { source, key, at, owner, result, .. } = *lookup;
-        let (population, bits) = (self.dht.population(), P::digit_bits(self.dht.network.config()));
+        let (population, bits) = (self.dht.population(), prefix_bits(&self.link));
         let hop = |hop @ &Hop { from, to, reason: (rule, used), timeouts }: &Hop| HopView {
             from,
             to,

@@ -24,15 +24,12 @@ use manual::ManualLookup;
 
 impl DhtView for PastryNode {
     const KIND_TITLES: &'static [Phrase] = view::KIND_TITLES;
+    const BOUNDS_FAILURES: bool = true;
 
     type Controls = PastryControls;
 
     fn config(link: &OverlayLink) -> Settings {
         settings(link).clamped()
-    }
-
-    fn digit_bits(settings: &Settings) -> Option<u32> {
-        Some(settings.bits)
     }
 
     fn newcomers(pastry: &Pastry, link: &OverlayLink) -> Vec<Node> {
@@ -65,7 +62,11 @@ impl DhtView for PastryNode {
     }
 
     fn tables(pastry: &Pastry, node: Node, language: Language) -> Vec<TableView> {
-        tables::tables(pastry, node, language)
+        vec![
+            tables::leaf_set(pastry, node, language),
+            tables::routing_table(pastry, node, language),
+            tables::neighbourhood(pastry, node, language),
+        ]
     }
 
     fn gap_width(settings: &Settings) -> u32 {
@@ -78,10 +79,6 @@ impl DhtView for PastryNode {
         let middle = start.0.wrapping_add(start.clockwise(end) / 2) >> 96;
         let key = |top: u128| Id(top << 96);
         vec![(low, key(middle + 1)), (high, key(middle)), (low, end), (high, start)]
-    }
-
-    fn breaking(settings: &Settings) -> Option<u32> {
-        Some(Self::gap_width(settings))
     }
 
     fn cause(_: &Pastry, lookup: &Lookup) -> Option<Phrase> {

@@ -22,25 +22,16 @@ pub fn cell_of(pastry: &Pastry, hop: &Hop) -> Option<TableCell> {
     }
     let index_in = |list: &[Node]| Some(list.iter().position(|node| *node == hop.to)? as u32);
     let width = tables.width() as u32;
-    [
+    let cells = [
         index_in(tables.side(Side::Smaller)).map(|index| (LEAF_SET, 0, index)),
         index_in(tables.side(Side::Larger)).map(|index| (LEAF_SET, 1, index)),
         index_in(tables.neighbours()).map(|index| (NEIGHBOURHOOD, 0, index)),
         index_in(tables.rows()).map(|index| (ROUTING_TABLE, index / width, index % width)),
-    ]
-    .into_iter()
-    .find_map(|cell| cell)
+    ];
+    cells.into_iter().flatten().next()
 }
 
-pub fn tables(pastry: &Pastry, node: Node, language: Language) -> Vec<TableView> {
-    vec![
-        leaf_set(pastry, node, language),
-        routing_table(pastry, node, language),
-        neighbourhood(pastry, node, language),
-    ]
-}
-
-fn leaf_set(pastry: &Pastry, node: Node, language: Language) -> TableView {
+pub fn leaf_set(pastry: &Pastry, node: Node, language: Language) -> TableView {
     let (tables, up) = (pastry.tables(node), pastry.network.up());
     let rows = vec![
         row(say!(language, "smaller", "较小"), tables.side(Side::Smaller), up),
@@ -55,7 +46,7 @@ fn leaf_set(pastry: &Pastry, node: Node, language: Language) -> TableView {
     table("leaf-set", say!(language, "leaf set", "叶集"), about, rows)
 }
 
-fn routing_table(pastry: &Pastry, node: Node, language: Language) -> TableView {
+pub fn routing_table(pastry: &Pastry, node: Node, language: Language) -> TableView {
     let (tables, bits) = (pastry.tables(node), pastry.settings().bits);
     let rows = (0..).zip(tables.rows().chunks(tables.width())).map(|(row, entries)| {
         let own = pastry.population().id(node).digit(row, bits);
@@ -77,7 +68,7 @@ fn routing_table(pastry: &Pastry, node: Node, language: Language) -> TableView {
     TableView { columns, ..table("routing-table", title, about, rows.collect()) }
 }
 
-fn neighbourhood(pastry: &Pastry, node: Node, language: Language) -> TableView {
+pub fn neighbourhood(pastry: &Pastry, node: Node, language: Language) -> TableView {
     let rows = vec![row(String::new(), pastry.tables(node).neighbours(), pastry.network.up())];
     let about = say!(
         language,

@@ -124,7 +124,7 @@ fn fail_and_repair(size: ExperimentSize, seed: u64, meter: ProgressMeter) -> Exp
     pastry.set(with_repair);
     pastry.track_used_entries();
     pastry.network.reset_traffic();
-    let mut upkeep = Upkeep::new();
+    let mut upkeep = Upkeep::default();
     repairing.complete(|budget| upkeep.advance(&mut pastry, budget));
     // Use the paper's number of lookups, because only entries that are used get repaired.
     let repaired = measure(&mut pastry, 200_000, true, after_repair);
