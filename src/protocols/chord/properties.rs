@@ -9,9 +9,9 @@
 
 use super::Cx;
 use crate::peers::monitors::{Departure, Evidence, Facts, Kind, Property};
-use crate::peers::{PeerProcess, correct_delivery, name, names, retrievable, to_id};
+use crate::peers::{PeerProcess, State, correct_delivery, name, names, retrievable, to_id};
 use bivalent_engine::check::Monitor;
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{Bug, ChordNode, Message, successor_list};
 use bivalent_overlay::chord::strictly_within;
@@ -233,9 +233,8 @@ fn disordered_ring(facts: &Network) -> Option<Evidence> {
             "环的顺序是 {ring}。{node} 跳过了同在环上的 {skipped}。"
         )
     };
-    Some(
-        Evidence::new(text).with_steps(dead_successors(facts)).with_lookup(node, facts.id(skipped)),
-    )
+    let key = facts.id(skipped);
+    Some(Evidence::new(text).with_steps(dead_successors(facts)).with_lookup(node, key))
 }
 
 /// Finds an appendage that does not reach a ring. Its path ends at a member without a best successor.
@@ -319,11 +318,7 @@ fn wrong_pointer(facts: &Network) -> Option<Evidence> {
 }
 
 /// True if a message in transit may tell `node` of a member that its list lacks.
-fn expects_news(
-    facts: &Network,
-    state: &dyn GlobalState<PeerProcess<ChordNode>>,
-    node: Node,
-) -> bool {
+fn expects_news(facts: &Network, state: State<'_, ChordNode>, node: Node) -> bool {
     let is_new = |it: &Node| facts.is_member(*it) && !list(facts, node).contains(it);
     let mut incoming = state.messages().filter(|(_, it)| it.to.0 == node);
     incoming.any(|(_, it)| match it.message.payload() {
@@ -337,10 +332,7 @@ fn expects_news(
 }
 
 /// Finds a violated invariant that no message in transit and no predecessor can repair.
-fn broken_ring(
-    facts: &Network,
-    state: &dyn GlobalState<PeerProcess<ChordNode>>,
-) -> Option<Evidence> {
+fn broken_ring(facts: &Network, state: State<'_, ChordNode>) -> Option<Evidence> {
     let may_repair = |node: Node| {
         let has_closer = best_successor(facts, node).is_some_and(|best| {
             let closer = facts.get(best).and_then(|it| it.predecessor);

@@ -1,8 +1,8 @@
 //! Connects Chord's node to the common engine: its configuration, search and lookups.
 
 use super::settings::{
-    self, ABOUT, BUG, BUGS, COPY_LIST, FALLBACK, FINGERS, FIX_FINGERS, LIST, ROUTING,
-    ROUTING_STYLES, STABILIZE, lacks_joining_node,
+    ABOUT, BUG, BUGS, COPY_LIST, FALLBACK, FINGERS, FIX_FINGERS, LIST, ROUTING, ROUTING_STYLES,
+    STABILIZE, lacks_joining_node,
 };
 use super::{Cx, causes, properties, rules};
 use crate::peers::{self, ACK, Overlay, PERIOD, PeerProcess};
@@ -15,8 +15,8 @@ use bivalent_engine::sim::{SystemModel, Time};
 use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{Bug, ChordNode, Config, Message, Purpose, Task};
 use bivalent_overlay::id::Id;
-use bivalent_wire::phrase;
 use bivalent_wire::words::Language;
+use bivalent_wire::{phrase, say};
 
 impl Overlay for ChordNode {
     const ABOUT: &'static ProtocolInfo = &ABOUT;
@@ -66,8 +66,15 @@ impl Overlay for ChordNode {
         IdSpace::settle(scenario, given, radix)
     }
 
+    /// Warns if the injected bug cannot have an effect.
     fn warnings(settings: &ProtocolSettings, language: Language) -> Vec<String> {
-        settings::warnings(settings, language)
+        Vec::from_iter(lacks_joining_node(settings).then(|| {
+            say!(
+                language,
+                "Within Chord's assumptions, this bug breaks the ring only if a node joins. Add one with Join.",
+                "在 Chord 的前提之内，只有节点加入时这个缺陷才会破坏环。请点击“加入”添加一个节点。"
+            )
+        }))
     }
 
     fn monitors(_: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<Self>>>> {

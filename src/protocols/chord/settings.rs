@@ -9,9 +9,8 @@ use bivalent_engine::run::{
     option_names,
 };
 use bivalent_overlay::chord::node::Bug;
+use bivalent_wire::phrase;
 use bivalent_wire::property::{AT_LEAST_ONE_RING, CORRECT_DELIVERY, RETRIEVABLE};
-use bivalent_wire::words::Language;
-use bivalent_wire::{phrase, say};
 
 pub const BUGS: [EnumOption<Bug>; 6] = [
     (Bug::None, "none", phrase!("none, with Zave's corrections", "无，采用 Zave 的修正")),
@@ -136,15 +135,4 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
 pub fn lacks_joining_node(settings: &ProtocolSettings) -> bool {
     matches!(settings.selected_option(&BUG, &BUGS), Bug::ShortJoin | Bug::Blind | Bug::Replaces)
         && settings.text_value(&IdSpace::JOINS).is_empty()
-}
-
-/// Returns a warning if the injected bug cannot have an effect.
-pub fn warnings(settings: &ProtocolSettings, language: Language) -> Vec<String> {
-    Vec::from_iter(lacks_joining_node(settings).then(|| {
-        say!(
-            language,
-            "Within Chord's assumptions, this bug breaks the ring only if a node joins. Add one with Join.",
-            "在 Chord 的前提之内，只有节点加入时这个缺陷才会破坏环。请点击“加入”添加一个节点。"
-        )
-    }))
 }

@@ -4,7 +4,7 @@ use crate::peers::{
     self, Overlay, PeerProcess, Setup, World, key_ref, name, names, reachable, to_id, to_number,
 };
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_engine::sim::{ProcessId, ProcessSet, digest_of};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::kademlia::node::{KademliaNode, Message, Output, Purpose, Query};
@@ -17,6 +17,9 @@ use bivalent_wire::{phrase, say};
 pub const LIVE_CONTACTS: &str = "live-contacts";
 
 type Process = PeerProcess<KademliaNode>;
+type ProcessOutput = peers::Output<Output>;
+type State<'a> = peers::State<'a, KademliaNode>;
+type NodeState<'a> = peers::NodeState<'a, KademliaNode>;
 
 pub fn monitors(k: u32) -> Vec<Box<dyn Monitor<Process>>> {
     let assumptions = Assumptions { k, ..Assumptions::default() };
@@ -31,21 +34,21 @@ pub fn monitors(k: u32) -> Vec<Box<dyn Monitor<Process>>> {
     ]
 }
 
-fn own_output(output: &peers::Output<Output>) -> Option<&Output> {
+fn own_output(output: &ProcessOutput) -> Option<&Output> {
     if let peers::Output::Peer(output) = output { Some(output) } else { None }
 }
 
 /// Returns the state of a node that is up, in the overlay, and not Byzantine.
-fn correct_peer(state: LocalState<'_, Process>) -> Option<&KademliaNode> {
+fn correct_peer(state: NodeState<'_>) -> Option<&KademliaNode> {
     state.process.peer().filter(|_| !state.status.is_down() && state.behaviour.is_none())
 }
 
-fn stored_keys(state: LocalState<'_, Process>) -> Vec<Id> {
+fn stored_keys(state: NodeState<'_>) -> Vec<Id> {
     correct_peer(state).into_iter().flat_map(|peer| peer.records().map(|it| it.key)).collect()
 }
 
 /// Returns the keys of the `Store` requests for which a correct node awaits the answer.
-fn outgoing_keys(state: LocalState<'_, Process>) -> Vec<Id> {
+fn outgoing_keys(state: NodeState<'_>) -> Vec<Id> {
     let pending = correct_peer(state).into_iter().flat_map(|_| state.process.pending());
     pending.filter_map(|(_, request)| KademliaNode::carried_key(request)).collect()
 }
@@ -131,13 +134,12 @@ impl Retrievability {
     }
 
     fn lost(&self) -> Option<&Put> {
-        self.puts
-            .iter()
-            .find(|put| !put.may_be_in_transit && self.replicas(put.key).next().is_none())
+        let has_replica = |put: &Put| self.replicas(put.key).next().is_some();
+        self.puts.iter().find(|put| !put.may_be_in_transit && !has_replica(put))
     }
 
     /// Returns a correct member and a key that it would not find with the current buckets and links.
-    fn unreachable(&self, state: &dyn GlobalState<Process>) -> Option<(Node, &Put)> {
+    fn unreachable(&self, state: State<'_>) -> Option<(Node, &Put)> {
         self.puts.first()?;
         let world = World::new(state);
         world.members.iter().find_map(|&node| {
@@ -191,7 +193,7 @@ impl Monitor<Process> for Retrievability {
         (RETRIEVABLE, phrase!("retrievable data", "值可读取"))
     }
 
-    fn on_output(&mut self, step: u32, ProcessId(node): ProcessId, output: &peers::Output<Output>) {
+    fn on_output(&mut self, step: u32, ProcessId(node): ProcessId, output: &ProcessOutput) {
         match own_output(output) {
             _ if self.byzantine.contains(name(node)) => {}
             Some(Output::Put(key, replicas)) if !replicas.is_empty() => {
@@ -220,7 +222,7 @@ impl Monitor<Process> for Retrievability {
         self.byzantine.insert(process);
     }
 
-    fn on_state(&mut self, _: u32, ProcessId(node): ProcessId, state: LocalState<'_, Process>) {
+    fn on_state(&mut self, _: u32, ProcessId(node): ProcessId, state: NodeState<'_>) {
         if self.stored.is_empty() {
             self.start(&state.process.setup);
         }
@@ -234,7 +236,7 @@ impl Monitor<Process> for Retrievability {
         }
     }
 
-    fn on_step_end(&mut self, state: &dyn GlobalState<Process>) {
+    fn on_step_end(&mut self, state: State<'_>) {
         // A `Store` of the first put can outlast its timeout, and so the end of that put.
         let step = state.step_count();
         for put in self.puts.iter_mut().filter(|put| put.may_be_in_transit || put.step == step) {
@@ -249,11 +251,7 @@ impl Monitor<Process> for Retrievability {
         }
     }
 
-    fn input_digest(
-        &self,
-        outputs: &[peers::Output<Output>],
-        state: LocalState<'_, Process>,
-    ) -> Option<u128> {
+    fn input_digest(&self, outputs: &[ProcessOutput], state: NodeState<'_>) -> Option<u128> {
         let is_member = correct_peer(state).is_some_and(Peer::is_member);
         Some(digest_of(&(outputs, is_member, stored_keys(state), outgoing_keys(state))))
     }
@@ -262,14 +260,14 @@ impl Monitor<Process> for Retrievability {
         Some(self.violation.is_some() || self.lost().is_some())
     }
 
-    fn demonstration(&self, state: &dyn GlobalState<Process>) -> Option<(ProcessId, String)> {
+    fn demonstration(&self, state: State<'_>) -> Option<(ProcessId, String)> {
         let (_, _, Violation::Lost) = self.violation.as_ref()? else { return None };
         let (node, put) = self.unreachable(state)?;
         let space = &state.state_of(name(node)).process.setup.space;
         Some((name(node), format!("get.{}", space.format.write(to_number(space, put.key)))))
     }
 
-    fn status(&self, state: &dyn GlobalState<Process>) -> VerdictStatus {
+    fn status(&self, state: State<'_>) -> VerdictStatus {
         match self.violation {
             Some(_) => VerdictStatus::Violated,
             None if self.unreachable(state).is_some() => VerdictStatus::Pending,
@@ -277,7 +275,7 @@ impl Monitor<Process> for Retrievability {
         }
     }
 
-    fn verdict(&self, state: &dyn GlobalState<Process>, language: Language) -> PropertyVerdict {
+    fn verdict(&self, state: State<'_>, language: Language) -> PropertyVerdict {
         if let Some((step, put, violation)) = &self.violation {
             let (key, put_step) = (key_ref(put.key), put.step);
             let replicas = names(put.replicas.iter().copied());
@@ -328,7 +326,7 @@ struct LiveContacts {
     violation: Option<(u32, ProcessId, Node, Node)>,
 }
 
-fn is_live(state: LocalState<'_, Process>) -> bool {
+fn is_live(state: NodeState<'_>) -> bool {
     state.process.peer().is_some() && !state.status.is_down()
 }
 
@@ -337,7 +335,7 @@ impl Monitor<Process> for LiveContacts {
         (LIVE_CONTACTS, phrase!("live contacts stay", "在线联系人不被替换"))
     }
 
-    fn on_output(&mut self, step: u32, node: ProcessId, output: &peers::Output<Output>) {
+    fn on_output(&mut self, step: u32, node: ProcessId, output: &ProcessOutput) {
         if let Some(&Output::Evicted(contact, new)) = own_output(output)
             && self.live.contains(name(contact))
         {
@@ -345,15 +343,11 @@ impl Monitor<Process> for LiveContacts {
         }
     }
 
-    fn on_state(&mut self, _: u32, node: ProcessId, state: LocalState<'_, Process>) {
+    fn on_state(&mut self, _: u32, node: ProcessId, state: NodeState<'_>) {
         self.live.set(node, is_live(state));
     }
 
-    fn input_digest(
-        &self,
-        outputs: &[peers::Output<Output>],
-        state: LocalState<'_, Process>,
-    ) -> Option<u128> {
+    fn input_digest(&self, outputs: &[ProcessOutput], state: NodeState<'_>) -> Option<u128> {
         Some(digest_of(&(outputs, is_live(state))))
     }
 
@@ -361,7 +355,7 @@ impl Monitor<Process> for LiveContacts {
         Some(self.violation.is_some())
     }
 
-    fn verdict(&self, _: &dyn GlobalState<Process>, language: Language) -> PropertyVerdict {
+    fn verdict(&self, _: State<'_>, language: Language) -> PropertyVerdict {
         let Some((step, node, contact, new)) = self.violation else {
             let why = say!(
                 language,
@@ -413,7 +407,7 @@ impl Monitor<Process> for Assumptions {
         (ASSUMPTIONS, phrase!("assumptions", "前提"))
     }
 
-    fn on_output(&mut self, step: u32, node: ProcessId, output: &peers::Output<Output>) {
+    fn on_output(&mut self, step: u32, node: ProcessId, output: &ProcessOutput) {
         if let peers::Output::Timeout(suspect) = *output
             && self.members.without(self.changed).contains(name(suspect))
         {
@@ -422,13 +416,13 @@ impl Monitor<Process> for Assumptions {
         }
     }
 
-    fn on_step_end(&mut self, state: &dyn GlobalState<Process>) {
+    fn on_step_end(&mut self, state: State<'_>) {
         if let Some((node, suspect)) = self.timeout.take() {
             self.all_suspicions.record(node, suspect, state.network());
         }
     }
 
-    fn on_state(&mut self, step: u32, node: ProcessId, state: LocalState<'_, Process>) {
+    fn on_state(&mut self, step: u32, node: ProcessId, state: NodeState<'_>) {
         self.members = ProcessSet::from_count(state.process.setup.space.members);
         if state.is_byzantine || is_live(state) != self.members.contains(node) {
             self.changed.insert(node);
@@ -438,11 +432,7 @@ impl Monitor<Process> for Assumptions {
         }
     }
 
-    fn input_digest(
-        &self,
-        outputs: &[peers::Output<Output>],
-        state: LocalState<'_, Process>,
-    ) -> Option<u128> {
+    fn input_digest(&self, outputs: &[ProcessOutput], state: NodeState<'_>) -> Option<u128> {
         Some(digest_of(&(outputs, is_live(state), state.is_byzantine)))
     }
 
@@ -454,11 +444,11 @@ impl Monitor<Process> for Assumptions {
         false
     }
 
-    fn status(&self, _: &dyn GlobalState<Process>) -> VerdictStatus {
+    fn status(&self, _: State<'_>) -> VerdictStatus {
         if self.hold() { VerdictStatus::Holds } else { VerdictStatus::Impossible }
     }
 
-    fn verdict(&self, state: &dyn GlobalState<Process>, language: Language) -> PropertyVerdict {
+    fn verdict(&self, state: State<'_>, language: Language) -> PropertyVerdict {
         let k = self.k;
         let why = match (self.exceeded, self.suspicion) {
             (Some((step, nodes)), _) if nodes.len() < k => say!(
@@ -490,11 +480,7 @@ impl Monitor<Process> for Assumptions {
     }
 
     /// Leaves out the limit on changes, which concerns only stored values.
-    fn broken_assumption(
-        &self,
-        state: &dyn GlobalState<Process>,
-        language: Language,
-    ) -> Option<Clause> {
+    fn broken_assumption(&self, state: State<'_>, language: Language) -> Option<Clause> {
         self.all_suspicions.describe(state, language)
     }
 

@@ -22,15 +22,12 @@ pub fn find(run: &Trace<'_>, language: Language) -> Option<Cause> {
     if run.property == DISSEMINATION.name {
         return lost_event(run, &members, language).or_else(|| {
             let is_missing = |node: &Node| members.iter().any(|it| !it.1.believes(*node));
-            members
-                .iter()
-                .map(|it| it.0)
-                .filter(is_missing)
-                .find_map(|node| suspected(run, node, language))
+            let mut missing = members.iter().map(|it| it.0).filter(is_missing);
+            missing.find_map(|node| suspected(run, node, language))
         });
     }
     foreign_leader(&setup.config, &members, language)
-        .or_else(|| two_leaders(run, &setup.config, &members, language))
+        .or_else(|| two_leaders(run, &members, language))
 }
 
 fn suspected(run: &Trace<'_>, suspect: Node, language: Language) -> Option<Cause> {
@@ -94,12 +91,8 @@ fn foreign_leader(config: &Config, members: &Members<'_>, language: Language) ->
 }
 
 /// Explains why one of two leaders of a slice does not list the other.
-fn two_leaders(
-    run: &Trace<'_>,
-    config: &Config,
-    members: &Members<'_>,
-    language: Language,
-) -> Option<Cause> {
+fn two_leaders(run: &Trace<'_>, members: &Members<'_>, language: Language) -> Option<Cause> {
+    let config = &run.states.first()?.2.setup.config;
     let leaders = members.iter().filter(|it| it.1.is_slice_leader(it.0));
     let pairs = leaders.clone().flat_map(|a| leaders.clone().map(move |b| (a, b.0)));
 

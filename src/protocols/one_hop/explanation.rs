@@ -1,7 +1,6 @@
 //! Says why a One-Hop node acted as it did in a step, and what it still waits for. The hops of
 //! lookups are explained in `choice.rs`.
 
-use super::Cx;
 use crate::peers::{OverlaySteps, PeerTransition, name, steps};
 use bivalent_engine::sim::ProcessId;
 use bivalent_overlay::Node;
@@ -10,8 +9,10 @@ use bivalent_overlay::peer::Peer;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
-fn of_step(transition: &PeerTransition<'_, OneHopNode>) -> Option<String> {
-    let PeerTransition { step, before, after, cx, language } = *transition;
+type Transition<'a> = PeerTransition<'a, OneHopNode>;
+
+fn of_step(transition: &Transition<'_>) -> Option<String> {
+    let PeerTransition { step, before, after, language, .. } = *transition;
 
     // One reason is enough for a step that sends many messages.
     let mut sent = steps::sent(step).into_iter();
@@ -39,7 +40,7 @@ fn of_step(transition: &PeerTransition<'_, OneHopNode>) -> Option<String> {
             "其中没有新事件：保活消息只用来确认邻居是否仍在运行。"
         ));
     }
-    before.is_member().then(|| onward(after, cx, *route, changes, language)).flatten()
+    before.is_member().then(|| onward(transition, *route, changes)).flatten()
 }
 
 impl OverlaySteps for OneHopNode {
@@ -147,13 +148,8 @@ fn why_sent(to: Node, message: &Message, language: Language) -> Option<String> {
 }
 
 /// Says where the events that have arrived by `route` go next, or why they go no further.
-fn onward(
-    node: &OneHopNode,
-    cx: Cx<'_>,
-    route: Route,
-    changes: &[Change],
-    language: Language,
-) -> Option<String> {
+fn onward(transition: &Transition<'_>, route: Route, changes: &[Change]) -> Option<String> {
+    let PeerTransition { after: node, cx, language, .. } = *transition;
     let mut receivers = Vec::new();
     for (_, to, queue) in node.queues() {
         let has_news = queue.iter().any(|change| changes.contains(change));

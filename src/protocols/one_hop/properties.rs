@@ -2,9 +2,8 @@
 
 use super::Cx;
 use crate::peers::monitors::{Evidence, Facts, Kind, Property};
-use crate::peers::{PeerProcess, correct_delivery, name, retrievable};
+use crate::peers::{PeerProcess, State, correct_delivery, name, retrievable};
 use bivalent_engine::check::Monitor;
-use bivalent_engine::sim::GlobalState;
 use bivalent_overlay::Node;
 use bivalent_overlay::one_hop::node::{Change, Message, OneHopNode, Route};
 use bivalent_wire::property::{self, ASSUMPTIONS};
@@ -128,7 +127,7 @@ fn lost_event(facts: &Tables) -> Option<Evidence> {
 }
 
 /// Finds a lost event that no message in transit can bring back.
-fn obstacle(facts: &Tables, state: &dyn GlobalState<PeerProcess<OneHopNode>>) -> Option<Evidence> {
+fn obstacle(facts: &Tables, state: State<'_, OneHopNode>) -> Option<Evidence> {
     let may_inform = |from: Node, to: Node, message: &Message| {
         facts.get(to).is_some_and(|receiver| match message {
             Message::Notify { changes, version, .. } => {

@@ -62,16 +62,13 @@ impl OverlayTables for OneHopNode {
         let predecessor = self.partner(Route::Predecessor).unwrap_or(cx.me);
         let first = space.format.after(number(predecessor), 1);
         let successor = self.partner(Route::Successor);
+        let pointer = |to| PeerPointer { to, kind: PointerKind::Successor, index: 0 };
         let mut nodes = 0..world.setup.count();
         let unheard = nodes.find(|it| self.believes(*it) != world.is_member(*it)).map(name);
         let mut tables = vec![membership(self, scene, key)];
         tables.extend(queued_events(self, language));
         PeerView {
-            pointers: Vec::from_iter(successor.map(|to| PeerPointer {
-                to,
-                kind: PointerKind::Successor,
-                index: 0,
-            })),
+            pointers: Vec::from_iter(successor.map(pointer)),
             claim: is_member.then_some((first, number(cx.me))),
             mark: unheard
                 .filter(|_| is_member)

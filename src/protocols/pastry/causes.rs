@@ -26,7 +26,7 @@ pub fn find(run: &Trace<'_>, language: Language) -> Option<Cause> {
         .or_else(|| false_suspicion(run, claim.claimant, claim.owner, language))
         .or_else(|| stale_suspicion(run, claim.claimant, claim.owner, language))
         .or_else(|| stale_suspicion(run, claim.owner, claim.claimant, language))
-        .or_else(|| early_join(run, &claim, setup.config.protocol, language))
+        .or_else(|| early_join(run, &claim, language))
         .or_else(|| lost_leaves(run, &claim, language))
 }
 
@@ -79,12 +79,7 @@ fn stale_suspicion(
 }
 
 /// Blames the joins of the two nodes, if the violation occurs as one of them becomes ready.
-fn early_join(
-    run: &Trace<'_>,
-    claim: &WrongClaim,
-    protocol: JoinProtocol,
-    language: Language,
-) -> Option<Cause> {
+fn early_join(run: &Trace<'_>, claim: &WrongClaim, language: Language) -> Option<Cause> {
     let joined = |node| last_output(run, node, &Output::Joined);
     let (claimant, owner, end) = (name(claim.claimant), name(claim.owner), run.states.last()?.0);
     let title = if joined(claim.owner) == Some(end) {
@@ -102,6 +97,7 @@ fn early_join(
     } else {
         return None;
     };
+    let protocol = run.states[0].2.setup.config.protocol;
     let mut cause = Cause::new(title, flaw(protocol).say(language).to_owned());
     for (node, other) in [(claimant, owner), (owner, claimant)] {
         let Some(ready) = joined(node.0) else { continue };

@@ -2,14 +2,13 @@
 
 use super::view::routing_table;
 use crate::peers::{OverlayRouting, Scene, name, to_number};
-use bivalent_engine::run::IdSpace;
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
-use bivalent_overlay::pastry::node::{Choice, Cx, PastryNode, Rule, Side};
+use bivalent_overlay::pastry::node::{Choice, Cx, PastryNode, Rule, Side, Tables};
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::overlays::routing::{RoutingChoice, excerpt_range};
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, group_digits};
+use bivalent_wire::words::group_digits;
 
 /// The number of rows and columns that are shown of a routing table.
 const SHOWN_CELLS: u32 = 4;
@@ -32,10 +31,10 @@ pub fn rule(node: &PastryNode, cx: Cx<'_>, key: Id, to: Node) -> Option<Rule> {
 impl OverlayRouting for PastryNode {
     /// Explains the hop to `to`, unless the node's tables no longer lead there.
     fn explain_hop(&self, scene: &Scene<'_, Self>, key: Id, to: Node) -> Option<RoutingChoice> {
-        let Scene { cx, world, language } = *scene;
+        let Scene { cx, language, .. } = *scene;
         let rule = rule(self, cx, key, to)?;
         if rule == Rule::LeafSet {
-            return Some(by_leaf_set(self, cx, &world.setup.space, (key, to), language));
+            return Some(by_leaf_set(self.tables(), scene, key, to));
         }
         let (b, me, next) = (cx.config.bits, name(cx.me), name(to));
         let row = cx.my_id().shared(key, b);
@@ -79,14 +78,10 @@ impl OverlayRouting for PastryNode {
     }
 }
 
-fn by_leaf_set(
-    node: &PastryNode,
-    cx: Cx<'_>,
-    space: &IdSpace,
-    (key, to): (Id, Node),
-    language: Language,
-) -> RoutingChoice {
-    let [smaller, larger] = [Side::Smaller, Side::Larger].map(|side| node.tables().side(side));
+fn by_leaf_set(tables: &Tables, scene: &Scene<'_, PastryNode>, key: Id, to: Node) -> RoutingChoice {
+    let Scene { cx, world, language } = *scene;
+    let space = &world.setup.space;
+    let [smaller, larger] = [Side::Smaller, Side::Larger].map(|side| tables.side(side));
     let mut leaves: Vec<Node> = smaller.iter().rev().copied().chain([cx.me]).collect();
     leaves.extend(larger.iter().filter(|leaf| !smaller.contains(leaf)));
     let cell = |index: u32| {

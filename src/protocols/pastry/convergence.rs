@@ -2,8 +2,8 @@
 
 use super::properties::{Leaves, side_name};
 use crate::peers::monitors::{Evidence, Facts};
-use crate::peers::{PeerProcess, World, name, names, reachable};
-use bivalent_engine::sim::{GlobalState, ProcessSet, ProcessStatus, Time};
+use crate::peers::{State, World, name, names, reachable};
+use bivalent_engine::sim::{ProcessSet, ProcessStatus, Time};
 use bivalent_overlay::Node;
 use bivalent_overlay::pastry::node::{Message, PastryNode, Purpose, Side};
 use bivalent_wire::{phrase, say};
@@ -71,10 +71,7 @@ fn separate_rings(facts: &LeafSets) -> Option<Evidence> {
 }
 
 /// Finds a reason why maintenance cannot correct the leaf sets. A cut link is none, since it can heal.
-pub fn obstacle(
-    facts: &LeafSets,
-    state: &dyn GlobalState<PeerProcess<PastryNode>>,
-) -> Option<Evidence> {
+pub fn obstacle(facts: &LeafSets, state: State<'_, PastryNode>) -> Option<Evidence> {
     let world = World::new(state);
     if !is_stable(facts, &world) {
         return None;

@@ -10,6 +10,8 @@ use bivalent_overlay::peer::Peer;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 
+type Transition<'a> = PeerTransition<'a, PastryNode>;
+
 impl OverlaySteps for PastryNode {
     fn explain_step(transition: &PeerTransition<'_, Self>) -> Vec<String> {
         let PeerTransition { step, before, after, cx, language } = *transition;
@@ -35,15 +37,14 @@ impl OverlaySteps for PastryNode {
 
         // One reason is enough for a step that sends many messages.
         let mut sent = steps::sent(step).into_iter();
-        reasons
-            .extend(sent.find_map(|(to, message)| why_sent(after, cx.me, to, message, language)));
+        reasons.extend(sent.find_map(|(to, message)| why_sent(transition, to, message)));
 
         if after.deferred().len() > before.deferred().len() {
             reasons.push(deferral(after, language));
         } else if let Some((_, message)) = steps::arrived(step) {
             reasons.extend(awaited(after, language));
             if reasons.is_empty() {
-                reasons.extend(news(message, before, after, language));
+                reasons.extend(news(transition, message));
             }
         }
         reasons
@@ -87,13 +88,8 @@ fn kept_key(is_covered: bool, language: Language) -> String {
     }
 }
 
-fn why_sent(
-    node: &PastryNode,
-    me: Node,
-    to: Node,
-    message: &Message,
-    language: Language,
-) -> Option<String> {
+fn why_sent(transition: &Transition<'_>, to: Node, message: &Message) -> Option<String> {
+    let PeerTransition { after: node, cx, language, .. } = *transition;
     let receiver = name(to);
     Some(match message {
         Message::EntryRequest(search) if node.tables().row(search.row).contains(&to) => say!(
@@ -133,7 +129,7 @@ fn why_sent(
             "It checks that the candidate {receiver} is up before taking it.",
             "采用候选节点 {receiver} 之前，它先确认对方仍在运行。"
         ),
-        Message::Rejoin(request) if request.joiner != me && !node.is_member() => say!(
+        Message::Rejoin(request) if request.joiner != cx.me && !node.is_member() => say!(
             language,
             "It is still joining itself, so it hands the request to {receiver}.",
             "它自己还在加入，于是把请求转交给 {receiver}。"
@@ -208,12 +204,8 @@ fn awaited(node: &PastryNode, language: Language) -> Option<String> {
 }
 
 /// Says what a message has taught the node.
-fn news(
-    message: &Message,
-    before: &PastryNode,
-    after: &PastryNode,
-    language: Language,
-) -> Option<String> {
+fn news(transition: &Transition<'_>, message: &Message) -> Option<String> {
+    let PeerTransition { before, after, language, .. } = *transition;
     let is_new = |leaf: &Node| before.tables().leaves().all(|old| old != *leaf);
     if let Some(leaf) = after.tables().leaves().find(is_new).map(name) {
         return Some(say!(language, "{leaf} is now one of its leaves.", "{leaf} 成为它的叶节点。"));

@@ -70,11 +70,8 @@ impl OverlayTables for PastryNode {
         let comparison = Comparison { cx, actual: tables, ideal, hop, language };
 
         let leaves = |side, kind| {
-            (1..).zip(tables.side(side)).map(move |(index, to)| PeerPointer {
-                to: *to,
-                kind,
-                index,
-            })
+            let pointer = move |(index, &to)| PeerPointer { to, kind, index };
+            (1..).zip(tables.side(side)).map(pointer)
         };
         let entry =
             |to| PeerPointer { to, kind: PointerKind::Row, index: tables.cell_of(cx, to).0 };
@@ -84,14 +81,13 @@ impl OverlayTables for PastryNode {
         let admits =
             self.admitting().map(name).map(|it| say!(language, "admits {it}", "正在接纳 {it}"));
         let own = to_number(space, cx.my_id());
+        let mut shown = vec![comparison.leaf_set(), comparison.routing_table()];
+        shown.extend(comparison.neighbourhood_set());
         PeerView {
             pointers: pointers.collect(),
             claim: arc_around(&claims(self, cx), own, space.format.last()).filter(|_| is_member),
             mark: admits.filter(|_| is_member),
-            tables: [comparison.leaf_set(), comparison.routing_table()]
-                .into_iter()
-                .chain(comparison.neighbourhood_set())
-                .collect(),
+            tables: shown,
             ..PeerView::default()
         }
     }
@@ -146,10 +142,8 @@ impl Comparison<'_> {
                 self.cell(|it| it.side(side).get(index).copied(), &[Rule::LeafSet, Rule::Rare])
             };
             let leaves = (0..self.cx.config.leaves as usize / 2).map(leaf);
-            [PeerCell::heading(side_name(side).say(self.language))]
-                .into_iter()
-                .chain(leaves)
-                .collect()
+            let heading = PeerCell::heading(side_name(side).say(self.language));
+            [heading].into_iter().chain(leaves).collect()
         };
         let rows = vec![row(Side::Smaller), row(Side::Larger)];
         PeerTable { title: say!(self.language, "Leaf set", "叶集"), columns: Vec::new(), rows }

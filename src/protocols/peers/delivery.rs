@@ -2,13 +2,12 @@
 
 use super::monitors::{Evidence, unpromised_verdict};
 use super::{
-    LOOKUP, Output, Overlay, OverlayProtocol, OverlayText, PeerProcess, Setup, World, key_ref, name,
+    LOOKUP, NodeState, Output, Overlay, OverlayProtocol, OverlayText, PeerProcess, Setup, State,
+    World, key_ref, name,
 };
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
 use bivalent_engine::run::{LookupResult, OverlayEvent, OverlayQueries};
-use bivalent_engine::sim::{
-    GlobalState, LocalState, ProcessId, ProcessSet, SearchRequest, digest_of,
-};
+use bivalent_engine::sim::{ProcessId, ProcessSet, SearchRequest, digest_of};
 use bivalent_overlay::id::Id;
 use bivalent_wire::property::CORRECT_DELIVERY;
 use bivalent_wire::words::{Language, Phrase};
@@ -60,7 +59,7 @@ struct Delivery<P: Overlay> {
     violation: Option<(u32, Evidence)>,
 }
 
-fn is_live_member<P: Overlay>(state: LocalState<'_, PeerProcess<P>>) -> bool {
+fn is_live_member<P: Overlay>(state: NodeState<'_, P>) -> bool {
     !state.status.is_down() && state.process.is_member()
 }
 
@@ -143,7 +142,7 @@ impl<P: OverlayText> Monitor<PeerProcess<P>> for Delivery<P> {
         }
     }
 
-    fn on_state(&mut self, _: u32, node: ProcessId, state: LocalState<'_, PeerProcess<P>>) {
+    fn on_state(&mut self, _: u32, node: ProcessId, state: NodeState<'_, P>) {
         self.setup.get_or_insert_with(|| state.process.setup.clone());
         for key in state.process.sought_keys() {
             if let Err(index) = self.find(node, key) {
@@ -162,18 +161,14 @@ impl<P: OverlayText> Monitor<PeerProcess<P>> for Delivery<P> {
         self.set_member(node, is_live_member(state));
     }
 
-    fn on_step_end(&mut self, state: &dyn GlobalState<PeerProcess<P>>) {
+    fn on_step_end(&mut self, state: State<'_, P>) {
         if !self.lookups.is_empty() {
             let sought = World::new(state).sought_keys();
             self.lookups.retain(|lookup| sought.binary_search(&lookup.key).is_ok());
         }
     }
 
-    fn input_digest(
-        &self,
-        outputs: &[Output<P::Output>],
-        state: LocalState<'_, PeerProcess<P>>,
-    ) -> Option<u128> {
+    fn input_digest(&self, outputs: &[Output<P::Output>], state: NodeState<'_, P>) -> Option<u128> {
         let sought: Vec<Id> = state.process.sought_keys().collect();
         Some(digest_of(&(outputs, is_live_member(state), sought)))
     }
@@ -202,7 +197,7 @@ impl<P: OverlayText> Monitor<PeerProcess<P>> for Delivery<P> {
         false
     }
 
-    fn verdict(&self, _: &dyn GlobalState<PeerProcess<P>>, language: Language) -> PropertyVerdict {
+    fn verdict(&self, _: State<'_, P>, language: Language) -> PropertyVerdict {
         unpromised_verdict(self.violation.as_ref(), HOLDS, self.caveat, language)
     }
 

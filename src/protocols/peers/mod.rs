@@ -57,7 +57,7 @@ pub use process::PeerProcess;
 pub use protocol::OverlayProtocol;
 pub use settings::{ATTEMPTS, BASE, PERIOD, Setup, TIMEOUT, UPKEEP};
 pub use storage::{KINDS as STORAGE_KINDS, retrievable};
-pub use world::{World, reachable};
+pub use world::{NodeState, State, World, reachable};
 
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{

@@ -3,11 +3,9 @@
 //! The model checker stores the facts with each global state, so a fact should hold only what its
 //! property reads.
 
-use super::{Output, Overlay, PeerProcess, Setup, Timer, name, to_number};
+use super::{NodeState, Output, Overlay, PeerProcess, Setup, State, Timer, name, to_number};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{
-    GlobalState, LocalState, Network, Process, ProcessId, ProcessSet, digest_of,
-};
+use bivalent_engine::sim::{Network, Process, ProcessId, ProcessSet, digest_of};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Data};
@@ -15,8 +13,6 @@ use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, Phrase};
 use std::sync::Arc;
-
-type State<'a, P> = &'a dyn GlobalState<PeerProcess<P>>;
 
 /// An explanation of why a condition is false. Its text is only written when it is shown.
 #[derive(Clone)]
@@ -344,7 +340,7 @@ impl FalseSuspicions {
 type InTransit<'a, P> = [(ProcessId, &'a <PeerProcess<P> as Process>::Message)];
 
 impl<P: Overlay, F: Data> FactMonitor<P, F> {
-    fn fact(&self, state: LocalState<'_, PeerProcess<P>>) -> Option<Observation<F>> {
+    fn fact(&self, state: NodeState<'_, P>) -> Option<Observation<F>> {
         let peer = state.process.peer().filter(|_| !state.status.is_down())?;
         Some(Observation {
             is_member: peer.is_member(),
@@ -443,7 +439,7 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
         }
     }
 
-    fn on_state(&mut self, step: u32, p: ProcessId, state: LocalState<'_, PeerProcess<P>>) {
+    fn on_state(&mut self, step: u32, p: ProcessId, state: NodeState<'_, P>) {
         let fact = self.fact(state);
         let facts = self.facts.get_or_insert_with(|| {
             let setup = state.process.setup.clone();
@@ -488,11 +484,7 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
         (self.has_changed, self.has_lost_node) = (false, false);
     }
 
-    fn input_digest(
-        &self,
-        _: &[<PeerProcess<P> as Process>::Output],
-        state: LocalState<'_, PeerProcess<P>>,
-    ) -> Option<u128> {
+    fn input_digest(&self, _: &[Output<P::Output>], state: NodeState<'_, P>) -> Option<u128> {
         Some(digest_of(&self.fact(state)))
     }
 

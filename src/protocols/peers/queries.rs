@@ -1,16 +1,14 @@
 //! Answers the session's questions about the tables, lookups and joins of any small overlay.
 
 use super::{
-    Message, Output, OverlayProtocol, OverlayText, PeerProcess, Scene, World, key_ref, name,
+    Message, Output, OverlayProtocol, OverlayText, PeerProcess, Scene, State, World, key_ref, name,
     storage, to_id,
 };
 use bivalent_engine::run::{IdSpace, KeyRef, LookupResult, OverlayEvent, OverlayQueries, Step};
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerView};
 use bivalent_wire::overlays::routing::{JoinView, RoutingChoice, SpreadView};
 use bivalent_wire::words::Language;
-
-type State<'a, P> = &'a dyn GlobalState<PeerProcess<P>>;
 
 impl<P: OverlayText> OverlayQueries<PeerProcess<P>> for OverlayProtocol<P> {
     fn view(

@@ -2,21 +2,27 @@
 
 use super::process::served_key;
 use super::{Overlay, PeerProcess, Setup, name, to_number};
-use bivalent_engine::sim::{GlobalState, ProcessSet, ProcessStatus};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessSet, ProcessStatus};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::overlays::identifiers::StoredKey;
 
+/// The states of all nodes, and the messages in transit.
+pub type State<'a, P> = &'a dyn GlobalState<PeerProcess<P>>;
+
+/// The state of one node, with its status.
+pub type NodeState<'a, P> = LocalState<'a, PeerProcess<P>>;
+
 pub struct World<'a, P: Overlay> {
     pub setup: &'a Setup<P>,
     /// The members that are up, in the order of their identifiers.
     pub members: Vec<Node>,
-    pub state: &'a dyn GlobalState<PeerProcess<P>>,
+    pub state: State<'a, P>,
 }
 
 impl<'a, P: Overlay> World<'a, P> {
-    pub fn new(state: &'a dyn GlobalState<PeerProcess<P>>) -> Self {
+    pub fn new(state: State<'a, P>) -> Self {
         let setup: &Setup<P> = &state.state_of(name(0)).process.setup;
         let mut world = Self { setup, members: Vec::new(), state };
         world.members = setup.ring.iter().copied().filter(|node| world.is_member(*node)).collect();

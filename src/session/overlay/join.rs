@@ -2,13 +2,12 @@
 
 use super::SmallOverlay;
 use super::lookup::{KeyRequest, MAX_LOOKUP_STEPS};
-use super::route::ChoiceCache;
+use super::route::RouteExplainer;
 use bivalent_engine::run::{Intervention, LoggedEffect, OverlayEvent, Step};
 use bivalent_engine::sim::{Action, GlobalState, ProcessId};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::overlays::routing::{JoinView, RoutedHop, RoutingChoice, Transit};
 use bivalent_wire::say;
-use bivalent_wire::words::Language;
 use std::ops::RangeInclusive;
 
 impl SmallOverlay<'_> {
@@ -50,36 +49,31 @@ impl SmallOverlay<'_> {
     /// Returns a contact across the ring from a new identifier, if joins are routed. The nearest
     /// node would be a neighbour on the ring, and leave no route to see.
     pub fn distant_contact(&self, id: u32) -> Option<ProcessId> {
-        let engine = self.run.engine();
-        let view = self.bare_view(engine);
+        let view = self.bare_view(self.run.engine());
         view.digit_bits?;
         let far_side = self.space.format.after(id, self.space.format.last() / 3);
-        let members = (0..engine.processes()).map(ProcessId).filter(|p| {
-            view.nodes[p.0 as usize].is_member && !engine.state_of(*p).status.is_down()
-        });
-        members.min_by_key(|p| self.space.format.distance(far_side, self.space.id(*p)))
+        let members = self.live_members(&view);
+        members.iter().min_by_key(|p| self.space.format.distance(far_side, self.space.id(*p)))
     }
+}
 
+impl RouteExplainer<'_> {
     /// Describes the latest attempt of a routed join, unless a lookup has taken its place.
-    pub(super) fn latest_join(
-        &self,
-        lookup: Option<KeyRequest>,
-        choices: &ChoiceCache,
-        language: Language,
-    ) -> Option<JoinView> {
-        let run = self.run.machine();
-        let (start, joiner) = self.join_steps(lookup).rev().find_map(|step| {
+    pub fn latest_join(&self, lookup: Option<KeyRequest>) -> Option<JoinView> {
+        let Self { overlay, language, .. } = *self;
+        let run = overlay.run.machine();
+        let (start, joiner) = overlay.join_steps(lookup).rev().find_map(|step| {
             run.log().effects(step).iter().find_map(|effect| match effect {
                 LoggedEffect::Sent { id, message, .. }
                 | LoggedEffect::Lost { id, message, origin: None, .. } => {
-                    (self.queries.joiner(message) == Some(id.from)).then_some((step, id.from))
+                    (overlay.queries.joiner(message) == Some(id.from)).then_some((step, id.from))
                 }
                 _ => None,
             })
         })?;
         let mut steps = Vec::new();
         for step in (start..=run.step()).flat_map(|number| run.log().reactions(number)) {
-            let mut events = step.outputs.iter().filter_map(|output| self.queries.event(output));
+            let mut events = step.outputs.iter().filter_map(|output| overlay.queries.event(output));
             let is_last =
                 step.process == joiner && events.any(|event| matches!(event, OverlayEvent::Joined));
             steps.push(step);
@@ -87,20 +81,15 @@ impl SmallOverlay<'_> {
                 break;
             }
         }
-        let route = self.join_route(joiner, &steps, choices, language);
+        let route = self.join_route(joiner, &steps);
         steps.retain(|step| step.process == joiner);
-        Some(JoinView { route, ..self.queries.routed_join(steps, run.engine(), language)? })
+        Some(JoinView { route, ..overlay.queries.routed_join(steps, run.engine(), language)? })
     }
 
     /// Returns the requests of a join in `steps`, without repetitions.
-    fn join_route(
-        &self,
-        joiner: ProcessId,
-        steps: &[Step<'_, AnyProcess>],
-        choices: &ChoiceCache,
-        language: Language,
-    ) -> Vec<RoutedHop> {
-        let is_request = |message| self.queries.joiner(message) == Some(joiner);
+    fn join_route(&self, joiner: ProcessId, steps: &[Step<'_, AnyProcess>]) -> Vec<RoutedHop> {
+        let Self { overlay, language, .. } = *self;
+        let is_request = |message| overlay.queries.joiner(message) == Some(joiner);
         let mut route: Vec<RoutedHop> = Vec::new();
         for step in steps {
             let from = step.process;
@@ -115,17 +104,11 @@ impl SmallOverlay<'_> {
                     && (from == joiner || route.iter().any(|hop| hop.to == from.0))
                     && hop_between(&mut route, from, to).is_none()
                 {
-                    route.push(self.explain_hop(
-                        step.number,
-                        (from, to),
-                        self.space.id(joiner),
-                        choices,
-                        language,
-                    ));
+                    route.push(self.hop(step.number, (from, to), overlay.space.id(joiner)));
                 }
             }
         }
-        let state: &dyn GlobalState<_> = self.run.engine();
+        let state: &dyn GlobalState<_> = overlay.run.engine();
         for (_, envelope) in state.messages() {
             if is_request(envelope.message)
                 && let Some(hop) = hop_between(&mut route, envelope.id.from, envelope.to)

@@ -72,11 +72,8 @@ impl SmallOverlay<'_> {
         }
         if let Some((origin, key)) = lookup {
             // The lookup starts at the next node, which padding could move beyond the prefix.
-            fields.push(format!(
-                "lookup={:08x}.{}",
-                self.space.key_ref(origin).0,
-                hexadecimal(key)
-            ));
+            let origin = self.space.key_ref(origin).0;
+            fields.push(format!("lookup={origin:08x}.{}", hexadecimal(key)));
         }
         fragment::write(LinkEncoding::Readable, scenario.protocol, &fields)
     }

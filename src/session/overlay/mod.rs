@@ -35,7 +35,7 @@ pub(crate) use upkeep::{
 
 use crate::run::{Cursor, Run};
 use bivalent_engine::run::{IdSpace, OverlayQueries, ProtocolText};
-use bivalent_engine::sim::{Action, Engine, ProcessId};
+use bivalent_engine::sim::{Action, Engine, GlobalState, ProcessId, ProcessSet};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus, PeerView};
 use bivalent_wire::words::Language;
@@ -60,6 +60,14 @@ impl<'a> SmallOverlay<'a> {
         self.queries.view(&self.space, state, None, Language::English)
     }
 
+    /// Returns the members that are up. `view` is that of the current step.
+    fn live_members(&self, view: &IdSpaceView) -> ProcessSet {
+        let is_member = |p: &ProcessId| view.nodes[p.0 as usize].is_member;
+        let engine = self.run.engine();
+        let members = (0..engine.processes()).map(ProcessId).filter(is_member);
+        members.filter(|p| !engine.state_of(*p).status.is_down()).collect()
+    }
+
     /// Returns the view of the current step.
     pub fn view(&self, choices: &ChoiceCache, language: Language) -> IdSpaceView {
         let engine = self.run.engine();
@@ -74,11 +82,12 @@ impl<'a> SmallOverlay<'a> {
             node.is_named =
                 self.space.is_named(p) || self.run.scenario().figure.name(p.0 as usize).is_some();
         }
+        let routes = route::RouteExplainer { overlay: self, choices, language };
         let traced = request.and_then(|request| self.trace_lookup(request, &view));
         let (lookup, lookup_end) = traced.unzip();
         self.complete_keys(&mut view);
         if let (Some(request), Some(lookup)) = (request, &lookup) {
-            view.route = self.explain_route(request, lookup, choices, language);
+            view.route = routes.lookup(request, lookup);
         }
         view.cited = self.cited_nodes();
         if let (Some(request), Some(lookup), false) = (request, &lookup, view.cited.is_empty()) {
@@ -97,7 +106,7 @@ impl<'a> SmallOverlay<'a> {
             let missed = lookup.as_ref().filter(|lookup| {
                 matches!(lookup.status, LookupStatus::Misdelivered | LookupStatus::Failed)
             });
-            view.join = self.latest_join(request, choices, language).filter(|join| {
+            view.join = routes.latest_join(request).filter(|join| {
                 missed.is_none_or(|lookup| lookup.key != self.space.id(ProcessId(join.node)))
             });
         }

@@ -30,49 +30,44 @@ struct Sending {
 #[derive(Default)]
 pub(crate) struct ChoiceCache(RefCell<Vec<(Sending, RoutingChoice)>>);
 
-impl SmallOverlay<'_> {
+/// Explains the hops of lookups and joins in one language.
+pub(super) struct RouteExplainer<'a> {
+    pub overlay: &'a SmallOverlay<'a>,
+    pub choices: &'a ChoiceCache,
+    pub language: Language,
+}
+
+impl RouteExplainer<'_> {
     /// Returns the requests of a lookup so far, without repetitions.
-    pub(super) fn explain_route(
-        &self,
-        request: KeyRequest,
-        lookup: &LookupTrace,
-        choices: &ChoiceCache,
-        language: Language,
-    ) -> Vec<RoutedHop> {
-        let run = self.run.machine();
-        let key = request.key;
-        let state: &dyn GlobalState<_> = run.engine();
+    pub fn lookup(&self, request: KeyRequest, lookup: &LookupTrace) -> Vec<RoutedHop> {
+        let overlay = self.overlay;
+        let state: &dyn GlobalState<_> = overlay.run.machine().engine();
         let hop = |(step, ends): (u32, (ProcessId, ProcessId))| {
             let (from, to) = ends;
             let mut on_link = state.messages().filter(|(_, it)| (it.id.from, it.to) == ends);
             let transit = if lookup.hops.contains(&(from.0, to.0)) {
                 Transit::Delivered
-            } else if on_link.any(|(_, it)| self.is_hop_of(request, from, it.message)) {
+            } else if on_link.any(|(_, it)| overlay.is_hop_of(request, from, it.message)) {
                 Transit::InFlight
             } else {
                 Transit::Lost
             };
-            RoutedHop { transit, ..self.explain_hop(step, ends, key, choices, language) }
+            RoutedHop { transit, ..self.hop(step, ends, request.key) }
         };
-        self.requests_sent(request).into_iter().map(hop).collect()
+        overlay.requests_sent(request).into_iter().map(hop).collect()
     }
 
     /// Explains a request for `key` that was sent in `step`. The caller fills in its fate.
-    pub(super) fn explain_hop(
-        &self,
-        step: u32,
-        ends: (ProcessId, ProcessId),
-        key: u32,
-        choices: &ChoiceCache,
-        language: Language,
-    ) -> RoutedHop {
-        let (run, (from, to)) = (self.run.machine(), ends);
-        let sending = Sending { branch: self.run.branch_id(), step, ends, key, language };
+    pub fn hop(&self, step: u32, ends: (ProcessId, ProcessId), key: u32) -> RoutedHop {
+        let Self { overlay, choices, language } = *self;
+        let (run, (from, to)) = (overlay.run.machine(), ends);
+        let sending = Sending { branch: overlay.run.branch_id(), step, ends, key, language };
         let mut cache = choices.0.borrow_mut();
         let known = cache.iter().find(|(known, _)| *known == sending);
         let choice = known.map(|(_, choice)| choice.clone()).unwrap_or_else(|| {
             let state = run.engine_at(step);
-            let choice = self.queries.explain_hop(&state, ends, key, language).unwrap_or_default();
+            let choice =
+                overlay.queries.explain_hop(&state, ends, key, language).unwrap_or_default();
             if cache.len() == CACHED_CHOICES {
                 cache.clear();
             }
@@ -82,7 +77,9 @@ impl SmallOverlay<'_> {
         let latency = run.log().latency(from, to, step).0;
         RoutedHop { from: from.0, to: to.0, transit: Transit::Lost, latency, choice }
     }
+}
 
+impl SmallOverlay<'_> {
     /// Returns the step, the sender and the receiver of each request of a lookup.
     fn requests_sent(&self, request: KeyRequest) -> Vec<(u32, (ProcessId, ProcessId))> {
         let log = self.run.log();

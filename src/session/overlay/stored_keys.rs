@@ -3,13 +3,11 @@
 use super::SmallOverlay;
 use super::lookup::{MAX_LOOKUP_STEPS, RequestKind};
 use bivalent_engine::run::OverlayEvent;
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::overlays::identifiers::{IdSpaceView, StoredKey};
 
 impl SmallOverlay<'_> {
     /// Adds the lost keys to a view, and gives every key its name and its owner.
     pub(super) fn complete_keys(&self, view: &mut IdSpaceView) {
-        let engine = self.run.engine();
         let past = self.run.past_interventions().iter();
         let puts =
             past.filter(|it| RequestKind::of(&it.action) == RequestKind::Put).filter_map(|it| {
@@ -22,10 +20,7 @@ impl SmallOverlay<'_> {
                 view.keys.insert(index, StoredKey { key, ..StoredKey::default() });
             }
         }
-        let is_live = |p: &ProcessId| {
-            view.nodes[p.0 as usize].is_member && !engine.state_of(*p).status.is_down()
-        };
-        let members: ProcessSet = (0..engine.processes()).map(ProcessId).filter(is_live).collect();
+        let members = self.live_members(view);
         for stored in &mut view.keys {
             stored.name = self.space.key_name(stored.key);
             stored.owner =

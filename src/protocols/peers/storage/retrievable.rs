@@ -2,11 +2,11 @@
 
 use super::Outcome;
 use crate::peers::monitors::{Evidence, unpromised_verdict};
-use crate::peers::{GET, Output, Overlay, PUT, PeerProcess, World, key_ref, to_number};
-use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
-use bivalent_engine::sim::{
-    GlobalState, LocalState, ProcessId, ProcessSet, SearchRequest, digest_of,
+use crate::peers::{
+    GET, NodeState, Output, Overlay, PUT, PeerProcess, State, World, key_ref, to_number,
 };
+use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
+use bivalent_engine::sim::{ProcessId, ProcessSet, SearchRequest, digest_of};
 use bivalent_overlay::id::Id;
 use bivalent_wire::property::RETRIEVABLE;
 use bivalent_wire::words::{Language, Phrase};
@@ -108,7 +108,7 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Retrievable {
         }
     }
 
-    fn on_state(&mut self, _: u32, node: ProcessId, state: LocalState<'_, PeerProcess<P>>) {
+    fn on_state(&mut self, _: u32, node: ProcessId, state: NodeState<'_, P>) {
         let (stored, outgoing) = (state.process.store().keys(), state.process.outgoing_keys());
         // Only the initial keys are stored without an output.
         stored.iter().for_each(|key| self.add(*key, node, false));
@@ -121,7 +121,7 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Retrievable {
         }
     }
 
-    fn on_step_end(&mut self, state: &dyn GlobalState<PeerProcess<P>>) {
+    fn on_step_end(&mut self, state: State<'_, P>) {
         let is_unsettled = |value: &StoredValue| {
             value.is_new || value.may_be_in_transit || value.holders.is_empty()
         };
@@ -138,11 +138,8 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Retrievable {
         self.violation = self.loss().map(|evidence| (state.step_count(), evidence));
     }
 
-    fn input_digest(
-        &self,
-        outputs: &[Output<P::Output>],
-        LocalState { process, status, .. }: LocalState<'_, PeerProcess<P>>,
-    ) -> Option<u128> {
+    fn input_digest(&self, outputs: &[Output<P::Output>], node: NodeState<'_, P>) -> Option<u128> {
+        let NodeState { process, status, .. } = node;
         Some(digest_of(&(outputs, status, process.store().keys(), process.outgoing_keys())))
     }
 
@@ -172,7 +169,7 @@ impl<P: Overlay> Monitor<PeerProcess<P>> for Retrievable {
         false
     }
 
-    fn verdict(&self, _: &dyn GlobalState<PeerProcess<P>>, language: Language) -> PropertyVerdict {
+    fn verdict(&self, _: State<'_, P>, language: Language) -> PropertyVerdict {
         let holds = if self.values.is_empty() { EMPTY } else { HOLDS };
         unpromised_verdict(self.violation.as_ref(), holds, CAVEAT, language)
     }
