@@ -153,29 +153,24 @@ pub fn draw_measurements(view: &OverlayView, width: f64, language: Language) -> 
     let measured = &view.measured;
     let [all, right, wrong, failed] =
         [measured.lookups, measured.right, measured.wrong, measured.failed].map(group_digits);
-    column.write(
-        "fact",
-        &say!(
-            language,
-            "{right} of {all} lookups reach the key's node.",
-            "{all} 次查找中，{right} 次到达键所在的节点。"
-        ),
+    let text = say!(
+        language,
+        "{right} of {all} lookups reach the key's node.",
+        "{all} 次查找中，{right} 次到达键所在的节点。"
     );
+    column.write("fact", &text);
     if measured.wrong > 0 {
-        column.write(
-            "fact wrong",
-            &say!(
-                language,
-                "Lookups that end at a wrong node: {wrong}.",
-                "{wrong} 次查找到达了错误的节点。"
-            ),
+        let text = say!(
+            language,
+            "Lookups that end at a wrong node: {wrong}.",
+            "{wrong} 次查找到达了错误的节点。"
         );
+        column.write("fact wrong", &text);
     }
     if measured.failed > 0 {
-        column.write(
-            "fact wrong",
-            &say!(language, "Lookups that never arrive: {failed}.", "{failed} 次查找没有送达。"),
-        );
+        let text =
+            say!(language, "Lookups that never arrive: {failed}.", "{failed} 次查找没有送达。");
+        column.write("fact wrong", &text);
     }
     column.size.height += 8.0;
 

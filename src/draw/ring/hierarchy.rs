@@ -143,6 +143,7 @@ impl LargeOverlay<'_> {
     }
 
     fn messages(&self, pen: &mut RingPainter) {
+        let time = self.time();
         let message = |sent: &DisseminationView| TrailMessage {
             from: sent.from,
             to: sent.to,
@@ -152,13 +153,9 @@ impl LargeOverlay<'_> {
                 "keep-alive" => TrailStage::KeepAlive,
                 _ => TrailStage::Report,
             },
-            transit: if sent.arrived <= self.time() {
-                Transit::Delivered
-            } else {
-                Transit::InFlight
-            },
+            transit: if sent.arrived <= time { Transit::Delivered } else { Transit::InFlight },
         };
-        let sent = self.view.wave.iter().filter(|message| message.sent <= self.time());
+        let sent = self.view.wave.iter().filter(|message| message.sent <= time);
         let mut trail: Vec<_> = sent.map(message).collect();
         trail.retain(|message| message.stage == TrailStage::ToSlice || !self.is_aggregated());
         pen.trail(&trail, &|node| ((self.position)(node), turn_of(self.outline, node)));

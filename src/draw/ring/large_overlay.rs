@@ -88,10 +88,8 @@ pub fn draw_large_ring(
         pen.panel = Rect::default();
     }
     let down_class = if view.arcs.is_empty() { "id-down" } else { "id-offline" };
-    pen.shapes.extend(
-        [("id-up", up), (down_class, down)]
-            .map(|(class, nodes)| picture.discs(class, &nodes, picture.node_radius)),
-    );
+    pen.shapes.push(picture.discs("id-up", &up, picture.node_radius));
+    pen.shapes.push(picture.discs(down_class, &down, picture.node_radius));
     picture.draw_with(pen)
 }
 

@@ -34,22 +34,16 @@ impl OverlayCamera {
     /// Returns the viewport for a canvas of `size` pixels. At zoom 1, `span` world units fit its
     /// shorter side.
     pub fn viewport(self, size: Size, span: f64) -> OverlayViewport {
-        OverlayViewport {
-            camera: self,
-            size,
-            scale: self.zoom * size.width.min(size.height) / span,
-        }
+        let scale = self.zoom * size.width.min(size.height) / span;
+        OverlayViewport { camera: self, size, scale }
     }
 }
 
 impl OverlayViewport {
     /// Converts world coordinates to screen coordinates.
-    pub fn to_screen(self, Point { x, y }: Point) -> Point {
-        let centre = self.camera.centre;
-        Point::new(
-            (x - centre.x) * self.scale + self.size.width / 2.0,
-            (y - centre.y) * self.scale + self.size.height / 2.0,
-        )
+    pub fn to_screen(self, at: Point) -> Point {
+        let middle = Point::new(self.size.width / 2.0, self.size.height / 2.0);
+        (at - self.camera.centre) * self.scale + middle
     }
 
     /// Converts screen coordinates to world coordinates.
@@ -72,12 +66,9 @@ impl OverlayViewport {
     }
 
     /// Returns the camera panned by a distance in pixels.
-    pub fn panned(&self, Point { x: dx, y: dy }: Point) -> OverlayCamera {
-        let centre = self.camera.centre;
-        OverlayCamera {
-            centre: Point::new(centre.x - dx / self.scale, centre.y - dy / self.scale),
-            ..self.camera
-        }
+    pub fn panned(&self, by: Point) -> OverlayCamera {
+        let shift = Point::new(by.x / self.scale, by.y / self.scale);
+        OverlayCamera { centre: self.camera.centre - shift, ..self.camera }
     }
 
     /// Returns true if a screen point is on the canvas or within `margin` pixels of it.

@@ -73,7 +73,7 @@ pub fn EmbeddedRing(props: &EmbeddedRingProps) -> Html {
             } else {
                 <OverlayPicture kind={PictureKind::Ring} {shade} overlay={overlay.clone()}
                     selected={*selected} hovered={*hovered} hops={Some(hops)} {moment}
-                    aiming=false zooms_by_wheel=false summary={describe_live_nodes(language, view)} {ongesture} />
+                    aiming=false zooms_by_wheel=false {ongesture} />
                 if !props.readonly {
                     <div class="embed-overlay-actions">
                         { node_buttons(page, overlay, *selected) }

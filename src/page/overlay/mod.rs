@@ -35,7 +35,7 @@ use self::node::node_panel;
 use self::picture::{OverlayPicture, PictureInput};
 use self::route::route_panel;
 use self::scene::PictureKind;
-use self::status_bar::{describe_live_nodes, status_bar};
+use self::status_bar::status_bar;
 use self::tabs::{COMPARE_TAB, MEASUREMENTS_TAB, NODE_TAB, ROUTE_TAB, TAB_TITLES};
 use crate::components::{
     PaneView, Panes, action_button, action_row, icons, state_setter, text_button,
@@ -121,7 +121,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
         html! {
             <OverlayPicture {kind} {shade} overlay={overlay.clone()} selected={**selected} hovered={**hovered}
                 hops={routed.then_some(*hops)} moment={*moment} aiming={**is_picking_key} zooms_by_wheel=true
-                summary={describe_live_nodes(language, view)} ongesture={ongesture.clone()} />
+                ongesture={ongesture.clone()} />
         }
     };
     // Only Pastry chooses its routes by positions in the plane.

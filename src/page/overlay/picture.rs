@@ -8,6 +8,7 @@ use super::bitmap::PixelBuffer;
 use super::brush::CanvasPainter;
 use super::camera::{OverlayCamera, OverlayViewport, angle_in_turns, id_prefix_at};
 use super::scene::{OverlayScene, PictureKind, sort_by_x};
+use super::status_bar::describe_live_nodes;
 use crate::components::{Controller, arrow_direction, icon_button, icons, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::press::{is_dragged, is_repeated, use_escape};
@@ -89,8 +90,6 @@ pub struct OverlayPictureProps {
     pub aiming: bool,
     /// False if the wheel scrolls the surrounding page instead.
     pub zooms_by_wheel: bool,
-    /// A summary of the overlay network for screen readers.
-    pub summary: AttrValue,
     /// Called for each input event.
     pub ongesture: Callback<PictureInput>,
 }
@@ -164,7 +163,8 @@ pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
         PictureKind::Ring => (RING, RING_KEY_HELP),
         PictureKind::Plane => (PLANE, PLANE_KEY_HELP),
     };
-    let told = format!("{}. {} {}", title.say(language), props.summary, how.say(language));
+    let summary = describe_live_nodes(language, &props.overlay.view);
+    let told = format!("{}. {summary} {}", title.say(language), how.say(language));
     html! {
         <section class="panel overlay-picture" aria-label={title.say(language)}>
             <div class="panel-head">
@@ -355,7 +355,6 @@ impl PictureController {
             return self.set_camera(camera);
         }
         let moved = press.moved || is_dragged();
-        let by = Point::new(at.x - press.last.x, at.y - press.last.y);
         if !moved {
             return;
         }
@@ -363,7 +362,7 @@ impl PictureController {
         match press.node.filter(|node| self.can_move(*node)) {
             Some(node) => self.drag_node(node, at),
             None => {
-                let camera = self.viewport(&self.state.borrow()).panned(by);
+                let camera = self.viewport(&self.state.borrow()).panned(at - press.last);
                 self.set_camera(camera);
             }
         }

@@ -4,7 +4,6 @@
 use super::background::PaintedNodes;
 use super::camera::{FULL_TURN, OverlayViewport, angle_in_turns, id_prefix_at, point_on_ring};
 use crate::state::IdentityRc;
-use crate::state::overlay::is_bit_set;
 use bivalent_draw::{LargeOverlay, Point, SvgElement};
 use bivalent_wire::ColourTheme;
 use bivalent_wire::overlays::overlay::{NodePositionsView, NodeView, OverlayView};
@@ -77,9 +76,7 @@ impl OverlayScene {
         match (self.kind, self.dragged) {
             (PictureKind::Ring, _) => {
                 let id = self.outline.ids.get(node as usize).copied().unwrap_or_default();
-                let (Point { x, y }, radius) =
-                    (point_on_ring(id), 1.0 - 0.1 * f64::from(self.inset(node)));
-                Point::new(x * radius, y * radius)
+                point_on_ring(id) * (1.0 - 0.1 * f64::from(self.inset(node)))
             }
             (PictureKind::Plane, Some((moving, at))) if moving == node => at,
             (PictureKind::Plane, _) => self.plane_position(node),
@@ -106,7 +103,7 @@ impl OverlayScene {
 
     /// Returns true if `node` is up.
     pub fn is_up(&self, node: u32) -> bool {
-        is_bit_set(&self.view.up, node)
+        self.view.is_up(node)
     }
 
     /// Returns true if `node` is up and drops the messages that it should forward.

@@ -75,13 +75,8 @@ impl OverlayState {
 
     /// Returns true if `node` is up.
     pub fn is_up(&self, node: u32) -> bool {
-        is_bit_set(&self.view.up, node)
+        self.view.is_up(node)
     }
-}
-
-/// Returns true if the bit for `node` is set in the bitmap `bits`.
-pub fn is_bit_set(bits: &[u8], node: u32) -> bool {
-    bits.get(node as usize / 8).is_some_and(|byte| byte >> (node % 8) & 1 == 1)
 }
 
 #[cfg(test)]

@@ -37,11 +37,6 @@ pub struct IdFormat {
 }
 
 impl IdFormat {
-    /// The number of identifiers, saturated at 32 bits. [`Self::count`] is exact.
-    pub fn size(self) -> u32 {
-        self.last().saturating_add(1)
-    }
-
     /// The number of identifiers.
     pub fn count(self) -> u64 {
         1 << self.bits

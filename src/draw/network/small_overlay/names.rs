@@ -153,9 +153,8 @@ impl Painter<'_> {
         if let Some(lookup) = space.shown_lookup().filter(|_| space.cited.is_empty()) {
             return (lookup.origin == process.id).then(|| say!(language, "origin", "起点"));
         }
-        let successors = self
-            .pointers(process.id as usize)
-            .filter(|pointer| pointer.kind == PointerKind::Successor);
+        let pointers = self.pointers(process.id as usize);
+        let successors = pointers.filter(|pointer| pointer.kind == PointerKind::Successor);
         let names: Vec<String> = successors.map(|pointer| self.name(pointer.to as usize)).collect();
         let has_lists = space.digit_bits.is_none() && space.hierarchy.is_none();
         let fits =
@@ -187,9 +186,8 @@ impl Painter<'_> {
         }
         starts.push(start);
         if tier > 0.0 {
-            self.pen
-                .shapes
-                .push(path_element("id-spokes", line_path(layout.point(along, 0.0), start)));
+            let spoke = line_path(layout.point(along, 0.0), start);
+            self.pen.shapes.push(path_element("id-spokes", spoke));
         }
         let tiers = if layout.second_tier > 0.0 { 2.0 } else { 1.0 };
         let is_small = tiers * layout.length < FONT_SIZE * layout.along.len() as f64;

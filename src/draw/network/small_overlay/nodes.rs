@@ -104,10 +104,8 @@ impl Painter<'_> {
         let (language, processes) = (self.language, &self.picture.view.processes);
         let leads_unit =
             |it: &ProcessView| it.role.is_some() && !it.is_leader() && !it.status.is_down();
-        self.pen.explain(
-            Symbol::Disc("id-slice-leader"),
-            &say!(language, "Slice leader", "切片领导者"),
-        );
+        let leader = say!(language, "Slice leader", "切片领导者");
+        self.pen.explain(Symbol::Disc("id-slice-leader"), &leader);
         if processes.iter().any(leads_unit) {
             self.pen.explain(Symbol::DoubleCircle, &say!(language, "Unit leader", "单元领导者"));
         }

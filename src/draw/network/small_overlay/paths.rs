@@ -61,10 +61,8 @@ impl<'a> Painter<'a> {
             let (mut centres, arrows) = (self.pen.near(at, &gaps, half), self.arrow_areas());
             let inner = self.pen.beside(at, gaps[0], half);
             let beside = half.width + 16.0;
-            centres.extend(
-                [(beside, 0.0), (-beside, 0.0), (0.0, -20.0), (0.0, 20.0)]
-                    .map(|(dx, dy)| Point::new(inner.x + dx, inner.y + dy)),
-            );
+            let shifts = [(beside, 0.0), (-beside, 0.0), (0.0, -20.0), (0.0, 20.0)];
+            centres.extend(shifts.map(|(dx, dy)| Point::new(inner.x + dx, inner.y + dy)));
             centres.retain(|centre| distance(*centre, self.pen.centre) < self.pen.radius);
 
             // Between two arrows, the only room may be outside the ring, beside the node's name.
@@ -168,9 +166,8 @@ impl<'a> Painter<'a> {
         let write = |at: f64, digits| space.split((at * layout.size) as u32, digits)[0].clone();
         let matched = space.matched_digits().min((space.format.bits - 1) / bits);
         self.pen.taken.extend(self.arrow_areas());
-        self.pen.sectors(&Prefixes { bits, key: (key, matched), write: &write }, &|at| {
-            layout.border(at)
-        });
+        let prefixes = Prefixes { bits, key: (key, matched), write: &write };
+        self.pen.sectors(&prefixes, &|at| layout.border(at));
     }
 
     pub(super) fn trail(&mut self) {

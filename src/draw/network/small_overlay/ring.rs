@@ -48,9 +48,8 @@ impl Painter<'_> {
         let evenly = |count: u32| (0..=format.last()).step_by((format.last() / count + 1) as usize);
         let tick =
             |id: u32| across(id.into(), if id << 2 & format.last() == 0 { -half } else { 0.0 });
-        self.pen
-            .shapes
-            .push(path_element("id-ticks", evenly(MAX_TICKS).map(tick).collect::<String>()));
+        let ticks: String = evenly(MAX_TICKS).map(tick).collect();
+        self.pen.shapes.push(path_element("id-ticks", ticks));
         if layout.ranges.len() > 1 {
             let border = |it: &KeyRange| across(f64::from(it.first) - 0.5, -half);
             let borders: String = layout.ranges.iter().map(border).collect();

@@ -66,9 +66,8 @@ impl Painter<'_> {
             }
         }
         self.pen.shapes.push(path_element("id-edges", edges));
-        self.pen.shapes.push(
-            path_element("id-edges id-own", path).with_class_if(owner.is_none(), "id-to-key"),
-        );
+        let path = path_element("id-edges id-own", path);
+        self.pen.shapes.push(path.with_class_if(owner.is_none(), "id-to-key"));
         self.pen.shapes.push(circle_element("id-root", 4.0).translated_to(self.layout.origin));
         for (node, at) in self.picture.points.iter().enumerate() {
             if !self.layout.is_home[node] {

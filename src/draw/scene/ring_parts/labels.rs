@@ -5,6 +5,7 @@ use crate::scene::element::{SvgElement, group_element, path_element, rect_elemen
 use crate::scene::geometry::{Point, Rect, Size, unit_direction};
 use crate::scene::path::{line_path, round_to_tenths};
 use crate::scene::text::{bold_width, text_width};
+use bivalent_wire::compact::CompactSort;
 
 pub const FONT_SIZE: f64 = 12.0;
 pub const LINE_HEIGHT: f64 = 15.0;
@@ -75,13 +76,6 @@ impl RingPainter {
         Some(area)
     }
 
-    /// Like [`Self::reserve`], but prefers an area that none of the `arrows` crosses.
-    fn reserve_clear_of(&mut self, arrows: &[Rect], half: Size, centres: &[Point]) -> Option<Rect> {
-        let (clear, crossed): (Vec<Point>, Vec<Point>) =
-            centres.iter().partition(|at| !Rect::around(**at, half).intersects_any(arrows));
-        self.reserve(half, &[clear, crossed].concat())
-    }
-
     /// Returns the centre of a label whose edge is `gap` pixels from a point: away from the centre
     /// of the ring, or towards it if `gap` is negative.
     pub fn beside(&self, at: Point, gap: f64, half: Size) -> Point {
@@ -92,13 +86,8 @@ impl RingPainter {
 
     /// Returns positions for a label at each of `gaps` from a point, as in [`Self::beside`].
     pub fn near(&self, at: Point, gaps: &[f64], half: Size) -> Vec<Point> {
-        let shifts = [
-            (0.0, 0.0),
-            (0.0, -7.0),
-            (0.0, 7.0),
-            (-0.7 * half.width, 0.0),
-            (0.7 * half.width, 0.0),
-        ];
+        let aside = 0.7 * half.width;
+        let shifts = [(0.0, 0.0), (0.0, -7.0), (0.0, 7.0), (-aside, 0.0), (aside, 0.0)];
         let centres = gaps.iter().map(|gap| self.beside(at, *gap, half));
         centres.flat_map(|centre| shifts.map(|(x, y)| centre + Point::new(x, y))).collect()
     }
@@ -172,7 +161,8 @@ impl RingPainter {
         centres.extend([0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6].map(|it| self.below_centre(it)));
         let outside = [4.0, 28.0, 52.0].map(|gap| self.rim + gap);
         centres.extend(anchor.into_iter().flat_map(|at| self.near(at, &outside, half)));
-        let Some(area) = self.reserve_clear_of(arrows, half, &centres) else { return false };
+        centres.compact_sort_by_key(|centre| Rect::around(*centre, half).intersects_any(arrows));
+        let Some(area) = self.reserve(half, &centres) else { return false };
         let texts = (0..).zip(lines).map(|(row, line)| {
             let baseline = area.min.y + f64::from(row) * LINE_HEIGHT + 15.5;
             text_element("", Point::new(area.centre().x, baseline), line)

@@ -124,10 +124,9 @@ impl RingPainter {
         for (row, name) in (0..).zip(names) {
             let y = area.min.y + 5.0 + (f64::from(row) + 0.5) * LADDER_PITCH;
             let heading = Point::new(area.min.x + LADDER_INDENT / 2.0, y + 4.0);
-            self.labels
-                .extend(name.note.as_ref().map(|note| text_element("id-label", heading, note)));
-            self.labels
-                .extend(bare(name).draw("id-rung", Point::new(area.min.x + LADDER_INDENT, y)));
+            let note = name.note.as_ref().map(|note| text_element("id-label", heading, note));
+            let rung = bare(name).draw("id-rung", Point::new(area.min.x + LADDER_INDENT, y));
+            self.labels.extend(note.into_iter().chain(rung));
         }
         true
     }
@@ -152,14 +151,12 @@ impl RingPainter {
         if self.radius > 0.0 {
             centres = self.near(at, &[0.0, 22.0, 40.0, 56.0].map(|gap| self.rim + gap), half);
             let Point { x, y } = self.beside(at, self.rim, half);
-            centres.extend(
-                [-24.0, 24.0, -40.0, 40.0, -56.0, 56.0].map(|down| Point::new(x, y + down)),
-            );
+            let shifts = [-24.0, 24.0, -40.0, 40.0, -56.0, 56.0];
+            centres.extend(shifts.map(|down| Point::new(x, y + down)));
         }
         centres.extend(self.near_inside(at, &[18.0, 40.0, 62.0, 84.0], half));
-        centres.extend(
-            [1.0, -1.0].map(|side| Point::new(mark.x + side * (half.width + 10.0), mark.y)),
-        );
+        let aside = half.width + 10.0;
+        centres.extend([aside, -aside].map(|dx| Point::new(mark.x + dx, mark.y)));
         centres.extend(self.stacked(at, -self.node_radius - 18.0, half));
         centres.retain(|it| Rect::around(*it, half).distance_to(mark) > 7.0);
         centres.compact_sort_by_key(|centre| Rect::around(*centre, half).intersects_any(arrows));

@@ -86,10 +86,8 @@ impl RingPainter {
         if self.has_room_for(count) {
             let arcs: String =
                 (0..count).map(|unit| self.arc(part(unit, count, self.turns(4.0)), 0.0)).collect();
-            self.shapes.push(
-                path_element("id-unit", arcs)
-                    .with_attribute("stroke-width", round_to_tenths(width)),
-            );
+            let units = path_element("id-unit", arcs);
+            self.shapes.push(units.with_attribute("stroke-width", round_to_tenths(width)));
         } else {
             self.band("", (0.0, 1.0));
         }
@@ -101,9 +99,8 @@ impl RingPainter {
         let slice_gap = if self.has_arrows_inside { NARROW_SLICE_GAP } else { SLICE_GAP };
         let (outward, gap) = (self.node_radius + slice_gap, self.turns(5.0));
         for colour in 0..slices.min(4) {
-            let arcs = (colour..slices)
-                .step_by(4)
-                .map(|slice| self.arc(part(slice, slices, gap), outward));
+            let alike = (colour..slices).step_by(4);
+            let arcs = alike.map(|slice| self.arc(part(slice, slices, gap), outward));
             let arcs = path_element("id-slice", arcs.collect::<String>());
             self.shapes.push(arcs.with_class(term_class(colour + 1)));
         }
