@@ -8,15 +8,15 @@ use super::stepless::finish_simulation;
 use super::{CommandResult, Report, files};
 use bivalent_history::lab::HistoryEditor;
 use bivalent_playground::export::{
-    ExportWarning, FigureSource, Film, export, export_figure, export_history, export_overlay,
-    export_poster, export_slides, figure_warnings, rasterize, run_warnings,
+    ExportWarning, FigureSource, Film, export_document, export_figure, export_poster,
+    export_slides, figure_warnings, rasterize, run_warnings,
 };
 use bivalent_playground::{Document, Link};
-use bivalent_wire::link::figure::GifSummary;
+use bivalent_wire::link::figure::EncodedGif;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions, FileContent};
+use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use indicatif::ProgressBar;
 use std::error::Error;
@@ -229,7 +229,6 @@ fn make_files(
 ) -> Result<Vec<ExportedFile>, Box<dyn Error>> {
     let Arguments { axis, theme: shade, to, .. } = *arguments;
     let link = &arguments.link;
-    let open = || open_document(link, to, language);
     let figure_link = figure_link(link, to, axis, language)?;
     let source = FigureSource { link: &figure_link, file: history };
     let options = FigureOptions { shade, small: arguments.narrow, ..FigureOptions::default() };
@@ -256,24 +255,18 @@ fn make_files(
         Format::Engine(format) => {
             let figure =
                 FigureOptions { axis: axis.of_diagram(), shade, ..FigureOptions::default() };
-            match open()? {
-                Document::Run(_) if format.is_picture() => {
-                    export_poster(&figure_link, format, figure, language, Some(&rasterize))?
+            let mut document = open_document(link, to, language)?;
+            match (&mut document, history) {
+                (Document::Run(_), _) if format.is_picture() => {
+                    let poster =
+                        export_poster(&figure_link, format, figure, language, Some(&rasterize));
+                    return Ok(vec![poster?]);
                 }
-                Document::Run(mut run) => {
-                    *warnings = run_warnings(&run.view(language), language);
-                    export(run.as_mut(), format, figure, language, Some(&rasterize))?
-                }
-                Document::Overlay(overlay) => {
-                    export_overlay(&overlay, format, figure, language, Some(&rasterize))?
-                }
-                Document::History(mut editor) => {
-                    if let Some(file) = history {
-                        editor.restore_file(file);
-                    }
-                    export_history(&editor, format, figure, language, Some(&rasterize))?
-                }
+                (Document::Run(run), _) => *warnings = run_warnings(&run.view(language), language),
+                (Document::History(editor), Some(file)) => editor.restore_file(file),
+                _ => {}
             }
+            export_document(&mut document, format, figure, language, Some(&rasterize))?
         }
     };
     Ok(vec![file])
@@ -289,17 +282,12 @@ pub fn gif(svg: ExportedFile, language: Language) -> Result<ExportedFile, Box<dy
     });
     bar.finish_and_clear();
     let image = image.map_err(|why| format!("cannot make this GIF ({why}): choose fewer steps"))?;
-    let summary = GifSummary {
+    let gif = EncodedGif {
         exceeds_limits: image.exceeds_limits(),
+        bytes: image.gif,
         missing: image.missing,
         frames: image.frames,
-        bytes: image.gif.len(),
         merged: image.merged,
     };
-    Ok(ExportedFile {
-        name: svg.name.replace(ExportFormat::AnimatedSvg.extension(), "gif"),
-        media: "image/gif".to_owned(),
-        content: FileContent::Bytes(image.gif),
-        remark: summary.remark(language),
-    })
+    Ok(gif.into_file(&svg.name, language))
 }

@@ -29,7 +29,10 @@ pub use network::*;
 pub use phases::{PhaseOptions, PhasePicture, describe_replicas, draw_phases, least_phases_size};
 pub use plot::*;
 pub use ring::*;
-pub use scene::element::{SvgElement, draw_value_badge, hatch_pattern, term_class, value_class};
+pub use scene::element::{
+    SvgElement, draw_value_badge, hatch_pattern, path_element, term_class, text_element,
+    value_class,
+};
 pub use scene::geometry::{Point, Rect, Size, extend_line, side_of_line};
 pub use scene::id_spaces::id_space_of;
 pub use scene::key::{KeyEntry, draw_key};

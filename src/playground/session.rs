@@ -9,7 +9,7 @@ use bivalent_engine::check::PropertyVerdict;
 use bivalent_engine::run::{ProtocolText, RunError, Scenario, TimeMachine};
 use bivalent_engine::sim::ProcessId;
 use bivalent_modelcheck::{Driver, PausedProof, explore::Limits, flp};
-use bivalent_protocols::AnyProtocol;
+use bivalent_protocols::{AnyProtocol, python};
 use bivalent_session::{Link, LoadError, OpenRun, PerformError};
 use bivalent_wire::ShownClocks;
 use bivalent_wire::link::figure::Figure;
@@ -106,6 +106,13 @@ pub fn restore(text: &str) -> Result<Box<Session>, OpenError> {
 /// If the text is neither.
 pub fn import(text: &str) -> Result<Box<Session>, OpenError> {
     session(bivalent_session::import_run(text))
+}
+
+/// Returns the field `code` of a link, if the link is valid and runs a user's program.
+pub(crate) fn packed_program(link: &str) -> Option<String> {
+    let Link { scenario, .. } = Link::read(link).ok()?;
+    let code = || scenario.settings.text_value(&python::CODE).to_owned();
+    python::is_user_program(&scenario).then(code)
 }
 
 /// Returns the run up to its current step as a JSON run file.

@@ -6,9 +6,7 @@
 
 use crate::bits::offer_bits;
 use crate::course::challenge::{Challenge, HistoryChallenge, NOT_ALLOWED};
-use crate::export::{
-    FigureSource, Rasterizer, export, export_history, export_overlay, link_svg, session_svg,
-};
+use crate::export::{FigureSource, Rasterizer, export_document, link_svg, session_svg};
 use crate::notation::block::TextChecker;
 use crate::parts::{HISTORIES, OVERLAYS, RUNS};
 use crate::{Condition, Document, Link, OpenError, Session, course::task, gallery, what_if};
@@ -303,9 +301,7 @@ impl Worker {
             }
             Command::Judge { conditions } => self.judge(&conditions),
 
-            Command::Step { steps } => self.update(|run| {
-                run.step(steps);
-            }),
+            Command::Step { steps } => self.update(|run| _ = run.step(steps)),
             Command::Back { steps } => {
                 self.update(|run| run.seek(run.current_step().saturating_sub(steps)))
             }
@@ -537,13 +533,7 @@ impl Worker {
     fn export(&mut self, format: ExportFormat, figure: FigureOptions) -> Result<Answer, String> {
         let language = self.language;
         let raster = self.raster.clone();
-        let raster = raster.as_deref();
-
-        let file = match self.opened()? {
-            Document::Run(run) => export(run.as_mut(), format, figure, language, raster),
-            Document::Overlay(overlay) => export_overlay(overlay, format, figure, language, raster),
-            Document::History(editor) => export_history(editor, format, figure, language, raster),
-        };
+        let file = export_document(self.opened()?, format, figure, language, raster.as_deref());
         file.map(Answer::File).map_err(|error| error.explain(language))
     }
 

@@ -52,9 +52,8 @@ pub fn serve_full() {
         if matches!(request.command, Command::CheckFurther) {
             let scope = scope.clone();
             // Posting a number cannot fail.
-            worker
-                .borrow_mut()
-                .on_check_progress(move |percent| _ = scope.post_message(&percent.into()));
+            let report = move |percent: u32| _ = scope.post_message(&percent.into());
+            worker.borrow_mut().on_check_progress(report);
         }
         worker.borrow_mut().handle(request, &mut |response| post_response(scope, &response));
     });

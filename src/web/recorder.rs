@@ -4,8 +4,9 @@ use bivalent_playground::export::{
     ExportError, FigureSource, Film, ResolvedBlock, figure_warnings, resolve_block, without_files,
 };
 use bivalent_wire::link::block::{Attribute, BlockError};
+use bivalent_wire::notation::with_line;
 use bivalent_wire::words::{Language, LocalizedError};
-use bivalent_wire::{ColourTheme, ExportedFile, say, without_question};
+use bivalent_wire::{ColourTheme, ExportedFile, without_question};
 use js_sys::{Array, JSON};
 use serde::Serialize;
 use web_sys::DedicatedWorkerGlobalScope;
@@ -37,9 +38,8 @@ fn language_of(tag: &str) -> Language {
 }
 
 fn record(text: &str, language: Language) -> Result<Recording, String> {
-    let located = |BlockError { line, message }| match line {
-        0 => message,
-        _ => say!(language, "line {line}: {message}", "第 {line} 行：{message}"),
+    let located = |BlockError { line, message }| {
+        with_line((line > 0).then_some(line as u32), message, language)
     };
     let resolved = resolve_block(text, language, &|_| without_files(language)).map_err(located)?;
     let ResolvedBlock { block, source_link: link, history_file, warnings, .. } = resolved;
@@ -54,8 +54,7 @@ fn record(text: &str, language: Language) -> Result<Recording, String> {
         let source = FigureSource { link: &link, file: history_file.as_deref() };
         match Film::record(source, resolved.language) {
             Ok(film) => {
-                let is_dark = block.attribute("theme") == Some("dark");
-                let theme = if is_dark { ColourTheme::Dark } else { ColourTheme::Light };
+                let theme = block.theme_or(ColourTheme::Light);
                 let warnings = figure_warnings(&link, None, language);
                 recording.warnings.extend(warnings.into_iter().map(|warning| warning.text));
                 recording.player = Some(text_of(&film.player_file()));

@@ -2,7 +2,8 @@
 //!
 //! The text may come from a PDF, a Markdown table, a spreadsheet or a Chinese keyboard.
 
-use crate::words::{Phrase, clip};
+use crate::say;
+use crate::words::{Language, Phrase, clip};
 use std::collections::BTreeSet;
 
 /// The maximum length of a text, in bytes.
@@ -17,6 +18,14 @@ pub struct SyntaxError {
     pub line: usize,
     pub expected: Phrase,
     pub found: String,
+}
+
+/// Puts the line of an error before its reason, unless the error is about the whole text.
+pub fn with_line(line: Option<u32>, reason: String, language: Language) -> String {
+    match line {
+        Some(line) => say!(language, "line {line}: {reason}", "第 {line} 行：{reason}"),
+        None => reason,
+    }
 }
 
 /// The unread part of a line.

@@ -8,7 +8,7 @@ use super::download::ExportResult;
 use super::still::png_of;
 use crate::platform::boot;
 use crate::platform::client::WorkerConnection;
-use bivalent_wire::link::figure::GifSummary;
+use bivalent_wire::link::figure::EncodedGif;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     Answer, ColourTheme, Command, ExportFormat, ExportedFile, FigureOptions, FileContent,
@@ -145,14 +145,13 @@ impl GifWorker {
         let worker: Worker = boot::call_boot_script("gifEncoder", &[])?.dyn_into().ok()?;
         let FileContent::Text(text) = &svg.content else { return None };
         worker.post_message(&JsValue::from_str(text)).ok()?;
-        let name = svg.name.replace(ExportFormat::AnimatedSvg.extension(), "gif");
         let on_event = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
             if event.type_() == "error" {
                 listener.fail_to_load();
             } else if let Some(percent) = event.data().as_f64() {
                 listener.percent.set(Some(percent as u32));
             } else {
-                listener.file.set(Some(gif_file(&name, event.data(), listener.language)));
+                listener.file.set(Some(gif_file(&svg.name, event.data(), listener.language)));
             }
         });
         worker.set_onmessage(Some(on_event.as_ref().unchecked_ref()));
@@ -170,7 +169,7 @@ impl Drop for GifWorker {
 }
 
 /// Converts the worker's last message to a file or an error message.
-fn gif_file(name: &str, result: JsValue, language: Language) -> Result<ExportedFile, String> {
+fn gif_file(svg_name: &str, result: JsValue, language: Language) -> Result<ExportedFile, String> {
     if let Some(why) = result.as_string() {
         return Err(say!(
             language,
@@ -179,19 +178,13 @@ fn gif_file(name: &str, result: JsValue, language: Language) -> Result<ExportedF
         ));
     }
     let result: Array = result.unchecked_into();
-    let bytes = result.get(0).unchecked_into::<Uint8Array>().to_vec();
     let count = |index| result.get(index).as_f64().unwrap_or_default() as usize;
-    let summary = GifSummary {
+    let gif = EncodedGif {
+        bytes: result.get(0).unchecked_into::<Uint8Array>().to_vec(),
         missing: result.get(1).as_string().unwrap_or_default(),
         frames: count(2),
-        bytes: bytes.len(),
         merged: count(3),
         exceeds_limits: result.get(4).is_truthy(),
     };
-    Ok(ExportedFile {
-        name: name.to_owned(),
-        media: "image/gif".to_owned(),
-        content: FileContent::Bytes(bytes),
-        remark: summary.remark(language),
-    })
+    Ok(gif.into_file(svg_name, language))
 }

@@ -6,7 +6,7 @@
 //! it is the last. `bivalent_raster` reads these to make a GIF. Without CSS, or if the reader prefers
 //! reduced motion, the file shows the poster frame.
 
-use super::{ExportError, Film, text_file};
+use super::{ExportError, Film};
 use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile};
 use std::ops::Range;
 
@@ -19,9 +19,7 @@ pub(super) fn animate(film: &Film, theme: ColourTheme) -> Result<ExportedFile, E
         return Err(ExportError::LongAnimation);
     }
 
-    let format = ExportFormat::AnimatedSvg;
-    let name = format!("{}.{}", film.name, format.extension());
-    Ok(text_file(name, format, animation.svg(film.poster)))
+    Ok(film.file(ExportFormat::AnimatedSvg, animation.svg(film.poster)))
 }
 
 /// A top-level element of consecutive frames.

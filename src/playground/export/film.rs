@@ -62,6 +62,7 @@ impl StageSnapshot {
 }
 
 /// Records the drawing of the network step by step, for the exported HTML player.
+#[derive(Default)]
 pub struct StageRecorder {
     language: Language,
     size: (u32, u32),
@@ -76,15 +77,7 @@ pub struct StageRecorder {
 
 impl StageRecorder {
     pub fn new(size: (u32, u32), language: Language) -> Self {
-        Self {
-            language,
-            size,
-            nodes: BTreeMap::new(),
-            parts: BTreeMap::new(),
-            movements: BTreeMap::new(),
-            drawn: PreviousFrame::default(),
-            before: None,
-        }
+        Self { language, size, ..Self::default() }
     }
 
     /// Records the next step and returns its changes. `process` is where the step occurred, if
@@ -100,19 +93,10 @@ impl StageRecorder {
         let [start, end] = [0.0, 1.0].map(|fraction| Playhead::within(view, fraction));
         // Every step of a figure must be readable as a still picture, which the clock's are not.
         let motion = StageMotion { playhead: start, playing: true, on_clock: false };
-        let picture = Rc::new(StageLayout::new(
-            view,
-            frame,
-            self.language,
-            &[],
-            None,
-            Some(motion),
-            &self.drawn,
-        ));
-        let shot = StageSnapshot {
-            picture,
-            marks: StageHighlights { hovered: process, ..StageHighlights::default() },
-        };
+        let layout =
+            StageLayout::new(view, frame, self.language, &[], None, Some(motion), &self.drawn);
+        let marks = StageHighlights { hovered: process, ..StageHighlights::default() };
+        let shot = StageSnapshot { picture: Rc::new(layout), marks };
         let moves = self.moves(&shot.picture, [start, end]);
         let cut = StageDelta { parts: self.changed_parts(&shot), moves };
         let positions = shot.picture.message_positions(end);
@@ -188,9 +172,7 @@ impl StageRecorder {
             let name = tail.key.clone().unwrap_or_default();
             now.insert((TAIL_LAYER, name), self.intern(tail));
         }
-        for (name, element) in self.tokens(&scene) {
-            now.insert((MOVING_LAYER, name), self.intern(element));
-        }
+        self.add_tokens(&scene, &mut now);
         let before = std::mem::replace(&mut self.parts, now);
         let gone = before.keys().filter(|part| !self.parts.contains_key(part));
         let gone = gone.map(|(layer, name)| (*layer, name.clone(), None));
@@ -198,23 +180,19 @@ impl StageRecorder {
         gone.chain(new.map(|((layer, name), node)| (*layer, name.clone(), Some(*node)))).collect()
     }
 
-    /// Returns the drawing of each message, centred on the origin so that the script can move it.
-    fn tokens(&self, scene: &StageScene<'_>) -> Vec<(String, SvgElement)> {
-        let picture = scene.picture;
-        let id = |index: usize| picture.view.messages[index].id.clone();
-        let all = picture
-            .channels
-            .iter()
-            .flat_map(|property| property.tokens.iter().map(move |one| (property, one)));
-        let shown = all.filter(|(_, one)| one.count > 0);
-        if picture.is_crowded() {
-            let small = |(property, one)| draw_bare_message(scene, property, one, Point::ZERO);
-            return shown
-                .map(|(property, one)| (id(one.message_index), small((property, one))))
-                .collect();
+    /// Adds the drawing of each message, centred on the origin so that the script can move it.
+    fn add_tokens(&mut self, scene: &StageScene<'_>, parts: &mut BTreeMap<(usize, String), usize>) {
+        let is_crowded = scene.picture.is_crowded();
+        for channel in &scene.picture.channels {
+            for token in channel.tokens.iter().filter(|token| token.count > 0) {
+                let element = match is_crowded {
+                    true => draw_bare_message(scene, channel, token, Point::ZERO),
+                    false => draw_message(scene, token, Point::ZERO, false, ""),
+                };
+                let id = scene.picture.view.messages[token.message_index].id.clone();
+                parts.insert((MOVING_LAYER, id), self.intern(element));
+            }
         }
-        let whole = |one| draw_message(scene, one, Point::ZERO, false, "");
-        shown.map(|(_, one)| (id(one.message_index), whole(one))).collect()
     }
 
     /// Interns an element and returns its index.

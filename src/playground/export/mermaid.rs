@@ -2,7 +2,7 @@
 //!
 //! An arrow stands where its message is sent, and comments say where it arrives or is lost.
 
-use super::{RunReport, milliseconds};
+use super::RunReport;
 use bivalent_protocols::diagram::trace::{Fate, TraceWriter};
 use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange, say};
 use std::collections::{BTreeMap, BTreeSet};
@@ -73,15 +73,13 @@ pub fn render_mermaid(report: &RunReport) -> String {
         }
         writer.send(index + 1, (message.from, message.to), fate, &text);
     };
-    let (mut time, mut down) = (0, BTreeSet::new());
+    let mut down = BTreeSet::new();
     for (event, traffic) in report.events.iter().zip(traffic) {
         for flight in traffic.earlier {
             send(&mut writer, flight);
             writer.end_event();
         }
-        if std::mem::replace(&mut time, event.time) != event.time {
-            writer.directive("at", &milliseconds(time));
-        }
+        writer.set_time(event.time);
         let crashed = event.process.filter(|_| event.turn == Some(StatusChange::Crash));
         let crashes_last = event.kind != EventKind::Act || !traffic.sent.is_empty();
         match (event.process, traffic.delivered) {

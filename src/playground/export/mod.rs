@@ -35,8 +35,7 @@ pub use picture::{link_svg, poster_svg, session_svg};
 use crate::notation::NotationError;
 use crate::{Document, Link, OpenError, Session, open_at_link_step};
 use bivalent_draw as draw;
-use bivalent_history::lab::{self, HistoryEditor};
-use bivalent_overlay::open::OverlaySession;
+use bivalent_history::lab;
 use bivalent_wire::link::fragment::seal;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
@@ -176,7 +175,7 @@ pub fn export(
             return export_poster(&link, format, figure, language, raster);
         }
     };
-    Ok(text_file(file_name(&session.view(language), format), format, text))
+    Ok(ExportedFile::text(file_name(&session.view(language), format), format, text))
 }
 
 /// Exports the picture of a run's link as SVG or PNG.
@@ -240,62 +239,42 @@ pub fn export_slides<'a>(
     Ok(files)
 }
 
-/// Exports an overlay network as an image or an animation.
+/// Exports any document. An overlay network or an operation history becomes an image or an
+/// animation, and a history also EDN for external consistency checkers.
 ///
 /// # Errors
-/// Returns an error if the format is not an image format, there are too many nodes, or rasterizing
-/// fails.
-pub fn export_overlay(
-    overlay: &OverlaySession,
+/// Returns an error if the document has no such format, it has too many nodes, or rasterizing fails.
+pub fn export_document(
+    document: &mut Document,
     format: ExportFormat,
     figure: FigureOptions,
     language: Language,
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
-    if format.is_figure() {
-        return export_figure(&overlay.link().write(), format, figure, language);
-    }
-    if !format.is_picture() {
-        return Err(ExportError::OnlyPictures);
-    }
-    let svg = poster_svg(&overlay.link().write(), figure, language)?;
-    let name = format!("{}.{}", overlay.view(language).name, format.extension());
-    image_file(svg, name, format, language, raster)
-}
-
-/// Exports an operation history as an image, an animation, or EDN for external consistency checkers.
-///
-/// # Errors
-/// Returns an error if another format is requested or rasterizing fails.
-pub fn export_history(
-    lab: &HistoryEditor,
-    format: ExportFormat,
-    figure: FigureOptions,
-    language: Language,
-    raster: Option<&Rasterizer>,
-) -> Result<ExportedFile, ExportError> {
-    let view = lab.view(language);
-    let source = FigureSource { link: &view.link, file: Some(lab) };
+    let (stem, link) = match document {
+        Document::Run(run) => return export(run, format, figure, language, raster),
+        Document::Overlay(overlay) => (overlay.view(language).name, overlay.link().write()),
+        Document::History(editor) => {
+            let view = editor.view(language);
+            (history_file_stem(&view), view.link)
+        }
+    };
+    let name = format!("{stem}.{}", format.extension());
+    let source = FigureSource { link: &link, file: document.history_editor() };
     if format.is_figure() {
         return export_figure(source, format, figure, language);
     }
-    let name = format!("{}.{}", history_file_stem(&view), format.extension());
-    if format == ExportFormat::Edn {
-        if lab.lacks_file() {
-            let refusal = NotationError::new(None, |it| lab::ONLY_EXCERPT.say(it).to_owned());
-            return Err(OpenError::from(refusal).into());
-        }
-        return Ok(text_file(name, format, lab.record().edn()));
+    if format.is_picture() {
+        return image_file(poster_svg(source, figure, language)?, name, format, language, raster);
     }
-    if !format.is_picture() {
-        return Err(ExportError::OnlyPictures);
-    }
-    image_file(poster_svg(source, figure, language)?, name, format, language, raster)
-}
 
-fn text_file(name: String, format: ExportFormat, text: String) -> ExportedFile {
-    let content = FileContent::Text(text);
-    ExportedFile { name, media: format.media().to_owned(), content, remark: None }
+    let editor = source.file.filter(|_| format == ExportFormat::Edn);
+    let editor = editor.ok_or(ExportError::OnlyPictures)?;
+    if editor.lacks_file() {
+        let refusal = NotationError::new(None, |it| lab::ONLY_EXCERPT.say(it).to_owned());
+        return Err(OpenError::from(refusal).into());
+    }
+    Ok(ExportedFile::text(name, format, editor.record().edn()))
 }
 
 /// Wraps an SVG in a file, rasterizing it if the format is PNG.
@@ -307,7 +286,7 @@ fn image_file(
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
     if format != ExportFormat::Png {
-        return Ok(text_file(name, format, svg));
+        return Ok(ExportedFile::text(name, format, svg));
     }
 
     let raster = raster.ok_or(ExportError::NoRaster)?;
@@ -408,14 +387,12 @@ impl RunReport {
         } else if event.received.is_none() {
             all.push(self.numbered(step, &event.text));
         } else {
-            let decided = event.decided.map(|value| self.view.value_name(value));
-            all.extend(
-                decided.map(|it| say!(language, "{step}: decides {it}", "{step}：决定 {it}")),
-            );
-            let ignored = event.ignored.as_ref();
-            all.extend(
-                ignored.map(|why| say!(language, "{step}: ignored, {why}", "{step}：忽略，{why}")),
-            );
+            if let Some(value) = event.decided.map(|value| self.view.value_name(value)) {
+                all.push(say!(language, "{step}: decides {value}", "{step}：决定 {value}"));
+            }
+            if let Some(why) = &event.ignored {
+                all.push(say!(language, "{step}: ignored, {why}", "{step}：忽略，{why}"));
+            }
         }
         all.extend(self.timestamps.format_label(event));
         all

@@ -17,6 +17,7 @@ use bivalent_protocols::paxos::table;
 use bivalent_session::LoadError;
 use bivalent_session::{RunFileError, TracePart};
 use bivalent_wire::link::fragment::{self, LinkEncoding};
+use bivalent_wire::notation::with_line;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
@@ -185,11 +186,7 @@ impl NotationError {
     }
 
     fn message(&self, language: Language) -> String {
-        let reason = self.reason(language);
-        match self.line {
-            Some(line) => say!(language, "line {line}: {reason}", "第 {line} 行：{reason}"),
-            None => reason,
-        }
+        with_line(self.line, self.reason(language), language)
     }
 }
 

@@ -30,12 +30,8 @@ pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitat
     let original = ending_of_run(run, &figure, language);
     // A trace takes no faults. Its reader moves arrivals in the whole picture.
     if whole.trace.is_some() {
-        return Ok(Invitation {
-            step: whole.step,
-            until: whole.step,
-            offers: Vec::new(),
-            original,
-        });
+        let step = whole.step;
+        return Ok(Invitation { step, until: step, offers: Vec::new(), original });
     }
     let shown = figure.from.unwrap_or(0).min(whole.step)..whole.step;
     let forks = alternatives.iter().map(|it| it.what_if.fork).filter(|it| shown.contains(it));
@@ -97,12 +93,8 @@ fn offer(run: &mut Session, step: u32, action: &Action, language: Language) -> O
     run.check_action(&act).ok()?;
     let (label, _) = wording::fault(action, &run.network_view(language), language)?;
     let is_planned = |it: &Intervention| it.step == step + 1 && it.action == *action;
-    (!run.link().scenario.interventions.iter().any(is_planned)).then_some(Offer {
-        label,
-        step,
-        act,
-        difference: String::new(),
-    })
+    let is_new = !run.link().scenario.interventions.iter().any(is_planned);
+    is_new.then_some(Offer { label, step, act, difference: String::new() })
 }
 
 /// Offers the fault with which a what-if begins, or to hold the message that it postpones.

@@ -51,11 +51,9 @@ fn of_runs(
     let is_scripted = has_same_settings
         && theirs.interventions.last().map(|it| &it.action)
             == ours.interventions.iter().rfind(|it| it.step == ours.at).map(|it| &it.action);
-    changed.seek(if has_played || is_scripted {
-        least
-    } else {
-        least.max(changed.outcomes().ending_step())
-    });
+    let plays_on = !has_played && !is_scripted;
+    let wanted = if plays_on { least.max(changed.outcomes().ending_step()) } else { least };
+    changed.seek(wanted);
     let end = changed.current_step();
 
     let [before, after] =

@@ -2,6 +2,8 @@
 
 use crate::link::figure::{MAX_TITLE_CHARS, decode, encode};
 use crate::link::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
+use crate::phrase;
+use crate::words::Phrase;
 
 const NAME: &str = "write";
 const TEXT: &str = "text";
@@ -15,6 +17,12 @@ pub struct EditorLink {
 }
 
 impl EditorLink {
+    /// The error for a link without a text, where no draft can stand in for it.
+    pub const NO_TEXT: Phrase = phrase!(
+        "this link has no text: copy it again with Share",
+        "这个链接不含文本：请用“分享”重新复制"
+    );
+
     /// Reads a link, or returns `None` if it opens something else. Punctuation after it is ignored.
     ///
     /// # Errors

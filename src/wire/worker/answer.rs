@@ -1,5 +1,6 @@
 //! Responses of the engine: plain data, with texts in one language.
 
+use super::export_format::ExportFormat;
 use crate::course::task::{RunOutcomeView, TaskAttempt, TaskChecklist, TaskSuggestions};
 use crate::navigation::gallery::Gallery;
 use crate::overlays::overlay::OverlayAnswer;
@@ -127,6 +128,17 @@ pub struct ExportedFile {
     pub content: FileContent,
     /// A remark to show to the user.
     pub remark: Option<String>,
+}
+
+impl ExportedFile {
+    pub fn new(name: String, media: &str, content: FileContent) -> Self {
+        Self { name, media: media.to_owned(), content, remark: None }
+    }
+
+    /// Returns a file in one of the text formats.
+    pub fn text(name: String, format: ExportFormat, text: String) -> Self {
+        Self::new(name, format.media(), FileContent::Text(text))
+    }
 }
 
 /// The content of a file.

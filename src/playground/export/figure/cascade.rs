@@ -5,6 +5,7 @@
 
 use super::super::film::SvgNode;
 use bivalent_draw::escape_markup as escape;
+use bivalent_wire::compact::CompactSort;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The beginnings of the names of the properties that affect a still picture.
@@ -87,11 +88,7 @@ impl Cascade {
         }
 
         // Of two declarations with the same precedence, the later one must stay behind.
-        let mut by_precedence: BTreeMap<usize, Vec<Declaration>> = BTreeMap::new();
-        for declaration in declarations {
-            by_precedence.entry(declaration.precedence).or_default().push(declaration);
-        }
-        let mut declarations: Vec<Declaration> = by_precedence.into_values().flatten().collect();
+        declarations.compact_sort_by_key(|declaration| declaration.precedence);
 
         let is_root_variable = |it: &mut Declaration| match &it.selector[..] {
             [Compound { tag, classes }] => {
@@ -162,13 +159,8 @@ impl Cascade {
         values: Vec<(&'a str, &'a str)>,
         parent: Option<&'a Scope<'a>>,
     ) -> Scope<'a> {
-        let mut scope = Scope {
-            tag,
-            classes: classes.split(' ').collect(),
-            values,
-            parent,
-            variables: &self.variables,
-        };
+        let classes = classes.split(' ').collect();
+        let mut scope = Scope { tag, classes, values, parent, variables: &self.variables };
         let names = scope.classes.iter().chain([&tag]);
         let candidates: BTreeSet<usize> =
             names.filter_map(|name| self.candidates.get(*name)).flatten().copied().collect();

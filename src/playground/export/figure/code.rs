@@ -1,6 +1,6 @@
 //! The source of a program, as the player's tab *Code* shows it.
 
-use crate::Link;
+use crate::session::packed_program;
 use bivalent_protocols::python;
 use bivalent_wire::link::fragment::unpack;
 use bivalent_wire::link::what_if::WhatIf;
@@ -30,11 +30,9 @@ enum LineRole {
 
 /// Returns the lines of the link's program; none if it has no program.
 pub fn lines(link: &str, what_if: Option<&WhatIf>, language: Language) -> Vec<CodeLine> {
-    let link = Link::read(link).ok().filter(|link| python::is_user_program(&link.scenario));
-    let Some(Link { scenario, .. }) = link else { return Vec::new() };
-    let code = scenario.settings.text_value(&python::CODE);
+    let Some(code) = packed_program(link) else { return Vec::new() };
     let changes = what_if.iter().flat_map(|what_if| &what_if.changes);
-    let excerpt = python::excerpt(code, &changes.map(|(key, _)| key.as_str()).collect::<Vec<_>>());
+    let excerpt = python::excerpt(&code, &changes.map(|(key, _)| key.as_str()).collect::<Vec<_>>());
     let line = |(number, text): (u32, &str)| CodeLine {
         text: text.to_owned(),
         role: if excerpt.marked.contains(&number) {
@@ -45,6 +43,6 @@ pub fn lines(link: &str, what_if: Option<&WhatIf>, language: Language) -> Vec<Co
             LineRole::Folded
         },
     };
-    let source = python::source_in_language(&unpack(code).unwrap_or_default(), language);
+    let source = python::source_in_language(&unpack(&code).unwrap_or_default(), language);
     (1..).zip(source.trim_end().lines()).map(line).collect()
 }

@@ -73,7 +73,7 @@ pub fn record(link: &str, label: &str, language: Language) -> Result<Film, Expor
         messages: Vec::new(),
         off_rule: None,
         bugs: Vec::new(),
-        first: first.first + first.frame_count() as u32 - 1,
+        first: first.last_step(),
         poster: 0,
         looping: false,
         captions: Vec::new(),
@@ -119,7 +119,8 @@ fn open_all(link: &str, label: &str, language: Language) -> Result<Vec<ComparedR
     Ok(runs)
 }
 
-fn in_panel(label: &str) -> impl FnOnce(ExportError) -> FilmError {
+/// Returns the conversion of an error to one that names the panel with this label.
+pub fn in_panel(label: &str) -> impl FnOnce(ExportError) -> FilmError {
     move |why| FilmError::Panel { label: label.to_owned(), why: Box::new(why) }
 }
 

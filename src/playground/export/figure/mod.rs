@@ -23,6 +23,7 @@ mod style;
 mod warnings;
 mod what_if;
 
+pub(super) use comparison::in_panel;
 pub(super) use record::opens_at_start;
 pub use report::render_report;
 pub use source::FigureSource;
@@ -39,7 +40,7 @@ use bivalent_wire::link::fragment::unseal;
 use bivalent_wire::link::what_if::Alternative;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, LocalizedError};
-use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, OffRule, VerdictStatus};
+use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, OffRule, VerdictStatus};
 use serde::Serialize;
 use still::StillKind;
 
@@ -51,6 +52,7 @@ const MAX_STEPS: u32 = 1000;
 const WIDTHS: [u32; 2] = [700, 360];
 
 /// A recorded figure.
+#[derive(Default)]
 pub struct Film {
     /// The name of the figure's files, without extension.
     pub name: String,
@@ -75,26 +77,28 @@ pub struct Film {
     /// True if the only frame has panels with their own verdicts and captions.
     is_comparison: bool,
     /// The sentence below the title.
-    about: Option<String>,
+    pub(crate) about: Option<String>,
     off_rule: Option<OffRule>,
     /// The titles of the injected bugs that `off_rule` does not show.
     bugs: Vec<String>,
     /// The step of the first frame.
-    first: u32,
+    pub(crate) first: u32,
     /// True if the frames are steps of a run, as opposed to hops or operations.
     is_run: bool,
+    /// True if the run replays a trace.
+    is_trace: bool,
     /// The failed property, if the figure names only that.
     at_issue: Option<String>,
     pause: CaptionPause,
     /// The captions, each with the index of its first frame.
-    captions: Vec<(usize, String)>,
+    pub(crate) captions: Vec<(usize, String)>,
     moments: Vec<Moment>,
     /// The picture at each width, the widest first.
     layouts: Vec<Layout>,
     /// The source of the program, if the run has one.
     code: Vec<code::CodeLine>,
     /// The what-ifs, each with its own frames.
-    what_ifs: Vec<(Alternative, Film)>,
+    pub(crate) what_ifs: Vec<(Alternative, Film)>,
 }
 
 /// One frame of a figure.
@@ -259,26 +263,13 @@ impl Film {
         Ok(Self { what_ifs: what_if::record_all(link, &film)?, outgoing, ..film })
     }
 
-    pub(crate) fn what_ifs(&self) -> &[(Alternative, Film)] {
-        &self.what_ifs
+    pub(crate) fn last_step(&self) -> u32 {
+        self.first + self.frame_count() as u32 - 1
     }
 
-    pub(crate) fn first_step(&self) -> u32 {
-        self.first
-    }
-
-    pub(crate) fn about(&self) -> Option<&str> {
-        self.about.as_deref()
-    }
-
-    /// Returns the captions, each with the index of its first frame.
-    pub(crate) fn captions(&self) -> &[(usize, String)] {
-        &self.captions
-    }
-
-    /// Returns the description of each step, and the lines of the program or trace that it ran.
-    pub(crate) fn steps(&self) -> impl Iterator<Item = (&str, Option<(u32, u32)>)> {
-        self.moments.iter().map(|moment| (moment.text.as_str(), moment.lines))
+    /// Returns, for each step, the lines of the program or trace that it ran.
+    pub(crate) fn lines_run(&self) -> impl Iterator<Item = Option<(u32, u32)>> {
+        self.moments.iter().map(|moment| moment.lines)
     }
 
     /// Returns the lines of the program that depend on the settings which this what-if changes.
@@ -362,10 +353,7 @@ impl Film {
     /// Returns the poster for a phone.
     pub fn narrow_poster_file(&self, theme: ColourTheme) -> ExportedFile {
         let svg = still::render(self, self.narrowest(), self.poster, StillKind::Poster, theme);
-        ExportedFile {
-            name: format!("{}.narrow.svg", self.name),
-            ..self.file(ExportFormat::Svg, svg)
-        }
+        ExportedFile::text(format!("{}.narrow.svg", self.name), ExportFormat::Svg, svg)
     }
 
     /// Returns the figure with only its layout for a phone, which its frames then show.
@@ -417,7 +405,6 @@ impl Film {
     pub fn files(&self, theme: ColourTheme, preview: Option<u32>) -> FigureFiles {
         let preview = preview.map_or(self.poster, |step| step.saturating_sub(self.first) as usize);
         let preview = preview.min(self.frame_count() - 1);
-        let step = |index: usize| self.first + index as u32;
         FigureFiles {
             poster: self.poster_file(theme),
             player: self.player_file(),
@@ -425,7 +412,7 @@ impl Film {
             size: still::size(self, &self.layouts[0], StillKind::Poster),
             preview: still::render(self, &self.layouts[0], preview, StillKind::Poster, theme),
             thumbnail: still::render_bare(self, self.most_compact(), preview, theme),
-            steps: (self.first, step(self.poster), step(self.frame_count() - 1)),
+            steps: (self.first, self.first + self.poster as u32, self.last_step()),
             narrow_poster: self.narrow_poster_file(theme),
             heights: page::heights(self),
             captions: self.printed_captions(),
@@ -437,13 +424,8 @@ impl Film {
         }
     }
 
-    fn file(&self, format: ExportFormat, text: String) -> ExportedFile {
-        ExportedFile {
-            name: format!("{}.{}", self.name, format.extension()),
-            media: format.media().to_owned(),
-            content: FileContent::Text(text),
-            remark: None,
-        }
+    pub(super) fn file(&self, format: ExportFormat, text: String) -> ExportedFile {
+        ExportedFile::text(format!("{}.{}", self.name, format.extension()), format, text)
     }
 
     /// Returns the rule that is off, as parts that are struck out or not. It is empty without one.

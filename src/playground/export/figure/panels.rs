@@ -4,7 +4,7 @@ use super::super::film::{StageDelta, SvgNode};
 use super::parts::{flatten, parts};
 use super::still::{self, BOLD_WIDTH};
 use super::{Layout, WIDTHS};
-use bivalent_draw::{Point, SvgElement, text_width, wrap_text};
+use bivalent_draw::{Point, SvgElement, path_element, text_width, wrap_text};
 use bivalent_wire::VerdictStatus;
 
 const WIDTH: f64 = WIDTHS[1] as f64;
@@ -45,8 +45,7 @@ pub fn arrange(panels: &[Panel<'_>], columns: usize) -> Layout {
     for column in 1..columns {
         rules += &format!("M{}.5 0V{bottom}", WIDTH * column as f64);
     }
-    let rules = SvgElement::new("path", "")
-        .with_attribute("d", rules)
+    let rules = path_element("", rules)
         .with_attribute("fill", "none")
         .with_attribute("stroke", "var(--rule)");
     children.push(flatten(rules, &mut nodes));

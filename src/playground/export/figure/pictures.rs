@@ -8,10 +8,10 @@ use bivalent_draw::{
     PhaseOptions, PictureOptions, Point, QuorumPicture, Shape, ShapeTone, Size, Surface,
     SvgElement, describe_replicas, draw_graph, draw_grid, draw_history, draw_log_grid,
     draw_measurements, draw_phases, draw_quorums, draw_route, draw_routing_table, draw_run,
-    draw_skew, round_to_tenths, shapes_element,
+    draw_skew, path_element, shapes_element, text_element,
 };
 use bivalent_history::lab::HistoryEditor;
-use bivalent_wire::link::figure::{Figure, FigureViews, TimeDirection};
+use bivalent_wire::link::figure::{Figure, FigureViews};
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::presentation::ViewKind;
@@ -30,13 +30,8 @@ const CODE_LINE_HEIGHT: u32 = 19;
 /// Records the picture of a figure at one size.
 pub struct Canvas {
     recorder: StageRecorder,
-    size: (u32, u32),
-    deltas: Vec<StageDelta>,
-    targets: Vec<Target>,
-    names_height: u32,
-    time: Option<TimeDirection>,
-    lacks_values: bool,
-    is_cramped: bool,
+    /// The frames so far. Their nodes are still in the recorder.
+    layout: Layout,
     /// The choices for a picture that is drawn anew at each step.
     figure: Figure,
     /// The key of the latest frame, if that is a grid.
@@ -113,7 +108,8 @@ pub fn run_picture(
             let options = PictureOptions { width: canvas.size().width, ..options };
             let picture = draw_run(run, &events, &options);
             canvas.diagram(&picture, first..=run.step);
-            canvas.lacks_values = run.value_bands.is_some() && !picture.dropped_words.is_empty();
+            canvas.layout.lacks_values =
+                run.value_bands.is_some() && !picture.dropped_words.is_empty();
             if run.trace.is_none() {
                 left_out.extend(picture.plan.left_out(&events));
             }
@@ -127,7 +123,7 @@ pub fn run_picture(
         for canvas in &mut canvases {
             let whole =
                 draw_history(&history, &PictureOptions { width: canvas.size().width, ..options });
-            canvas.names_height = whole.names_height as u32;
+            canvas.layout.names_height = whole.names_height as u32;
             messages = Some(whole.messages);
             canvas.figure =
                 Figure { time: Some(whole.time), properties: None, ..options.figure.clone() };
@@ -254,7 +250,7 @@ pub fn draw_step(
                     group(None).translated_to(Point::new((size.width - width) / 2.0, 8.0));
                 if let Some(system) = QuorumSystem::of(run) {
                     let QuorumPicture { element, size } = draw_quorums(system, width, language);
-                    canvas.size.1 = size.height as u32 + 16;
+                    canvas.layout.size.1 = size.height as u32 + 16;
                     picture.children.push(element);
                 }
                 canvas.still(picture);
@@ -288,7 +284,7 @@ pub fn draw_step(
             }
             _ => {
                 let delta = canvas.recorder.record(run, look, process);
-                canvas.deltas.push(delta);
+                canvas.layout.deltas.push(delta);
             }
         }
     }
@@ -307,20 +303,14 @@ impl Canvas {
     pub fn new(size: (u32, u32), language: Language) -> Self {
         Self {
             recorder: StageRecorder::new(size, language),
-            size,
-            deltas: Vec::new(),
-            targets: Vec::new(),
-            names_height: 0,
-            time: None,
-            lacks_values: false,
-            is_cramped: false,
+            layout: Layout { size, ..Layout::default() },
             figure: Figure::default(),
             grid_key: Vec::new(),
         }
     }
 
     pub fn size(&self) -> Size {
-        Size::new(f64::from(self.size.0), f64::from(self.size.1))
+        Size::new(f64::from(self.layout.size.0), f64::from(self.layout.size.1))
     }
 
     /// Returns the key of the latest frame.
@@ -329,7 +319,7 @@ impl Canvas {
     }
 
     pub fn grow_to(&mut self, height: u32) {
-        self.size.1 = self.size.1.max(height);
+        self.layout.size.1 = self.layout.size.1.max(height);
     }
 
     /// Adds a frame in which nothing moves.
@@ -338,25 +328,25 @@ impl Canvas {
     }
 
     pub fn named_still(&mut self, name: &str, picture: SvgElement) {
-        let parts = vec![self.part(0, name, picture)];
-        self.deltas.push(StageDelta { parts, moves: Vec::new() });
+        let parts = vec![(0, name.to_owned(), Some(self.recorder.intern(picture)))];
+        self.layout.deltas.push(StageDelta { parts, moves: Vec::new() });
     }
 
     pub fn repeat_frame(&mut self) {
-        self.deltas.push(StageDelta::default());
+        self.layout.deltas.push(StageDelta::default());
     }
 
     /// Adds a frame for each step, with the shapes that appear and disappear at it.
     fn diagram(&mut self, picture: &DiagramPicture, steps: RangeInclusive<u32>) {
-        self.time = Some(picture.time);
-        self.is_cramped = picture.is_cramped();
-        self.size.1 = picture.size.height as u32;
-        self.names_height = picture.names_height as u32;
-        self.targets = picture.targets.iter().map(shorten).collect();
+        self.layout.time = Some(picture.time);
+        self.layout.is_cramped = picture.is_cramped();
+        self.layout.size.1 = picture.size.height as u32;
+        self.layout.names_height = picture.names_height as u32;
+        self.layout.targets = picture.targets.iter().map(shorten).collect();
         let first = *steps.start();
-        self.deltas = steps.map(|_| StageDelta { parts: Vec::new(), moves: Vec::new() }).collect();
+        self.layout.deltas = steps.map(|_| StageDelta::default()).collect();
         let frame = |step: u32| step.saturating_sub(first) as usize;
-        let count = self.deltas.len();
+        let count = self.layout.deltas.len();
         for (layer, shapes) in picture.layers().into_iter().enumerate() {
             let mut parts: BTreeMap<Appearance, Vec<Shape>> = BTreeMap::new();
             for shape in shapes {
@@ -376,9 +366,9 @@ impl Canvas {
             for (Appearance { from, to, is_event }, shapes) in parts {
                 // film.js recognizes events by their names.
                 let name = if is_event { format!("event-{from}") } else { format!("{from}-{to}") };
-                let part = self.part(layer, &name, shapes_element(&shapes));
-                self.deltas[from].parts.push(part);
-                if let Some(delta) = self.deltas.get_mut(to) {
+                let node = self.recorder.intern(shapes_element(&shapes));
+                self.layout.deltas[from].parts.push((layer, name.clone(), Some(node)));
+                if let Some(delta) = self.layout.deltas.get_mut(to) {
                     delta.parts.push((layer, name, None));
                 }
             }
@@ -396,9 +386,9 @@ impl Canvas {
             let (item, _, _, corners) = shorten(target);
             let is_same =
                 |it: &&mut Target| it.0 == item && it.2 + 1 == run.step && it.3 == corners;
-            match self.targets.iter_mut().rfind(is_same) {
+            match self.layout.targets.iter_mut().rfind(is_same) {
                 Some(known) => known.2 = run.step,
-                None => self.targets.push((item, run.step, run.step, corners)),
+                None => self.layout.targets.push((item, run.step, run.step, corners)),
             }
         }
     }
@@ -409,27 +399,7 @@ impl Canvas {
     }
 
     pub(super) fn finish_without_view(self) -> Layout {
-        Layout {
-            size: self.size,
-            class: "",
-            views: Vec::new(),
-            names_height: self.names_height,
-            nodes: self.recorder.into_nodes(),
-            deltas: self.deltas,
-            targets: self.targets,
-            time: self.time,
-            lacks_values: self.lacks_values,
-            is_cramped: self.is_cramped,
-        }
-    }
-
-    fn part(
-        &mut self,
-        layer: usize,
-        name: &str,
-        element: SvgElement,
-    ) -> (usize, String, Option<usize>) {
-        (layer, name.to_owned(), Some(self.recorder.intern(element)))
+        Layout { nodes: self.recorder.into_nodes(), ..self.layout }
     }
 }
 
@@ -450,16 +420,16 @@ fn draw_code(program: &ProgramView, Size { width, .. }: Size) -> SvgElement {
         let number = hidden + row + 1;
         let top = 4.0 + f64::from(row) * height;
         if (from..=to).contains(&number) {
-            let band =
-                rectangle(Point::new(0.0, top), Size::new(width, height), "var(--highlight)");
+            let band = path_element("", format!("M0 {top}h{width}v{height}H0z"));
+            let band = band.with_attribute("fill", "var(--highlight)");
             listing.push(band.with_attribute("opacity", 0.14));
         }
         let code = line.trim_start();
         let indent = (line.len() - code.len()) as f64 * size * 0.6;
-        let number = label(Point::new(size * 3.0, top + 14.0), number.to_string());
+        let number = text_element("", Point::new(size * 3.0, top + 14.0), number.to_string());
         listing.extend([
             number.with_attribute("text-anchor", "end").with_attribute("fill", "var(--quiet)"),
-            label(Point::new(size * 4.0 + indent, top + 14.0), code.to_owned()),
+            text_element("", Point::new(size * 4.0 + indent, top + 14.0), code.to_owned()),
         ]);
     }
     group(listing)
@@ -470,16 +440,4 @@ fn draw_code(program: &ProgramView, Size { width, .. }: Size) -> SvgElement {
 
 fn group(children: impl IntoIterator<Item = SvgElement>) -> SvgElement {
     SvgElement::new("g", "").with_children(children)
-}
-
-fn label(Point { x, y }: Point, text: String) -> SvgElement {
-    SvgElement::new("text", "")
-        .with_attribute("x", round_to_tenths(x))
-        .with_attribute("y", round_to_tenths(y))
-        .with_text(text)
-}
-
-fn rectangle(Point { x, y }: Point, Size { width, height }: Size, fill: &str) -> SvgElement {
-    let data = format!("M{x} {y}h{width}v{height}H{x}z");
-    SvgElement::new("path", "").with_attribute("d", data).with_attribute("fill", fill)
 }

@@ -1,9 +1,9 @@
 //! Replays a link and records the frames of its figure.
 
-use super::super::{ExportError, MAX_NODES, OutgoingLink, single_line};
+use super::super::{ExportError, MAX_NODES, single_line};
 use super::key::Key;
 use super::pictures::{self, Canvas, Picture};
-use super::{FigureSource, Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS, code};
+use super::{FigureSource, Film, FilmError, MAX_STEPS, Moment, WIDTHS, code};
 use crate::what_if::failure;
 use crate::{Document, OpenError, Session};
 use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring, outline_history};
@@ -18,8 +18,8 @@ use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::property::CLOCK_CONDITION;
 use bivalent_wire::words::{Language, capitalize, clip, concat_spaced};
 use bivalent_wire::{
-    HistoryView, IdentityRc, InjectedBug, NextStep, OffRule, PropertyStatus, RunView, StepNote,
-    Story, VerdictStatus, say,
+    HistoryView, IdentityRc, InjectedBug, NextStep, PropertyStatus, RunView, StepNote, Story,
+    VerdictStatus, say,
 };
 use sha2::{Digest, Sha256};
 
@@ -30,24 +30,6 @@ const MIN_FRAME_MS: u32 = 20;
 /// An overlay network may be advanced this often, by `OVERLAY_BATCH` steps each time.
 const MAX_OVERLAY_BATCHES: u32 = 200;
 const OVERLAY_BATCH: u64 = 100_000;
-
-/// The part of a film that depends on the kind of document.
-struct Recording {
-    /// The identifier of the protocol or overlay network.
-    subject: String,
-    title: String,
-    off_rule: Option<OffRule>,
-    bugs: Vec<InjectedBug>,
-    views: FigureViews,
-    first: u32,
-    captions: Vec<StepNote>,
-    moments: Vec<Moment>,
-    layouts: Vec<Layout>,
-    /// The messages of a diagram in words.
-    messages: Vec<String>,
-    /// The title that a trace has unless its author gives it one; `None` if this is no trace.
-    default_trace_title: Option<String>,
-}
 
 /// Records a link without its what-ifs. The link of a what-if comes with that and its original.
 pub fn record(
@@ -70,24 +52,21 @@ pub fn record(
     // The same figure gets the same file name, however its link is written.
     let readable = document.link(bivalent_wire::link::fragment::LinkEncoding::Readable);
     let digest = Sha256::new().chain_update(&readable).chain_update([language as u8]).finalize();
-    let is_run = matches!(document, Document::Run(_));
-    let mut at_issue = None;
     let mut recording = match &mut document {
         Document::Run(session) => {
             let end = session.shared_end();
             let story =
                 story(session.link().scenario, Some(end), language).map_err(OpenError::from)?;
             figure = story.complete(figure);
+            let mut at_issue = None;
             if figure.properties.is_none() {
                 session.seek(story.end);
                 let inherited = original.and_then(|film| film.at_issue.as_ref());
                 at_issue = property_at_issue(session, inherited, language);
                 figure.properties = at_issue.clone().map(|name| vec![name]);
             }
-            Recording {
-                bugs: story.bugs.clone(),
-                ..record_run(session, &story, &figure, fork, language)?
-            }
+            let run = record_run(session, &story, &figure, fork, language)?;
+            Film { at_issue, bugs: titles(&story.bugs), ..run }
         }
         Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
         Document::History(editor) => {
@@ -103,9 +82,9 @@ pub fn record(
             alternative.withhold_ticks(&mut moment.verdicts);
         }
     }
-    let name = format!("{}-{:02x}{:02x}{:02x}", recording.subject, digest[0], digest[1], digest[2]);
+    let name = format!("{}-{:02x}{:02x}{:02x}", recording.name, digest[0], digest[1], digest[2]);
     let code = code::lines(link, what_if.map(|alternative| &alternative.what_if), language);
-    Ok(Film { name, link: readable, is_run, at_issue, code, ..film(recording, &figure, language) })
+    Ok(Film { name, link: readable, code, ..completed(recording, &figure, language) })
 }
 
 /// True if the link has the field `at=0`, which its scenario cannot tell from a missing one.
@@ -135,70 +114,55 @@ pub fn record_stage(
         left_out: Default::default(),
         messages: Vec::new(),
     };
-    film(replay.record(session, whole, vec![picture], on_step), &figure, language)
+    completed(replay.record(session, whole, vec![picture], on_step), &figure, language)
 }
 
-fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
-    let Recording { subject, title, bugs, views, first, captions, moments, layouts, .. } =
-        recording;
-    let is_trace = recording.default_trace_title.is_some();
-    let is_untitled = is_trace && figure.title == recording.default_trace_title;
-    let last = moments.len() - 1;
+/// Adds to a recording what does not depend on its kind of document: the author's choices and the
+/// descriptions.
+fn completed(recording: Film, figure: &Figure, language: Language) -> Film {
+    let (first, last) = (recording.first, recording.frame_count() - 1);
     let index = |step: u32| step.checked_sub(first).map(|index| index as usize);
     let caption = |note: &StepNote| {
         Some((index(note.step).filter(|index| *index <= last)?, single_line(&note.text)))
     };
     let mut film = Film {
-        name: subject,
-        link: String::new(),
-        outgoing: OutgoingLink::default(),
-        title: single_line(figure.title.as_ref().unwrap_or(&title)),
-        description: String::new(),
-        summary: String::new(),
+        title: single_line(figure.title.as_ref().unwrap_or(&recording.title)),
         messages: recording.messages.iter().map(|message| single_line(message)).collect(),
-        is_untitled,
-        is_comparison: false,
-        views,
         about: figure.about.clone(),
         looping: figure.looping,
         poster: figure.poster.map_or(last, |step| index(step).unwrap_or(0).min(last)),
         language,
-        off_rule: recording.off_rule,
-        bugs: bugs.into_iter().map(|bug| bug.title).collect(),
-        first,
-        is_run: true,
-        at_issue: None,
         pause: figure.pause,
-        captions: captions.iter().filter_map(caption).collect(),
-        moments,
-        layouts,
-        code: Vec::new(),
-        what_ifs: Vec::new(),
+        captions: figure.captions.iter().filter_map(caption).collect(),
+        ..recording
     };
-    film.summary = describe(&film, views);
-    film.description = film.summary.clone();
+    film.summary = describe(&film);
 
     // The reason of a history stands only in its picture.
-    if views.first == ViewKind::History && !film.messages.is_empty() {
+    if film.views.first == ViewKind::History && !film.messages.is_empty() {
         let reason = film.messages.join(language.gap());
         film.summary = [film.summary.as_str(), &reason].join(language.gap());
-        film.description = film.summary.clone();
         film.messages.clear();
     }
+    film.description = film.summary.clone();
 
     // A trace has no verdicts and no outcome, so its messages are all that its poster says.
-    if is_trace && !film.messages.is_empty() {
+    if film.is_trace && !film.messages.is_empty() {
         let messages = film.messages.join(&say!(language, "; ", "；"));
         film.description += &say!(language, " Messages: {messages}.", "消息：{messages}。");
     }
     film
 }
 
+fn titles(bugs: &[InjectedBug]) -> Vec<String> {
+    bugs.iter().map(|bug| bug.title.clone()).collect()
+}
+
 /// Describes the poster in sentences.
-fn describe(film: &Film, views: FigureViews) -> String {
+fn describe(film: &Film) -> String {
     let language = film.language;
     let title = film.title.trim_end_matches(['.', '。']);
-    let view = views.title(language);
+    let view = film.views.title(language);
     let verdicts =
         film.moments[film.poster].verdicts.iter().map(|it| verdict_in_words(it, language));
     let heading = match film.is_untitled {
@@ -256,7 +220,7 @@ fn record_run(
     figure: &Figure,
     fork: Option<u32>,
     language: Language,
-) -> Result<Recording, FilmError> {
+) -> Result<Film, FilmError> {
     session.seek(story.end);
     let (first, _) = range(figure, session.current_step())?;
     let whole = session.view(language);
@@ -345,11 +309,10 @@ impl RecordingPlan<'_> {
         whole: RunView,
         mut pictures: Vec<Picture>,
         on_step: &mut dyn FnMut(&[PropertyStatus]),
-    ) -> Recording {
+    ) -> Film {
         let Self { figure, views, first, language } = self;
         let mut moments = Vec::new();
-        let captions = figure.captions.clone();
-        let has_captions = !captions.is_empty();
+        let captions = &figure.captions;
         let is_narrated = |step: &u32| {
             figure.stops.contains(step) || captions.iter().any(|caption| caption.step == *step)
         };
@@ -381,7 +344,7 @@ impl RecordingPlan<'_> {
 
             // A caption is about more than its last step, so the process of that step does not stand out.
             let is_stop = step == whole.step || figure.poster == Some(step) || is_narrated(&step);
-            let process = event.process.filter(|_| !is_stop || !has_captions);
+            let process = event.process.filter(|_| !is_stop || captions.is_empty());
             for picture in &mut pictures {
                 pictures::draw_step(picture, session, &view, process, language);
             }
@@ -394,18 +357,20 @@ impl RecordingPlan<'_> {
         if figure.comparison.is_none() {
             key.append_to(&mut layouts);
         }
-        Recording {
-            bugs: whole.other_bugs(),
+        Film {
+            bugs: titles(&whole.other_bugs()),
             messages,
-            default_trace_title: whole.trace.is_some().then_some(whole.algorithm),
-            captions,
-            subject: whole.protocol,
+            is_run: true,
+            is_trace: whole.trace.is_some(),
+            is_untitled: whole.trace.is_some() && figure.title == Some(whole.algorithm),
+            name: whole.protocol,
             title: whole.title,
             off_rule: whole.off_rule,
             views,
             first,
             moments,
             layouts,
+            ..Film::default()
         }
     }
 }
@@ -465,10 +430,9 @@ fn record_history(
     whole: &HistoryView,
     figure: &Figure,
     language: Language,
-) -> Result<Recording, FilmError> {
-    if let Some(view) =
-        figure.view.into_iter().chain(figure.second_view).find(|view| *view != ViewKind::History)
-    {
+) -> Result<Film, FilmError> {
+    let mut chosen = figure.view.into_iter().chain(figure.second_view);
+    if let Some(view) = chosen.find(|view| *view != ViewKind::History) {
         return Err(FilmError::View(view));
     }
     let all = whole.properties.iter().chain(&whole.weaker);
@@ -535,21 +499,18 @@ fn record_history(
         }
         moments.push(moment);
     }
-    Ok(Recording {
-        subject: "history".to_owned(),
+    Ok(Film {
+        name: "history".to_owned(),
         title: match is_described {
             true => whole.title.clone(),
             false => say!(language, "A history of operations", "一段操作历史"),
         },
-        off_rule: None,
-        bugs: Vec::new(),
         views: ViewKind::History.into(),
         first,
-        captions: figure.captions.clone(),
         moments,
         layouts: canvases.map(|canvas| canvas.finish(ViewKind::History)).into(),
         messages,
-        default_trace_title: None,
+        ..Film::default()
     })
 }
 
@@ -557,7 +518,7 @@ fn record_overlay(
     overlay: &mut OverlaySession,
     figure: &Figure,
     language: Language,
-) -> Result<Recording, ExportError> {
+) -> Result<Film, ExportError> {
     let other = figure.view.filter(|view| ![ViewKind::Route, ViewKind::Curve].contains(view));
     if let Some(view) = other.or(figure.second_view) {
         return Err(FilmError::View(view).into());
@@ -571,11 +532,9 @@ fn record_overlay(
     }
     let whole = overlay.view(language);
     let outline = overlay.outline();
-    let properties: Vec<PropertyStatus> = whole
-        .properties
-        .iter()
-        .map(|it| property(&it.name, &it.title, it.status, language))
-        .collect();
+    let properties =
+        whole.properties.iter().map(|it| property(&it.name, &it.title, it.status, language));
+    let properties: Vec<PropertyStatus> = properties.collect();
     check_properties(figure, &properties)?;
 
     let usual = if whole.is_measurement() { ViewKind::Curve } else { ViewKind::Route };
@@ -601,18 +560,15 @@ fn record_overlay(
             canvas.still(draw_large_ring(&shown, &outline, canvas.size(), language));
         }
     }
-    Ok(Recording {
-        subject: whole.name,
+    Ok(Film {
+        name: whole.name,
         title: whole.title,
-        off_rule: None,
-        bugs: whole.broken_rules,
+        bugs: titles(&whole.broken_rules),
         views: view.into(),
         first,
-        captions: figure.captions.clone(),
         moments,
         layouts: canvases.map(|canvas| canvas.finish(view)).into(),
-        messages: Vec::new(),
-        default_trace_title: None,
+        ..Film::default()
     })
 }
 

@@ -313,12 +313,9 @@ pub fn draw_verdicts(
 
 /// Returns a line of text that starts at `baseline`. `colour` names a custom property.
 pub fn text_element(baseline: Point, size: f64, colour: &str, text: String) -> SvgElement {
-    SvgElement::new("text", "")
-        .with_attribute("x", round_to_tenths(baseline.x))
-        .with_attribute("y", round_to_tenths(baseline.y))
+    bivalent_draw::text_element("", baseline, text)
         .with_attribute("font-size", size)
         .with_attribute("fill", format!("var(--{colour})"))
-        .with_text(text)
 }
 
 struct Still<'a> {
@@ -481,20 +478,11 @@ impl<'a> Still<'a> {
         self.text(Point::new(x, y + 4.0), 12.0, letter, centred, &Stop::letter(number).to_string());
     }
 
-    fn text(
-        &mut self,
-        Point { x, y }: Point,
-        size: f64,
-        colour: &str,
-        attributes: &str,
-        text: &str,
-    ) {
+    fn text(&mut self, at: Point, size: f64, colour: &str, attributes: &str, text: &str) {
+        let [x, y] = [at.x, at.y].map(round_to_tenths);
+        let (fill, text) = (self.cascade.colour(colour), escape(text));
         self.svg += &format!(
-            "<text x=\"{}\" y=\"{}\" font-size=\"{size}\" fill=\"{}\"{attributes}>{}</text>\n",
-            round_to_tenths(x),
-            round_to_tenths(y),
-            self.cascade.colour(colour),
-            escape(text),
+            "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" fill=\"{fill}\"{attributes}>{text}</text>\n"
         );
     }
 }

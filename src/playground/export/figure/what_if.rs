@@ -11,8 +11,8 @@ pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)
     if is_large && Figure::of_link(link).what_ifs.is_none_or(|all| all.is_empty()) {
         return Ok(Vec::new());
     }
-    let end = original.first + original.frame_count() as u32 - 1;
-    let alternatives = what_if::list(link, end, original.language).map_err(FilmError::WhatIf)?;
+    let (end, language) = (original.last_step(), original.language);
+    let alternatives = what_if::list(link, end, language).map_err(FilmError::WhatIf)?;
     let record = |mut alternative: Alternative| {
         let fork = alternative.what_if.fork;
         // The reader compares the two pictures, so they have the same views and direction of time.
@@ -22,15 +22,12 @@ pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)
             views.set_views(original.views);
             link = format!("{link}&{}", views.fields().concat());
         }
-        let mut film =
-            record::record((&link).into(), original.language, Some((&alternative, original)))?;
+        let record =
+            |link: &str| record::record(link.into(), language, Some((&alternative, original)));
+        let mut film = record(&link)?;
         if let Some(time) = original.layouts[0].time.filter(|it| film.layouts[0].time != Some(*it))
         {
-            let link = format!("{link}&fig-time={}", time.name());
-            let alike =
-                record::record((&link).into(), original.language, Some((&alternative, original)))?
-                    .layouts
-                    .remove(0);
+            let alike = record(&format!("{link}&fig-time={}", time.name()))?.layouts.remove(0);
             // A longer run is compressed to fit across, but its values are the evidence.
             if !alike.lacks_values || time.is_down() {
                 film.layouts[0] = alike;
@@ -49,7 +46,7 @@ pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)
         }
         // The player has no other place for a warning.
         if let Some(warning) = alternative.warnings.first() {
-            alternative.endings[1].text.extend([original.language.gap(), warning.as_str()]);
+            alternative.endings[1].text.extend([language.gap(), warning.as_str()]);
         }
         Ok((alternative, film))
     };

@@ -10,6 +10,7 @@ mod hide;
 mod history;
 mod run;
 
+use super::figure::in_panel;
 use super::{ExportError, FilmError};
 use crate::{Document, LinkError, OpenError};
 use bivalent_wire::link::block::Block;
@@ -64,10 +65,7 @@ pub fn outgoing_link(link: &str, extent: Extent) -> Result<OutgoingLink, ExportE
 
     let mut panel_omits = false;
     for what_if in block.figure.what_ifs.iter_mut().flatten() {
-        panel_omits |= keep_shown_in_panel(what_if).map_err(|why| FilmError::Panel {
-            label: what_if.question.clone(),
-            why: Box::new(why),
-        })?;
+        panel_omits |= keep_shown_in_panel(what_if).map_err(in_panel(&what_if.question))?;
     }
 
     let mut is_same_trace = false;

@@ -25,6 +25,7 @@ use bivalent_history::lab::HistoryEditor;
 use bivalent_wire::link::block::{Block, BlockError, BlockLines};
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::fragment::unseal;
+use bivalent_wire::link::what_if::JudgedFix;
 use bivalent_wire::words::{Language, join_sentences};
 use bivalent_wire::{RunWarning, SearchSummary, StuckCause, say};
 
@@ -70,15 +71,13 @@ pub fn resolve_block(
     if let Finding::Stuck(cause @ StuckCause { deadlock_line: Some(_), .. }) = &finding {
         let SearchSummary { headline, text, .. } =
             SearchSummary::of_stuck_run(Some(cause), language);
-        warnings
-            .push(BlockError { line: 0, message: join_sentences(&[&headline, &text], language) });
+        let message = join_sentences(&[&headline, &text], language);
+        warnings.push(BlockError { line: 0, message });
     }
     if let Finding::NoFailure(result) = finding {
         let subject = say!(language, "There is no counterexample to show.", "没有可以展示的反例。");
-        let message = join_sentences(
-            &[&subject, &result.headline, &result.bounds, &result.unreached],
-            language,
-        );
+        let JudgedFix { headline, bounds, unreached, .. } = *result;
+        let message = join_sentences(&[&subject, &headline, &bounds, &unreached], language);
         warnings.push(BlockError { line: 0, message });
     }
     let lines = resolver.source.locate_all(&resolver.lines);

@@ -1,5 +1,6 @@
 //! The program of a block, and the places of its errors.
 
+use crate::session::packed_program;
 use crate::{Link, Session};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_protocols::python;
@@ -89,10 +90,8 @@ pub fn link_warnings(
     of_runs: &[DiagnosticView],
     language: Language,
 ) -> Vec<BlockError> {
-    let link = Link::read(link).ok().filter(|link| python::is_user_program(&link.scenario));
-    let Some(link) = link else { return Vec::new() };
-    let warnings =
-        python::compile_warnings(link.scenario.settings.text_value(&python::CODE), language);
+    let Some(code) = packed_program(link) else { return Vec::new() };
+    let warnings = python::compile_warnings(&code, language);
     let locate = |DiagnosticView { line: number, text, .. }| BlockError {
         line,
         message: say!(

@@ -5,8 +5,9 @@ use super::program::{Program, link_warnings};
 use super::source::Source;
 use crate::notation::shortened;
 use crate::parts::HISTORIES;
+use crate::session::packed_program;
 use crate::what_if::{FailureSearch, FixError, OnProgress, SearchEnd, failure, search_for_failure};
-use crate::{Document, Link, LinkError, OpenError, Session};
+use crate::{Document, LinkError, OpenError, Session};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{ScenarioError, SettingError};
 use bivalent_history::lab;
@@ -69,8 +70,9 @@ pub struct Resolver {
     pub is_exhausted: bool,
     /// The steps of the figure, once its captions have been placed.
     pub steps: Option<Steps>,
+    /// The language of errors and warnings.
+    pub language: Language,
     pending: Pending,
-    language: Language,
     warnings: Vec<BlockError>,
 }
 
@@ -99,7 +101,7 @@ impl Resolver {
         let program = pending.program.take().map(|it| Program::read(it, read_file));
         Ok(Self {
             program: program.transpose().map_err(locate)?,
-            figure_language: language_of(&block, language),
+            figure_language: block.language_or(language),
             is_lenient: false,
             runtime_error: None,
             run_warnings: Vec::new(),
@@ -260,8 +262,7 @@ impl Resolver {
 
     /// Adds the warnings that the run of a program in a link meets. Its errors are reported later.
     fn add_warnings_of_packed_program(&mut self) {
-        let link = Link::read(&self.block.link());
-        if link.is_ok_and(|link| python::is_user_program(&link.scenario))
+        if packed_program(&self.block.link()).is_some()
             && let Ok(run) = open_at_end(&mut self.block.clone(), self.language)
         {
             self.run_warnings.extend(run.run_warnings(self.language));
@@ -372,14 +373,6 @@ fn history_of(block: &Block, language: Language) -> Option<HistoryView> {
     LinkFragment::read(&link).ok().filter(|fragment| fragment.name() == lab::NAME)?;
     let Document::History(editor) = Document::open(&link).ok()? else { return None };
     Some(HISTORIES.require(&editor).view(language))
-}
-
-fn language_of(block: &Block, default: Language) -> Language {
-    match block.attribute("lang") {
-        Some("en") => Language::English,
-        Some(_) => Language::Chinese,
-        None => default,
-    }
 }
 
 /// Makes the link readable, because a packed one has another syntax for interventions.

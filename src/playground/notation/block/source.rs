@@ -35,13 +35,8 @@ impl Source {
         if let Some((number, link)) = editor_link(text) {
             let error = |message| BlockError { line: number, message };
             let linked = link.map_err(|why| error(why.explain(language)))?.text;
-            let linked = linked.ok_or_else(|| {
-                error(say!(
-                    language,
-                    "this link has no text: copy it again with Share",
-                    "这个链接不含文本：请用“分享”重新复制"
-                ))
-            })?;
+            let linked =
+                linked.ok_or_else(|| error(EditorLink::NO_TEXT.say(language).to_owned()))?;
             body.remove(number - 1);
             (before, body) = (body, lines_of(&linked, Some(number)));
         }

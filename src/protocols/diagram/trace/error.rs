@@ -1,8 +1,9 @@
 //! The errors in a trace.
 
 use bivalent_engine::run::{SettingError, TextError};
+use bivalent_wire::notation::with_line;
+use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase, clip};
-use bivalent_wire::{phrase, say};
 
 /// An error in a diagram or a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,11 +44,7 @@ impl TraceError {
 
     /// Returns the message with its line.
     pub fn explain(&self, language: Language) -> String {
-        let reason = self.reason(language);
-        match self.line {
-            Some(line) => say!(language, "line {line}: {reason}", "第 {line} 行：{reason}"),
-            None => reason,
-        }
+        with_line(self.line, self.reason(language), language)
     }
 }
 

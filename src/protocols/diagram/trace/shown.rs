@@ -80,7 +80,6 @@ struct Rewriter<'a> {
     /// The `create` and `destroy` statements, each of which precedes the arrow that it belongs to.
     lifeline_ends: BTreeMap<ArrowPlace, Vec<SectionKind>>,
     numbering: Numbering,
-    time: u64,
     open_blocks: usize,
 }
 
@@ -122,7 +121,6 @@ impl<'a> Rewriter<'a> {
             numbers: BTreeMap::new(),
             lifeline_ends,
             numbering: Numbering::default(),
-            time: 0,
             open_blocks: 0,
         };
         // Mermaid refuses to create a participant that has been declared.
@@ -168,9 +166,7 @@ impl<'a> Rewriter<'a> {
         if !step.is_continuation {
             self.writer.end_event();
         }
-        if std::mem::replace(&mut self.time, step.time) != step.time {
-            self.writer.directive("at", &format!("{}.{:03}", step.time / 1000, step.time % 1000));
-        }
+        self.writer.set_time(step.time);
         self.end_lifelines((number, None));
 
         let p = step.process.map_or(0, |p| p.0);

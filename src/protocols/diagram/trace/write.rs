@@ -16,6 +16,8 @@ pub struct TraceWriter {
     current: Option<u32>,
     /// The message to another process that the last line delays.
     delayed: Option<usize>,
+    /// The time of the latest event, in microseconds.
+    time: u64,
 }
 
 impl TraceWriter {
@@ -42,7 +44,7 @@ impl TraceWriter {
         };
         let mut lines = vec!["sequenceDiagram".to_owned()];
         lines.extend((!title.is_empty()).then(|| format!("title {}", escape(title))));
-        Self { lines, ids, current: None, delayed: None }
+        Self { lines, ids, current: None, delayed: None, time: 0 }
     }
 
     pub(super) fn id(&self, p: u32) -> &str {
@@ -80,6 +82,13 @@ impl TraceWriter {
 
     pub fn directive(&mut self, name: &str, argument: &str) {
         self.line(format!("%% @{name} {}", escape(argument)).trim_end().to_owned());
+    }
+
+    /// Sets the time of the following events, in microseconds.
+    pub fn set_time(&mut self, time: u64) {
+        if std::mem::replace(&mut self.time, time) != time {
+            self.directive("at", &format!("{}.{:03}", time / 1000, time % 1000));
+        }
     }
 
     pub(super) fn continue_at(&mut self, p: u32) {

@@ -86,10 +86,7 @@ impl<'a> FixComment<'a> {
         let (key, label) = comment.split_once([':', '：'])?;
         let is_fix = key.trim().eq_ignore_ascii_case("fix") || key.trim() == "修复";
         let label = if label.trim().is_empty() { setting } else { label.trim() };
-        (is_fix && !setting.starts_with('#')).then_some(Self {
-            setting,
-            value: value.trim(),
-            label,
-        })
+        let fix = Self { setting, value: value.trim(), label };
+        (is_fix && !setting.starts_with('#')).then_some(fix)
     }
 }

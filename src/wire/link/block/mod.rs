@@ -31,8 +31,8 @@ pub use write::{fenced, what_if_lines};
 
 use crate::link::figure::Figure;
 use crate::link::fragment::{self, LinkEncoding, LinkFragment};
-use crate::without_question;
 use crate::words::{Language, LocalizedError};
+use crate::{ColourTheme, without_question};
 
 /// The key and the value of the line with which steps without a written caption keep their
 /// generated one.
@@ -184,6 +184,24 @@ impl Block {
     /// Returns the value of an attribute.
     pub fn attribute(&self, name: &str) -> Option<&str> {
         self.attributes.iter().find(|it| it.0 == name).map(|it| it.1.as_str())
+    }
+
+    /// Returns the theme that the block names, or else `default`.
+    pub fn theme_or(&self, default: ColourTheme) -> ColourTheme {
+        match self.attribute("theme") {
+            Some("dark") => ColourTheme::Dark,
+            Some("light") => ColourTheme::Light,
+            _ => default,
+        }
+    }
+
+    /// Returns the language that the block names, or else `default`.
+    pub fn language_or(&self, default: Language) -> Language {
+        match self.attribute("lang") {
+            Some("en") => Language::English,
+            Some(_) => Language::Chinese,
+            None => default,
+        }
     }
 
     fn fragment(&self, fields: &[String]) -> String {

@@ -434,9 +434,9 @@ impl Line<'_> {
 
     /// Returns the key and the value.
     fn item(&self) -> Result<(String, &str), BlockError> {
-        let item = self.text.split_once([':', '：']);
+        let item = key_and_value(self.text);
         let (key, value) = item.ok_or_else(|| self.error(NO_ITEM.say(self.language).to_owned()))?;
-        Ok((key.trim().to_owned(), value.trim()))
+        Ok((key.to_owned(), value))
     }
 
     /// Records that the line sets `key`, which no earlier line may have set.

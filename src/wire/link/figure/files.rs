@@ -1,7 +1,7 @@
 //! The files that are published for a figure.
 
 use crate::words::Language;
-use crate::{ExportedFile, say};
+use crate::{ExportFormat, ExportedFile, FileContent, say};
 use serde::{Deserialize, Serialize};
 
 /// The files that an author publishes for a figure.
@@ -54,22 +54,30 @@ pub struct OfferedComparison {
     pub link: String,
 }
 
-/// The properties of an exported GIF that its author may need to know.
-pub struct GifSummary {
+/// An exported GIF, with the properties that its author may need to know.
+pub struct EncodedGif {
+    pub bytes: Vec<u8>,
     /// The characters that the font lacks.
     pub missing: String,
     pub frames: usize,
-    pub bytes: usize,
     /// The number of steps that have no frame of their own.
     pub merged: usize,
     pub exceeds_limits: bool,
 }
 
-impl GifSummary {
+impl EncodedGif {
+    /// Returns the file, which is named after the animated SVG that it was made from.
+    pub fn into_file(self, svg_name: &str, language: Language) -> ExportedFile {
+        let name = svg_name.replace(ExportFormat::AnimatedSvg.extension(), "gif");
+        let remark = self.remark(language);
+        let content = FileContent::Bytes(self.bytes);
+        ExportedFile { name, media: "image/gif".to_owned(), content, remark }
+    }
+
     /// Returns the remark that is shown with the file, if it needs one.
-    pub fn remark(&self, language: Language) -> Option<String> {
+    fn remark(&self, language: Language) -> Option<String> {
         let Self { missing, frames, bytes, merged, exceeds_limits } = self;
-        let size = format!("{}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10);
+        let size = format!("{}.{} MB", bytes.len() / 1_000_000, bytes.len() / 100_000 % 10);
         let mut remarks = Vec::new();
         if *exceeds_limits {
             remarks.push(say!(

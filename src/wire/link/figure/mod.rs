@@ -8,7 +8,7 @@ mod views;
 
 pub use fields::{FigureError, format_list, may_exceed_figure, parse_list};
 pub(crate) use fields::{decode, encode, parse_number};
-pub use files::{FigureFiles, GifSummary, OfferedComparison};
+pub use files::{EncodedGif, FigureFiles, OfferedComparison};
 pub use views::FigureViews;
 
 use crate::link::what_if::WhatIf;
@@ -203,9 +203,8 @@ impl Figure {
 
     /// True if the figure shows the property with this identifier.
     pub fn shows(&self, property: &str) -> bool {
-        self.properties
-            .as_ref()
-            .is_none_or(|shown| shown.iter().any(|name| crate::property::is_named(property, name)))
+        let is_named = |name: &String| crate::property::is_named(property, name);
+        self.properties.as_ref().is_none_or(|shown| shown.iter().any(is_named))
     }
 
     /// Returns the author's name for a process or client.

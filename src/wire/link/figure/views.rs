@@ -81,7 +81,7 @@ impl ViewKind {
 }
 
 /// The one or two pictures of a figure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FigureViews {
     pub first: ViewKind,
     pub second: Option<ViewKind>,

@@ -51,11 +51,8 @@ impl ComparedEnding {
 
 impl Ending {
     pub fn of_run(run: &RunView, figure: &Figure, language: Language) -> Self {
-        let guarantees = run
-            .properties
-            .iter()
-            .filter(|it| !is_assumption(&it.name) && figure.shows(&it.name))
-            .cloned();
+        let is_compared = |it: &&PropertyStatus| !is_assumption(&it.name) && figure.shows(&it.name);
+        let guarantees = run.properties.iter().filter(is_compared).cloned();
         let shown = figure.properties.as_ref().unwrap_or(&run.main_properties);
         let outcome = run.outcome.as_ref().filter(|outcome| outcome.is_shown_at(run.step));
         let summary = outcome

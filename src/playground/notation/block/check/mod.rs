@@ -7,10 +7,9 @@ mod tracks;
 use super::convert::to_block;
 use super::resolver::{Finding, Resolver};
 use super::{block_diagnostics, locate_figure_error, located_figure_warnings, without_files};
-use crate::Link;
 use crate::export::{FigureSource, Film};
+use crate::session::packed_program;
 use crate::what_if::{Effort, FixError, OnProgress, judge, with_what_ifs};
-use bivalent_protocols::python;
 use bivalent_wire::link::block::BlockError;
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::fragment::{unpack, unseal};
@@ -22,7 +21,6 @@ use bivalent_wire::{ColourTheme, DiagnosticView};
 /// A check that has a stage left.
 pub struct TextChecker {
     resolver: Resolver,
-    language: Language,
     /// The part of the answer that is known before the search.
     compiled: TextCheck,
     /// The origin of the run, once it has been found.
@@ -61,7 +59,7 @@ impl TextChecker {
         let compiled = TextCheck {
             converted,
             header: resolver.source.header.clone(),
-            program: source_in(&start.link()),
+            program: packed_program(&start.link()).and_then(|code| unpack(&code).ok()),
             start: Some(start.link()),
             warnings: diagnostics(resolver.program_warnings()),
             has_more: true,
@@ -69,7 +67,6 @@ impl TextChecker {
         };
         let checker = Self {
             resolver,
-            language,
             compiled: compiled.clone(),
             finding: None,
             judged: Vec::new(),
@@ -86,7 +83,7 @@ impl TextChecker {
             self.search_next_fix(on_progress)
         };
         stage.and_then(|()| self.record()).unwrap_or_else(|error| {
-            status::with_errors(self.compiled.clone(), vec![error], self.language)
+            status::with_errors(self.compiled.clone(), vec![error], self.resolver.language)
         })
     }
 
@@ -126,21 +123,20 @@ impl TextChecker {
         let what_if =
             block.figure.what_ifs.iter().flatten().nth(index).cloned().unwrap_or_default();
         let question = Some(what_if.question.clone());
-        judge(&block.link(), what_if, effort, on_progress, self.language)
+        judge(&block.link(), what_if, effort, on_progress, self.resolver.language)
             .map_err(|message| self.resolver.locate_fix(FixError { question, message }))
     }
 
     /// Records the figure with the results so far.
     fn record(&self) -> Result<TextCheck, BlockError> {
-        let (resolver, language) = (&self.resolver, self.language);
+        let (resolver, language) = (&self.resolver, self.resolver.language);
         let Resolver { block, lines, source, .. } = resolver;
         let link = with_what_ifs(&block.link(), &self.judged, language)
             .map_err(|message| resolver.locate_fix(FixError { question: None, message }))?;
         let figure = FigureSource { link: &link, file: source.history_file.as_deref() };
         let film = Film::record_judged(figure, resolver.figure_language)
             .map_err(|error| source.locate(locate_figure_error(block, lines, &error, language)))?;
-        let is_dark = block.attribute("theme") == Some("dark");
-        let theme = if is_dark { ColourTheme::Dark } else { ColourTheme::Light };
+        let theme = block.theme_or(ColourTheme::Light);
         let files = film.files(theme, None);
 
         let has_more = !self.unsearched.is_empty();
@@ -160,14 +156,8 @@ impl TextChecker {
             has_more,
             ..self.compiled.clone()
         };
-        Ok(status::with_result(check, resolver, self.finding.as_ref(), language))
+        Ok(status::with_result(check, resolver, self.finding.as_ref()))
     }
-}
-
-/// Returns the program that a link runs.
-fn source_in(link: &str) -> Option<String> {
-    let link = Link::read(link).ok().filter(|link| python::is_user_program(&link.scenario))?;
-    unpack(link.scenario.settings.text_value(&python::CODE)).ok()
 }
 
 /// Converts messages for the editor, which shows those about the whole text below its first line.

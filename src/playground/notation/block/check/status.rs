@@ -58,32 +58,27 @@ pub fn of_empty_text(language: Language) -> TextCheck {
 }
 
 /// Completes a check that has a figure.
-pub fn with_result(
-    check: TextCheck,
-    resolver: &Resolver,
-    finding: Option<&Finding>,
-    language: Language,
-) -> TextCheck {
+pub fn with_result(check: TextCheck, resolver: &Resolver, finding: Option<&Finding>) -> TextCheck {
+    let language = resolver.language;
     if let Some(error) = &resolver.runtime_error {
         let detail = say!(language, "The figure shows how it happens.", "图中是出错的经过。");
         return TextCheck { detail, ..with_errors(check, vec![error.clone()], language) };
     }
     let Some(figure) = &check.figure else { return check };
     let fixes = of_fixes(&figure.files.what_ifs, language).filter(|_| !check.has_more);
+    let fixes = fixes.unwrap_or_default();
 
     let status = match (finding, open_at_its_step(&figure.tracks[0].link)) {
-        (Some(Finding::Stuck(cause)), _) => {
-            of_stuck_run(cause, &fixes.unwrap_or_default(), resolver, language)
-        }
+        (Some(Finding::Stuck(cause)), _) => of_stuck_run(cause, &fixes, resolver),
         (Some(Finding::NoFailure(result)), Some(run)) => {
-            let status = of_search(result, &run, resolver, language);
-            let detail = join_sentences(&[&status.detail, &fixes.unwrap_or_default()], language);
+            let status = of_search(result, &run, resolver);
+            let detail = join_sentences(&[&status.detail, &fixes], language);
             Status { detail, ..status }
         }
         (_, Some(mut run)) => {
             let is_failure = matches!(finding, Some(Finding::Failure));
             let status = of_run(&mut run, is_failure, fixes, language);
-            qualify_counterexample(status, &run, resolver, language)
+            qualify_counterexample(status, &run, resolver)
         }
         // Histories and large overlay networks are no runs.
         (_, None) => {
@@ -129,12 +124,8 @@ fn open_at_its_step(link: &str) -> Option<Box<Session>> {
 }
 
 /// Describes a stuck run. A deadlock gets its line in the text, unless the program is packed in a link.
-fn of_stuck_run(
-    cause: &StuckCause,
-    fixes: &str,
-    resolver: &Resolver,
-    language: Language,
-) -> Status {
+fn of_stuck_run(cause: &StuckCause, fixes: &str, resolver: &Resolver) -> Status {
+    let language = resolver.language;
     let SearchSummary { headline, text, .. } = SearchSummary::of_stuck_run(Some(cause), language);
     let line = cause.deadlock_line.and_then(|line| line_in_text(resolver, line));
     let detail = match line {
@@ -150,7 +141,8 @@ fn of_stuck_run(
 }
 
 /// Describes a search that has no run to show.
-fn of_search(result: &JudgedFix, run: &Session, resolver: &Resolver, language: Language) -> Status {
+fn of_search(result: &JudgedFix, run: &Session, resolver: &Resolver) -> Status {
+    let language = resolver.language;
     let JudgedFix { status, headline, text, tick, unreached, .. } = result.clone();
     if let Some((claim, condition)) = tick {
         let detail = join_sentences(&[&condition, &unreached], language);
@@ -158,7 +150,7 @@ fn of_search(result: &JudgedFix, run: &Session, resolver: &Resolver, language: L
     }
     if status == VerdictStatus::Violated {
         let status = Status::new(CheckResult::Counterexample, headline, text);
-        return qualify_counterexample(status, run, resolver, language);
+        return qualify_counterexample(status, run, resolver);
     }
 
     let line = run.difference_line().or(resolver.run_warnings.first().map(|it| it.line));
@@ -175,12 +167,8 @@ fn of_search(result: &JudgedFix, run: &Session, resolver: &Resolver, language: L
 
 /// Adds to a counterexample the lines that may be its real cause: an error in a goal, and a
 /// warning such as a difference from Python.
-fn qualify_counterexample(
-    mut status: Status,
-    run: &Session,
-    resolver: &Resolver,
-    language: Language,
-) -> Status {
+fn qualify_counterexample(mut status: Status, run: &Session, resolver: &Resolver) -> Status {
+    let language = resolver.language;
     if status.result != CheckResult::Counterexample {
         return status;
     }
@@ -211,12 +199,7 @@ fn qualify_counterexample(
     status
 }
 
-fn of_run(
-    run: &mut Session,
-    is_failure: bool,
-    fixes: Option<String>,
-    language: Language,
-) -> Status {
+fn of_run(run: &mut Session, is_failure: bool, fixes: String, language: Language) -> Status {
     let view = run.view_without_outcome(language);
     let steps = view.step;
     if let Some(trace) = view.trace {
@@ -254,9 +237,8 @@ fn of_run(
             1 => say!(language, "Counterexample in 1 step.", "找到一个 1 步的反例。"),
             _ => say!(language, "Counterexample in {steps} steps.", "找到一个 {steps} 步的反例。"),
         };
-        let timing = run.driver().timing_cause().map(|it| it.describe(language));
-        let detail = [timing, fixes].map(Option::unwrap_or_default);
-        let detail = join_sentences(&[&detail[0], &detail[1]], language);
+        let timing = run.driver().timing_cause().map_or_default(|it| it.describe(language));
+        let detail = join_sentences(&[&timing, &fixes], language);
         return Status::new(CheckResult::Counterexample, headline, detail);
     }
 
@@ -282,7 +264,7 @@ fn of_run(
         "To search for a failure, add the line `run: counterexample`.",
         "要搜索反例，请加一行 `run: counterexample`。"
     );
-    Status::new(CheckResult::Shown, headline, fixes.unwrap_or(advice))
+    Status::new(CheckResult::Shown, headline, if fixes.is_empty() { advice } else { fixes })
 }
 
 /// Counts the fixes that work, if there are fixes.

@@ -22,7 +22,7 @@ pub fn of_figure(
         steps: steps(film, key.is_none(), resolver),
         generated: Vec::new(),
         marked: film.marked_lines().filter_map(|line| line_in_text(resolver, line)).collect(),
-        first: film.first_step(),
+        first: film.first,
         poster: film.poster_file(theme),
         key,
         link,
@@ -31,14 +31,14 @@ pub fn of_figure(
     original.generated = generated_lines(film, &original.steps, resolver);
 
     let mut tracks = vec![original];
-    for (alternative, film) in film.what_ifs() {
+    for (alternative, film) in &film.what_ifs {
         let is_free = |key: &String| tracks.iter().all(|it| it.key.as_ref() != Some(key));
         let key =
             alternative.what_if.settings_name().filter(is_free).unwrap_or(tracks.len().to_string());
         let mut what_if = track(film, Some(key), alternative.link.clone());
         if Figure::of_link(&alternative.link).captions.is_empty() {
             // Earlier captions are the original's, and one at the end would replace the comparison.
-            let own = alternative.what_if.fork + 1..last_step(film);
+            let own = alternative.what_if.fork + 1..film.last_step();
             what_if.generated = caption_lines(film, &what_if.steps, own);
         }
         tracks.push(what_if);
@@ -50,22 +50,22 @@ pub fn of_figure(
 fn generated_lines(film: &Film, steps: &[CheckedStep], resolver: &Resolver) -> Vec<String> {
     let block = &resolver.block;
     let written = &block.figure;
-    if !written.captions.is_empty() || film.captions().is_empty() {
+    if !written.captions.is_empty() || film.captions.is_empty() {
         return Vec::new();
     }
 
     let mut lines = Vec::new();
-    if let Some(about) = film.about().filter(|_| written.about.is_none()) {
+    if let Some(about) = film.about.as_ref().filter(|_| written.about.is_none()) {
         lines.push(line("about", about));
     }
 
     // Captions move an end that is left open. That of a trace must follow its text.
-    let end = last_step(film);
+    let end = film.last_step();
     if written.to.or(block.at()).is_none() && block.trace.is_none() {
         lines.push(line("to", &end.to_string()));
     }
 
-    let poster = film.first_step() + film.poster as u32;
+    let poster = film.first + film.poster as u32;
     if written.poster.is_none() && poster != end {
         lines.push(line("poster", &poster.to_string()));
     }
@@ -80,8 +80,8 @@ fn generated_lines(film: &Film, steps: &[CheckedStep], resolver: &Resolver) -> V
 
 /// Returns a line for each caption whose step is in `range`.
 fn caption_lines(film: &Film, steps: &[CheckedStep], range: Range<u32>) -> Vec<String> {
-    let is_in_range = |frame: usize| range.contains(&(film.first_step() + frame as u32));
-    let captions = film.captions().iter().filter(|(frame, _)| is_in_range(*frame));
+    let is_in_range = |frame: usize| range.contains(&(film.first + frame as u32));
+    let captions = film.captions.iter().filter(|(frame, _)| is_in_range(*frame));
     captions.map(|(frame, text)| line(&steps[*frame].name, text)).collect()
 }
 
@@ -90,14 +90,10 @@ fn line(key: &str, text: &str) -> String {
     format!("{key}: {}", shortened(text, MAX_CAPTION_CHARS - 1))
 }
 
-fn last_step(film: &Film) -> u32 {
-    film.first_step() + film.frame_count() as u32 - 1
-}
-
 fn link_at_end(film: &Film, link: &str, resolver: &Resolver) -> String {
     let Ok(mut document) = Document::open(link) else { return link.to_owned() };
     if let Ok(run) = document.run(resolver.figure_language) {
-        run.seek(last_step(film));
+        run.seek(film.last_step());
     }
     document.link(LinkEncoding::Readable)
 }
@@ -119,12 +115,10 @@ fn steps(film: &Film, is_original: bool, resolver: &Resolver) -> Vec<CheckedStep
         let lines = lines.and_then(|(first, last)| {
             line_in_text(resolver, first).zip(line_in_text(resolver, last))
         });
-        CheckedStep {
-            lines,
-            name: if number == last_step(film) { "end".to_owned() } else { words },
-        }
+        let name = if number == film.last_step() { "end".to_owned() } else { words };
+        CheckedStep { lines, name }
     };
-    (film.first_step()..).zip(film.steps().map(|(_, lines)| lines)).map(step).collect()
+    (film.first..).zip(film.lines_run()).map(step).collect()
 }
 
 /// Returns the author's line for a line of the program or trace, unless that is packed in a link.

@@ -199,9 +199,8 @@ impl<'a> Builder<'a> {
             self.trace.participant_types.push(String::new());
             self.participants.len() - 1
         });
-        Some(ProcessId(index as u32))
-            .filter(|p| p.0 < MAX_PROCESSES)
-            .ok_or_else(TraceError::too_large)
+        let p = ProcessId(index as u32);
+        if p.0 < MAX_PROCESSES { Ok(p) } else { Err(TraceError::too_large()) }
     }
 
     fn is_down(&self, p: ProcessId) -> bool {
@@ -297,10 +296,8 @@ impl<'a> Builder<'a> {
         let text = plain_text(arrow.text);
         let (kind, line, is_crossed) = (self.count_kind(&text), self.line, arrow.is_crossed);
         let sent = step as u32 + 1;
-        self.trace.messages.insert(
-            id,
-            TraceMessage { to, text, kind, style, sent, line, is_crossed, delay: None },
-        );
+        let message = TraceMessage { to, text, kind, style, sent, line, is_crossed, delay: None };
+        self.trace.messages.insert(id, message);
         Ok(id)
     }
 
@@ -383,10 +380,9 @@ impl<'a> Builder<'a> {
         if self.delayed.insert(name, id).is_some() {
             return Err(TraceError::new(NAME_IN_USE, name));
         }
-        self.trace
-            .messages
-            .entry(id)
-            .and_modify(|it| it.delay = Some((name.to_owned(), self.line)));
+        if let Some(message) = self.trace.messages.get_mut(&id) {
+            message.delay = Some((name.to_owned(), self.line));
+        }
         if let Some(step) = self.participants[id.from.0 as usize].latest {
             self.trace.steps[step].last_line = self.line;
         }
