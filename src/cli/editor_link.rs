@@ -2,11 +2,11 @@
 
 use super::program::{BlockRun, link_of_text};
 use bivalent_playground::{Document, to_block};
+use bivalent_wire::EditorLink;
 use bivalent_wire::link::figure::Figure;
 use bivalent_wire::link::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::link::what_if::WhatIf;
 use bivalent_wire::words::{Language, LocalizedError};
-use bivalent_wire::{EditorLink, say};
 use std::error::Error;
 
 /// Returns the link of the run that the editor shows for `link`, or `None` if `link` does not open
@@ -19,13 +19,7 @@ pub fn resolve(
 ) -> Result<Option<String>, Box<dyn Error>> {
     let Some(shared) = EditorLink::read(link) else { return Ok(None) };
     let EditorLink { text, fix } = shared.map_err(|error| error.explain(language))?;
-    let text = text.ok_or_else(|| {
-        say!(
-            language,
-            "this link has no text: copy it again with Share",
-            "这个链接不含文本：请用“分享”重新复制"
-        )
-    })?;
+    let text = text.ok_or(EditorLink::NO_TEXT.say(language))?;
     let text = to_block(&text, language).unwrap_or(text);
 
     let Some(key) = fix else { return link_of_text(&text, run, warns, language).map(Some) };

@@ -111,17 +111,15 @@ fn interventions(link: &Link, session: &mut Session, language: Language) -> Stri
         return say!(language, "interventions: none\n", "干预：无\n");
     };
     session.seek(last.step.max(link.scenario.at));
-    let describe = |step: u32| {
-        let event = session.events(step, step + 1, language).events.into_iter().next();
-        event.map_or_else(
-            || say!(language, "the run ends before this step", "运行在此之前结束"),
-            |it| it.text,
-        )
-    };
-    let rows: Vec<Vec<String>> = interventions
-        .iter()
-        .map(|intervention| vec![intervention.to_string(), describe(intervention.step)])
-        .collect();
+    let mut rows = Vec::new();
+    for intervention in interventions {
+        let step = intervention.step;
+        let text = match session.events(step, step + 1, language).events.into_iter().next() {
+            Some(event) => event.text,
+            None => say!(language, "the run ends before this step", "运行在此之前结束"),
+        };
+        rows.push(vec![intervention.to_string(), text]);
+    }
     let text = say!(language, "interventions, by step:\n", "干预（按步）：\n");
     text + &text::align_columns(2, &rows)
 }

@@ -168,14 +168,8 @@ pub fn link_of_text(
 
 impl ProgramText {
     fn of_file(path: &Path, source: &str, block: Option<BlockText>) -> Self {
-        let name = path.display().to_string();
-        Self {
-            name,
-            path: Some(path.to_owned()),
-            source: source.to_owned(),
-            block,
-            history_file: None,
-        }
+        let (name, path) = (path.display().to_string(), Some(path.to_owned()));
+        Self { name, path, source: source.to_owned(), block, history_file: None }
     }
 
     fn check_python(self, language: Language) -> Result<Checked, Box<dyn Error>> {
@@ -183,12 +177,8 @@ impl ProgramText {
         let errors = compile_errors(source, language);
         if errors.is_empty() {
             let link = link_of(scenario_of(source).map_err(|error| error.explain(language))?);
-            return Ok(Checked {
-                link,
-                errors,
-                warnings: self.warnings(&[], language),
-                program: self,
-            });
+            let warnings = self.warnings(&[], language);
+            return Ok(Checked { program: self, link, errors, warnings });
         }
 
         // An invalid program may look like another file format, but those formats contain no `def`.

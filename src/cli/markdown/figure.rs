@@ -1,7 +1,7 @@
 //! Makes the files of one block, and traces an error back to its line.
 
 use super::folder::{Entry, Output};
-use super::{Arguments, Format, program_file};
+use super::{Format, Options, program_file};
 use crate::export::gif;
 use crate::replaced::hash;
 use bivalent_playground::export::{
@@ -37,10 +37,10 @@ pub struct Recorded {
 impl Figure {
     /// Resolves a block of the file `page`. Its own language and theme override those of the
     /// command.
-    pub fn resolve(
+    pub(super) fn resolve(
         text: &str,
         page: &Path,
-        arguments: &Arguments,
+        options: &Options,
         default: Language,
     ) -> Result<Self, BlockError> {
         let programs = RefCell::new(BTreeMap::new());
@@ -57,13 +57,9 @@ impl Figure {
         block.attributes.push(("data-markdown", String::new()));
         Ok(Self {
             programs: programs.take(),
-            format: arguments.format,
-            is_narrow: arguments.narrow,
-            theme: match block.attribute("theme") {
-                Some("dark") => ColourTheme::Dark,
-                Some("light") => ColourTheme::Light,
-                _ => arguments.theme,
-            },
+            format: options.format,
+            is_narrow: options.narrow,
+            theme: block.theme_or(options.theme),
             resolved,
         })
     }

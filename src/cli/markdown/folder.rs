@@ -94,9 +94,8 @@ impl Index {
             let figures = mem::take(&mut index.figures);
             for name in pages.into_keys().chain(figures.values().flat_map(Entry::paths)) {
                 if let Some(content) = read(&folder.join(&name)) {
-                    index
-                        .files
-                        .insert(name, Written { hash: hash(&content), ..Written::default() });
+                    let written = Written { hash: hash(&content), ..Written::default() };
+                    index.files.insert(name, written);
                 }
             }
         }
@@ -134,10 +133,8 @@ impl Folder {
     pub fn figure(&self, name: &str) -> Option<&Entry> {
         let is_intact = |file: String| {
             let present = read(&self.path.join(&file)).map(|content| hash(&content));
-            self.index
-                .files
-                .get(&file)
-                .is_some_and(|written| present.as_ref() == Some(&written.hash))
+            let written = self.index.files.get(&file);
+            written.is_some_and(|written| present.as_ref() == Some(&written.hash))
         };
         self.index.figures.get(name).filter(|entry| entry.paths().all(is_intact))
     }
@@ -191,9 +188,8 @@ impl Folder {
     pub fn add_file(&mut self, Output { name, content, source }: &Output) -> io::Result<()> {
         write(&self.path.join(name), content)?;
         let source = source.as_ref().map(|source| relative(&self.path, source));
-        self.index
-            .files
-            .insert(name.clone(), Written { hash: hash(content), source, ..Written::default() });
+        let written = Written { hash: hash(content), source, ..Written::default() };
+        self.index.files.insert(name.clone(), written);
         Ok(())
     }
 

@@ -59,6 +59,13 @@ pub struct Arguments {
     /// from another source
     #[arg(long)]
     force: bool,
+    #[command(flatten)]
+    options: Options,
+}
+
+/// The options that the content of a page depends on.
+#[derive(Debug, clap::Args)]
+struct Options {
     /// Also converts the `mermaid` blocks that are sequence diagrams
     #[arg(long)]
     mermaid: bool,
@@ -170,21 +177,7 @@ impl Conversion<'_> {
 
     /// Returns the hash of all that a page depends on, apart from the programs that it names.
     fn hash_inputs(&self, path: &Path, source: &str) -> String {
-        let Arguments {
-            files: _,
-            out: _,
-            force: _,
-            mermaid,
-            format,
-            home,
-            figures_url,
-            no_script,
-            html,
-            theme,
-            narrow,
-        } = self.arguments;
-        let options =
-            (mermaid, format, home, figures_url, no_script, html, theme, narrow, self.language);
+        let options = (&self.arguments.options, self.language);
 
         // Builds from different commits share a version number.
         let command = env::current_exe().and_then(fs::metadata);
@@ -218,7 +211,7 @@ impl Conversion<'_> {
 
     /// Converts a file, or reports its errors.
     fn convert(&mut self, path: &Path, source: &str, name: String) -> Option<Page> {
-        let Self { arguments, language, .. } = *self;
+        let (options, language) = (&self.arguments.options, self.language);
         let (earlier_notices, earlier_text) = (self.report.notices.len(), self.report.text.len());
         let fences = self.find_figures(path, source);
         let mut block_count = fences.len();
@@ -269,7 +262,7 @@ impl Conversion<'_> {
             inputs: self.hash_inputs(path, source),
             programs: figures.iter().flat_map(|(_, figure, _)| figure.programs.clone()).collect(),
             block_count,
-            is_standalone: home.is_none() && arguments.format == Format::Embed && block_count > 0,
+            is_standalone: home.is_none() && options.format == Format::Embed && block_count > 0,
             verdicts: self.report.text[earlier_text..].to_owned(),
         };
         let has_warned = self.report.notices.len() > earlier_notices;
@@ -277,7 +270,7 @@ impl Conversion<'_> {
         let script = recipe.is_standalone.then(|| script::standalone(self.embed_script));
         let names = figures.iter().map(|(.., entry)| entry.recording.name.clone()).collect();
         let text = render::replace(source, &self.replacements(&name, home.as_deref(), figures));
-        let text = if arguments.html { render::to_html(&text) } else { text };
+        let text = if options.html { render::to_html(&text) } else { text };
         let output =
             Output { name, content: text.into_bytes(), source: fs::canonicalize(path).ok() };
         Some(Page { output, recipe, has_warned, figures: names, new_figures, script })
@@ -285,7 +278,7 @@ impl Conversion<'_> {
 
     /// Returns the blocks to convert, and warns of those that are skipped.
     fn find_figures(&mut self, path: &Path, source: &str) -> Vec<Fence> {
-        let (name, takes_mermaid) = (path.display(), self.arguments.mermaid);
+        let (name, takes_mermaid) = (path.display(), self.arguments.options.mermaid);
         let blocks = Blocks::scan(source);
         for line in blocks.skipped_blocks("bivalent") {
             self.warn(&format!("{name}:{line}: {}", SKIPPED.say(self.language)));
@@ -308,7 +301,7 @@ impl Conversion<'_> {
                 say!(self.language, "this block has no closing fence", "这个代码块缺少结束标记");
             return Err(BlockError { line: 0, message });
         }
-        let figure = Figure::resolve(&fence.text, page, self.arguments, self.language)?;
+        let figure = Figure::resolve(&fence.text, page, &self.arguments.options, self.language)?;
         let name = figure.name();
         let recent = self.recorded.get(&name).map(|recorded| &recorded.entry);
         if let Some(entry) = recent.or_else(|| self.folder.figure(&name)) {
@@ -392,11 +385,11 @@ impl Conversion<'_> {
 
     /// Returns the address of the app for the figures of a file; `None` if nothing names a host.
     fn home(&mut self, path: &Path, figures: &[(Fence, Figure, Entry)]) -> Option<String> {
-        if let Some(home) = &self.arguments.home {
+        if let Some(home) = &self.arguments.options.home {
             return Some(folder_url(home));
         }
 
-        let is_gif = self.arguments.format == Format::Gif;
+        let is_gif = self.arguments.options.format == Format::Gif;
         let addresses = figures.iter().map(|(_, figure, _)| &figure.resolved.block.address);
         let mut named = addresses.filter(|address| !address.is_empty());
         // A link that was copied from `make play` names the author's own computer.
@@ -422,7 +415,7 @@ impl Conversion<'_> {
         home: Option<&str>,
         figures: Vec<(Fence, Figure, Entry)>,
     ) -> Vec<(Fence, String)> {
-        let Arguments { figures_url, format, no_script, .. } = self.arguments;
+        let Options { figures_url, format, no_script, .. } = &self.arguments.options;
         let folder = match (figures_url, name.matches('/').count()) {
             (Some(address), _) => folder_url(address),
             (None, 0) => format!("./{FIGURES}/"),

@@ -18,7 +18,8 @@ pub fn output_names(
     let root = whole_paths.iter().filter_map(|path| path.parent()).reduce(common_folder);
     let mut names = BTreeMap::new();
     for (path, whole) in arguments.files.iter().zip(&whole_paths) {
-        let renamed = if arguments.html { whole.with_extension("html") } else { whole.clone() };
+        let renamed =
+            if arguments.options.html { whole.with_extension("html") } else { whole.clone() };
         let name = relative(root.unwrap_or(whole), &renamed);
         let out = arguments.out.join(&name);
         let (shown, file) = (out.display(), path.display());

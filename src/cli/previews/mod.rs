@@ -205,11 +205,8 @@ fn scenario_previews([english, chinese]: &[ProtocolView; 2]) -> impl Iterator<It
             let target = format!("?lang={code}{}", scenario.link);
             (scenario.title.clone(), scenario.about.clone(), target)
         });
-        Preview {
-            name: format!("{}-{}", english.name, one.name),
-            card: english.name.clone(),
-            texts,
-        }
+        let name = format!("{}-{}", english.name, one.name);
+        Preview { name, card: english.name.clone(), texts }
     })
 }
 
@@ -276,14 +273,10 @@ fn page(preview: &Preview, index: usize, host: &str) -> String {
     let tags = meta_tags(preview, index, &host, &format!("{host}{name}.{code}.html"));
     let open = OPEN.say(language);
     let image = image_file(&preview.card, language);
-    let others: String = LANGUAGES
-        .iter()
-        .map(|(_, code, _)| {
-            format!(
-                "<link rel=\"alternate\" hreflang=\"{code}\" href=\"{host}{name}.{code}.html\">\n"
-            )
-        })
-        .collect();
+    let alternate = |(_, code, _)| {
+        format!("<link rel=\"alternate\" hreflang=\"{code}\" href=\"{host}{name}.{code}.html\">\n")
+    };
+    let others = LANGUAGES.map(alternate).concat();
     format!(
         "<!doctype html>\n<html lang=\"{code}\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src 'self'; \
