@@ -104,8 +104,7 @@ pub fn text_file(text: String) -> ExportedFile {
         false if is_bare_program(&text) => ("program.py", "text/x-python", text),
         false => ("figure.md", "text/markdown", fenced(&text)),
     };
-    let (name, media) = (name.to_owned(), media.to_owned());
-    ExportedFile { name, media, content: FileContent::Text(text), remark: None }
+    ExportedFile::new(name.to_owned(), media, FileContent::Text(text))
 }
 
 #[cfg(test)]

@@ -45,16 +45,10 @@ pub fn render_picture(
                 { render_graph(state, view) }
             </>
         },
-        ViewKind::Log => html! {
-            <div class="ledger">
-                if let Some(log) = view.log.clone() { <Grid {look} content={GridContent::Log(log)} /> }
-            </div>
-        },
-        ViewKind::Grid => html! {
-            <div class="ledger">
-                if let Some(grid) = view.grid.clone() { <Grid {look} content={GridContent::Own(grid, state.focus().steps)} /> }
-            </div>
-        },
+        ViewKind::Log => ledger(view.log.clone().map(GridContent::Log), look),
+        ViewKind::Grid => {
+            ledger(view.grid.clone().map(|grid| GridContent::Own(grid, state.focus().steps)), look)
+        }
         ViewKind::Phases => render_phases(state, view),
         ViewKind::Diagram => html! {
             <DiagramWithoutStops {theme} view={view.clone()} log={state.log.clone()}
@@ -78,6 +72,10 @@ pub fn render_picture(
             </>
         },
     }
+}
+
+fn ledger(content: Option<GridContent>, look: Look) -> Html {
+    html! { <div class="ledger">if let Some(content) = content { <Grid {look} {content} /> }</div> }
 }
 
 /// The state of [`picture_tabs`].

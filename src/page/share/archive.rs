@@ -24,6 +24,5 @@ pub fn zip(name: String, files: &[&ExportedFile]) -> ExportedFile {
     }
     let counts = [0, 0, files.len() as u16, files.len() as u16].map(u16::to_le_bytes).concat();
     let end = [b"PK\x05\x06", &counts[..], &size(&directory), &size(&body), &[0; 2]].concat();
-    let content = FileContent::Bytes([body, directory, end].concat());
-    ExportedFile { name, media: MEDIA.to_owned(), content, remark: None }
+    ExportedFile::new(name, MEDIA, FileContent::Bytes([body, directory, end].concat()))
 }

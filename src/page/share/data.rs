@@ -164,7 +164,7 @@ fn use_exported_file(
 ) -> ExportResult {
     let page = use_page_context();
     use_job((format, shade, last, page.language, target.link.clone()), move |_, report| {
-        let figure = FigureOptions { shade, small: false, ..FigureOptions::default() };
+        let figure = FigureOptions { shade, ..FigureOptions::default() };
         let export = Command::Export { format, figure };
         let command = match last {
             Some(step) => Command::At { step, query: Box::new(export) },

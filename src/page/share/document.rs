@@ -236,16 +236,13 @@ fn derived_title(target: &ShareTarget, fragment: &str, shared: &SharedLink) -> A
 
 /// Returns the link of the document itself. That of a win also names its challenge.
 fn run_link(state: &PageState, title: AttrValue, fragment: &str, is_story: bool) -> OfferedLink {
-    let verdict = state.reached_verdict();
-    let (address, about) = match addressed_challenge(state) {
-        Some(challenge) if verdict.is_some_and(|verdict| verdict.is_solved) => {
-            (SessionHandle::challenge_address(&challenge.name, fragment), ABOUT_WIN)
-        }
-        _ if is_story => (location::page_url() + fragment, ABOUT_STORY),
-        _ if state.layout.step_before_share.is_some() => {
-            (location::page_url() + fragment, ABOUT_END)
-        }
-        _ => (location::page_url() + fragment, ABOUT_VIEW),
-    };
-    OfferedLink { title, address: address.into(), about }
+    let is_won = state.reached_verdict().is_some_and(|verdict| verdict.is_solved);
+    if let Some(challenge) = addressed_challenge(state).filter(|_| is_won) {
+        let address = SessionHandle::challenge_address(&challenge.name, fragment);
+        return OfferedLink { title, address: address.into(), about: ABOUT_WIN };
+    }
+
+    let of_step = if state.layout.step_before_share.is_some() { ABOUT_END } else { ABOUT_VIEW };
+    let about = if is_story { ABOUT_STORY } else { of_step };
+    OfferedLink { title, address: (location::page_url() + fragment).into(), about }
 }

@@ -2,7 +2,7 @@
 
 use super::download::{chip_group, download_button};
 use super::figure::SharedFigure;
-use super::link::{OfferedLink, is_app_local, local_notice};
+use super::link::{OfferedLink, is_app_local, local_notice, paragraph};
 use super::page_frame::page_iframe;
 use super::standalone::{
     folder_field, lends_engine, remembered_folder, standalone_code, use_standalone_archive,
@@ -198,7 +198,7 @@ pub fn EmbedTab(props: &EmbedTabProps) -> Html {
             { poster.clone() }
             <div class="share-panel">
                 { chip_group(WHERE.say(language), places.map(chip).collect()) }
-                if let Some(task) = task.filter(|_| is_files) { <p class="warning">{ task.warning().say(language) }</p> }
+                if let Some(task) = task.filter(|_| is_files) { { paragraph("warning", task.warning().say(language)) } }
                 <p class="share-terms"><b>{ ability.say(language) }</b>{ language.gap() }{ with_code(hosting.say(language)) }</p>
                 <p class="share-steps">
                     { with_code(place.instructions().say(language)) }{ language.gap() }

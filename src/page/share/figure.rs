@@ -5,7 +5,7 @@ use crate::context::use_page_context;
 use crate::platform::job::use_worker_result;
 use crate::platform::location;
 use crate::state::IdentityRc;
-use bivalent_wire::link::block::{Attribute, Block, leading_settings};
+use bivalent_wire::link::block::{Block, leading_settings};
 use bivalent_wire::link::figure::{Figure, FigureFiles, may_exceed_figure};
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::link::snippet::{Recording, Snippet};
@@ -55,7 +55,7 @@ impl SharedFigure {
             return self;
         }
         let mut block = Block::of_link(&self.link, self.page_language).unwrap_or_default();
-        block.attributes = self.attributes();
+        block.attributes = self.parsed_block().attributes;
         Self { block: block.to_string().into(), ..self }
     }
 
@@ -78,19 +78,15 @@ impl SharedFigure {
     }
 
     pub(super) fn theme(&self) -> ColourTheme {
-        if self.has_attribute("theme", "dark") { ColourTheme::Dark } else { ColourTheme::Light }
+        self.parsed_block().theme_or(ColourTheme::Light)
     }
 
     pub(super) fn language(&self) -> Language {
-        if self.has_attribute("lang", "en") { Language::English } else { Language::Chinese }
+        self.parsed_block().language_or(self.page_language)
     }
 
-    fn has_attribute(&self, name: &str, value: &str) -> bool {
-        self.attributes().iter().any(|it| it.0 == name && it.1 == value)
-    }
-
-    /// Returns the attributes of the block, which always include its language.
-    fn attributes(&self) -> Vec<Attribute> {
+    /// Returns the block, whose attributes always include its language.
+    fn parsed_block(&self) -> Block {
         // Only the engine reads a table or a bare program, so the link stands in for it.
         let parse = |text: &str| Block::parse(text, self.page_language);
         let with_link = || format!("{}\n{}", self.link, leading_settings(&self.block));
@@ -100,7 +96,7 @@ impl SharedFigure {
             let tag = self.page_language.tag();
             block.attributes.insert(0, ("lang", tag.to_owned()));
         }
-        block.attributes
+        block
     }
 
     /// Returns the embed code that `write` generates.
@@ -109,7 +105,7 @@ impl SharedFigure {
             home: &location::base_url(),
             link: &self.link,
             title: &self.title,
-            attributes: &self.attributes(),
+            attributes: &self.parsed_block().attributes,
             folder: "./",
             recording: self.recorded().map(Recording::from).as_ref(),
         })

@@ -41,7 +41,12 @@ pub fn is_app_local() -> bool {
 
 /// Renders the notice that readers cannot reach this copy of the app, if that is so.
 pub fn local_notice(language: Language) -> Html {
-    html! { if is_app_local() { <p class="share-local">{ LOCAL.say(language) }</p> } }
+    html! { if is_app_local() { { paragraph("share-local", LOCAL.say(language)) } } }
+}
+
+/// Renders a paragraph of plain text. Each `html!` element would add to the page's download.
+pub fn paragraph(class: &'static str, text: &str) -> Html {
+    html! { <p {class}>{ text }</p> }
 }
 
 /// Renders a checkbox that toggles `is_checked`.
@@ -75,8 +80,8 @@ pub fn LinkTab(LinkTabProps { link, choice, more }: &LinkTabProps) -> Html {
             <p>{ about.say(language) }</p>
             { copy.field.clone() }
             <>{ choice.clone() }</>
-            if address.len() > LONG_LINK_CHARS { <p class="warning">{ LONG.say(language) }</p> }
-            if is_on_disk { <p class="share-local">{ ON_DISK.say(language) }</p> } else { { local_notice(language) } }
+            if address.len() > LONG_LINK_CHARS { { paragraph("warning", LONG.say(language)) } }
+            if is_on_disk { { paragraph("share-local", ON_DISK.say(language)) } } else { { local_notice(language) } }
             { copy.status.clone() }
             <div class="share-actions">
                 <span>{ more.clone() }</span>

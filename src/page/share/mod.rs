@@ -29,7 +29,7 @@ pub use self::figure::{Recorded, SharedFigure};
 pub use self::link::{OfferedLink, is_app_local, state_checkbox};
 
 use self::embed::{EmbedTab, Task};
-use self::link::LinkTab;
+use self::link::{LinkTab, paragraph};
 use self::picture::PictureTab;
 use self::poster::poster;
 use crate::components::{Tabs, icons, state_setter, text_button};
@@ -148,7 +148,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
     // The tab *Embed* says by itself what the files of a task lack.
     let has_files = matches!(TABS[*open].0, Tab::Embed | Tab::Picture) && props.task.is_none();
     let warnings = figure.recorded().filter(|_| has_files).into_iter().flat_map(|it| &it.warnings);
-    let warning = |text: &String| html! { <p class="share-notice">{ text.replace('`', "") }</p> };
+    let warning = |text: &String| paragraph("share-notice", &text.replace('`', ""));
 
     let words: Vec<AttrValue> = TABS.iter().map(|(_, name)| name.say(language).into()).collect();
     html! {
@@ -159,7 +159,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
                 <div class="share-pictures">
                     // The link and the iframe of a task open it with its own pictures.
                     if props.task.is_none() || TABS[*open].0 == Tab::Picture { { props.pictures.clone() } }
-                    if let Some(notice) = props.notice { <p class="share-notice">{ notice.say(language) }</p> }
+                    if let Some(notice) = props.notice { { paragraph("share-notice", notice.say(language)) } }
                     { for warnings.map(warning) }
                 </div>
             }

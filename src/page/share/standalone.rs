@@ -106,12 +106,8 @@ fn archive(files: &FigureFiles, script_source: &str) -> ExportedFile {
         name: format!("{FIGURES}/{name}.{extension}"),
         ..file.clone()
     };
-    let script = ExportedFile {
-        name: format!("{FIGURES}/{SCRIPT_FILE}"),
-        media: "text/javascript".to_owned(),
-        content: FileContent::Text(standalone_script(script_source)),
-        remark: None,
-    };
+    let code = FileContent::Text(standalone_script(script_source));
+    let script = ExportedFile::new(format!("{FIGURES}/{SCRIPT_FILE}"), "text/javascript", code);
     let player = in_folder("html", &files.player);
     let poster = in_folder("svg", &files.poster);
     let narrow_poster = in_folder("narrow.svg", &files.narrow_poster);

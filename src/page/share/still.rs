@@ -80,12 +80,8 @@ fn draw(
 pub async fn png_of(svg: &ExportedFile, language: Language) -> Result<ExportedFile, String> {
     let bytes = rasterize(&String::from_utf8_lossy(svg.content.bytes())).await;
     let bytes = bytes.ok_or_else(|| NO_PNG.say(language).to_owned())?;
-    Ok(ExportedFile {
-        name: svg.name.replace(".svg", ".png"),
-        media: ExportFormat::Png.media().to_owned(),
-        content: FileContent::Bytes(bytes),
-        remark: None,
-    })
+    let name = svg.name.replace(".svg", ".png");
+    Ok(ExportedFile::new(name, ExportFormat::Png.media(), FileContent::Bytes(bytes)))
 }
 
 /// Rasterizes SVG text to a PNG.
