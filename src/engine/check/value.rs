@@ -3,7 +3,7 @@
 use bivalent_wire::words::VALUE_MARK;
 use std::fmt;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Value(pub u32);
 
 /// Writes a placeholder, which views replace by the value's name or number.

@@ -318,6 +318,11 @@ impl Parameter {
         Self { group, ..self }
     }
 
+    /// Makes a flag on by default.
+    pub const fn on_by_default(self) -> Self {
+        Self { default: 1, ..self }
+    }
+
     /// Marks the parameter as part of the workload.
     pub const fn giving_work(self) -> Self {
         Self { is_workload: true, ..self }

@@ -128,6 +128,21 @@ impl<'a, P: Process> dyn GlobalState<P> + 'a {
         (0..self.processes()).map(ProcessId)
     }
 
+    /// Returns the processes that are not down, including those that are paused.
+    pub fn running(&self) -> impl Iterator<Item = ProcessId> {
+        self.ids().filter(|p| !self.state_of(*p).status.is_down())
+    }
+
+    /// Returns the processes that have crashed permanently.
+    pub fn stopped(&self) -> ProcessSet {
+        ProcessSet::from_count(self.processes()).without(self.surviving())
+    }
+
+    /// True if a process is up, and no crash is planned for it.
+    pub fn stays_up(&self, p: ProcessId) -> bool {
+        self.state_of(p).status == ProcessStatus::Up && self.planned_crash(p).is_none()
+    }
+
     /// The state of a process, if it exists.
     pub fn get(&self, p: ProcessId) -> Option<LocalState<'_, P>> {
         (p.0 < self.processes()).then(|| self.state_of(p))
@@ -136,6 +151,11 @@ impl<'a, P: Process> dyn GlobalState<P> + 'a {
     /// Returns all messages in transit with their keys in the message buffer.
     pub fn messages(&self) -> impl Iterator<Item = (u32, Envelope<&P::Message>)> {
         (0..self.key_bound()).filter_map(|key| Some((key, self.message(key)?)))
+    }
+
+    /// Returns the messages in transit to a process.
+    pub fn messages_to(&self, p: ProcessId) -> impl Iterator<Item = Envelope<&P::Message>> {
+        self.messages().map(|(_, envelope)| envelope).filter(move |envelope| envelope.to == p)
     }
 }
 
