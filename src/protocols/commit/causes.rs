@@ -51,50 +51,46 @@ fn wrong_decision(
     match output {
         CommitOutput::UnilateralAbort(AbortCause::EmptyLog) if p == COORDINATOR => {
             let announced = sent(Message::Outcome(Outcome::Commit))?;
-            let cause = Cause::new(
-                say!(language, "{p} forgot that it had sent commit", "{p} 忘了已发出提交消息"),
-                say!(
-                    language,
-                    "After a restart its log had no decision, so it aborted a transaction that it had told the others to commit.",
-                    "重启后它的日志里没有决定，于是中止了已通知其他进程提交的事务。"
-                ),
+            let title =
+                say!(language, "{p} forgot that it had sent commit", "{p} 忘了已发出提交消息");
+            let explanation = say!(
+                language,
+                "After a restart its log had no decision, so it aborted a transaction that it had told the others to commit.",
+                "重启后它的日志里没有决定，于是中止了已通知其他进程提交的事务。"
             );
+            let cause = Cause::new(title, explanation);
             let announces = say!(language, "{p} sends commit", "{p} 发出提交");
             Some(cause.blame(announced, announces).blame(step, restarts))
         }
         CommitOutput::UnilateralAbort(AbortCause::EmptyLog) => {
-            let cause = Cause::new(
-                say!(language, "{p} forgot its yes vote", "{p} 忘了自己的赞成票"),
-                say!(
-                    language,
-                    "After a restart its log had no vote, so it aborted. But the coordinator counted its yes.",
-                    "重启后它的日志里没有投票记录，于是中止。但协调者计入了它的赞成票。"
-                ),
+            let title = say!(language, "{p} forgot its yes vote", "{p} 忘了自己的赞成票");
+            let explanation = say!(
+                language,
+                "After a restart its log had no vote, so it aborted. But the coordinator counted its yes.",
+                "重启后它的日志里没有投票记录，于是中止。但协调者计入了它的赞成票。"
             );
+            let cause = Cause::new(title, explanation);
             Some(cause.blame(sent(Message::Yes)?, votes).blame(step, restarts))
         }
         CommitOutput::UnilateralAbort(AbortCause::Timeout) => {
-            let cause = Cause::new(
-                say!(language, "{p} aborted after voting yes", "{p} 投了赞成票却又中止"),
-                say!(
-                    language,
-                    "A prepared participant must wait for the decision. A timeout does not tell it whether the coordinator committed.",
-                    "已准备的参与者必须等待决定。超时并不能说明协调者是否已提交。"
-                ),
+            let title = say!(language, "{p} aborted after voting yes", "{p} 投了赞成票却又中止");
+            let explanation = say!(
+                language,
+                "A prepared participant must wait for the decision. A timeout does not tell it whether the coordinator committed.",
+                "已准备的参与者必须等待决定。超时并不能说明协调者是否已提交。"
             );
+            let cause = Cause::new(title, explanation);
             Some(cause.blame(sent(Message::Yes)?, votes).blame(step, aborts))
         }
         CommitOutput::Decided(record) if record.is_heuristic => {
             let TransactionState::Decided(outcome) = record.stage else { return None };
-            let cause = Cause::new(
-                say!(language, "An operator decided for {p}", "操作员替 {p} 做了决定"),
-                say!(
-                    language,
-                    "A heuristic decision releases the locks, but it may contradict the other processes.",
-                    "启发式决定能释放锁，但可能与其他进程的决定相反。"
-                ),
+            let title = say!(language, "An operator decided for {p}", "操作员替 {p} 做了决定");
+            let explanation = say!(
+                language,
+                "A heuristic decision releases the locks, but it may contradict the other processes.",
+                "启发式决定能释放锁，但可能与其他进程的决定相反。"
             );
-            Some(cause.blame(step, decides(p, outcome, language)))
+            Some(Cause::new(title, explanation).blame(step, decides(p, outcome, language)))
         }
         CommitOutput::Decided(record)
             if p == COORDINATOR && record.stage == TransactionState::Decided(Outcome::Commit) =>
@@ -104,15 +100,14 @@ fn wrong_decision(
                 all.any(|it| *it.message == Message::Yes)
             };
             let q = (1..run.processes).map(ProcessId).find(|q| !said_yes(q))?;
-            let cause = Cause::new(
-                say!(language, "{p} committed without {q}'s yes", "{p} 没有 {q} 的赞成票就提交"),
-                say!(
-                    language,
-                    "The coordinator may commit only when every participant has voted yes.",
-                    "只有每个参与者都投了赞成票，协调者才能提交。"
-                ),
+            let title =
+                say!(language, "{p} committed without {q}'s yes", "{p} 没有 {q} 的赞成票就提交");
+            let explanation = say!(
+                language,
+                "The coordinator may commit only when every participant has voted yes.",
+                "只有每个参与者都投了赞成票，协调者才能提交。"
             );
-            Some(cause.blame(step, decides(p, Outcome::Commit, language)))
+            Some(Cause::new(title, explanation).blame(step, decides(p, Outcome::Commit, language)))
         }
         _ => None,
     }

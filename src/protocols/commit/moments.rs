@@ -134,24 +134,20 @@ fn impatience(transition: &Transition<'_, CommitProcess>) -> Moment {
 fn repetition(message: Message, language: Language) -> Option<Moment> {
     match message {
         Message::DecisionRequest => {
-            let one = Moment::new(
-                &ASKS,
-                say!(language, "times out, and asks the others", "超时，询问其他进程"),
-                say!(
-                    language,
-                    "It voted yes, so it must not abort. For all it knows, {COORDINATOR} has committed.",
-                    "它投过赞成票，不能自行中止，因为 {COORDINATOR} 可能已经提交。"
-                ),
+            let predicate = say!(language, "times out, and asks the others", "超时，询问其他进程");
+            let reason = say!(
+                language,
+                "It voted yes, so it must not abort. For all it knows, {COORDINATOR} has committed.",
+                "它投过赞成票，不能自行中止，因为 {COORDINATOR} 可能已经提交。"
             );
-            Some(one.with_plural(
-                0_u32,
-                say!(language, "time out, and ask the others", "超时，询问其他进程"),
-                say!(
-                    language,
-                    "They voted yes, so they must not abort. For all they know, {COORDINATOR} has committed.",
-                    "它们投过赞成票，不能自行中止，因为 {COORDINATOR} 可能已经提交。"
-                ),
-            ))
+            let one = Moment::new(&ASKS, predicate, reason);
+            let several = say!(language, "time out, and ask the others", "超时，询问其他进程");
+            let plural_reason = say!(
+                language,
+                "They voted yes, so they must not abort. For all they know, {COORDINATOR} has committed.",
+                "它们投过赞成票，不能自行中止，因为 {COORDINATOR} 可能已经提交。"
+            );
+            Some(one.with_plural(0_u32, several, plural_reason))
         }
         Message::Outcome(Outcome::Commit) => Some(Moment::new(
             &REPEATS_COMMIT,
@@ -169,46 +165,38 @@ fn repetition(message: Message, language: Language) -> Option<Moment> {
 /// Tells of the answer to a query. `aborts` is true if the query has made the process abort.
 fn answer(asker: ProcessId, outcome: Outcome, aborts: bool, language: Language) -> Moment {
     if aborts {
-        return Moment::new(
-            &PASSES_ON,
-            say!(language, "aborts, and tells {asker}", "中止，并告诉 {asker}"),
-            say!(
-                language,
-                "It has not voted, so {COORDINATOR} cannot have committed.",
-                "它还没有投票，所以 {COORDINATOR} 不可能已经提交。"
-            ),
+        let predicate = say!(language, "aborts, and tells {asker}", "中止，并告诉 {asker}");
+        let reason = say!(
+            language,
+            "It has not voted, so {COORDINATOR} cannot have committed.",
+            "它还没有投票，所以 {COORDINATOR} 不可能已经提交。"
         );
+        return Moment::new(&PASSES_ON, predicate, reason);
     }
 
     let decision = decision_name(outcome, language);
-    Moment::new(
-        &PASSES_ON,
-        say!(language, "answers {asker} with {decision}", "答复 {asker}：{decision}"),
-        say!(
-            language,
-            "All must decide alike, so any process that knows the decision may pass it on.",
-            "所有进程的决定必须相同，所以知道决定的进程都可以转告别人。"
-        ),
-    )
+    let predicate = say!(language, "answers {asker} with {decision}", "答复 {asker}：{decision}");
+    let reason = say!(
+        language,
+        "All must decide alike, so any process that knows the decision may pass it on.",
+        "所有进程的决定必须相同，所以知道决定的进程都可以转告别人。"
+    );
+    Moment::new(&PASSES_ON, predicate, reason)
 }
 
 fn ignorance(language: Language) -> Moment {
-    let one = Moment::new(
-        &DOES_NOT_KNOW,
-        say!(language, "does not know the decision", "不知道最终的决定"),
-        say!(
-            language,
-            "It voted yes, but must not commit. For all it knows, {COORDINATOR} has aborted.",
-            "它投过赞成票，但不能自行提交，因为 {COORDINATOR} 可能已经中止。"
-        ),
+    let predicate = say!(language, "does not know the decision", "不知道最终的决定");
+    let reason = say!(
+        language,
+        "It voted yes, but must not commit. For all it knows, {COORDINATOR} has aborted.",
+        "它投过赞成票，但不能自行提交，因为 {COORDINATOR} 可能已经中止。"
     );
-    one.with_plural(
-        0_u32,
-        say!(language, "do not know the decision", "都不知道最终的决定"),
-        say!(
-            language,
-            "They must not commit either. For all they know, {COORDINATOR} has aborted.",
-            "它们也不能自行提交，因为 {COORDINATOR} 可能已经中止。"
-        ),
-    )
+    let one = Moment::new(&DOES_NOT_KNOW, predicate, reason);
+    let several = say!(language, "do not know the decision", "都不知道最终的决定");
+    let plural_reason = say!(
+        language,
+        "They must not commit either. For all they know, {COORDINATOR} has aborted.",
+        "它们也不能自行提交，因为 {COORDINATOR} 可能已经中止。"
+    );
+    one.with_plural(0_u32, several, plural_reason)
 }

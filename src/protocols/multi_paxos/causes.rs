@@ -45,14 +45,13 @@ pub fn find(run: &Trace<Server>, language: Language) -> Option<Cause> {
         return last.disk.log.entries_after(last.applied).find_map(|(slot, _)| cause_in(slot));
     }
     let gap = (1..last.applied).find(|slot| chosen(last, *slot).is_none())?;
-    let cause = Cause::new(
-        say!(language, "{p} skipped slot {gap}", "{p} 跳过了槽位 {gap}"),
-        say!(
-            language,
-            "It applied a later slot before it knew the value of slot {gap}, so the servers apply different sequences.",
-            "它还不知道槽位 {gap} 的值就执行了后面的槽位，于是各服务器执行的序列不同。"
-        ),
+    let title = say!(language, "{p} skipped slot {gap}", "{p} 跳过了槽位 {gap}");
+    let explanation = say!(
+        language,
+        "It applied a later slot before it knew the value of slot {gap}, so the servers apply different sequences.",
+        "它还不知道槽位 {gap} 的值就执行了后面的槽位，于是各服务器执行的序列不同。"
     );
+    let cause = Cause::new(title, explanation);
     Some(cause.blame(step, say!(language, "{p} applies past the gap", "{p} 越过空缺继续执行")))
 }
 

@@ -59,36 +59,34 @@ fn overtaken_message(run: &Run<'_>, language: Language) -> Option<Cause> {
     let cause = match arrivals.clone().rfind(|it| carries(it, early, q)) {
         None => {
             let later = arrivals.find(|it| it.message.sequence > request.message.sequence)?;
-            let cause = Cause::new(
-                say!(
-                    language,
-                    "A later message overtook {p}'s request",
-                    "{p} 的请求被后发的消息超过"
-                ),
-                say!(
-                    language,
-                    "{q} heard from {p} without getting its request {early}, and took the resource with the later request {late}.",
-                    "{q} 收到了 {p} 后发的消息，却没有收到它的请求 {early}，于是凭较晚的请求 {late} 占有了资源。"
-                ),
+            let title = say!(
+                language,
+                "A later message overtook {p}'s request",
+                "{p} 的请求被后发的消息超过"
             );
+            let explanation = say!(
+                language,
+                "{q} heard from {p} without getting its request {early}, and took the resource with the later request {late}.",
+                "{q} 收到了 {p} 后发的消息，却没有收到它的请求 {early}，于是凭较晚的请求 {late} 占有了资源。"
+            );
+            let cause = Cause::new(title, explanation);
             let gets = say!(language, "{q} gets a later message", "{q} 收到后发的消息");
             cause.blame(later.step, gets)
         }
         Some(arrival) => {
             let mut releases = arrivals.filter(|it| it.message.body.kind == MessageKind::Release);
             let release = releases.find(|it| it.step > arrival.step)?;
-            let cause = Cause::new(
-                say!(
-                    language,
-                    "{p}'s request overtook an earlier release",
-                    "{p} 的请求超过了先发的释放消息"
-                ),
-                say!(
-                    language,
-                    "The release removed the new request {early} from {q}'s queue, so {q} took the resource with the later request {late}.",
-                    "这条释放消息把新请求 {early} 移出了 {q} 的队列，于是 {q} 凭较晚的请求 {late} 占有了资源。"
-                ),
+            let title = say!(
+                language,
+                "{p}'s request overtook an earlier release",
+                "{p} 的请求超过了先发的释放消息"
             );
+            let explanation = say!(
+                language,
+                "The release removed the new request {early} from {q}'s queue, so {q} took the resource with the later request {late}.",
+                "这条释放消息把新请求 {early} 移出了 {q} 的队列，于是 {q} 凭较晚的请求 {late} 占有了资源。"
+            );
+            let cause = Cause::new(title, explanation);
             cause.blame(
                 release.step,
                 say!(language, "{q} gets the old release", "{q} 收到旧的释放消息"),
@@ -121,18 +119,17 @@ fn arrival_order(run: &Run<'_>, language: Language) -> Option<Cause> {
     }
 
     let (p, q) = (waiting.process, last.process);
-    let cause = Cause::new(
-        say!(
-            language,
-            "{SCHEDULER} granted requests in order of arrival",
-            "{SCHEDULER} 按到达顺序批准请求"
-        ),
-        say!(
-            language,
-            "{p}'s request happened before {q}'s, but {q}'s reached the scheduler first.",
-            "{p} 的请求先于 {q} 的请求发生，但先到达调度者的是 {q} 的请求。"
-        ),
+    let title = say!(
+        language,
+        "{SCHEDULER} granted requests in order of arrival",
+        "{SCHEDULER} 按到达顺序批准请求"
     );
+    let explanation = say!(
+        language,
+        "{p}'s request happened before {q}'s, but {q}'s reached the scheduler first.",
+        "{p} 的请求先于 {q} 的请求发生，但先到达调度者的是 {q} 的请求。"
+    );
+    let cause = Cause::new(title, explanation);
     let arrives = say!(language, "{q}'s request arrives first", "{q} 的请求先到达");
     let cause = cause.blame(arrived, arrives).show(made(waiting)?, requests(p, language));
     let cause = cause.show(made(granted.stamp)?, requests(q, language));

@@ -224,24 +224,20 @@ fn refusal(transition: &Transition<'_, PaxosProcess>) -> Option<Moment> {
         return None;
     }
 
-    let one = Moment::new(
-        &REFUSES,
-        say!(language, "refuses to vote for {value}", "拒绝投票给 {value}"),
-        say!(
-            language,
-            "The Accept is for ballot {ballot}, and it has promised ballot {promised}.",
-            "这个接受请求属于第 {ballot} 轮，而它已经承诺了第 {promised} 轮。"
-        ),
+    let predicate = say!(language, "refuses to vote for {value}", "拒绝投票给 {value}");
+    let reason = say!(
+        language,
+        "The Accept is for ballot {ballot}, and it has promised ballot {promised}.",
+        "这个接受请求属于第 {ballot} 轮，而它已经承诺了第 {promised} 轮。"
     );
-    Some(one.in_attempt(ballot).with_plural(
-        promised.number(),
-        say!(language, "refuse to vote for {value}", "都拒绝投票给 {value}"),
-        say!(
-            language,
-            "The Accept is for ballot {ballot}, and they have promised ballot {promised}.",
-            "这个接受请求属于第 {ballot} 轮，而它们已经承诺了第 {promised} 轮。"
-        ),
-    ))
+    let one = Moment::new(&REFUSES, predicate, reason).in_attempt(ballot);
+    let several = say!(language, "refuse to vote for {value}", "都拒绝投票给 {value}");
+    let plural_reason = say!(
+        language,
+        "The Accept is for ballot {ballot}, and they have promised ballot {promised}.",
+        "这个接受请求属于第 {ballot} 轮，而它们已经承诺了第 {promised} 轮。"
+    );
+    Some(one.with_plural(promised.number(), several, plural_reason))
 }
 
 /// Returns the moment of the vote that first gives a ballot its quorum.

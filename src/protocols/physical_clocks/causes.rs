@@ -30,14 +30,13 @@ fn set_back(run: &Trace<'_, Node>, language: Language) -> Option<Cause> {
     }
 
     let (p, by) = (last.process, Time(change.unsigned_abs()));
-    let cause = Cause::new(
-        say!(language, "{p} set its clock back", "{p} 回拨了时钟"),
-        say!(
-            language,
-            "It adopted an earlier time from {sender}, and went back by {by} ms. Its next events appear to happen earlier, so a clock may only be set forward.",
-            "它采用了 {sender} 发来的较早的时间，回拨了 {by} 毫秒。此后的事件会显得发生得更早，所以时钟只能向前拨。"
-        ),
+    let title = say!(language, "{p} set its clock back", "{p} 回拨了时钟");
+    let explanation = say!(
+        language,
+        "It adopted an earlier time from {sender}, and went back by {by} ms. Its next events appear to happen earlier, so a clock may only be set forward.",
+        "它采用了 {sender} 发来的较早的时间，回拨了 {by} 毫秒。此后的事件会显得发生得更早，所以时钟只能向前拨。"
     );
+    let cause = Cause::new(title, explanation);
     let adopts = say!(language, "{p} adopts {sender}'s time", "{p} 采用 {sender} 的时间");
     Some(cause.blame(last.number, adopts))
 }

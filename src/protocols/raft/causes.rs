@@ -51,10 +51,6 @@ fn wins(run: &Run) -> Vec<Win> {
     run.outputs.iter().filter_map(win).collect()
 }
 
-fn show_win(cause: Cause, (step, p, term): Win, language: Language) -> Cause {
-    cause.show(step, say!(language, "{p} wins term {term}", "{p} 赢得任期 {term}"))
-}
-
 /// Returns the term of a granted vote.
 fn vote_term(transfer: &Transfer<Message>) -> Option<u32> {
     match transfer.message {
@@ -96,8 +92,10 @@ fn two_leaders(run: &Run, language: Language) -> Option<Cause> {
     let cause = double_vote(run, first, second, language)
         .or_else(|| miscounted_votes(run, first, language))
         .or_else(|| miscounted_votes(run, second, language))?;
+    let (won, p, _) = first;
+    let wins = say!(language, "{p} wins term {term}", "{p} 赢得任期 {term}");
     let also = say!(language, "{q} also wins term {term}", "{q} 也赢得任期 {term}");
-    Some(show_win(cause, first, language).show(step, also))
+    Some(cause.show(won, wins).show(step, also))
 }
 
 fn double_vote(run: &Run, first: Win, second: Win, language: Language) -> Option<Cause> {
@@ -113,14 +111,13 @@ fn double_vote(run: &Run, first: Win, second: Win, language: Language) -> Option
         ),
         None => String::new(),
     };
-    let cause = Cause::new(
-        say!(language, "{v} voted twice in term {term}", "{v} 在任期 {term} 投了两次票"),
-        say!(
-            language,
-            "{forgot}{p} and {q} each counted {v} in a quorum, and both became leader.",
-            "{forgot}{p} 和 {q} 都把 {v} 算进自己的多数派，结果都成为领导者。"
-        ),
+    let title = say!(language, "{v} voted twice in term {term}", "{v} 在任期 {term} 投了两次票");
+    let explanation = say!(
+        language,
+        "{forgot}{p} and {q} each counted {v} in a quorum, and both became leader.",
+        "{forgot}{p} 和 {q} 都把 {v} 算进自己的多数派，结果都成为领导者。"
     );
+    let cause = Cause::new(title, explanation);
     let vote = |leader| say!(language, "{v} votes for {leader}", "{v} 投票给 {leader}");
     Some(cause.blame(for_p, vote(p)).blame(for_q, vote(q)).show_restart(restart, v, language))
 }
@@ -167,18 +164,17 @@ fn entry_without_leader(run: &Run, language: Language) -> Option<Cause> {
             return None;
         }
         let term = entry.term;
-        let cause = Cause::new(
-            say!(
-                language,
-                "{p} created an entry of term {term} without leading it",
-                "{p} 不是领导者，却创建了任期 {term} 的条目"
-            ),
-            say!(
-                language,
-                "The consistency check compares only index and term. It relies on each term's entries coming from one leader.",
-                "一致性检查只比较索引和任期，它的前提是每个任期的条目都来自同一个领导者。"
-            ),
+        let title = say!(
+            language,
+            "{p} created an entry of term {term} without leading it",
+            "{p} 不是领导者，却创建了任期 {term} 的条目"
         );
+        let explanation = say!(
+            language,
+            "The consistency check compares only index and term. It relies on each term's entries coming from one leader.",
+            "一致性检查只比较索引和任期，它的前提是每个任期的条目都来自同一个领导者。"
+        );
+        let cause = Cause::new(title, explanation);
         Some(cause.blame(step, say!(language, "{p} appends entry {index}", "{p} 追加条目 {index}")))
     })
 }
@@ -260,18 +256,17 @@ fn unchecked_commit(commits: &[Commit], commit: Commit, language: Language) -> O
     if commits.iter().any(|it| it.server.is_leader() && (it.index, it.entry) == (index, entry)) {
         return None;
     }
-    let cause = Cause::new(
-        say!(
-            language,
-            "{p} applied an entry that no leader committed",
-            "{p} 执行了没有领导者提交过的条目"
-        ),
-        say!(
-            language,
-            "It adopted the leader's commitIndex, although its own log differs from the leader's.",
-            "它的日志与领导者的不同，却采用了领导者的提交索引。"
-        ),
+    let title = say!(
+        language,
+        "{p} applied an entry that no leader committed",
+        "{p} 执行了没有领导者提交过的条目"
     );
+    let explanation = say!(
+        language,
+        "It adopted the leader's commitIndex, although its own log differs from the leader's.",
+        "它的日志与领导者的不同，却采用了领导者的提交索引。"
+    );
+    let cause = Cause::new(title, explanation);
     Some(cause.blame(step, say!(language, "{p} applies its own entry", "{p} 执行自己的条目")))
 }
 
@@ -373,18 +368,17 @@ fn vote_for_stale_log(run: &Run, commit: Commit, win: Win, language: Language) -
     voters(run, win).iter().find_map(|v| {
         let voted = vote_step(run, v, win)?;
         state(run, v, voted).filter(|it| commit.is_stored_at(it) && it.disk.log.last() > last)?;
-        let cause = Cause::new(
-            say!(
-                language,
-                "{v} voted for a candidate with a stale log",
-                "{v} 投给了日志过时的候选人"
-            ),
-            say!(
-                language,
-                "Its own log was more up to date, so the election restriction forbids this vote.",
-                "它的日志比候选人的新，按选举限制不应投这一票。"
-            ),
+        let title = say!(
+            language,
+            "{v} voted for a candidate with a stale log",
+            "{v} 投给了日志过时的候选人"
         );
+        let explanation = say!(
+            language,
+            "Its own log was more up to date, so the election restriction forbids this vote.",
+            "它的日志比候选人的新，按选举限制不应投这一票。"
+        );
+        let cause = Cause::new(title, explanation);
         Some(cause.blame(voted, say!(language, "{v} votes for {q}", "{v} 投票给 {q}")))
     })
 }
@@ -399,13 +393,11 @@ fn disjoint_quorums(run: &Run, commit: Commit, win: Win, language: Language) -> 
         return None;
     }
     let (old, new) = (list(language, old.iter()), list(language, new.iter()));
-    let cause = Cause::new(
-        say!(language, "{p} and {q} used disjoint quorums", "{p} 和 {q} 的多数派没有交集"),
-        say!(
-            language,
-            "They disagreed on the membership: {old} for {p}, but {new} for {q}.",
-            "它们对成员的看法不同：{p} 认为是 {old}，{q} 认为是 {new}。"
-        ),
+    let title = say!(language, "{p} and {q} used disjoint quorums", "{p} 和 {q} 的多数派没有交集");
+    let explanation = say!(
+        language,
+        "They disagreed on the membership: {old} for {p}, but {new} for {q}.",
+        "它们对成员的看法不同：{p} 认为是 {old}，{q} 认为是 {new}。"
     );
-    Some(cause.blame(commit.step, commit.title(language)))
+    Some(Cause::new(title, explanation).blame(commit.step, commit.title(language)))
 }

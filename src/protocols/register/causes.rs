@@ -44,13 +44,13 @@ fn missing_write_back(
     let (p, new) = (newer.process, newer.format_value());
     let (q, old) = (read.process, read.format_value());
     let holders = list(language, holders.iter());
-    let cause = Cause::new(
-        say!(language, "{p} read {new} without writing it back", "{p} 读到 {new} 后没有写回"),
-        say!(
-            language,
-            "Only {holders} had stored {new}, so a later read by {q} missed it and returned {old}. A read must store its value at a majority before it returns.",
-            "当时只有 {holders} 存有 {new}，所以 {q} 随后的读操作没有看到它，返回了 {old}。读操作必须先把值写到多数派，然后才能返回。"
-        ),
+    let title =
+        say!(language, "{p} read {new} without writing it back", "{p} 读到 {new} 后没有写回");
+    let explanation = say!(
+        language,
+        "Only {holders} had stored {new}, so a later read by {q} missed it and returned {old}. A read must store its value at a majority before it returns.",
+        "当时只有 {holders} 存有 {new}，所以 {q} 随后的读操作没有看到它，返回了 {old}。读操作必须先把值写到多数派，然后才能返回。"
     );
+    let cause = Cause::new(title, explanation);
     Some(cause.blame(newer.step, newer.title(language)).show(read.step, read.title(language)))
 }

@@ -142,15 +142,13 @@ impl Instance<'_> {
             _ => None,
         })?;
         let [x, y] = [earlier, value].map(self.name);
-        let cause = Cause::new(
-            say!(language, "{p} used ballot {b} twice", "{p} 两次使用了轮次 {b}"),
-            say!(
-                language,
-                "It proposed {x} and then {y} in one ballot. Paxos relies on each ballot having only one value.",
-                "它在同一轮先后提议了 {x} 和 {y}，而 Paxos 的前提是每一轮只有一个值。"
-            ),
+        let title = say!(language, "{p} used ballot {b} twice", "{p} 两次使用了轮次 {b}");
+        let explanation = say!(
+            language,
+            "It proposed {x} and then {y} in one ballot. Paxos relies on each ballot having only one value.",
+            "它在同一轮先后提议了 {x} 和 {y}，而 Paxos 的前提是每一轮只有一个值。"
         );
-        let cause = cause.blame(first, self.proposes(p, (b, earlier)));
+        let cause = Cause::new(title, explanation).blame(first, self.proposes(p, (b, earlier)));
         let cause = cause.blame(step, self.proposes(p, (b, value)));
         Some(cause.show_restart(self.restarts.between(p, first, step), p, language))
     }
@@ -193,14 +191,13 @@ impl Instance<'_> {
             _ => None,
         })?;
         let x = (self.name)(value);
-        let cause = Cause::new(
-            say!(language, "{p} forgot its vote for {x}", "{p} 忘了自己投给过 {x}"),
-            say!(
-                language,
-                "After a restart, its promise for ballot {high} omitted its vote in ballot {b}. So the new proposer was free to pick another value.",
-                "重启之后，它对第 {high} 轮的承诺没有提到第 {b} 轮的投票，新的提案者于是可以另选一个值。"
-            ),
+        let title = say!(language, "{p} forgot its vote for {x}", "{p} 忘了自己投给过 {x}");
+        let explanation = say!(
+            language,
+            "After a restart, its promise for ballot {high} omitted its vote in ballot {b}. So the new proposer was free to pick another value.",
+            "重启之后，它对第 {high} 轮的承诺没有提到第 {b} 轮的投票，新的提案者于是可以另选一个值。"
         );
+        let cause = Cause::new(title, explanation);
         let omits = say!(language, "{p}'s promise omits {x}", "{p} 的承诺漏掉了 {x}");
         let cause = cause.blame(first, self.votes(p, (b, value))).blame(step, omits);
         Some(cause.show_restart(Some(restart), p, language))
@@ -255,19 +252,17 @@ impl Instance<'_> {
             return None;
         }
         let (count, n) = (promised.len(), self.processes);
-        let cause = Cause::new(
-            say!(
-                language,
-                "{p} proposed without a quorum of promises",
-                "{p} 未获多数派承诺就发出提案"
-            ),
-            say!(
-                language,
-                "It had promises for ballot {b} from {count} of {n} acceptors. Only a majority is sure to report a value that is already chosen.",
-                "{n} 个接受者中只有 {count} 个向它承诺了轮次 {b}。只有多数派才一定会报告已选定的值。"
-            ),
+        let title = say!(
+            language,
+            "{p} proposed without a quorum of promises",
+            "{p} 未获多数派承诺就发出提案"
         );
-        let mut cause = cause.blame(step, self.proposes(p, (b, value)));
+        let explanation = say!(
+            language,
+            "It had promises for ballot {b} from {count} of {n} acceptors. Only a majority is sure to report a value that is already chosen.",
+            "{n} 个接受者中只有 {count} 个向它承诺了轮次 {b}。只有多数派才一定会报告已选定的值。"
+        );
+        let mut cause = Cause::new(title, explanation).blame(step, self.proposes(p, (b, value)));
         let stale = self.past(p, step).find_map(|(at, it)| match it {
             Fact::GetsPromise(v, other, _) if at == step && other != b => Some((v, other)),
             _ => None,
@@ -296,15 +291,13 @@ impl Instance<'_> {
         })?;
         let [voters, promisers] = [voters, promisers].map(|group| list(language, group.iter()));
         let x = (self.name)(earlier);
-        let cause = Cause::new(
-            say!(language, "Two quorums do not intersect", "两个法定人数集合没有交集"),
-            say!(
-                language,
-                "{voters} chose {x}, but {p} needed promises only from {promisers}, so it never heard of those votes.",
-                "{voters} 选定了 {x}，而 {p} 只需要 {promisers} 的承诺，所以对这些投票一无所知。"
-            ),
+        let title = say!(language, "Two quorums do not intersect", "两个法定人数集合没有交集");
+        let explanation = say!(
+            language,
+            "{voters} chose {x}, but {p} needed promises only from {promisers}, so it never heard of those votes.",
+            "{voters} 选定了 {x}，而 {p} 只需要 {promisers} 的承诺，所以对这些投票一无所知。"
         );
-        Some(cause.blame(step, self.proposes(p, (b, value))))
+        Some(Cause::new(title, explanation).blame(step, self.proposes(p, (b, value))))
     }
 
     fn too_few_votes(&self, (step, p, fact): Record) -> Option<Cause> {

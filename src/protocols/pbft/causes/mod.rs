@@ -223,14 +223,17 @@ fn equivocation(
             other.view == vote.view && differs
         })?;
         let primary = vote.signer();
-        let cause = Cause::new(
-            say!(language, "The primary {primary} equivocated", "主节点 {primary} 发出了矛盾的消息"),
-            say!(
-                language,
-                "It sent {p} and {q} different requests for sequence number {sequence}, and each of them collected enough votes for its own.",
-                "它就序号 {sequence} 给 {p} 和 {q} 发送了不同的请求，两者各自都凑够了票数。"
-            ),
+        let title = say!(
+            language,
+            "The primary {primary} equivocated",
+            "主节点 {primary} 发出了矛盾的消息"
         );
+        let explanation = say!(
+            language,
+            "It sent {p} and {q} different requests for sequence number {sequence}, and each of them collected enough votes for its own.",
+            "它就序号 {sequence} 给 {p} 和 {q} 发送了不同的请求，两者各自都凑够了票数。"
+        );
+        let cause = Cause::new(title, explanation);
         let cause = cause.blame(first, say!(language, "{p} gets one request", "{p} 收到一个请求"));
         Some(cause.blame(second, say!(language, "{q} gets another", "{q} 收到另一个请求")))
     })
@@ -250,14 +253,14 @@ fn byzantine_reply(run: &Run, end: u32, client: ProcessId, language: Language) -
             && run.byzantine.contains(it.signer())
     })?;
     let p = reply.signer();
-    let cause = Cause::new(
-        say!(language, "{client} trusted a Byzantine reply", "{client} 相信了拜占庭节点的应答"),
-        say!(
-            language,
-            "It accepted a wrong result from too few correct replicas, counting the reply of {p}.",
-            "支持这个错误结果的正确副本太少，它却算上 {p} 的应答接受了结果。"
-        ),
+    let title =
+        say!(language, "{client} trusted a Byzantine reply", "{client} 相信了拜占庭节点的应答");
+    let explanation = say!(
+        language,
+        "It accepted a wrong result from too few correct replicas, counting the reply of {p}.",
+        "支持这个错误结果的正确副本太少，它却算上 {p} 的应答接受了结果。"
     );
+    let cause = Cause::new(title, explanation);
     let cause =
         cause.blame(step, say!(language, "{client} gets {p}'s reply", "{client} 收到 {p} 的应答"));
     Some(cause.show(end, say!(language, "{client} accepts the result", "{client} 接受结果")))
