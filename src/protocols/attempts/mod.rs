@@ -205,11 +205,8 @@ impl Protocol for Attempts {
         let proposes = |p| self.process(p, n, &scenario.settings).config.proposal.is_some();
         let unmet = (!scenario.ids().all(proposes))
             .then_some(phrase!("every process starts with a value", "每个进程都有初始值"));
-        vec![Guarantee {
-            max_faulty: 1.min(n - 1),
-            unmet,
-            ..Guarantee::despite_delays(TERMINATION)
-        }]
+        let max_faulty = 1.min(n - 1);
+        vec![Guarantee { max_faulty, unmet, ..Guarantee::despite_delays(TERMINATION) }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<NaiveProcess>>> {

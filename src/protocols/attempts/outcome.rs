@@ -45,7 +45,7 @@ pub(super) fn explain_blocking(
 
 fn describe_split_vote(all: State<'_>, language: Language) -> Option<String> {
     let mut voters: BTreeMap<Value, ProcessSet> = BTreeMap::new();
-    for p in all.ids().filter(|p| !all.state_of(*p).status.is_down()) {
+    for p in all.running() {
         voters.entry(all.state_of(p).process.state.accepted?).or_default().insert(p);
     }
     let is_split =

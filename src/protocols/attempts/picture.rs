@@ -14,10 +14,8 @@ pub fn labels(step: &Step<'_, NaiveProcess>, language: Language) -> Vec<EventLab
     match (step.received(), step.messages().next()) {
         // The process gives way, and sends the value back.
         (Some((_, Message::Value(_))), Some(Message::Value(value))) => {
-            vec![
-                EventLabel::new(say!(language, "adopts {value}", "改为 {value}"))
-                    .with_mark(value.0),
-            ]
+            let label = EventLabel::new(say!(language, "adopts {value}", "改为 {value}"));
+            vec![label.with_mark(value.0)]
         }
         (Some((from, _)), None) if from == step.process => Vec::new(),
         // These runs are short, and a process that waits forever should show what it has received.

@@ -6,7 +6,7 @@ use bivalent_engine::check::{
     Consensus, ConsensusEvent, MessageWait, ProgressObstacle, Value, WaitingFor, majority,
     senders_in_transit,
 };
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,12 +22,7 @@ struct TerminationAnalysis<'a> {
 
 impl<'a> TerminationAnalysis<'a> {
     fn new(configuration: &'a dyn GlobalState<NaiveProcess>, may_lose_disk: bool) -> Self {
-        let stays = |p: &ProcessId| configuration.state_of(*p).status != ProcessStatus::Stopped;
-        Self {
-            configuration,
-            survivors: configuration.ids().filter(stays).collect(),
-            may_lose_disk,
-        }
+        Self { configuration, survivors: configuration.surviving(), may_lose_disk }
     }
 
     /// Returns the senders of in-flight messages to `to` that satisfy `is_match`.
@@ -290,12 +285,8 @@ impl Consensus for NaiveProcess {
         let quiet = from.without(sent).without(busy);
         let spent: ProcessSet = quiet.iter().filter(is_done).collect();
         let idle = quiet.without(spent);
-        WaitingFor::Messages(MessageWait {
-            sent,
-            idle,
-            spent,
-            ..MessageWait::new(p, kind, need.max(1), from)
-        })
+        let wait = MessageWait::new(p, kind, need.max(1), from);
+        WaitingFor::Messages(MessageWait { sent, idle, spent, ..wait })
     }
 
     /// True for the strategies that guarantee agreement. The others violate it by design, even

@@ -274,7 +274,7 @@ impl ProtocolText for BenOr {
             return None;
         }
 
-        let running = all.ids().filter(|p| !all.state_of(*p).status.is_down());
+        let running = all.running();
         let mut values = running.filter_map(|p| Some((p, all.state_of(p).process.state.value?)));
         let (p, x) = values.next()?;
         let (q, y) = values.find(|(_, value)| *value != x)?;

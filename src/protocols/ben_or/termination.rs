@@ -11,16 +11,14 @@ use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::phrase;
 use std::collections::{BTreeMap, BTreeSet};
 
-fn state_of(configuration: &dyn GlobalState<BenOrProcess>, p: ProcessId) -> &Disk {
+type State<'a> = &'a dyn GlobalState<BenOrProcess>;
+
+fn state_of(configuration: State<'_>, p: ProcessId) -> &Disk {
     configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
 /// Returns the senders of the in-flight messages to `p` for the given round and phase.
-fn in_flight(
-    configuration: &dyn GlobalState<BenOrProcess>,
-    p: ProcessId,
-    stage: RoundPhase,
-) -> ProcessSet {
+fn in_flight(configuration: State<'_>, p: ProcessId, stage: RoundPhase) -> ProcessSet {
     let is_match = |it: &Message| matches!(it, Message::ReportOrVote(of, _) if *of == stage);
     senders_in_transit(configuration, p, is_match)
 }
@@ -31,11 +29,7 @@ fn in_flight(
 /// and succeeds if one value can get enough votes. Sent messages are fixed, and a process that has
 /// left a round answers only with its current round. The `forgetful` processes restart with wiped
 /// disks and may send any value.
-fn may_decide(
-    configuration: &dyn GlobalState<BenOrProcess>,
-    p: ProcessId,
-    forgetful: ProcessSet,
-) -> bool {
+fn may_decide(configuration: State<'_>, p: ProcessId, forgetful: ProcessSet) -> bool {
     let n = configuration.processes();
     let left = configuration.surviving();
     let blank = Disk::default();
@@ -48,9 +42,8 @@ fn may_decide(
         return true;
     }
     let enough = configuration.state_of(p).process.config.votes_needed(n);
-    let messages = || configuration.messages().map(|(_, it)| it).filter(|it| it.to == p);
     let said = |stage: RoundPhase| -> BTreeMap<ProcessId, Option<Value>> {
-        let coming = messages().filter_map(|it| match *it.message {
+        let coming = configuration.messages_to(p).filter_map(|it| match *it.message {
             Message::ReportOrVote(of, said) if of == stage => Some((it.id.from, said)),
             _ => None,
         });
@@ -65,7 +58,7 @@ fn may_decide(
     // the decision.
     let knows = |q: &ProcessId| *q != p && state(*q).decided.is_some();
     let informed: ProcessSet = left.iter().filter(knows).collect();
-    let ahead = messages().filter_map(|it| match *it.message {
+    let ahead = configuration.messages_to(p).filter_map(|it| match *it.message {
         Message::CatchUp(round, _) => Some(round),
         _ => None,
     });
@@ -116,7 +109,7 @@ fn may_decide(
 }
 
 /// Returns the values that can be reported: the proposals and both sides of the coin.
-fn values(configuration: &dyn GlobalState<BenOrProcess>) -> BTreeSet<Value> {
+fn values(configuration: State<'_>) -> BTreeSet<Value> {
     let proposals = configuration.ids().map(|p| configuration.state_of(p).process.config.proposal);
     proposals.chain([Value(0), Value(1)]).collect()
 }
@@ -124,7 +117,7 @@ fn values(configuration: &dyn GlobalState<BenOrProcess>) -> BTreeSet<Value> {
 /// True if a majority can have reported `value`, so that it can get votes. In the first round,
 /// every process reports its proposal, even after losing its disk.
 fn may_be_voted_for(
-    configuration: &dyn GlobalState<BenOrProcess>,
+    configuration: State<'_>,
     value: Value,
     reports: RoundPhase,
     forgetful: ProcessSet,
@@ -152,11 +145,7 @@ fn may_be_voted_for(
 /// True if `p`, or a process that would then inform it, can decide when the `forgetful` processes
 /// lose their disks (the deciding process may keep its own). A process that has already decided
 /// replies only when asked.
-fn may_any_decide(
-    configuration: &dyn GlobalState<BenOrProcess>,
-    p: ProcessId,
-    forgetful: ProcessSet,
-) -> bool {
+fn may_any_decide(configuration: State<'_>, p: ProcessId, forgetful: ProcessSet) -> bool {
     let will_tell = |q: &ProcessId| {
         *q == p || forgetful.contains(*q) || state_of(configuration, *q).decided.is_none()
     };
@@ -188,7 +177,7 @@ impl Consensus for BenOrProcess {
         local_state.stable.proposed
     }
 
-    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
+    fn waiting_for(configuration: State<'_>, p: ProcessId) -> WaitingFor {
         let is_few = configuration.surviving().len() < quorum(configuration.processes());
         let nobody = ProcessSet::default();
         if is_few && !may_decide(configuration, p, nobody) {
@@ -225,13 +214,13 @@ impl Consensus for BenOrProcess {
 
     /// Returns whether `p` can still decide: always if a quorum survives, and otherwise only if
     /// in-flight messages suffice.
-    fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, wiped: ProcessSet) -> bool {
+    fn can_decide(configuration: State<'_>, p: ProcessId, wiped: ProcessSet) -> bool {
         // A process that loses its disk may use messages that it would otherwise ignore as stale.
         configuration.surviving().len() >= Self::quorum_size(configuration)
             || may_any_decide(configuration, p, wiped)
     }
 
-    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: State<'_>) -> bool {
         let is_sound = |bug| matches!(bug, Bug::None | Bug::NoCoin);
         configuration.ids().all(|p| is_sound(configuration.state_of(p).process.config.bug))
     }

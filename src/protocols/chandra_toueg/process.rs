@@ -247,11 +247,8 @@ impl ChandraTouegProcess {
         if acks.union(*nacks).contains(from) {
             return fx.ignored(Reason::Redundant);
         }
-        if agrees {
-            acks.insert(from)
-        } else {
-            nacks.insert(from)
-        };
+        let replies = if agrees { acks } else { nacks };
+        replies.insert(from);
         self.try_decide(cx, fx);
     }
 

@@ -10,27 +10,20 @@ use bivalent_engine::check::{
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::phrase;
 
-fn state_of(configuration: &dyn GlobalState<ChandraTouegProcess>, p: ProcessId) -> &Disk {
+type State<'a> = &'a dyn GlobalState<ChandraTouegProcess>;
+
+fn state_of(configuration: State<'_>, p: ProcessId) -> &Disk {
     configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
 /// True if `q` can still take part in `round`: it has not left the round, or its disk is `wiped`.
-fn can_reach_round(
-    configuration: &dyn GlobalState<ChandraTouegProcess>,
-    q: ProcessId,
-    round: u32,
-    wiped: ProcessSet,
-) -> bool {
+fn can_reach_round(configuration: State<'_>, q: ProcessId, round: u32, wiped: ProcessSet) -> bool {
     state_of(configuration, q).round <= round || wiped.contains(q)
 }
 
 /// Returns the survivors that can still ack the proposal of `round`. A process that has left the
 /// round acks only if it adopted the proposal.
-fn possible_ackers(
-    configuration: &dyn GlobalState<ChandraTouegProcess>,
-    round: u32,
-    wiped: ProcessSet,
-) -> ProcessSet {
+fn possible_ackers(configuration: State<'_>, round: u32, wiped: ProcessSet) -> ProcessSet {
     // With this bug, a nack is as good as an ack, and any process can send one.
     if configuration.state_of(ProcessId(0)).process.config.bug == Bug::IgnoresNacks {
         return configuration.surviving();
@@ -46,11 +39,7 @@ fn possible_ackers(
 /// True if `p` can decide although too few processes survive to answer a new proposal, assuming
 /// that the `wiped` processes lose their disks. Either the decision is known or in flight to `p`,
 /// or a majority has acked its current proposal or still can.
-fn may_decide(
-    configuration: &dyn GlobalState<ChandraTouegProcess>,
-    p: ProcessId,
-    wiped: ProcessSet,
-) -> bool {
+fn may_decide(configuration: State<'_>, p: ProcessId, wiped: ProcessSet) -> bool {
     let Disk { decided, round_state, round, .. } = *state_of(configuration, p);
     if decided.is_some() || is_decision_in_flight(configuration, p) {
         return true;
@@ -74,11 +63,7 @@ fn may_decide(
 /// True if enough replies are in flight to `p` for a proposal that it has yet to make. The replies
 /// are nacks, if an injected bug counts them, or acks to an earlier proposal, if `p` is `wiped` and
 /// starts over.
-fn has_replies_in_flight(
-    configuration: &dyn GlobalState<ChandraTouegProcess>,
-    p: ProcessId,
-    wiped: ProcessSet,
-) -> bool {
+fn has_replies_in_flight(configuration: State<'_>, p: ProcessId, wiped: ProcessSet) -> bool {
     let state = state_of(configuration, p);
     let n = configuration.processes();
     let begins_anew = wiped.contains(p);
@@ -88,8 +73,7 @@ fn has_replies_in_flight(
         Message::Nack(round) if ignores_nacks => Some(round),
         _ => None,
     };
-    let messages = configuration.messages().map(|(_, it)| it).filter(|it| it.to == p);
-    let mut rounds = messages.filter_map(|it| answered(it.message));
+    let mut rounds = configuration.messages_to(p).filter_map(|it| answered(it.message));
     rounds.any(|round| {
         let is_made = round < state.round
             || round == state.round && state.round_state != RoundState::CollectingEstimates;
@@ -130,7 +114,7 @@ impl Consensus for ChandraTouegProcess {
         local_state.stable.proposed
     }
 
-    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
+    fn waiting_for(configuration: State<'_>, p: ProcessId) -> WaitingFor {
         let state = state_of(configuration, p);
         let n = configuration.processes();
         let (round, coordinator) = (state.round, coordinator(state.round, n));
@@ -160,11 +144,9 @@ impl Consensus for ChandraTouegProcess {
                     true => phrase!("message", "条消息"),
                     false => phrase!("proposal", "个提议"),
                 };
+                let wait = MessageWait::new(p, kind, 1, from);
                 return match is_due || !sent.is_empty() {
-                    true => WaitingFor::Messages(MessageWait {
-                        sent,
-                        ..MessageWait::new(p, kind, 1, from)
-                    }),
+                    true => WaitingFor::Messages(MessageWait { sent, ..wait }),
                     // It will suspect the crashed coordinator and enter the next round.
                     false => WaitingFor::Retry,
                 };
@@ -201,19 +183,19 @@ impl Consensus for ChandraTouegProcess {
         WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, from) })
     }
 
-    fn retries_by_itself(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {
+    fn retries_by_itself(_: State<'_>, _: ProcessId) -> bool {
         true
     }
 
     /// Returns whether a decision is still possible: always if a majority survives, and otherwise
     /// only if replies already received or in flight suffice.
-    fn can_decide(configuration: &dyn GlobalState<Self>, _: ProcessId, wiped: ProcessSet) -> bool {
+    fn can_decide(configuration: State<'_>, _: ProcessId, wiped: ProcessSet) -> bool {
         let left = configuration.surviving();
         left.len() >= Self::quorum_size(configuration)
             || left.iter().any(|q| may_decide(configuration, q, wiped))
     }
 
-    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: State<'_>) -> bool {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 }

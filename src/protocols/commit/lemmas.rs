@@ -14,6 +14,7 @@ use super::process::{COORDINATOR, CommitProcess};
 use crate::shared::swarm::{Checked, Lemmas, Transition, require};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 
+#[derive(Default)]
 pub struct CommitLemmas {
     participants: ProcessSet,
     voted_yes: ProcessSet,
@@ -27,12 +28,8 @@ impl Lemmas for CommitLemmas {
     type Protocol = TwoPhaseCommit;
 
     fn new(_: &CommitProcess, n: u32) -> Self {
-        Self {
-            participants: ProcessSet::from_count(n).without(ProcessSet::from_iter([COORDINATOR])),
-            voted_yes: ProcessSet::default(),
-            is_committed: false,
-            is_doomed: false,
-        }
+        let participants = ProcessSet::from_count(n).without(ProcessSet::from_iter([COORDINATOR]));
+        Self { participants, ..Self::default() }
     }
 
     fn must_remember(process: &CommitProcess) -> LogRecord {

@@ -175,12 +175,8 @@ impl Protocol for TwoPhaseCommit {
             ),
         });
         let max_faulty = scenario.processes - 1;
-        vec![Guarantee {
-            max_faulty,
-            tolerates_loss: true,
-            survivor,
-            ..Guarantee::despite_delays(TERMINATION)
-        }]
+        let termination = Guarantee::despite_delays(TERMINATION);
+        vec![Guarantee { max_faulty, tolerates_loss: true, survivor, ..termination }]
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<CommitProcess>>> {
@@ -425,13 +421,11 @@ impl ProtocolText for TwoPhaseCommit {
                 "it holds an operator's decision, which binds no other process",
                 "它的决定由操作员做出，对其他进程没有约束力"
             ),
-            Reason::NotPrepared => {
-                say!(
-                    language,
-                    "no process may commit before voting",
-                    "任何进程都不能在投票之前提交"
-                )
-            }
+            Reason::NotPrepared => say!(
+                language,
+                "no process may commit before voting",
+                "任何进程都不能在投票之前提交"
+            ),
         }
     }
 

@@ -4,9 +4,7 @@
 use super::messages::{AbortCause, CommitOutput, LogRecord, Outcome, TransactionState};
 use super::process::{COORDINATOR, CommitProcess, RESPONSE_TIMEOUT};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{
-    GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Schedule, digest_of,
-};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Schedule, digest_of};
 use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS};
 use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -235,11 +233,8 @@ impl Assumptions {
 
     /// True if all processes are up and all messages arrive in time.
     fn is_healthy(engine: &dyn GlobalState<CommitProcess>) -> bool {
-        let is_up = |p: ProcessId| {
-            engine.state_of(p).status == ProcessStatus::Up && engine.planned_crash(p).is_none()
-        };
         engine.schedule() == Schedule::Timed
-            && engine.ids().all(is_up)
+            && engine.ids().all(|p| engine.stays_up(p))
             && engine.untimely_links(RESPONSE_TIMEOUT).is_empty()
     }
 }
@@ -279,8 +274,7 @@ impl Monitor<CommitProcess> for Assumptions {
                 "所有进程都在参与，消息按时到达。"
             ),
             (VerdictStatus::Impossible, true, true) => {
-                let gone = ProcessSet::from_count(engine.processes()).without(engine.surviving());
-                let gone = list(language, gone.iter());
+                let gone = list(language, engine.stopped().iter());
                 let guarantee = match self.has_bug {
                     true => say!(
                         language,

@@ -5,7 +5,7 @@ use super::messages::Message;
 use super::process::{DlsProcess, ROUNDS_PER_PHASE};
 use crate::shared::consensus::max_faults;
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Time, digest_of};
+use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time, digest_of};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
@@ -59,10 +59,7 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
     }
 
     fn on_step_end(&mut self, engine: &dyn GlobalState<DlsProcess>) {
-        let is_up = |p: &ProcessId| {
-            engine.state_of(*p).status == ProcessStatus::Up && engine.planned_crash(*p).is_none()
-        };
-        let up: ProcessSet = engine.ids().filter(is_up).collect();
+        let up: ProcessSet = engine.ids().filter(|p| engine.stays_up(*p)).collect();
         let round = |p: ProcessId| engine.state_of(p).process.state.round;
         let now = (engine.intervention_count(), up, engine.is_timed());
         if self.seen != Some(now) || engine.has_rescheduled() {
@@ -90,11 +87,8 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
 
     fn verdict(&self, engine: &dyn GlobalState<DlsProcess>, language: Language) -> PropertyVerdict {
         let within = round_bound(engine.processes());
-        let owing = engine.ids().filter(|p| {
-            let local_state = engine.state_of(*p);
-            !local_state.status.is_down() && local_state.stable.decided.is_none()
-        });
-        let owing: Vec<ProcessId> = owing.collect();
+        let is_undecided = |p: &ProcessId| engine.state_of(*p).stable.decided.is_none();
+        let owing: Vec<ProcessId> = engine.running().filter(is_undecided).collect();
         let who = list(language, &owing);
         let why = match (self.missed, self.gst_round) {
             (Some((p, round, _)), _) => say!(

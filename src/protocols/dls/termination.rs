@@ -4,6 +4,7 @@ use super::messages::{Disk, Message};
 use super::process::{
     Bug, DlsProcess, ROUNDS_PER_PHASE, RoundKind, coordinator, phase_of_round, round_kind,
 };
+use crate::shared::consensus::is_decision_in_flight;
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, MessageWait, ProgressObstacle, Value,
     WaitingFor, explain_too_few_survivors, senders_in_transit, waiting_for_crashed_senders,
@@ -13,21 +14,20 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
-fn state_of(configuration: &dyn GlobalState<DlsProcess>, p: ProcessId) -> &Disk {
+type State<'a> = &'a dyn GlobalState<DlsProcess>;
+
+fn state_of(configuration: State<'_>, p: ProcessId) -> &Disk {
     configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
 /// Returns the senders of the in-flight messages to `p` for `round`.
-fn in_flight(configuration: &dyn GlobalState<DlsProcess>, p: ProcessId, round: u32) -> ProcessSet {
+fn in_flight(configuration: State<'_>, p: ProcessId, round: u32) -> ProcessSet {
     senders_in_transit(configuration, p, |it| matches!(it, Message::Round(of, ..) if *of == round))
 }
 
 /// If in-flight messages would complete the quorum that coordinator `p` needs in this round,
 /// returns (message kind, number missing, senders).
-fn pending_quorum(
-    configuration: &dyn GlobalState<DlsProcess>,
-    p: ProcessId,
-) -> Option<(Phrase, u32, ProcessSet)> {
+fn pending_quorum(configuration: State<'_>, p: ProcessId) -> Option<(Phrase, u32, ProcessSet)> {
     let n = configuration.processes();
     let state = state_of(configuration, p);
     let (kind, need) = match round_kind(state.round) {
@@ -47,12 +47,7 @@ fn pending_quorum(
 /// True if coordinator `p` can choose a value in `round`: enough lists with a common value have
 /// arrived, are in flight or can still be sent. A process that has left the round sends a list
 /// again only if it loses its disk.
-fn can_choose(
-    configuration: &dyn GlobalState<DlsProcess>,
-    p: ProcessId,
-    round: u32,
-    may_lose_disk: bool,
-) -> bool {
+fn can_choose(configuration: State<'_>, p: ProcessId, round: u32, may_lose_disk: bool) -> bool {
     let now = state_of(configuration, p);
     let is_its_own =
         round_kind(round) == RoundKind::List && coordinator(round, configuration.processes()) == p;
@@ -61,10 +56,8 @@ fn can_choose(
     }
     let heard =
         now.received.iter().filter(|_| now.round == round).map(|(q, payload)| (*q, payload));
-    let coming = configuration.messages().filter_map(|(_, one)| match one.message {
-        Message::Round(of, payload, _) if one.to == p && *of == round => {
-            Some((one.id.from, payload))
-        }
+    let coming = configuration.messages_to(p).filter_map(|one| match one.message {
+        Message::Round(of, payload, _) if *of == round => Some((one.id.from, payload)),
         _ => None,
     });
     let lists: Vec<(ProcessId, &BTreeSet<Value>)> =
@@ -85,18 +78,18 @@ fn can_choose(
 
 /// Returns the number of acceptable-value lists that a coordinator needs in order to choose a
 /// value.
-fn lists_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
+fn lists_needed(configuration: State<'_>) -> u32 {
     configuration.state_of(ProcessId(0)).process.config.lists_needed(configuration.processes())
 }
 
 /// Returns the number of acks that a coordinator needs in order to decide.
-fn acks_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
+fn acks_needed(configuration: State<'_>) -> u32 {
     configuration.state_of(ProcessId(0)).process.config.acks_needed(configuration.processes())
 }
 
 /// Returns the number of processes that a decision needs: the larger of the quorums for choosing a
 /// value and for acknowledging it.
-fn processes_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
+fn processes_needed(configuration: State<'_>) -> u32 {
     lists_needed(configuration).max(acks_needed(configuration))
 }
 
@@ -127,7 +120,7 @@ impl Consensus for DlsProcess {
         local_state.stable.proposed
     }
 
-    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
+    fn waiting_for(configuration: State<'_>, p: ProcessId) -> WaitingFor {
         let others = configuration.surviving().without([p].into_iter().collect());
         // A process that has decided replies with its decision to any that still runs rounds.
         let knows = |q: &ProcessId| state_of(configuration, *q).decided.is_some();
@@ -146,23 +139,20 @@ impl Consensus for DlsProcess {
         }
     }
 
-    fn retries_by_itself(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {
+    fn retries_by_itself(_: State<'_>, _: ProcessId) -> bool {
         true
     }
 
     /// Returns whether a decision is still possible: always if enough processes survive, and
     /// otherwise only with messages that the crashed processes have already sent.
-    fn can_decide(configuration: &dyn GlobalState<Self>, _: ProcessId, wiped: ProcessSet) -> bool {
+    fn can_decide(configuration: State<'_>, _: ProcessId, wiped: ProcessSet) -> bool {
         let left = configuration.surviving();
         let n = configuration.processes();
         if left.len() >= processes_needed(configuration) {
             return true;
         }
         let may_lose_disk = !wiped.is_empty();
-        let to_left = || {
-            let all = configuration.messages().map(|(_, envelope)| envelope);
-            all.filter(|one| left.contains(one.to))
-        };
+
         // A process that is past the ack round acknowledges again only if it loses its disk.
         let may_confirm = |p: ProcessId, of: u32| {
             let Disk { round, received, .. } = state_of(configuration, p);
@@ -179,17 +169,16 @@ impl Consensus for DlsProcess {
             let Disk { round, chosen, .. } = state_of(configuration, p);
             coordinator(*round, n) == p && chosen.is_some() && may_confirm(p, *round)
         };
-        let is_told = to_left().any(|one| matches!(one.message, Message::Decided(_)));
+        let is_told = left.iter().any(|p| is_decision_in_flight(configuration, p));
         let is_known = left.iter().any(|p| state_of(configuration, p).decided.is_some());
         if is_told || is_known || left.iter().any(may_count) {
             return true;
         }
         let rounds_of = |p: ProcessId| {
-            let all =
-                to_left().filter(move |one| one.to == p).filter_map(|one| match one.message {
-                    Message::Round(round, ..) => Some(*round),
-                    Message::Decided(_) => None,
-                });
+            let all = configuration.messages_to(p).filter_map(|one| match one.message {
+                Message::Round(round, ..) => Some(*round),
+                Message::Decided(_) => None,
+            });
             all.chain([state_of(configuration, p).round])
         };
         // Looks for a round in which a coordinator could still get enough lists and acks.
@@ -200,14 +189,14 @@ impl Consensus for DlsProcess {
         })
     }
 
-    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: State<'_>) -> bool {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
     /// True if the locks of `voters` rule out every value other than `value`, since choosing a
     /// value needs n - t processes to accept it.
     fn locks_value(
-        configuration: &dyn GlobalState<Self>,
+        configuration: State<'_>,
         ballot: Ballot,
         value: Value,
         voters: ProcessSet,
@@ -218,7 +207,7 @@ impl Consensus for DlsProcess {
     }
 
     fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
+        configuration: State<'_>,
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {

@@ -10,23 +10,21 @@ use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 
-fn state_of(configuration: &dyn GlobalState<InitiallyDeadProcess>, p: ProcessId) -> &Disk {
+type State<'a> = &'a dyn GlobalState<InitiallyDeadProcess>;
+
+fn state_of(configuration: State<'_>, p: ProcessId) -> &Disk {
     configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
 /// Returns the number of others that each process waits for in stage 1.
-fn stage_one_quorum(configuration: &dyn GlobalState<InitiallyDeadProcess>) -> u32 {
+fn stage_one_quorum(configuration: State<'_>) -> u32 {
     configuration.state_of(ProcessId(0)).process.stage_one_quorum(configuration.processes())
 }
 
 /// Returns the processes for which `p` can still get the reports of all ancestors. A survivor can
 /// resend its report, while that of a crashed process must have arrived or be in flight. A process
 /// that is still in stage 1, or that restarts with a `wiped` disk, can choose whom it hears from.
-fn resolvable(
-    configuration: &dyn GlobalState<InitiallyDeadProcess>,
-    p: ProcessId,
-    wiped: ProcessSet,
-) -> ProcessSet {
+fn resolvable(configuration: State<'_>, p: ProcessId, wiped: ProcessSet) -> ProcessSet {
     let left = configuration.surviving();
     let known = |q: ProcessId| (!wiped.contains(q)).then_some(state_of(configuration, q));
     // The first report received stays, whatever its sender says after losing its disk.
@@ -59,19 +57,12 @@ fn resolvable(
 }
 
 /// Returns the senders of the reports in flight to `p`.
-fn reports_in_flight(
-    configuration: &dyn GlobalState<InitiallyDeadProcess>,
-    p: ProcessId,
-) -> ProcessSet {
+fn reports_in_flight(configuration: State<'_>, p: ProcessId) -> ProcessSet {
     senders_in_transit(configuration, p, |it| matches!(it, Message::Report(_)))
 }
 
 /// True if `p` can still decide, given that the `wiped` processes may restart with empty disks.
-fn may_decide(
-    configuration: &dyn GlobalState<InitiallyDeadProcess>,
-    p: ProcessId,
-    wiped: ProcessSet,
-) -> bool {
+fn may_decide(configuration: State<'_>, p: ProcessId, wiped: ProcessSet) -> bool {
     let config = configuration.state_of(p).process.config;
     let helpful = resolvable(configuration, p, wiped);
     let is_sure = helpful.contains(p) && helpful.len() > stage_one_quorum(configuration);
@@ -80,11 +71,7 @@ fn may_decide(
 
 /// True if `p` can get enough reports, from any senders, for `Bug::DecidesEarly`. Reports already
 /// sent are resent only on request, and `p` asks only its known ancestors.
-fn may_decide_early(
-    configuration: &dyn GlobalState<InitiallyDeadProcess>,
-    p: ProcessId,
-    wiped: ProcessSet,
-) -> bool {
+fn may_decide_early(configuration: State<'_>, p: ProcessId, wiped: ProcessSet) -> bool {
     let coming = reports_in_flight(configuration, p);
     let named = |q: ProcessId| {
         let is_told = configuration.surviving().contains(q) || coming.contains(q);
@@ -116,7 +103,7 @@ impl Consensus for InitiallyDeadProcess {
         local_state.stable.proposed
     }
 
-    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
+    fn waiting_for(configuration: State<'_>, p: ProcessId) -> WaitingFor {
         let member = &configuration.state_of(p).process;
         let Disk { heard, reports, .. } = &member.state;
         let coming = senders_in_transit(configuration, p, |it| *it != Message::Resend);
@@ -144,19 +131,19 @@ impl Consensus for InitiallyDeadProcess {
         WaitingFor::Messages(MessageWait { sent: coming.intersection(from), ..wait })
     }
 
-    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: State<'_>) -> bool {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
     /// Returns whether `p` can still decide. A crash during the run can block it, because only the
     /// crashed process knew whom it had heard from.
-    fn can_decide(configuration: &dyn GlobalState<Self>, p: ProcessId, wiped: ProcessSet) -> bool {
+    fn can_decide(configuration: State<'_>, p: ProcessId, wiped: ProcessSet) -> bool {
         configuration.surviving().len() == configuration.processes()
             || may_decide(configuration, p, wiped)
     }
 
     fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
+        configuration: State<'_>,
         p: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
@@ -171,8 +158,7 @@ impl Consensus for InitiallyDeadProcess {
                 "{need} processes must be alive from the start",
                 "从一开始就必须有 {need} 个进程存活"
             );
-            let all = ProcessSet::from_count(configuration.processes());
-            return ProgressObstacle::from_crashes(why, all.without(configuration.surviving()));
+            return ProgressObstacle::from_crashes(why, configuration.stopped());
         }
         let who = list(language, lost.iter());
         let why = say!(

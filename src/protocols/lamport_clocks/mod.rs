@@ -97,11 +97,8 @@ impl Protocol for LamportClocks {
     }
 
     fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
-        vec![Guarantee {
-            requests: Some(("send", 4)),
-            tolerates_loss: true,
-            ..Guarantee::safety("clock-condition")
-        }]
+        let safety = Guarantee::safety("clock-condition");
+        vec![Guarantee { requests: Some(("send", 4)), tolerates_loss: true, ..safety }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<LamportProcess>>> {

@@ -76,13 +76,11 @@ impl ProtocolText for LamportClocks {
 
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
-            Input::Event => {
-                say!(
-                    language,
-                    "{p} is asked to perform an internal event",
-                    "要求 {p} 执行一个内部事件"
-                )
-            }
+            Input::Event => say!(
+                language,
+                "{p} is asked to perform an internal event",
+                "要求 {p} 执行一个内部事件"
+            ),
             Input::Send(to) => {
                 say!(language, "{p} is asked to send to {to}", "要求 {p} 向 {to} 发送消息")
             }

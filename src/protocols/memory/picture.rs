@@ -4,6 +4,7 @@ use super::messages::{Message, Output};
 use super::monitors::BalanceEvent;
 use super::process::{BalanceReplica, INITIAL_BALANCE, StoredBalance};
 use super::word::Protection;
+use crate::shared::rounds::text_cell;
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::Language;
@@ -134,7 +135,7 @@ pub fn grid<'a>(
         columns: positions().map(|bit| bit.to_string()).chain(["=".to_owned()]).collect(),
         ..GridGroup::default()
     };
-    for p in all.ids().filter(|p| !all.state_of(*p).status.is_down()) {
+    for p in all.running() {
         let state = all.state_of(p);
         let Some(StoredBalance { word, .. }) = state.process.stored else { continue };
         let flipped = state.stable.map_or(0, |written| written.word ^ word);
@@ -151,15 +152,9 @@ pub fn grid<'a>(
                 false => String::new(),
             };
             let is_check_bit = protection.is_check_bit(bit);
-            group.cells.push(GridCell {
-                process: p.0,
-                column,
-                form: if is_check_bit { CellForm::Tentative } else { CellForm::Plain },
-                text,
-                is_conflict,
-                about,
-                ..GridCell::default()
-            });
+            let form = if is_check_bit { CellForm::Tentative } else { CellForm::Plain };
+            let cell = text_cell(text, about);
+            group.cells.push(GridCell { process: p.0, column, form, is_conflict, ..cell });
         }
         let balance = protection.decode(word).value();
         group.cells.push(GridCell {
@@ -171,11 +166,8 @@ pub fn grid<'a>(
             ..GridCell::default()
         });
     }
-    GridView {
-        groups: vec![group],
-        key: key(protection, language),
-        ..GridView::new(&say!(language, "Bits", "内存"), 0..all.processes())
-    }
+    let grid = GridView::new(&say!(language, "Bits", "内存"), 0..all.processes());
+    GridView { groups: vec![group], key: key(protection, language), ..grid }
 }
 
 /// Returns the key of the grid, which says what the check bits can do.

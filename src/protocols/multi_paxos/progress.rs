@@ -118,8 +118,7 @@ impl<'a> Minority<'a> {
 
     /// Returns the messages in flight to `p`, with their senders.
     fn inbox(&self, p: ProcessId) -> impl Iterator<Item = (ProcessId, &'a Message)> + use<'a> {
-        let to_it = self.all.messages().filter(move |(_, it)| it.to == p);
-        to_it.map(|(_, it)| (it.id.from, it.message))
+        self.all.messages_to(p).map(|it| (it.id.from, it.message))
     }
 
     /// True if `p` can complete a majority for `ballot` from the replies that it has, those in

@@ -142,17 +142,15 @@ pub const BACKOFF: Parameter = Parameter::new_flag(
     "超时时间从不增加，上一轮还没完成，服务器就发起了新的一轮。"
 ));
 
-pub const HEARTBEATS: Parameter = Parameter {
-    default: 1,
-    ..Parameter::new_flag(
-        "heartbeats",
-        phrase!("heartbeats", "心跳"),
-        phrase!(
-            "Whether an idle leader sends heartbeats. In a run driven by hand they only get in the way.",
-            "领导者空闲时是否发送心跳。手动驱动运行时，这些消息只会碍事。"
-        ),
-    )
-};
+pub const HEARTBEATS: Parameter = Parameter::new_flag(
+    "heartbeats",
+    phrase!("heartbeats", "心跳"),
+    phrase!(
+        "Whether an idle leader sends heartbeats. In a run driven by hand they only get in the way.",
+        "领导者空闲时是否发送心跳。手动驱动运行时，这些消息只会碍事。"
+    ),
+)
+.on_by_default();
 
 /// True if the run has clients. The bug `run-twice` needs them and enables them.
 pub fn has_clients(settings: &ProtocolSettings) -> bool {

@@ -61,7 +61,7 @@ pub fn describe_value(content: SlotValue, language: Language) -> String {
 }
 
 fn who_could_lead(all: &dyn GlobalState<Server>, language: Language) -> logs::Question {
-    let up: Vec<ProcessId> = all.ids().filter(|p| !all.state_of(*p).status.is_down()).collect();
+    let up: Vec<ProcessId> = all.running().collect();
     let count = up.len();
     let need = majority(all.processes());
     let last =

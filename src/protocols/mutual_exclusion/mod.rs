@@ -48,13 +48,13 @@ use bivalent_engine::run::{
     Cause, EnumOption, Explanation, Goal, GoalText, Guarantee, InputError, InputSpec, LazyTrace,
     MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
     ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry, Step, Transition,
-    option_names, quorum_progress,
+    option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::PROGRESS;
-use bivalent_wire::words::{Language, Phrase, or_dash};
+use bivalent_wire::words::{Language, Phrase, join_or_dash, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Message, MessageKind, MutexOutput, Reason, RequestInput, Timer};
 use process::{Bug, Config, MutexProcess, has_no_waiting_request, starved_processes};
@@ -242,23 +242,14 @@ impl ProtocolText for MutualExclusion {
         language: Language,
     ) -> ProcessSummary {
         let inside = it.holds_resource().then(|| say!(language, "in use", "使用中"));
-        let queue = it.queue.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+        let queue = join_or_dash(it.queue.iter().map(ToString::to_string), " ");
         let state = vec![
             StateEntry::new(phrase!("C", "C"), it.peer.clock),
-            StateEntry::new(
-                phrase!("queue", "队列"),
-                or_dash(Some(queue).filter(|it| !it.is_empty())),
-            ),
+            StateEntry::new(phrase!("queue", "队列"), queue),
             StateEntry::new(phrase!("resource", "资源"), or_dash(inside)),
         ];
-        let quorum = it.waiting_request().filter(|_| it.config.bug != Bug::CentralScheduler).map(
-            |request| {
-                let later = phrase!("later messages", "更晚的消息");
-                let others = (0..n).map(ProcessId).filter(|q| *q != request.stamp.process);
-                let have = others.filter(|q| it.peer.has_heard_past(*q, request.stamp));
-                quorum_progress(later, have, n - 1, None, language)
-            },
-        );
+        let request = it.waiting_request().filter(|_| it.config.bug != Bug::CentralScheduler);
+        let quorum = request.map(|request| it.peer.quorum_progress(request.stamp, n, language));
         ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
 
@@ -303,13 +294,11 @@ impl ProtocolText for MutualExclusion {
 
     fn describe_output(&self, notice: &MutexOutput, language: Language) -> Option<String> {
         Some(match notice {
-            MutexOutput::Requests(stamp) => {
-                say!(
-                    language,
-                    "requests the resource with timestamp {stamp}",
-                    "请求资源，时间戳为 {stamp}"
-                )
-            }
+            MutexOutput::Requests(stamp) => say!(
+                language,
+                "requests the resource with timestamp {stamp}",
+                "请求资源，时间戳为 {stamp}"
+            ),
             MutexOutput::Enters => say!(language, "acquires the resource", "获得资源"),
             MutexOutput::Leaves => say!(language, "releases the resource", "释放资源"),
             MutexOutput::GivesUp => say!(language, "withdraws its request", "撤回请求"),

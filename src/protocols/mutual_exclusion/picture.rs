@@ -75,16 +75,15 @@ pub fn grid<'a>(
     all: &dyn GlobalState<MutexProcess>,
     language: Language,
 ) -> GridView {
-    let running = || all.ids().filter(|p| !all.state_of(*p).status.is_down());
-    let holders: Vec<ProcessId> =
-        running().filter(|p| all.state_of(*p).process.holds_resource()).collect();
+    let holders: Vec<_> =
+        all.running().filter(|p| all.state_of(*p).process.holds_resource()).collect();
     let places = all.processes().min(MAX_PLACES);
     let mut group = GridGroup {
         title: say!(language, "Place in each process's queue", "在各进程队列中的位置"),
         columns: (1..=places).map(|place| place.to_string()).collect(),
         ..GridGroup::default()
     };
-    for p in running() {
+    for p in all.running() {
         for (column, (requester, text)) in (0..places).zip(queue(p, all.state_of(p).process)) {
             let is_held = requester == p && holders.contains(&p);
             group.cells.push(GridCell {
@@ -108,18 +107,12 @@ pub fn grid<'a>(
         ),
     };
     group.footer.push(GridRemark::new(text, None).with_tone(tone));
-    GridView {
-        groups: vec![group],
-        key: vec![
-            (
-                GridSymbol::Cell(CellForm::Tentative),
-                say!(language, "Request: (timestamp, process)", "请求：（时间戳，进程）"),
-            ),
-            (
-                GridSymbol::Cell(CellForm::Final),
-                say!(language, "In the critical section", "在临界区中"),
-            ),
-        ],
-        ..GridView::new(&say!(language, "Queues", "队列"), 0..all.processes())
-    }
+    let request = say!(language, "Request: (timestamp, process)", "请求：（时间戳，进程）");
+    let held = say!(language, "In the critical section", "在临界区中");
+    let key = vec![
+        (GridSymbol::Cell(CellForm::Tentative), request),
+        (GridSymbol::Cell(CellForm::Final), held),
+    ];
+    let grid = GridView::new(&say!(language, "Queues", "队列"), 0..all.processes());
+    GridView { groups: vec![group], key, ..grid }
 }

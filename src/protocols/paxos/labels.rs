@@ -113,13 +113,11 @@ fn proposal<'a>(
     };
     let choice = match (report, wanted.filter(|own| *own != value)) {
         (None, _) => note.clone(),
-        (Some(Vote { value: other, .. }), _) if other != value => {
-            say!(
-                language,
-                "{note} despite a reported vote for {other}",
-                "无视已经投给 {other} 的票，仍然{note}"
-            )
-        }
+        (Some(Vote { value: other, .. }), _) if other != value => say!(
+            language,
+            "{note} despite a reported vote for {other}",
+            "无视已经投给 {other} 的票，仍然{note}"
+        ),
         (Some(Vote { ballot, .. }), Some(own)) => say!(
             language,
             "{note} from ballot {ballot} instead of its own {own}",

@@ -93,7 +93,7 @@ impl<'a> Outlook<'a> {
     }
 
     fn messages_to(&self, p: ProcessId) -> impl Iterator<Item = Message> {
-        self.all.messages().filter(move |(_, it)| it.to == p).map(|(_, it)| *it.message)
+        self.all.messages_to(p).map(|it| *it.message)
     }
 
     /// True if `p` will promise `ballot` when the request in flight arrives.

@@ -2,6 +2,7 @@
 
 use super::messages::{Disk, Message, Vote};
 use super::process::{PaxosProcess, quorums};
+use crate::shared::rounds::value_cell;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
@@ -249,19 +250,16 @@ fn add_votes(
 ) {
     let Some(Vote { ballot, value }) = attempt.vote() else { return };
     let (mark, have) = (Some(value.0), attempt.votes.len());
-    group.cells.extend(attempt.votes.iter().map(|&(p, step)| GridCell {
-        process: p.0,
-        column: VOTE,
-        step: Some(step),
-        form: if have >= needed { CellForm::Final } else { CellForm::Tentative },
-        mark,
-        about: say!(
+    let form = if have >= needed { CellForm::Final } else { CellForm::Tentative };
+    for &(p, step) in &attempt.votes {
+        let about = say!(
             language,
             "{p} voted for {value} in ballot {ballot}",
             "{p} 在第 {ballot} 轮投给了 {value}"
-        ),
-        ..GridCell::default()
-    }));
+        );
+        let cell = value_cell(form, value, about);
+        group.cells.push(GridCell { process: p.0, column: VOTE, step: Some(step), ..cell });
+    }
     let Some(majority) = attempt.votes.get(..needed) else {
         let text = match have {
             1 => say!(language, "1 vote, needs {needed}", "1 票，需要 {needed} 票"),

@@ -49,12 +49,8 @@ impl PaxosProcess {
         self.disk.last_tried = round;
         self.persist(fx);
 
-        self.proposer = ProposerState::Preparing {
-            ballot,
-            promises: ProcessSet::default(),
-            count: 0,
-            highest_vote: None,
-        };
+        let promises = ProcessSet::default();
+        self.proposer = ProposerState::Preparing { ballot, promises, count: 0, highest_vote: None };
         fx.send_all(cx.everyone(), &Message::Prepare(ballot));
 
         // Acceptors refuse a ballot in silence, so only a timeout shows that it has failed.
@@ -202,8 +198,8 @@ impl PaxosProcess {
         *count += 1;
 
         if *count >= self.config.quorums.votes {
-            let (ballot, value, voters) = (*ballot, *value, *votes);
-            self.announce_chosen(cx, ballot, value, voters, fx);
+            let (chosen, voters) = (Vote { ballot: *ballot, value: *value }, *votes);
+            self.announce_chosen(cx, chosen, voters, fx);
         }
     }
 
@@ -211,33 +207,27 @@ impl PaxosProcess {
     fn announce_chosen(
         &mut self,
         cx: Context,
-        ballot: Ballot,
-        value: Value,
+        vote: Vote,
         voters: ProcessSet,
         fx: &mut Effects<Self>,
     ) {
-        self.decide(ballot, value, voters, fx);
-        fx.send_all(cx.others(), &Message::Chosen(ballot, value, voters));
+        self.decide(vote, voters, fx);
+        fx.send_all(cx.others(), &Message::Chosen(vote.ballot, vote.value, voters));
     }
 
     /// Step 6: a learner hears which value is chosen. Several ballots may succeed, but all with
     /// the same value, so only the first announcement matters.
-    fn on_chosen(
-        &mut self,
-        ballot: Ballot,
-        value: Value,
-        voters: ProcessSet,
-        fx: &mut Effects<Self>,
-    ) {
+    fn on_chosen(&mut self, vote: Vote, voters: ProcessSet, fx: &mut Effects<Self>) {
         match self.disk.outcome {
             Some(outcome) => fx.ignored(Reason::AlreadyDecided(outcome)),
-            None => self.decide(ballot, value, voters, fx),
+            None => self.decide(vote, voters, fx),
         }
     }
 
     /// Persists the chosen value as `outcome`, and stops proposing. The process remains an
     /// acceptor, because others may still need a ballot to learn the value.
-    fn decide(&mut self, ballot: Ballot, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
+    fn decide(&mut self, vote: Vote, voters: ProcessSet, fx: &mut Effects<Self>) {
+        let Vote { ballot, value } = vote;
         self.disk.outcome = Some(value);
         self.proposer = ProposerState::Idle;
         self.persist(fx);
@@ -471,7 +461,7 @@ impl PaxosProcess {
         }
 
         if voters.len() >= self.config.quorums.votes {
-            self.announce_chosen(cx, ballot, value, voters, fx);
+            self.announce_chosen(cx, vote, voters, fx);
         }
     }
 }
@@ -505,7 +495,9 @@ impl Process for PaxosProcess {
             Message::Accepted(ballot, value) => {
                 self.on_accepted(cx, from, Vote { ballot, value }, fx)
             }
-            Message::Chosen(ballot, value, voters) => self.on_chosen(ballot, value, voters, fx),
+            Message::Chosen(ballot, value, voters) => {
+                self.on_chosen(Vote { ballot, value }, voters, fx)
+            }
             Message::Heartbeat => self.on_heartbeat(cx, from, fx),
             Message::Forward(value) => self.on_forward(cx, value, fx),
         }

@@ -47,17 +47,15 @@ pub const ELECT: Parameter = Parameter::new_flag(
     ),
 );
 
-pub const LEARN: Parameter = Parameter {
-    default: 1,
-    ..Parameter::new_flag(
-        "learn",
-        phrase!("learn the outcome", "主动询问结果"),
-        phrase!(
-            "Whether a process that does not know the chosen value starts a ballot to learn it.",
-            "还不知道结果的进程是否自行发起一轮，以获知结果。",
-        ),
-    )
-};
+pub const LEARN: Parameter = Parameter::new_flag(
+    "learn",
+    phrase!("learn the outcome", "主动询问结果"),
+    phrase!(
+        "Whether a process that does not know the chosen value starts a ballot to learn it.",
+        "还不知道结果的进程是否自行发起一轮，以获知结果。",
+    ),
+)
+.on_by_default();
 
 pub const ACCEPTOR: Parameter = Parameter::new_choice(
     "acceptor",

@@ -108,13 +108,11 @@ impl ProtocolText for Paxos {
             Message::Promise(ballot, None) => {
                 say!(language, "{ballot}, no vote yet", "{ballot}，尚未投票")
             }
-            Message::Promise(ballot, Some(Vote { ballot: of, value })) => {
-                say!(
-                    language,
-                    "{ballot}, voted {value} in {of}",
-                    "{ballot}，在第 {of} 轮投给过 {value}"
-                )
-            }
+            Message::Promise(ballot, Some(Vote { ballot: of, value })) => say!(
+                language,
+                "{ballot}, voted {value} in {of}",
+                "{ballot}，在第 {of} 轮投给过 {value}"
+            ),
             Message::Accept(ballot, value) | Message::Accepted(ballot, value) => {
                 say!(language, "{value} in ballot {ballot}", "第 {ballot} 轮，值 {value}")
             }
@@ -218,13 +216,11 @@ impl ProtocolText for Paxos {
             Reason::AlreadyCounted => {
                 say!(language, "this reply has already been counted", "这个应答已经计入")
             }
-            Reason::AlreadyDecided(value) => {
-                say!(
-                    language,
-                    "it already knows that {value} is chosen",
-                    "它已经知道选定的是 {value}"
-                )
-            }
+            Reason::AlreadyDecided(value) => say!(
+                language,
+                "it already knows that {value} is chosen",
+                "它已经知道选定的是 {value}"
+            ),
             Reason::NothingToPropose => {
                 say!(language, "there is nothing to propose", "没有可提议的值")
             }

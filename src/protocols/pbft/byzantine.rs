@@ -184,20 +184,16 @@ impl Misbehaviour {
         fx: &mut Effects<PbftProcess>,
         first: usize,
     ) {
+        let mut falsify = |lie: &dyn Fn(Message) -> Message| {
+            fx.tamper_with_messages(first, |_, message| Some(lie(message)));
+        };
+
         match self.behaviour {
             Some(Behaviour::Silent) => fx.tamper_with_messages(first, |_, _| None),
-            Some(Behaviour::WrongDigest) => {
-                fx.tamper_with_messages(first, |_, message| Some(wrong_digest(cx, message)))
-            }
-            Some(Behaviour::FalseViewChange) => fx.tamper_with_messages(first, |_, message| {
-                Some(false_view_change(config, cx, message))
-            }),
-            Some(Behaviour::WrongCheckpoint) => {
-                fx.tamper_with_messages(first, |_, message| Some(wrong_checkpoint(cx, message)));
-            }
-            Some(Behaviour::WrongReply) => {
-                fx.tamper_with_messages(first, |_, message| Some(wrong_reply(cx, message)))
-            }
+            Some(Behaviour::WrongDigest) => falsify(&|it| wrong_digest(cx, it)),
+            Some(Behaviour::FalseViewChange) => falsify(&|it| false_view_change(config, cx, it)),
+            Some(Behaviour::WrongCheckpoint) => falsify(&|it| wrong_checkpoint(cx, it)),
+            Some(Behaviour::WrongReply) => falsify(&|it| wrong_reply(cx, it)),
             Some(Behaviour::Replay) => self.replay(config, cx, fx, first),
             Some(Behaviour::Exclude) => {
                 let left_out = config.other_replicas(cx.me).last();

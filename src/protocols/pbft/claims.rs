@@ -6,7 +6,7 @@
 
 use super::config::Config;
 use super::digest::Digest;
-use super::messages::{Checkpoint, PreparedClaim, View, ViewChange};
+use super::messages::{Checkpoint, PreparedClaim, ViewChange};
 use super::monitors::SequenceNumber;
 use super::view_change::ViewStart;
 use bivalent_engine::sim::Signed;
@@ -69,8 +69,7 @@ fn select_request(
     sequence: SequenceNumber,
 ) -> Option<Digest> {
     let prepared = changes.iter().flat_map(|change| claims_at(&change.prepared, sequence));
-    let mut claims: Vec<Claim> =
-        prepared.map(|it| Claim { view: it.view, sequence, digest: it.digest }).collect();
+    let mut claims: Vec<&PreparedClaim> = prepared.collect();
     claims.sort_by_key(|claim| Reverse((claim.view, claim.digest)));
 
     for claim in claims {
@@ -94,18 +93,10 @@ fn select_request(
     None
 }
 
-/// A replica's claim that a request has prepared.
-#[derive(Clone, Copy)]
-pub struct Claim {
-    pub view: View,
-    pub sequence: SequenceNumber,
-    pub digest: Digest,
-}
-
-impl Claim {
+impl PreparedClaim {
     /// True if a VIEW-CHANGE counts for condition A1: its P has nothing from a later view, and no
     /// other request from the same view.
-    pub fn is_consistent_with(self, change: &ViewChange) -> bool {
+    pub fn is_consistent_with(&self, change: &ViewChange) -> bool {
         let is_consistent = |other: &PreparedClaim| {
             other.view < self.view || (other.view == self.view && other.digest == self.digest)
         };
@@ -115,7 +106,7 @@ impl Claim {
 
     /// True if a VIEW-CHANGE counts for condition A2: its Q has the request, from the same view or
     /// a later one.
-    pub fn is_vouched_for_by(self, change: &ViewChange) -> bool {
+    pub fn is_vouched_for_by(&self, change: &ViewChange) -> bool {
         let vouches =
             |other: &PreparedClaim| other.view >= self.view && other.digest == self.digest;
         change.stable < self.sequence && claims_at(&change.pre_prepared, self.sequence).any(vouches)

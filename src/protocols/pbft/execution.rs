@@ -174,9 +174,9 @@ impl ReplicaStep<'_> {
         }
         let executed = self.state.last_executed;
         let reads = std::mem::take(&mut self.state_mut().reads);
-        let (ready, later) = reads.into_iter().partition(|(_, sequence)| *sequence <= executed);
+        let (ready, later): (Vec<_>, _) =
+            reads.into_iter().partition(|(_, sequence)| *sequence <= executed);
         self.state_mut().reads = later;
-        let ready: Vec<(SignedRequest, SequenceNumber)> = ready;
         ready.iter().for_each(|(request, _)| self.read(request));
     }
 

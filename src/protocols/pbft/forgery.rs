@@ -91,8 +91,8 @@ pub fn editable_fields(sender: ProcessId, message: &Message) -> Vec<MessageField
             parts
         }
         Message::NewView(new_view) => {
-            let change = new_view.view_changes.iter().map(|change| change.signer());
-            let others = change.into_iter().find(|signer| *signer != sender);
+            let mut signers = new_view.view_changes.iter().map(|change| change.signer());
+            let others = signers.find(|signer| *signer != sender);
             vec![
                 part("view", new_view.view),
                 choice("null", sealed),

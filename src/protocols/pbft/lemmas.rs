@@ -294,7 +294,7 @@ impl PbftLemmas {
             && request.read_only
             && self.config.fast_reads
         {
-            let id = RequestId { client: request.signer(), timestamp: request.timestamp };
+            let id = RequestId::of(request);
             let last = self.votes.keys().rfind(|it| self.last_prepared(step.me, **it).is_some());
             self.reads.entry((id, step.me)).or_insert(last.copied().unwrap_or_default());
         }

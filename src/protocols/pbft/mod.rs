@@ -273,7 +273,7 @@ impl Protocol for Pbft {
             Box::new(Totality::default()),
             Box::new(RuleMonitor::new(RequestValidity::default())),
             Box::new(RuleMonitor::new(ExactlyOnce::default())),
-            Box::new(ReplyConsistency::default()),
+            Box::new(ReplyConsistency::new()),
             linearizable,
             sequential,
             Box::new(RequestTermination::default()),

@@ -1,11 +1,13 @@
 //! The moments of PBFT, from which the chapters of a recovery are chosen.
 
+use super::claims::claims_at;
 use super::client::Client;
 use super::digest::Digest;
 use super::messages::{Message, NewView, Output, Timer, View, Vote};
 use super::monitors::SequenceNumber;
 use super::picture::{name_of, slot, view_change};
 use super::process::PbftProcess;
+use super::replica::signers;
 use super::state::ReplicaState;
 use super::text::request_name;
 use super::transition::ReplicaTransition;
@@ -80,15 +82,17 @@ fn equivocation(step: &Step<'_, PbftProcess>, language: Language) -> Option<Mome
 
         let (some, others) = (some_replicas(some, language), some_replicas(others, language));
         let (first, second) = (request_name(first), request_name(second));
-        let moment = Moment::new(
-            &EQUIVOCATES,
-            say!(language, "gives number {sequence} to two requests", "把序号 {sequence} 分给了两个请求"),
-            say!(
-                language,
-                "It sends {first} to {some}, but {second} to {others}. No backup can see that alone.",
-                "它发给 {some} 的是 {first}，发给 {others} 的却是 {second}。单个备份节点看不出这一点。"
-            ),
+        let predicate = say!(
+            language,
+            "gives number {sequence} to two requests",
+            "把序号 {sequence} 分给了两个请求"
         );
+        let reason = say!(
+            language,
+            "It sends {first} to {some}, but {second} to {others}. No backup can see that alone.",
+            "它发给 {some} 的是 {first}，发给 {others} 的却是 {second}。单个备份节点看不出这一点。"
+        );
+        let moment = Moment::new(&EQUIVOCATES, predicate, reason);
         Some(moment.in_attempt(slot(view, sequence, language)))
     })
 }
@@ -106,15 +110,13 @@ fn resending(step: &Step<'_, PbftProcess>, before: &Client, language: Language) 
         1 => say!(language, "the client", "客户端"),
         _ => say!(language, "client {client}", "客户端 {client}"),
     };
-    let moment = Moment::new(
-        &RESENDS,
-        say!(language, "sends {name} to all replicas", "把 {name} 发给所有副本"),
-        say!(
-            language,
-            "It has no answer in time, and the primary may be at fault.",
-            "它没有按时得到结果，问题可能出在主节点。"
-        ),
+    let predicate = say!(language, "sends {name} to all replicas", "把 {name} 发给所有副本");
+    let reason = say!(
+        language,
+        "It has no answer in time, and the primary may be at fault.",
+        "它没有按时得到结果，问题可能出在主节点。"
     );
+    let moment = Moment::new(&RESENDS, predicate, reason);
     Some(moment.with_subject(subject).in_attempt(name_of(request, language)))
 }
 
@@ -220,8 +222,7 @@ impl ReplicaTransition<'_> {
             [vote] => {
                 let (name, sequence) = (request_name(vote.digest), vote.sequence);
                 let reports = view_changes.iter().filter(|change| {
-                    let mut claims = change.prepared.iter();
-                    claims.any(|claim| (claim.sequence, claim.digest) == (sequence, vote.digest))
+                    claims_at(&change.prepared, sequence).any(|claim| claim.digest == vote.digest)
                 });
                 let count = reports.count() as u32;
                 let report = agreeing(count, "View-change reports", "View-changes report");
@@ -315,7 +316,7 @@ impl ReplicaTransition<'_> {
         };
         let (own, others) = opposition(self.after).filter(|_| opposition(self.before).is_none())?;
 
-        let backups: ProcessSet = others.iter().map(|vote| vote.signer()).collect();
+        let backups = signers(&others);
         let (who, have) =
             (some_replicas(backups, language), agreeing(backups.len(), "has", "have"));
         let named = match others.iter().all(|vote| vote.digest == others[0].digest) {

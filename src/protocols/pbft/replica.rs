@@ -59,11 +59,8 @@ impl Replica {
         let primary = ProcessSet::from_iter([self.config.primary(state.view)]);
         let wait = |kind, have: ProcessSet, need: u32, sequence| {
             let need = need.saturating_sub(have.len()).max(1);
-            MessageWait {
-                view: Some(state.view),
-                sequence,
-                ..MessageWait::new(me, kind, need, all.without(have))
-            }
+            let wait = MessageWait::new(me, kind, need, all.without(have));
+            MessageWait { view: Some(state.view), sequence, ..wait }
         };
         if !state.active {
             let have = state.view_change_senders(state.view);

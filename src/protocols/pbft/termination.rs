@@ -13,16 +13,15 @@ use bivalent_engine::check::{MessageWait, senders_in_transit};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Signed};
 use bivalent_wire::phrase;
 
+type State<'a> = &'a dyn GlobalState<PbftProcess>;
+
 /// Returns the replicas that have not crashed permanently.
-fn surviving_replicas(configuration: &dyn GlobalState<PbftProcess>, config: &Config) -> ProcessSet {
+fn surviving_replicas(configuration: State<'_>, config: &Config) -> ProcessSet {
     configuration.surviving().intersection(ProcessSet::from_count(config.replicas))
 }
 
 /// Returns the persistent state of `p`, if it is a replica.
-pub fn persisted_state(
-    configuration: &dyn GlobalState<PbftProcess>,
-    p: ProcessId,
-) -> Option<&ReplicaState> {
+pub fn persisted_state(configuration: State<'_>, p: ProcessId) -> Option<&ReplicaState> {
     match configuration.state_of(p).stable {
         Disk::Replica(replica) => Some(replica),
         _ => None,
@@ -32,11 +31,7 @@ pub fn persisted_state(
 /// True if a replica can still execute all requests up to `sequence`. A surviving quorum suffices.
 /// Otherwise it needs votes that were already cast, or a state transfer that enough replicas vouch
 /// for.
-pub fn can_execute_up_to(
-    configuration: &dyn GlobalState<PbftProcess>,
-    p: ProcessId,
-    sequence: SequenceNumber,
-) -> bool {
+pub fn can_execute_up_to(configuration: State<'_>, p: ProcessId, sequence: SequenceNumber) -> bool {
     let config = configuration.state_of(p).process.config();
     let surviving = surviving_replicas(configuration, config);
     if surviving.len() >= config.quorum {
@@ -74,7 +69,7 @@ pub fn can_execute_up_to(
 
 /// True if `p` has left the view alone and nothing can bring it back. With no client left, the others
 /// have no reason to change their view, and never reach another checkpoint.
-pub fn is_left_alone(all: &dyn GlobalState<PbftProcess>, p: ProcessId) -> bool {
+pub fn is_left_alone(all: State<'_>, p: ProcessId) -> bool {
     let config = all.state_of(p).process.config();
     let Some(own) = persisted_state(all, p).filter(|it| !it.active) else { return false };
     let is_idle = |q: ProcessId| match persisted_state(all, q) {
@@ -105,10 +100,7 @@ pub fn is_left_alone(all: &dyn GlobalState<PbftProcess>, p: ProcessId) -> bool {
 /// True if the client can still get enough replies to a request. A surviving quorum suffices.
 /// Without one, nothing new commits, but committed requests may still execute, and replies may be
 /// in flight.
-pub fn can_complete_request(
-    configuration: &dyn GlobalState<PbftProcess>,
-    request: RequestId,
-) -> bool {
+pub fn can_complete_request(configuration: State<'_>, request: RequestId) -> bool {
     let local_state = configuration.state_of(request.client);
     let (config, Disk::Client(client_state)) = (local_state.process.config(), &local_state.stable)
     else {
@@ -147,8 +139,7 @@ pub fn can_complete_request(
         _ => false,
     });
     let answers = |p: &ProcessId| {
-        let votes = messages().filter(|envelope| envelope.to == *p);
-        let votes = votes.filter_map(|envelope| match envelope.message {
+        let votes = configuration.messages_to(*p).filter_map(|envelope| match envelope.message {
             Message::Vote(vote) | Message::PrePrepare(vote, _) => Some(*vote),
             _ => None,
         });
@@ -220,10 +211,7 @@ pub fn pending_request(local_state: LocalState<'_, PbftProcess>) -> Option<Reque
 }
 
 /// Returns the messages that a request waits for, at its client and at the replicas.
-pub fn wait_chain(
-    configuration: &dyn GlobalState<PbftProcess>,
-    request: RequestId,
-) -> Vec<MessageWait> {
+pub fn wait_chain(configuration: State<'_>, request: RequestId) -> Vec<MessageWait> {
     let process = configuration.get(request.client).map(|local_state| local_state.process);
     let Some(PbftProcess::Client(client)) = process else { return Vec::new() };
     let Some((need, from)) = client.missing_replies() else { return Vec::new() };

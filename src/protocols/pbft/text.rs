@@ -583,12 +583,10 @@ impl ProtocolText for Pbft {
                     "序号不在水位 {low} 与 {high} 之间",
                 );
             }
-            Reason::WrongRole => {
-                phrase!(
-                    "the sender's role does not allow this message",
-                    "发送者的角色无权发送此消息"
-                )
-            }
+            Reason::WrongRole => phrase!(
+                "the sender's role does not allow this message",
+                "发送者的角色无权发送此消息"
+            ),
             Reason::ConflictingProposal => phrase!(
                 "it has a different pre-prepare for this view and sequence number",
                 "它在这个视图和序号上已有别的预准备消息",
@@ -598,12 +596,10 @@ impl ProtocolText for Pbft {
             Reason::AlreadyKnown => phrase!("it contains nothing new", "其中没有新的信息"),
             Reason::StaleRequest => phrase!("the request is stale", "请求已过期"),
             Reason::Invalid => phrase!("its proof is invalid", "它的证明无效"),
-            Reason::Undecided => {
-                phrase!(
-                    "there is not yet enough information to start the view",
-                    "已知信息还不足以开始新视图",
-                )
-            }
+            Reason::Undecided => phrase!(
+                "there is not yet enough information to start the view",
+                "已知信息还不足以开始新视图",
+            ),
             Reason::InvalidMac => phrase!("its MAC is invalid", "它的 MAC 无效"),
             Reason::WrongRecipient => {
                 phrase!("it is not meant for this process", "这条消息与它无关")
@@ -640,13 +636,11 @@ fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String
         ReplicationEvent::Committed { sequence, .. } => {
             say!(language, "commits sequence number {sequence}", "提交序号 {sequence}")
         }
-        ReplicationEvent::Executed { sequence, request: None, .. } => {
-            say!(
-                language,
-                "executes the null request at {sequence}",
-                "执行序号 {sequence} 的空请求"
-            )
-        }
+        ReplicationEvent::Executed { sequence, request: None, .. } => say!(
+            language,
+            "executes the null request at {sequence}",
+            "执行序号 {sequence} 的空请求"
+        ),
         ReplicationEvent::Executed {
             request: Some(request), operation: Some(operation), ..
         } => {

@@ -45,7 +45,7 @@ fn lag_reasons(
     let of = |is_so: &dyn Fn(ProcessId, &ReplicaState) -> bool| -> ProcessSet {
         late.iter().filter(|p| persisted_state(all, *p).is_some_and(|own| is_so(*p, own))).collect()
     };
-    let is_sent = |p: ProcessId| all.messages().any(|(_, it)| it.to == p && it.id.from != p);
+    let is_sent = |p: ProcessId| all.messages_to(p).any(|it| it.id.from != p);
     let has_state = |it: &ReplicaState, own: &ReplicaState| it.low_water_mark > own.last_executed;
     let has_log = |it: &ReplicaState, own: &ReplicaState| {
         it.low_water_mark <= own.last_executed && it.last_executed > own.last_executed
@@ -56,9 +56,8 @@ fn lag_reasons(
     let down = of(&|p, _| all.state_of(p).status.is_down());
     let unaware = of(&|p, own| !own.is_status_timer_set && !is_sent(p)).without(down);
     let discarded = of(&|p, own| {
-        let votes = all.messages().any(|(_, it)| {
-            it.to == p && matches!(it.message, Message::Vote(_) | Message::PrePrepare(..))
-        });
+        let is_vote = |it: &Message| matches!(it, Message::Vote(_) | Message::PrePrepare(..));
+        let votes = all.messages_to(p).any(|it| is_vote(it.message));
         !votes && others(own, has_state) && !others(own, has_log)
     });
     let causes = [

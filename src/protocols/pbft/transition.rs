@@ -23,14 +23,8 @@ impl<'a> ReplicaTransition<'a> {
     pub fn new(transition: &Transition<'a, PbftProcess>) -> Option<Self> {
         let Transition { step, before, after, all, language } = *transition;
         let (old, new) = (before.as_replica()?, after.as_replica()?);
-        Some(Self {
-            step,
-            config: &new.config,
-            before: &old.state,
-            after: &new.state,
-            all,
-            language,
-        })
+        let config = &new.config;
+        Some(Self { step, config, before: &old.state, after: &new.state, all, language })
     }
 
     pub fn is_byzantine(&self) -> bool {

@@ -81,7 +81,6 @@ pub fn log_table(
         rows: (from..=to).map(row).collect(),
         focus,
         index_title: say!(language, "seq. number", "序号"),
-        is_list: false,
         commit_title: say!(language, "last executed", "已执行到"),
         ..ReplicatedLogView::default()
     })

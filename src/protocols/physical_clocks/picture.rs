@@ -47,12 +47,8 @@ impl ClockHistories {
             let correction = if is_down { *state.stable } else { state.process.correction };
             let hardware = all.clock(p);
             if self.histories.len() <= p.0 as usize {
-                self.histories.push(ClockHistory {
-                    hardware,
-                    correction,
-                    is_down,
-                    jumps: Vec::new(),
-                });
+                let history = ClockHistory { hardware, correction, is_down, jumps: Vec::new() };
+                self.histories.push(history);
             }
             let history = &mut self.histories[p.0 as usize];
             let before = history.offset(self.now);

@@ -3,9 +3,7 @@
 use super::picture::ClockHistories;
 use super::process::{MIN_DELAY, Node, corrected_time};
 use bivalent_engine::check::{Invariant, Monitor, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{
-    GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Time, digest_of,
-};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessStatus, Time, digest_of};
 use bivalent_wire::TimeSeriesView;
 use bivalent_wire::words::{Clause, Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -121,12 +119,11 @@ impl BoundedSkew {
     /// Returns the difference between the highest and the lowest clock of the running processes,
     /// given these corrections.
     fn skew_with(&self, all: &dyn GlobalState<Node>, corrections: &[i64]) -> u64 {
-        let is_up = |p: &ProcessId| !all.state_of(*p).status.is_down();
         let reading = |p: ProcessId| {
             let correction = corrections.get(p.0 as usize).copied().unwrap_or_default();
             corrected_time(all.clock(p).reading(all.now()), correction)
         };
-        let readings = || all.ids().filter(is_up).map(reading);
+        let readings = || all.running().map(reading);
         let first = readings().max().unwrap_or(0);
         let last = readings().min().unwrap_or(0);
         first.abs_diff(last)
@@ -262,10 +259,7 @@ impl Monitor<Node> for BoundedSkew {
                 "各时钟现在最多相差 {apart} 毫秒，保证生效以来最多相差 {worst} 毫秒；上界为 {bound} 毫秒。",
             )
         } else if status == VerdictStatus::Impossible {
-            let gone = list(
-                language,
-                ProcessSet::from_count(all.processes()).without(all.surviving()).iter(),
-            );
+            let gone = list(language, all.stopped().iter());
             say!(
                 language,
                 "The clock skew is {apart} ms. The bound needs every process, and {gone} crashed permanently.",
@@ -309,7 +303,7 @@ impl Monitor<Node> for BoundedSkew {
             ));
         }
 
-        let running = all.ids().filter(|p| !all.state_of(*p).status.is_down()).count();
+        let running = all.running().count();
         let is_cut = Self::links(all).any(|(p, q)| all.network().is_cut(p, q));
         let headline = match () {
             () if running < 2 => {

@@ -61,10 +61,7 @@ impl PrimaryBackupProcess {
         self.begun += 1;
         let operation =
             StoreOperation { key, writes: writes.then(|| value_to_write(cx, cx.me, self.begun)) };
-        fx.output(Output(
-            OptionalKey(Some(key)),
-            operation.writes.map_or(ReadWriteEvent::InvokeRead, ReadWriteEvent::InvokeWrite),
-        ));
+        fx.output(Output::invocation(OptionalKey(Some(key)), operation.writes));
         self.pending = Some(operation);
         if !writes && self.config.bug != Bug::None {
             return self.complete(self.disk.store.get(key), fx);

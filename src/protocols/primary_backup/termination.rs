@@ -28,9 +28,8 @@ impl SharedRegister for PrimaryBackupProcess {
         let is_stuck = process.pending.filter(|_| !status.is_down()).is_some_and(|operation| {
             let is_answer =
                 |one: &Message| matches!(one, Message::Reply(serial, _) if *serial == process.begun);
-            let mut under_way = configuration.messages().filter(|(_, one)| one.to == p);
             !can_complete_pending(configuration, process, p, operation.writes.is_some())
-                && !under_way.any(|(_, one)| is_answer(one.message))
+                && !configuration.messages_to(p).any(|one| is_answer(one.message))
         });
         // The user can still ask it to read instead of its next operation.
         let has_more = !process.config.workload.remaining(process.begun).is_empty();
@@ -43,8 +42,7 @@ impl SharedRegister for PrimaryBackupProcess {
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
-        let gone =
-            ProcessSet::from_count(configuration.processes()).without(configuration.surviving());
+        let gone = configuration.stopped();
         let primary = ProcessSet::from_iter([PRIMARY]);
         if gone.contains(PRIMARY) {
             let why = say!(
@@ -126,8 +124,7 @@ fn can_complete_pending(
         let mut sent_by = configuration.messages().filter(|(_, one)| one.id.from == q);
         sent_by.any(|(_, one)| matches!(*one.message, Message::Ack(kept) if kept >= number))
     };
-    let is_gone = |q: &ProcessId| configuration.state_of(*q).status == ProcessStatus::Stopped;
-    let mut gone = configuration.ids().filter(is_gone);
+    let mut gone = configuration.stopped().iter();
     gone.all(|q| primary.process.acked_versions[q.0 as usize] >= number || has_acked(q))
 }
 

@@ -57,6 +57,7 @@ struct Prefix {
 /// A log without compaction. Index 0 stands for the empty log.
 type FullLog = Vec<Rc<Prefix>>;
 
+#[derive(Default)]
 pub struct RaftLemmas {
     n: u32,
     /// The candidate for which a server has voted in a term.
@@ -91,19 +92,7 @@ impl Lemmas for RaftLemmas {
             members: Membership::initial(server.config.initial_members.min(n)),
             store: StateMachine::default(),
         };
-        Self {
-            n,
-            votes: BTreeMap::new(),
-            leaders: BTreeMap::new(),
-            logs: BTreeMap::from([(0, vec![Rc::new(empty)])]),
-            acknowledged: BTreeMap::new(),
-            committed: LogPosition::default(),
-            reads: BTreeMap::new(),
-            confirmed: BTreeMap::new(),
-            bound_until: BTreeMap::new(),
-            lease_ends: BTreeMap::new(),
-            transferred: BTreeSet::new(),
-        }
+        Self { n, logs: BTreeMap::from([(0, vec![Rc::new(empty)])]), ..Self::default() }
     }
 
     fn must_remember(server: &Server) -> Disk {

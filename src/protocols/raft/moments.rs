@@ -7,9 +7,9 @@ use super::explanation::{first_lost_index, lost_quorum, recovered, timed_out};
 use super::messages::{EntryPayload, Input, Message, Timer};
 use super::picture::entry_range;
 use super::process::Server;
-use bivalent_engine::check::link_works;
+use bivalent_engine::check::can_hear_from;
 use bivalent_engine::run::{Moment, MomentKind, Transition, Trigger};
-use bivalent_engine::sim::{GlobalState, ProcessId, ProcessStatus};
+use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::say;
 use bivalent_wire::words::spell_count;
 
@@ -87,15 +87,13 @@ fn campaign(&Transition { step, before, language, .. }: &Transition<'_, Server>)
         true => say!(language, "{asks} for pre-votes for term {term}", "为任期 {term} 发起预投票"),
         false => say!(language, "{asks} for votes in term {term}", "发起任期 {term} 的选举"),
     });
-    Some(Moment::new(&TIMES_OUT, one, reason).in_attempt(term).with_plural(
-        term,
-        several,
-        say!(
-            language,
-            "They have heard from no leader in time.",
-            "它们都没有按时收到领导者的消息。"
-        ),
-    ))
+    let plural_reason = say!(
+        language,
+        "They have heard from no leader in time.",
+        "它们都没有按时收到领导者的消息。"
+    );
+    let moment = Moment::new(&TIMES_OUT, one, reason).in_attempt(term);
+    Some(moment.with_plural(term, several, plural_reason))
 }
 
 /// Tells why a server refuses its vote to one that is still a candidate.
@@ -199,30 +197,24 @@ fn stranded_command(transition: &Transition<'_, Server>) -> Option<Moment> {
     let Transition { step, after, all, language, .. } = *transition;
     let Trigger::Input(Input::Command(command)) = step.trigger else { return None };
     let leader = step.process;
-    let can_answer = |p: &ProcessId| {
-        let is_connected = link_works(all, leader, *p) && link_works(all, *p, leader);
-        *p == leader || is_connected && all.state_of(*p).status == ProcessStatus::Up
-    };
+    let can_answer = |p: &ProcessId| can_hear_from(all, leader, *p, false);
     let has_majority =
         after.members(step.processes).is_quorum(all.ids().filter(can_answer).collect());
     if step.is_ignored || !after.is_leader() || has_majority {
         return None;
     }
 
-    let moment = Moment::new(
-        &LACKS_MAJORITY,
-        say!(
-            language,
-            "stores command {command}, but cannot commit it",
-            "追加了命令 {command}，却无法提交"
-        ),
-        say!(
-            language,
-            "It still acts as leader, but no majority can answer it.",
-            "它仍认为自己是领导者，但得不到多数派的应答。"
-        ),
+    let predicate = say!(
+        language,
+        "stores command {command}, but cannot commit it",
+        "追加了命令 {command}，却无法提交"
     );
-    Some(moment.in_attempt(after.disk.current_term))
+    let reason = say!(
+        language,
+        "It still acts as leader, but no majority can answer it.",
+        "它仍认为自己是领导者，但得不到多数派的应答。"
+    );
+    Some(Moment::new(&LACKS_MAJORITY, predicate, reason).in_attempt(after.disk.current_term))
 }
 
 /// Tells why a server rejects an AppendEntries that `leader` sent in `term`.

@@ -99,7 +99,7 @@ impl LogReplica for Server {
         };
         all.state_of(p).stable.log.snapshot_position().index >= index
             || all.surviving().iter().any(|q| tells(all.state_of(q).process))
-            || all.messages().any(|(_, one)| one.to == p && informs(one.message))
+            || all.messages_to(p).any(|one| informs(one.message))
     }
 }
 

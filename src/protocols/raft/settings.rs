@@ -192,17 +192,15 @@ pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS)).implyi
     ("same-name-new-disk", &[("members", "3")]),
 ]);
 
-pub const NO_OP_PARAMETER: Parameter = Parameter {
-    default: 1,
-    ..Parameter::new_flag(
-        "no-op",
-        phrase!("no-op on election", "当选后追加空操作"),
-        phrase!(
-            "Whether a new leader appends a no-op (an empty entry) to commit entries from earlier terms.",
-            "新的领导者是否先追加一个空操作（no-op）条目，借此提交以前任期的条目。"
-        ),
-    )
-};
+pub const NO_OP_PARAMETER: Parameter = Parameter::new_flag(
+    "no-op",
+    phrase!("no-op on election", "当选后追加空操作"),
+    phrase!(
+        "Whether a new leader appends a no-op (an empty entry) to commit entries from earlier terms.",
+        "新的领导者是否先追加一个空操作（no-op）条目，借此提交以前任期的条目。"
+    ),
+)
+.on_by_default();
 
 pub const COMMANDS_PER_LEADER: Parameter = Parameter::new_number(
     "commands",

@@ -151,12 +151,11 @@ fn who_could_win(all: &dyn GlobalState<Server>, language: Language) -> logs::Que
         "Who could win an election if all running servers can communicate?",
         "如果没有崩溃的服务器都能互相通信，谁能当选？"
     );
-    let is_up = |p: &ProcessId| !all.state_of(*p).status.is_down();
     let wins = |p: &ProcessId| {
         all.state_of(*p).process.members(all.processes()).is_quorum(possible_voters(all, *p))
     };
-    let winners = all.ids().filter(is_up).filter(wins).map(|p| p.to_string()).collect();
-    (title, logs::short_answer(winners, language), all.ids().filter(is_up).map(line).collect())
+    let winners = all.running().filter(wins).map(|p| p.to_string()).collect();
+    (title, logs::short_answer(winners, language), all.running().map(line).collect())
 }
 
 fn what_could_be_lost(all: &dyn GlobalState<Server>, language: Language) -> logs::Question {
@@ -437,13 +436,11 @@ impl ProtocolText for Raft {
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Command(value) => service::describe_command(p, *value, language),
-            Input::Transfer(to) => {
-                say!(
-                    language,
-                    "{p} is asked to transfer leadership to {to}",
-                    "要求 {p} 把领导权转移给 {to}"
-                )
-            }
+            Input::Transfer(to) => say!(
+                language,
+                "{p} is asked to transfer leadership to {to}",
+                "要求 {p} 把领导权转移给 {to}"
+            ),
             Input::Add(new) => say!(language, "{p} is asked to add {new}", "要求 {p} 加入 {new}"),
             Input::Remove(old) => {
                 say!(language, "{p} is asked to remove {old}", "要求 {p} 移除 {old}")
@@ -547,13 +544,11 @@ impl ProtocolText for Raft {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::StaleTerm(term) => {
-                say!(
-                    language,
-                    "this is a stale reply from term {term}",
-                    "这是任期 {term} 的过期应答"
-                )
-            }
+            Reason::StaleTerm(term) => say!(
+                language,
+                "this is a stale reply from term {term}",
+                "这是任期 {term} 的过期应答"
+            ),
             Reason::NotCandidate => say!(language, "it is no longer a candidate", "它已不是候选人"),
             Reason::LeaderStickiness => say!(
                 language,

@@ -25,6 +25,7 @@ use std::collections::BTreeMap;
 type Step<'a> = Transition<'a, AbdProcess>;
 type Tag = (u32, ProcessId);
 
+#[derive(Default)]
 pub struct RegisterLemmas {
     replicas: u32,
     /// The value of each tag that was stored or sent in an update.
@@ -38,11 +39,7 @@ impl Lemmas for RegisterLemmas {
     type Protocol = Register;
 
     fn new(process: &AbdProcess, _: u32) -> Self {
-        Self {
-            replicas: process.config.replicas,
-            values: BTreeMap::new(),
-            tags_at_invocation: BTreeMap::new(),
-        }
+        Self { replicas: process.config.replicas, ..Self::default() }
     }
 
     fn must_remember(process: &AbdProcess) -> Disk {

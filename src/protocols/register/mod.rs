@@ -235,11 +235,9 @@ impl ProtocolText for Register {
             true => access::store_entries(disk.versions.map(Version::value)),
             false => {
                 let value = disk.versions[0].value();
-                vec![
-                    StateEntry::new(phrase!("value", "值"), value)
-                        .with_name(phrase!("copy", "副本"))
-                        .with_proposed_value(colour_value(value)),
-                ]
+                let entry = StateEntry::new(phrase!("value", "值"), value)
+                    .with_name(phrase!("copy", "副本"));
+                vec![entry.with_proposed_value(colour_value(value))]
             }
         };
         let keys = if member.config.has_keys { disk.versions.len() } else { 1 };

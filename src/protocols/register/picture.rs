@@ -15,10 +15,6 @@ use bivalent_wire::{
 };
 use std::collections::BTreeMap;
 
-fn format_value(key: OptionalKey, value: Value) -> String {
-    key.0.map_or_else(|| value.to_string(), |key| format!("{key}={value}"))
-}
-
 fn update(message: &Message) -> Option<(OptionalKey, Version)> {
     if let Body::Update(version) = message.body { Some((message.key, version)) } else { None }
 }
@@ -39,7 +35,7 @@ pub fn labels<'a>(
     let own = all.state_of(step.process).process;
     // A line has one colour, so it can show only a single register.
     let property = |key: OptionalKey, value: Value| {
-        let label = EventLabel::new(format_value(key, value)).with_mark(value.0);
+        let label = EventLabel::new(key.format_briefly(value)).with_mark(value.0);
         if own.config.has_keys { label } else { label.opening(BarTone::Value, "") }
     };
     if matches!(step.trigger, Trigger::Start)
@@ -50,11 +46,8 @@ pub fn labels<'a>(
     }
     let sends = |is: fn(&Body) -> bool| step.messages().any(|message| is(&message.body));
     let is_retry = matches!(step.trigger, Trigger::Timer(Timer::Retry));
-    let is_invocation = |Output(_, event): &&Output| {
-        matches!(event, ReadWriteEvent::InvokeRead | ReadWriteEvent::InvokeWrite(_))
-    };
     let (invoked, returned): (Vec<&Output>, Vec<&Output>) =
-        step.outputs.iter().copied().partition(is_invocation);
+        step.outputs.iter().copied().partition(|output| output.is_invocation());
     let mut labels: Vec<EventLabel> =
         invoked.into_iter().map(|output| operation_label(*output, language)).collect();
     let written = returned.iter().find_map(|Output(key, event)| match event {
@@ -127,7 +120,7 @@ pub fn grid<'a>(
                 _ if first.config.bug == Bug::NoWriterId => String::new(),
                 _ => say!(language, "{writer}'s write", "{writer} 写入"),
             },
-            text: format_value(OptionalKey(has_keys.then_some(StoreKey(key))), version.value()),
+            text: OptionalKey(has_keys.then_some(StoreKey(key))).format_briefly(version.value()),
             value: version.value(),
             stored,
             holders: ids().filter(|p| held(*p, key) == version).collect(),
@@ -159,10 +152,7 @@ fn last_read(
     any: &AbdProcess,
     language: Language,
 ) -> Option<GridGroup> {
-    let events = |nth: usize| steps[nth].outputs.iter().map(|Output(_, event)| *event);
-    let is_invocation =
-        |it| matches!(it, ReadWriteEvent::InvokeRead | ReadWriteEvent::InvokeWrite(_));
-    let start = (0..steps.len()).rfind(|nth| events(*nth).any(is_invocation))?;
+    let start = steps.iter().rposition(|step| step.outputs.iter().any(|it| it.is_invocation()))?;
     let mut outputs = steps[start].outputs.iter();
     let Output(key, _) = **outputs.find(|it| it.1 == ReadWriteEvent::InvokeRead)?;
 
@@ -184,16 +174,16 @@ fn last_read(
         read.cells.push(report(reader, own, steps[start].number));
     }
 
-    for nth in (start..steps.len()).filter(|nth| steps[*nth].process == reader) {
-        if let Some((from, Message { body: Body::QueryReply(version), .. })) = steps[nth].received()
+    for step in steps[start..].iter().filter(|step| step.process == reader) {
+        if let Some((from, Message { body: Body::QueryReply(version), .. })) = step.received()
             && read.cells.iter().all(|cell| cell.process != from.0)
         {
-            read.cells.push(report(from, *version, steps[nth].number));
+            read.cells.push(report(from, *version, step.number));
         }
-        if steps[nth].messages().any(|it| update(it).is_some()) && read.footer.is_empty() {
+        if step.messages().any(|it| update(it).is_some()) && read.footer.is_empty() {
             read.footer.push(GridRemark::new(say!(language, "writes it back", "写回"), None));
         }
-        if let Some(ReadWriteEvent::ReadReturned(value)) = events(nth).next_back() {
+        if let Some(value) = step.outputs.last().and_then(|output| output.value_read()) {
             let result = GridRemark::new(say!(language, "returns {value}", "返回 {value}"), None);
             read.footer.push(result.with_tone(LabelTone::Final));
         }

@@ -87,13 +87,10 @@ impl AbdProcess {
     fn invoke(&mut self, cx: Context, key: OptionalKey, writes: bool, fx: &mut Effects<Self>) {
         self.begun += 1;
         let writes = writes.then(|| value_to_write(cx, cx.me, self.begun));
-        fx.output(Output(
-            key,
-            writes.map_or(ReadWriteEvent::InvokeRead, ReadWriteEvent::InvokeWrite),
-        ));
+        fx.output(Output::invocation(key, writes));
         if writes.is_none() && self.config.bug == Bug::LocalReads && self.is_replica(cx.me) {
             let found = self.local_version(key).value();
-            return self.complete(key, ReadWriteEvent::ReadReturned(found), fx);
+            return self.complete(Output(key, ReadWriteEvent::ReadReturned(found)), fx);
         }
         let phase = Phase::Query;
         let replied = ProcessSet::default();
@@ -137,10 +134,7 @@ impl AbdProcess {
             return self.start_update(cx, fx);
         }
 
-        match writes {
-            Some(value) => self.complete(key, ReadWriteEvent::WriteReturned(value), fx),
-            None => self.complete(key, ReadWriteEvent::ReadReturned(version.value()), fx),
-        }
+        self.complete(Output::response(key, writes, version.value()), fx);
     }
 
     /// Gives a write a version that is newer than any that its query has found, and than any that
@@ -177,16 +171,16 @@ impl AbdProcess {
         self.send_requests(cx, fx);
         match writes {
             Some(value) if self.config.bug == Bug::NoWait => {
-                self.complete(key, ReadWriteEvent::WriteReturned(value), fx);
+                self.complete(Output(key, ReadWriteEvent::WriteReturned(value)), fx);
             }
             _ if self.is_replica(cx.me) => self.on_reply(cx, cx.me, version, fx),
             _ => {}
         }
     }
 
-    fn complete(&mut self, of: OptionalKey, how: ReadWriteEvent, fx: &mut Effects<Self>) {
+    fn complete(&mut self, response: Output, fx: &mut Effects<Self>) {
         self.operation = None;
-        fx.output(Output(of, how));
+        fx.output(response);
         fx.cancel_timer(Timer::Retry);
         self.schedule_next_operation(fx);
     }

@@ -44,7 +44,7 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Message, Reason, RingOutput, StartElection};
 use process::{
-    Bug, Config, RingProcess, describe_missing_message, successor, termination_obstacle,
+    Bug, Config, RingProcess, describe_missing_message, successor, termination_obstacles,
 };
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -168,12 +168,7 @@ impl Protocol for Ring {
                 name: TERMINATION,
                 title: known,
                 predicate: |it| it.process.leader.is_some(),
-                obstacles: |all, waiting| {
-                    waiting
-                        .iter()
-                        .filter_map(|p| Some((p, termination_obstacle(all, p)?)))
-                        .collect()
-                },
+                obstacles: termination_obstacles,
                 missing: describe_missing_message,
             }),
         ]

@@ -130,24 +130,24 @@ impl Process for RingProcess {
     }
 }
 
-/// Returns the reason why `p` can never learn the leader, or `None` if it still can. A new election
+/// Returns the waiting processes that can never learn the leader, with the reason. A new election
 /// needs the whole ring, so after a permanent crash only in-flight messages can help.
-pub fn termination_obstacle(all: State<'_>, p: ProcessId) -> Option<Phrase> {
+pub fn termination_obstacles(all: State<'_>, waiting: ProcessSet) -> Vec<(ProcessId, Phrase)> {
     let n = all.processes();
     let is_whole = all.surviving().len() == n;
     // With duplicate numbers, a new initiator may be mistaken for another process.
-    let may_begin = |q| {
+    let may_begin = |q, p| {
         informs(all, successor(q, n), Message::Election(all.state_of(q).process.config.number), p)
     };
-    let may_hear = || {
+    let may_hear = |p| {
         all.messages().any(|(_, one)| informs(all, one.to, *one.message, p))
-            || all.surviving().iter().any(may_begin)
+            || all.surviving().iter().any(|q| may_begin(q, p))
     };
     let broken = phrase!(
         "a crash has broken the ring, and no message in flight can reach it",
         "有进程崩溃，环断了，在途消息也到不了那里"
     );
-    (!is_whole && !may_hear()).then_some(broken)
+    waiting.iter().filter(|p| !is_whole && !may_hear(*p)).map(|p| (p, broken)).collect()
 }
 
 /// Describes what the processes that do not know the leader are waiting for.

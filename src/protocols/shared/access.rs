@@ -25,6 +25,11 @@ impl OptionalKey {
     pub fn format_value(self, sign: &str, value: Value) -> String {
         self.0.map_or_else(|| value.to_string(), |key| format!("{key} {sign} {value}"))
     }
+
+    /// Formats a value for a picture, where space is short: `a=7`, or `7` if there is no key.
+    pub fn format_briefly(self, value: Value) -> String {
+        self.0.map_or_else(|| value.to_string(), |key| format!("{key}={value}"))
+    }
 }
 
 /// Hashes only the key, if any, so that the run digests stored in existing single-register URLs
@@ -95,9 +100,24 @@ impl Output {
         (self.0.key_or_default(), self.1.into())
     }
 
+    /// Creates the invocation of a write, or of a read if `writes` is `None`.
+    pub fn invocation(key: OptionalKey, writes: Option<Value>) -> Self {
+        Self(key, writes.map_or(ReadWriteEvent::InvokeRead, ReadWriteEvent::InvokeWrite))
+    }
+
+    /// Creates the response to a write, or to a read of `found` if `writes` is `None`.
+    pub fn response(key: OptionalKey, writes: Option<Value>, found: Value) -> Self {
+        Self(key, writes.map_or(ReadWriteEvent::ReadReturned(found), ReadWriteEvent::WriteReturned))
+    }
+
     /// Returns the value read, if this is the response to a read.
     pub fn value_read(self) -> Option<Value> {
         if let ReadWriteEvent::ReadReturned(value) = self.1 { Some(value) } else { None }
+    }
+
+    /// True if an operation begins, and false if it returns.
+    pub fn is_invocation(self) -> bool {
+        matches!(self.1, ReadWriteEvent::InvokeRead | ReadWriteEvent::InvokeWrite(_))
     }
 
     pub fn describe(self, language: Language) -> String {

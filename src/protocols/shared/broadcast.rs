@@ -346,12 +346,8 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement<P::Entry> {
     }
 
     fn fingerprint(&self) -> u128 {
-        digest_of(&(
-            self.order.applied.fingerprint(),
-            self.max_applied,
-            self.is_lost,
-            &self.last_applied,
-        ))
+        let order = self.order.applied.fingerprint();
+        digest_of(&(order, self.max_applied, self.is_lost, &self.last_applied))
     }
 }
 

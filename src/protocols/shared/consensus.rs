@@ -11,5 +11,5 @@ pub fn max_faults(n: u32) -> u32 {
 
 /// True if a message in flight announces the decision to `p`.
 pub fn is_decision_in_flight<P: Consensus>(all: &dyn GlobalState<P>, p: ProcessId) -> bool {
-    all.messages().any(|(_, it)| it.to == p && P::announced_decision(it.message).is_some())
+    all.messages_to(p).any(|it| P::announced_decision(it.message).is_some())
 }

@@ -3,7 +3,7 @@
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::words::{Language, Phrase, or_dash};
+use bivalent_wire::words::{Language, Phrase, join_or_dash};
 use bivalent_wire::{
     LogEntryView, LogRowView, ReplicaView, ReplicatedLogView, SummaryLineView, SummarySectionView,
     SummaryView,
@@ -22,8 +22,7 @@ pub fn format_terms(after: u32, length: u32, number: impl Fn(u32) -> Option<u32>
     let shown = (hidden + 1..=length)
         .map(|index| number(index).map_or("·".to_owned(), |it| it.to_string()));
     let more = (hidden > 0).then(|| "…".to_owned());
-    let all: Vec<String> = more.into_iter().chain(shown).collect();
-    or_dash((!all.is_empty()).then(|| all.join(" ")))
+    join_or_dash(more.into_iter().chain(shown), " ")
 }
 
 /// A question, its short answer, and the reasons.
@@ -49,9 +48,8 @@ pub fn analysis_view(questions: [Question; 2], language: Language) -> SummaryVie
             parts.push(SummarySectionView { title: say(title), answer: Some(answer), lines });
         }
     }
-    SummaryView {
-        title: say(phrase!("What could happen now?", "现在可能发生什么？")), parts
-    }
+    let title = say!(language, "What could happen now?", "现在可能发生什么？");
+    SummaryView { title, parts }
 }
 
 /// The labels of the two states of a log entry: appended, then committed.
@@ -118,8 +116,7 @@ pub fn log_table_view(
         parts: true,
         number: number.say(language).to_owned(),
         index_title: index.say(language).to_owned(),
-        is_list: false,
         commit_title: commit.say(language).to_owned(),
-        overwritten: None,
+        ..ReplicatedLogView::default()
     }
 }

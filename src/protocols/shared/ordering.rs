@@ -6,9 +6,10 @@
 //! receiver forever but never violates safety.
 
 use bivalent_engine::check::{can_hear_from, with_blocking_faults};
+use bivalent_engine::run::quorum_progress;
 use bivalent_engine::sim::{Effects, GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, agreeing, list};
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{QuorumProgress, phrase, say};
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -125,6 +126,14 @@ impl<B: Clone> Peer<B> {
     pub fn has_heard_past(&self, q: ProcessId, stamp: Timestamp) -> bool {
         Timestamp { clock: self.latest_timestamps[q.0 as usize], process: q } >= stamp
     }
+
+    /// Returns the progress of this process's request `stamp`, which needs a later message from
+    /// every other process.
+    pub fn quorum_progress(&self, stamp: Timestamp, n: u32, language: Language) -> QuorumProgress {
+        let others = (0..n).map(ProcessId).filter(|q| *q != stamp.process);
+        let have = others.filter(|q| self.has_heard_past(*q, stamp));
+        quorum_progress(phrase!("later messages", "更晚的消息"), have, n - 1, None, language)
+    }
 }
 
 /// A process that uses a Lamport clock and FIFO channels.
@@ -211,7 +220,7 @@ fn last_messages<P: FifoProcess>(
 ) -> Vec<Message<P::Body>> {
     let mut peer = all.state_of(p).process.peer().clone();
     let mut messages = Vec::new();
-    for (_, it) in all.messages().filter(|(_, it)| it.to == p && it.id.from == q) {
+    for it in all.messages_to(p).filter(|it| it.id.from == q) {
         if let Arrival::Delivered(next) = peer.receive(q, it.message) {
             messages.extend(next);
         }

@@ -106,7 +106,7 @@ pub fn describe_timeout(p: ProcessId, language: Language) -> String {
 pub fn operation_label(Output(key, event): Output, language: Language) -> EventLabel {
     let read = say!(language, "read{key}", "读{key}");
     let write = |value: Value| {
-        let text = key.0.map_or_else(|| value.to_string(), |key| format!("{key}={value}"));
+        let text = key.format_briefly(value);
         say!(language, "write {text}", "写 {text}")
     };
     let (invoked, returned) = (EventLabel::start(""), EventLabel::result(""));

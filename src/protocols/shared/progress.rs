@@ -71,8 +71,7 @@ fn observe<P: LogReplica>(state: LocalState<'_, P>) -> Option<ObservedServer> {
 
 /// Returns the running leader with the highest term or ballot.
 pub fn current_leader<P: LogReplica>(all: &dyn GlobalState<P>) -> Option<ProcessId> {
-    let running = all.ids().filter(|p| !all.state_of(*p).status.is_down());
-    let leaders = running.filter_map(|p| Some((P::replication(all.state_of(p)).leads?, p)));
+    let leaders = all.running().filter_map(|p| Some((P::replication(all.state_of(p)).leads?, p)));
     leaders.max().map(|(_, p)| p)
 }
 

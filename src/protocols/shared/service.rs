@@ -6,7 +6,7 @@
 //! is executed only once.
 
 use super::access::{self, OptionalKey, Output, Workload, is_next_write, value_to_write};
-use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, StoreKey, Value};
+use bivalent_engine::check::{RegisterEvent, StoreKey, Value};
 use bivalent_engine::run::{InputSpec, StateEntry};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 use bivalent_wire::words::{Language, or_dash};
@@ -24,17 +24,11 @@ pub struct Request {
 }
 
 /// The state machine: one register, and the last operation of each client.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct StateMachine {
     pub value: Value,
     /// The serial number and result of each client's last operation.
     sessions: BTreeMap<ProcessId, (u32, Value)>,
-}
-
-impl Default for StateMachine {
-    fn default() -> Self {
-        Self { value: Value(0), sessions: BTreeMap::new() }
-    }
 }
 
 impl StateMachine {
@@ -190,8 +184,7 @@ pub trait ClientHost: Process<Output = ServerOutput> {
         let writes = writes.then(|| value_to_write(cx, cx.me, client.begun));
         client.operation = Some(writes);
         let to = leader.or(client.target).unwrap_or(cx.me);
-        let moment = writes.map_or(ReadWriteEvent::InvokeRead, ReadWriteEvent::InvokeWrite);
-        fx.output(ServerOutput::Client(Output(OptionalKey(None), moment)));
+        fx.output(ServerOutput::Client(Output::invocation(OptionalKey(None), writes)));
         self.send_request(cx, to, fx);
     }
 
@@ -235,9 +228,7 @@ pub trait ClientHost: Process<Output = ServerOutput> {
             return fx.ignored(Self::ignore_reason(ClientIgnoreReason::StaleReply));
         };
         client.operation = None;
-        let moment =
-            writes.map_or(ReadWriteEvent::ReadReturned(value), ReadWriteEvent::WriteReturned);
-        fx.output(ServerOutput::Client(Output(OptionalKey(None), moment)));
+        fx.output(ServerOutput::Client(Output::response(OptionalKey(None), writes, value)));
         fx.cancel_timer(Self::RETRY_TIMER);
         self.schedule_next_operation(fx);
     }
@@ -297,13 +288,11 @@ impl ClientIgnoreReason {
     pub fn describe(self, language: Language) -> String {
         match self {
             Self::NoClients => say!(language, "there are no clients", "没有客户端"),
-            Self::Busy => {
-                say!(
-                    language,
-                    "its client is busy with another operation",
-                    "它的客户端正在进行另一个操作"
-                )
-            }
+            Self::Busy => say!(
+                language,
+                "its client is busy with another operation",
+                "它的客户端正在进行另一个操作"
+            ),
             Self::StaleReply => {
                 say!(language, "the client no longer needs this reply", "客户端已不需要这个应答")
             }

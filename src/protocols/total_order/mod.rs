@@ -34,7 +34,7 @@ use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_mon
 use bivalent_engine::run::{
     EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec, MessageComplexity, MessageCount,
     Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
-    Scenario, ScenarioSpec, StateEntry, Voice, option_names, quorum_progress,
+    Scenario, ScenarioSpec, StateEntry, Voice, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -197,12 +197,7 @@ impl ProtocolText for TotalOrder {
                 .with_proposed_value(colour_value(it.value)),
             StateEntry::new(phrase!("executed", "已执行"), it.log.len()),
         ];
-        let quorum = it.pending.map(|stamp| {
-            let later = phrase!("later messages", "更晚的消息");
-            let others = (0..n).map(ProcessId).filter(|q| *q != stamp.process);
-            let have = others.filter(|q| it.peer.has_heard_past(*q, stamp));
-            quorum_progress(later, have, n - 1, None, language)
-        });
+        let quorum = it.pending.map(|stamp| it.peer.quorum_progress(stamp, n, language));
         ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
 

@@ -77,11 +77,9 @@ impl Replica {
         self.tick(cx);
         self.begun += 1;
         let stamp = Timestamp { clock: self.peer.clock, process: cx.me };
-        let (command, moment) = match writes.then(|| value_to_write(cx, cx.me, self.begun)) {
-            Some(value) => (Command::Write(value), ReadWriteEvent::InvokeWrite(value)),
-            None => (Command::Read, ReadWriteEvent::InvokeRead),
-        };
-        fx.output(ReplicaOutput::Client(Output(OptionalKey(None), moment)));
+        let writes = writes.then(|| value_to_write(cx, cx.me, self.begun));
+        let command = writes.map_or(Command::Read, Command::Write);
+        fx.output(ReplicaOutput::Client(Output::invocation(OptionalKey(None), writes)));
         fx.output(ReplicaOutput::Issued { stamp, after_call: call.is_some() });
         self.pending = Some(stamp);
         cx.others().for_each(|p| self.peer.send(p, Body::Command(command), fx));

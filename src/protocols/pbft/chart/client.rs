@@ -77,10 +77,8 @@ impl Record {
         counted.truncate((needed - u32::from(exchange.accepted.is_none())) as usize);
         if let Some(latest) = counted.last() {
             let voters = counted.iter().map(|reply| reply.from.0).collect();
-            part.marks.push(ChartMark {
-                voters,
-                ..mark(ChartPhase::Reply, client, (digest, latest.ended))
-            });
+            let tally = mark(ChartPhase::Reply, client, (digest, latest.ended));
+            part.marks.push(ChartMark { voters, ..tally });
         }
 
         let in_full = |reply: &&Mail| {

@@ -248,17 +248,9 @@ impl Record {
         change: &mut dyn FnMut(&mut Vec<Mail>, Mail),
     ) {
         let (fate, (kind, _)) = (Fate::InFlight, MESSAGE_KINDS[Pbft.kind_of(message)]);
-        let mail = |phase, from, digest| Mail {
-            id,
-            kind,
-            phase,
-            from,
-            to,
-            digest,
-            sent: step,
-            ended: step,
-            fate,
-        };
+        let (sent, ended) = (step, step);
+        let mail =
+            |phase, from, digest| Mail { id, kind, phase, from, to, digest, sent, ended, fate };
 
         for vote in votes_in(message) {
             let phase = match vote.phase {
@@ -281,10 +273,9 @@ impl Record {
                 change(list, mail(ChartPhase::Report, it.signer(), Digest::NULL));
             }
             Message::Request(request) if id.from == request.signer() => {
-                let key = RequestId { client: id.from, timestamp: request.timestamp };
                 let digest = Digest::of_request(request);
                 let issued = Exchange { issued: step, ..Exchange::default() };
-                let exchange = self.exchanges.entry(key).or_insert(issued);
+                let exchange = self.exchanges.entry(RequestId::of(request)).or_insert(issued);
                 if !exchange.requests.contains(&(digest, request.operation)) {
                     exchange.requests.push((digest, request.operation));
                 }

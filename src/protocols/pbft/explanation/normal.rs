@@ -181,13 +181,11 @@ impl ReplicaTransition<'_> {
         };
         match backups.len() {
             0 => pre_prepare,
-            1 if backups.contains(self.step.process) => {
-                say!(
-                    language,
-                    "{pre_prepare}, and its own prepare",
-                    "{pre_prepare}和自己的准备消息"
-                )
-            }
+            1 if backups.contains(self.step.process) => say!(
+                language,
+                "{pre_prepare}, and its own prepare",
+                "{pre_prepare}和自己的准备消息"
+            ),
             1 => say!(
                 language,
                 "{pre_prepare}, and {who}'s prepare",

@@ -1,6 +1,7 @@
 //! Explains a replica's steps in a view change.
 
 use super::ReplicaTransition;
+use crate::pbft::claims::claims_at;
 use crate::pbft::digest::Digest;
 use crate::pbft::messages::{NewView, Output, View, Vote};
 use crate::pbft::text::request_name;
@@ -117,7 +118,7 @@ impl ReplicaTransition<'_> {
         let mut is_reported = false;
         let mut witnesses = ProcessSet::default();
         for change in &new_view.view_changes {
-            for claim in change.prepared.iter().filter(|claim| claim.sequence == sequence) {
+            for claim in claims_at(&change.prepared, sequence) {
                 is_reported = true;
                 if claim.digest == digest {
                     witnesses.insert(change.signer());

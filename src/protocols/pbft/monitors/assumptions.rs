@@ -117,12 +117,9 @@ impl AssumptionMonitor {
         let replicas = ProcessSet::from_count(config.replicas);
         let untrusted = self.byzantine.union(self.lost_storage).intersection(replicas);
         let others = replicas.without(untrusted);
-        let life = |p: &ProcessId| engine.state_of(*p).status;
-        let stopped: ProcessSet =
-            others.iter().filter(|p| life(p) == ProcessStatus::Stopped).collect();
+        let stopped = others.without(engine.surviving());
         // A pending crash counts as a crash.
-        let is_away =
-            |p: &ProcessId| life(p) != ProcessStatus::Up || engine.planned_crash(*p).is_some();
+        let is_away = |p: &ProcessId| !engine.stays_up(*p);
         let unavailable: ProcessSet = others.without(stopped).iter().filter(is_away).collect();
         let sound = others.without(stopped).without(unavailable);
         let now = Some((engine.intervention_count(), sound));

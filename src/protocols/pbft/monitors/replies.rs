@@ -39,7 +39,7 @@ struct ReadInterval {
 /// earlier than that of any result (including reads) accepted before its invocation.
 ///
 /// The monitor executes the requests itself.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct ReplyConsistency {
     faulty: ProcessSet,
     /// Requests executed by correct replicas, whose predecessors are not known yet.
@@ -61,24 +61,12 @@ pub struct ReplyConsistency {
     wrong: Option<(AcceptedResult, Option<u32>)>,
 }
 
-impl Default for ReplyConsistency {
-    fn default() -> Self {
-        Self {
-            faulty: ProcessSet::default(),
-            ahead: BTreeMap::new(),
-            stores: vec![KeyValueStore::default()],
-            results: BTreeMap::new(),
-            accepted: 0,
-            sequences: BTreeMap::new(),
-            latest: vec![0],
-            reads: BTreeMap::new(),
-            unchecked: Vec::new(),
-            wrong: None,
-        }
-    }
-}
-
 impl ReplyConsistency {
+    /// Creates the monitor of a run that starts with an empty store, at sequence number 0.
+    pub fn new() -> Self {
+        Self { stores: vec![KeyValueStore::default()], latest: vec![0], ..Self::default() }
+    }
+
     /// Executes the next requests, and checks the results that waited for them.
     fn execute(&mut self) {
         while let Some((request, done)) = self.ahead.remove(&(self.stores.len() as SequenceNumber))

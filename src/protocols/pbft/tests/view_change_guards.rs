@@ -2,7 +2,7 @@
 
 use super::guards::{checkpoint, execute, start, write};
 use super::{certificate, change, claims, config_with, cx, digest, request, state_of, vote};
-use crate::pbft::claims::{Claim, claims_nothing};
+use crate::pbft::claims::claims_nothing;
 use crate::pbft::digest::Digest;
 use crate::pbft::messages::Phase::{Commit, PrePrepare, Prepare};
 use crate::pbft::messages::{
@@ -201,7 +201,7 @@ fn with_macs_a_starting_checkpoint_is_not_yet_stable() {
 
 #[test]
 fn with_macs_a_view_change_supports_only_the_claims_that_its_log_confirms() {
-    let claim = Claim { view: 1, sequence: 1, digest: digest(1) };
+    let claim = PreparedClaim { view: 1, sequence: 1, digest: digest(1), proof: None };
     let reporting = |view, digest: Digest| claims(0, &[(view, digest)], &[(view, digest)]);
     for (case, change, is_consistent, vouches) in [
         ("the same claim", reporting(1, digest(1)), true, true),
