@@ -1,7 +1,7 @@
 //! Linearizability of unordered queues (bags) without search: each value is enqueued as late and
 //! dequeued as early as possible.
 
-use crate::hint::ConflictHint;
+use crate::hint::{ConflictHint, FastVerdict};
 use crate::history::{History, Operation};
 use crate::object::{Bag, QueueAction, Value};
 use std::cmp::Reverse;
@@ -24,6 +24,7 @@ struct ValueState {
 /// the order, operation index).
 type LinearizedDequeue = (u64, usize, usize, u32);
 
+#[derive(Default)]
 struct Sweep<'a> {
     operations: &'a [Operation<QueueAction>],
     items: Vec<ValueState>,
@@ -42,10 +43,7 @@ struct Sweep<'a> {
 
 /// Returns a linearization, or the first operation that cannot be linearized. Returns `None` if a
 /// completed dequeue has an unknown result.
-pub(crate) fn linearize_bag(
-    history: &History<Bag>,
-    all: &[u32],
-) -> Option<Result<Vec<u32>, ConflictHint>> {
+pub(crate) fn linearize_bag(history: &History<Bag>, all: &[u32]) -> FastVerdict {
     let operations = &history.operations;
     let operation = |index: u32| &operations[index as usize];
     let value = |index: u32| match &operation(index).action {
@@ -66,21 +64,15 @@ pub(crate) fn linearize_bag(
     let mut starts = all.to_vec();
     starts.sort_by_key(|index| operation(*index).start);
     let mut called = starts.into_iter().peekable();
-    let mut ends: Vec<(u64, u32)> =
-        all.iter().filter_map(|index| Some((operation(*index).end?, *index))).collect();
-    ends.sort_unstable();
+
     let mut sweep = Sweep {
         operations,
         items: values.iter().map(|_| ValueState::default()).collect(),
-        count: 0,
-        present: Vec::new(),
-        found_empty: Vec::new(),
-        times_empty: 0,
-        unknown: Vec::new(),
         is_done: vec![false; operations.len()],
         order: Vec::with_capacity(all.len()),
+        ..Sweep::default()
     };
-    for (deadline, last) in ends {
+    for (deadline, last) in history.responses(all) {
         while let Some(index) = called.next_if(|index| operation(*index).start <= deadline) {
             sweep.call(index, item(index));
         }
@@ -96,12 +88,8 @@ pub(crate) fn linearize_bag(
                     operation(*index).end.is_none()
                         && matches!(operation(*index).action, QueueAction::Dequeue(_))
                 });
-                let conflict_hint = if has_choice {
-                    ConflictHint::from_suspect_operation(last)
-                } else {
-                    ConflictHint::from_failed_operation(last)
-                };
-                return Some(Err(conflict_hint));
+                let failed = ConflictHint::from_failed_operation(last);
+                return Some(Err(ConflictHint { is_certain: !has_choice, ..failed }));
             }
         }
     }
@@ -146,12 +134,8 @@ impl Sweep<'_> {
         {
             self.items[at].copies -= 1;
             self.count -= 1;
-            self.items[at].linearized_dequeues.push((
-                end,
-                self.times_empty,
-                self.order.len(),
-                index,
-            ));
+            let dequeue = (end, self.times_empty, self.order.len(), index);
+            self.items[at].linearized_dequeues.push(dequeue);
             self.linearize(index);
         }
     }

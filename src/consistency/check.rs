@@ -34,7 +34,7 @@ pub fn check_linearizability<O: DataModel>(
         return ConsistencyVerdict::Unknown { visited: budget.visited };
     }
     order.sort_by_key(|(moment, _)| *moment);
-    ConsistencyVerdict::Yes { order: order.into_iter().map(|(_, index)| index as usize).collect() }
+    ConsistencyVerdict::from_order(order.into_iter().map(|(_, index)| index))
 }
 
 /// Returns a linearization of the operations on one object. The error holds operations that have no
@@ -61,34 +61,22 @@ fn check_object<O: DataModel>(
                 OrderSearchResult::Order(order) => return Ok(order),
                 OrderSearchResult::NoOrder(last) => ConflictHint::from_failed_operation(last),
                 OrderSearchResult::Unknown(last) => {
-                    return Err(minimize_conflict(
-                        history,
-                        all,
-                        &ConflictHint::from_failed_operation(last),
-                        budget.limit / 4,
-                    ));
+                    let conflict_hint = ConflictHint::from_failed_operation(last);
+                    return Err(minimize_conflict(history, all, &conflict_hint, budget.limit / 4));
                 }
             }
         }
     };
-    let conflict = minimize_conflict(history, all, &conflict_hint, budget.limit / 2)
-        .unwrap_or_else(|| {
-            let is_explained = conflict_hint.reason.is_some() || conflict_hint.operations.len() > 1;
-            let reason = conflict_hint.reason.unwrap_or(if is_explained {
-                ConflictReason::NoOrder
-            } else {
-                ConflictReason::LastResponse
-            });
-            let operations =
-                conflict_hint.operations.into_iter().map(|index| index as usize).collect();
-            Conflict {
-                operations,
-                is_minimal: false,
-                reason,
-                constraint: OrderConstraint::RealTime,
-            }
-        });
-    Err(Some(conflict))
+    if let Some(minimal) = minimize_conflict(history, all, &conflict_hint, budget.limit / 2) {
+        return Err(Some(minimal));
+    }
+
+    let reason = match conflict_hint.reason {
+        Some(reason) => reason,
+        None if conflict_hint.operations.len() > 1 => ConflictReason::NoOrder,
+        None => ConflictReason::LastResponse,
+    };
+    Err(Some(Conflict::new(&conflict_hint.operations, reason, OrderConstraint::RealTime)))
 }
 
 /// Finds a minimal set of operations that have no legal order, starting from the suspects in
@@ -108,13 +96,9 @@ fn minimize_conflict<O: DataModel>(
         true => conflict_hint.reason.clone().or(simple),
         false => simple.or_else(|| conflict_hint.reason.clone()),
     };
-    let operations = operations.into_iter().map(|index| index as usize).collect();
-    Some(Conflict {
-        operations,
-        is_minimal: true,
-        reason: reason.unwrap_or(ConflictReason::NoOrder),
-        constraint: OrderConstraint::RealTime,
-    })
+    let reason = reason.unwrap_or(ConflictReason::NoOrder);
+    let conflict = Conflict::new(&operations, reason, OrderConstraint::RealTime);
+    Some(Conflict { is_minimal: true, ..conflict })
 }
 
 /// Checks linearizability, and keeps a client's operations in order even if their intervals touch.
@@ -125,15 +109,11 @@ pub fn check_both_orders<O: DataModel>(history: &History<O>, limit: usize) -> Co
     let search =
         OrderSearch::new(&Subproblem { history, all: &all, kept: &all }, OrderConstraint::Program);
     match search.with_real_time().run(&mut budget) {
-        OrderSearchResult::Order(order) => ConsistencyVerdict::Yes {
-            order: order.into_iter().map(|index| index as usize).collect(),
-        },
-        OrderSearchResult::NoOrder(last) => ConsistencyVerdict::No(Conflict {
-            operations: vec![last as usize],
-            is_minimal: false,
-            reason: ConflictReason::LastResponse,
-            constraint: OrderConstraint::RealTime,
-        }),
+        OrderSearchResult::Order(order) => ConsistencyVerdict::from_order(order),
+        OrderSearchResult::NoOrder(last) => {
+            let reason = ConflictReason::LastResponse;
+            ConsistencyVerdict::No(Conflict::new(&[last], reason, OrderConstraint::RealTime))
+        }
         OrderSearchResult::Unknown(_) => ConsistencyVerdict::Unknown { visited: budget.visited },
     }
 }
@@ -171,9 +151,7 @@ pub fn check_sequential_consistency<O: DataModel>(
         }
     }
     match found {
-        OrderSearchResult::Order(order) => ConsistencyVerdict::Yes {
-            order: order.into_iter().map(|index| index as usize).collect(),
-        },
+        OrderSearchResult::Order(order) => ConsistencyVerdict::from_order(order),
         _ => ConsistencyVerdict::Unknown { visited: budget.visited },
     }
 }
@@ -219,21 +197,19 @@ fn sequential_conflict<O: DataModel>(
     if kept.len() <= conflict::MAX_CONFLICT_SIZE
         || is_minimal && kept.len() <= 2 * conflict::MAX_CONFLICT_SIZE
     {
-        let operations = kept.into_iter().map(|index| index as usize).collect();
-        return Conflict { operations, is_minimal, reason: ConflictReason::NoOrder, constraint };
+        return Conflict {
+            is_minimal,
+            ..Conflict::new(&kept, ConflictReason::NoOrder, constraint)
+        };
     }
     // Binary search: a longer prefix of the history has fewer legal orders.
-    let mut ends: Vec<(u64, u32)> = all
-        .iter()
-        .filter_map(|index| Some((history.operations[*index as usize].end?, *index)))
-        .collect();
-    ends.sort_unstable();
+    let ends = history.responses(all);
     let mut budget = WorkBudget::new(limit);
     let mut is_exact = true;
     let last = ends.partition_point(|(until, _)| {
         let known = history.truncated_at(*until);
-        let all: Vec<u32> =
-            all.iter().copied().filter(|it| known.is_invoked_by(*it, *until)).collect();
+        let is_invoked = |index: &u32| history.operations[*index as usize].start <= *until;
+        let all: Vec<u32> = all.iter().copied().filter(is_invoked).collect();
         let part = Subproblem { history: &known, all: &all, kept: &all };
         let found = order_by_program(&part, &mut budget);
         is_exact &= !matches!(found, OrderSearchResult::Unknown(_));
@@ -241,11 +217,10 @@ fn sequential_conflict<O: DataModel>(
     });
 
     // A prefix that was not decided may already lack an order, so a later response would be blamed.
-    let (operations, reason) = match ends.get(last).filter(|_| is_exact) {
-        Some((_, last)) => (vec![*last as usize], ConflictReason::LastResponse),
-        None => (Vec::new(), ConflictReason::Unexplained),
-    };
-    Conflict { operations, is_minimal: false, reason, constraint }
+    match ends.get(last).filter(|_| is_exact) {
+        Some((_, last)) => Conflict::new(&[*last], ConflictReason::LastResponse, constraint),
+        None => Conflict::new(&[], ConflictReason::Unexplained, constraint),
+    }
 }
 
 /// An error in a proposed order of operations.
@@ -264,13 +239,7 @@ pub enum OrderFlaw {
 pub fn find_order_flaw<O: DataModel>(history: &History<O>, order: &[usize]) -> Option<OrderFlaw> {
     let all = &history.operations;
     let mut object = history.object.clone();
-    let action = |index: &usize| {
-        let operation = &all[*index];
-        operation
-            .end
-            .map_or_else(|| O::without_result(&operation.action), |_| operation.action.clone())
-    };
-    let actions: Vec<O::Action> = order.iter().map(action).collect();
+    let actions: Vec<O::Action> = order.iter().map(|index| O::known_action(&all[*index])).collect();
     object.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
     let mut states: BTreeMap<u32, O::State> = BTreeMap::new();
     for (index, action) in order.iter().zip(&actions) {

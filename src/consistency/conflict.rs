@@ -102,11 +102,15 @@ impl<'a, O: DataModel> OrderReplay<'a, O> {
     }
 
     fn after(&self, effect: &LinearizationStep, state: &O::State) -> Option<O::State> {
-        let client = self.history.operations[effect.operation as usize].client;
-        let action = action(self.history, effect);
+        let operation = &self.history.operations[effect.operation as usize];
+        let client = operation.client;
+        let action = match effect.is_relaxed {
+            true => O::without_result(&operation.action),
+            false => O::known_action(operation),
+        };
         match effect.alternative {
             Some(nth) => {
-                self.object.alternative_states(state, client, &action).into_iter().nth(nth as usize)
+                self.object.alternative_states(state, &action).into_iter().nth(nth as usize)
             }
             None if effect.is_relaxed => self.object.apply_relaxed(state, client, &action),
             None => self.object.apply(state, client, &action),
@@ -116,8 +120,9 @@ impl<'a, O: DataModel> OrderReplay<'a, O> {
     /// True if the linearization cannot account for operation `index`: it cannot be inserted with
     /// its recorded result at a point where it changes nothing.
     fn ignores(&self, index: u32) -> bool {
-        let Operation { client, start, end, action, .. } = &self.history.operations[index as usize];
-        let action = if end.is_some() { action.clone() } else { O::without_result(action) };
+        let operation = &self.history.operations[index as usize];
+        let Operation { client, start, end, .. } = operation;
+        let action = O::known_action(operation);
         if let Some(&(uses, at)) = self.uses.get(&index) {
             let after = self.object.apply(&self.states[at], *client, &action);
             return uses > 1 || after.as_ref() != Some(&self.states[at + 1]);
@@ -135,11 +140,8 @@ impl<'a, O: DataModel> OrderReplay<'a, O> {
                     if next.time > end || O::is_read(&action) {
                         return false;
                     }
-                    let Operation { client, end, action, .. } =
-                        &self.history.operations[next.operation as usize];
-                    let action =
-                        if end.is_some() { action.clone() } else { O::without_result(action) };
-                    let then = self.object.apply(&after, *client, &action);
+                    let hider = &self.history.operations[next.operation as usize];
+                    let then = self.object.apply(&after, hider.client, &O::known_action(hider));
                     then.as_ref() == Some(&self.states[at + 1])
                 };
                 after == *before || self.effects.get(at).is_some_and(is_hidden)
@@ -147,10 +149,4 @@ impl<'a, O: DataModel> OrderReplay<'a, O> {
         };
         !(first..=last).any(fits)
     }
-}
-
-fn action<O: DataModel>(history: &History<O>, effect: &LinearizationStep) -> O::Action {
-    let Operation { end, action, .. } = &history.operations[effect.operation as usize];
-    let is_answered = end.is_some() && !effect.is_relaxed;
-    if is_answered { action.clone() } else { O::without_result(action) }
 }

@@ -3,6 +3,10 @@
 
 use crate::verdict::ConflictReason;
 
+/// The answer of a fast checker: a linearization, or operations that contradict each other. It is
+/// `None` if the checker does not apply to the history.
+pub type FastVerdict = Option<Result<Vec<u32>, ConflictHint>>;
+
 /// The operations that a fast checker blames for a linearizability violation. The hint may be
 /// inconclusive, and the set may not be minimal.
 #[derive(Debug)]

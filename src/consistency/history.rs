@@ -45,9 +45,15 @@ impl<O: DataModel> History<O> {
         indexes.sort_by_key(object);
         indexes.chunk_by(|a, b| object(a) == object(b)).map(<[u32]>::to_vec).collect()
     }
-}
 
-impl<O: DataModel> History<O> {
+    /// Returns the end time and the index of each completed operation in `all`, earliest first.
+    pub(crate) fn responses(&self, all: &[u32]) -> Vec<(u64, u32)> {
+        let response = |index: &u32| Some((self.operations[*index as usize].end?, *index));
+        let mut responses: Vec<(u64, u32)> = all.iter().filter_map(response).collect();
+        responses.sort_unstable();
+        responses
+    }
+
     /// Returns the history as known at `time`: operations that return later have an unknown
     /// outcome.
     pub(crate) fn truncated_at(&self, time: u64) -> Self {
@@ -62,10 +68,6 @@ impl<O: DataModel> History<O> {
     /// Returns the object of operations that all have the same.
     pub(crate) fn object_of(&self, all: &[u32]) -> u32 {
         all.first().map_or(0, |index| self.operations[*index as usize].object)
-    }
-
-    pub(crate) fn is_invoked_by(&self, index: u32, time: u64) -> bool {
-        self.operations[index as usize].start <= time
     }
 }
 

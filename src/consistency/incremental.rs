@@ -106,8 +106,12 @@ impl IncrementalChecker {
     fn push(&mut self, operation: usize, all: &[Operation<RegisterAction>]) -> bool {
         let Operation { object, end, .. } = all[operation];
         let before = self.contents.get(&object).cloned().unwrap_or(Some(self.initial.clone()));
-        let Some(after) = after(&before, &known(&all[operation])) else { return false };
-        self.contents.insert(object, after);
+        let action = Register::known_action(&all[operation]);
+        if !action.is_legal_on(before.as_ref()) {
+            return false;
+        }
+
+        self.contents.insert(object, action.value_after(before.as_ref()));
         self.order.push(Placed { operation, before });
         if end.is_none() {
             self.pending.insert(operation, true);
@@ -136,10 +140,7 @@ impl IncrementalChecker {
     fn is_right(&self, operation: usize, all: &[Operation<RegisterAction>]) -> bool {
         let Operation { action, .. } = &all[operation];
         let placed = self.order.iter().rev().find(|placed| placed.operation == operation);
-        placed.is_some_and(|Placed { before, .. }| {
-            let expected = after(before, &Register::without_result(action));
-            expected.is_some() && after(before, action) == expected
-        })
+        placed.is_some_and(|placed| action.is_legal_on(placed.before.as_ref()))
     }
 
     /// Searches for a legal order of the operations `end`, to follow `self.order`. Operations in
@@ -235,35 +236,3 @@ impl IncrementalChecker {
 /// The time units reserved for the synthetic operations that initialize the registers before a
 /// search.
 const SETUP_DURATION: u64 = 3;
-
-/// Returns an operation's action, without its result if it has not returned.
-fn known(operation: &Operation<RegisterAction>) -> RegisterAction {
-    match operation.end {
-        Some(_) => operation.action.clone(),
-        None => Register::without_result(&operation.action),
-    }
-}
-
-/// Returns a register's value after an action, or `None` if the action's result is not legal.
-fn after(before: &Content, action: &RegisterAction) -> Option<Content> {
-    match action {
-        RegisterAction::Read(Some(value)) if before.as_ref() != Some(value) => None,
-        RegisterAction::Read(_) => Some(before.clone()),
-        RegisterAction::Write(value) => Some(Some(value.clone())),
-        RegisterAction::Append { before: Some(told), .. }
-            if *before != Some(Value::Text(told.clone())) =>
-        {
-            None
-        }
-        RegisterAction::Append { end, .. } => Some(match before {
-            Some(Value::Text(text)) => Some(format!("{text}{end}").as_str().into()),
-            _ => None,
-        }),
-        RegisterAction::Add(more) => Some(before.as_ref().and_then(|value| value.plus(*more))),
-        RegisterAction::CompareAndSet { expected, new, was_set } => {
-            let is_expected = before.as_ref() == Some(expected);
-            let is_right = was_set.is_none_or(|was_set| was_set == is_expected);
-            is_right.then(|| if is_expected { Some(new.clone()) } else { before.clone() })
-        }
-    }
-}

@@ -45,7 +45,7 @@ pub use history::{History, Operation};
 pub use incremental::IncrementalChecker;
 pub use object::{
     Bag, DataModel, GrowOnlySet, Lock, LockAction, OwnedLock, PutResult, Queue, QueueAction,
-    Register, RegisterAction, SetAction, Value, VersionedAction, VersionedEntry,
+    Register, RegisterAction, SetAction, Value, ValueAccess, VersionedAction, VersionedEntry,
 };
 pub use search::OrderConstraint;
 pub use verdict::{Conflict, ConflictReason, ConsistencyVerdict, DEFAULT_LIMIT};

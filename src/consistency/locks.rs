@@ -1,6 +1,6 @@
 //! Linearizability of locks without search.
 
-use crate::hint::ConflictHint;
+use crate::hint::{ConflictHint, FastVerdict};
 use crate::history::History;
 use crate::object::{Lock, LockAction, OwnedLock};
 use crate::zones::{OperationBlock, order_blocks};
@@ -10,16 +10,10 @@ use std::collections::BinaryHeap;
 /// Linearizes the operations on a lock that any client may release. Acquires and releases must
 /// alternate. Among the candidates, it picks the one that ends first, and one that never returned
 /// only if there is no other.
-pub(crate) fn linearize_lock(
-    history: &History<Lock>,
-    all: &[u32],
-) -> Option<Result<Vec<u32>, ConflictHint>> {
+pub(crate) fn linearize_lock(history: &History<Lock>, all: &[u32]) -> FastVerdict {
     let operation = |index: u32| &history.operations[index as usize];
     let mut starts = all.to_vec();
     starts.sort_by_key(|index| operation(*index).start);
-    let mut ends: Vec<(u64, u32)> =
-        all.iter().filter_map(|index| Some((operation(*index).end?, *index))).collect();
-    ends.sort_unstable();
 
     let mut called = starts.into_iter().peekable();
     let mut returned: [BinaryHeap<Reverse<(u64, u32)>>; 2] = Default::default();
@@ -27,7 +21,7 @@ pub(crate) fn linearize_lock(
     let mut is_taken = vec![false; history.operations.len()];
     let mut order = Vec::with_capacity(all.len());
     let mut is_held = false;
-    for (deadline, last) in ends {
+    for (deadline, last) in history.responses(all) {
         while !is_taken[last as usize] {
             while let Some(index) = called.next_if(|index| operation(*index).start <= deadline) {
                 let kind = usize::from(operation(index).action == LockAction::Release);
@@ -52,10 +46,7 @@ pub(crate) fn linearize_lock(
 /// Linearizes the operations on a lock that only its holder may release. No other client can hold
 /// it between the end of an acquire and the start of its release. Returns `None` if a client's
 /// operations overlap, or one before its last never returned.
-pub(crate) fn linearize_owned_lock(
-    history: &History<OwnedLock>,
-    all: &[u32],
-) -> Option<Result<Vec<u32>, ConflictHint>> {
+pub(crate) fn linearize_owned_lock(history: &History<OwnedLock>, all: &[u32]) -> FastVerdict {
     let operation = |index: u32| &history.operations[index as usize];
     let mut indexes = all.to_vec();
     indexes.sort_by_key(|index| (operation(*index).client, operation(*index).start));
@@ -86,23 +77,13 @@ pub(crate) fn linearize_owned_lock(
             {
                 return Some(Err(ConflictHint::from_failed_operation(second)));
             }
-            let range = begin + 2 * nth..begin + 2 * nth + hold.len();
+            let accesses = begin + 2 * nth..begin + 2 * nth + hold.len();
+            let from = operation(first).end;
             let to = release.map_or(u64::MAX, |release| operation(release).start);
-            blocks.push(OperationBlock::from_lock_hold(
-                range,
-                operation(first).end,
-                to,
-                first,
-                release,
-            ));
+            let last = release.unwrap_or(first);
+            blocks.push(OperationBlock { accesses, write: None, from, to, first, last });
         }
     }
-    Some(match order_blocks(&blocks) {
-        Ok(order) => Ok(order
-            .into_iter()
-            .flat_map(|block| &indexes[block.accesses.clone()])
-            .copied()
-            .collect()),
-        Err(conflict_hint) => Err(conflict_hint.without_reason()),
-    })
+    let positions = order_blocks(&blocks).map_err(ConflictHint::without_reason);
+    Some(positions.map(|positions| positions.map(|at| indexes[at]).collect()))
 }

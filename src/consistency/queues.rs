@@ -5,7 +5,7 @@
 //! they are enqueued as late and dequeued as early as possible. Equal values are matched by the
 //! order of their operations. That finds most linearizations; otherwise the general search decides.
 
-use crate::hint::ConflictHint;
+use crate::hint::{ConflictHint, FastVerdict};
 use crate::history::History;
 use crate::object::{Queue, QueueAction, Value};
 use std::cmp::Reverse;
@@ -19,10 +19,7 @@ struct QueueElement {
 
 /// Returns a linearization of a FIFO queue's operations, or an operation that could not be placed.
 /// A failure does not prove a violation.
-pub(crate) fn linearize_queue(
-    history: &History<Queue>,
-    all: &[u32],
-) -> Option<Result<Vec<u32>, ConflictHint>> {
+pub(crate) fn linearize_queue(history: &History<Queue>, all: &[u32]) -> FastVerdict {
     let operation = |index: u32| &history.operations[index as usize];
     let span = |index: u32| (operation(index).start, operation(index).end.unwrap_or(u64::MAX));
     let (mut added, mut dequeue): (Vec<(&Value, u64, u32)>, Vec<_>) = (Vec::new(), Vec::new());
@@ -63,9 +60,8 @@ pub(crate) fn linearize_queue(
     let items = match sorted(&items, span) {
         Ok(order) => order.into_iter().map(|at| &items[at]).collect::<Vec<_>>(),
         Err(at) => {
-            return Some(Err(ConflictHint::from_suspect_operation(
-                items[at].dequeue.unwrap_or(items[at].enqueue),
-            )));
+            let suspect = items[at].dequeue.unwrap_or(items[at].enqueue);
+            return Some(Err(ConflictHint::from_suspect_operation(suspect)));
         }
     };
     Some(merged(&items, found_empty, unknown, span).map_err(ConflictHint::from_suspect_operation))

@@ -10,6 +10,7 @@ use crate::object::DataModel;
 use std::collections::{BTreeMap, VecDeque};
 
 /// One step of a linearization: an operation taking effect.
+#[derive(Clone, Copy)]
 pub(crate) struct LinearizationStep {
     /// The index of the preceding step.
     before: u32,
@@ -60,6 +61,8 @@ struct Sweep<'a, O: DataModel> {
     relaxed: Vec<(u64, u32, O::Action)>,
     possible: BTreeMap<Configuration<O::State>, u32>,
     effects: Vec<LinearizationStep>,
+    /// The configurations that are new and not yet expanded, each with the step that led to it.
+    unexpanded: VecDeque<(Configuration<O::State>, u32)>,
 }
 
 const ROOT: u32 = u32::MAX;
@@ -81,11 +84,7 @@ pub(crate) fn find_linearization<O: DataModel>(
         return RelaxedSearchResult::Order(Vec::new());
     };
     let mut object = history.object.clone();
-    let action = |index: u32| match operation(index).end {
-        Some(_) => operation(index).action.clone(),
-        None => O::without_result(&operation(index).action),
-    };
-    let actions: Vec<O::Action> = kept.iter().map(|index| action(*index)).collect();
+    let actions: Vec<O::Action> = kept.iter().map(|it| O::known_action(operation(*it))).collect();
     object.prepare(&actions.iter().collect::<Vec<_>>(), &[]);
 
     // At equal times, invocations sort before responses, so that the operations are concurrent.
@@ -115,7 +114,8 @@ pub(crate) fn find_linearization<O: DataModel>(
     let open = Vec::new();
     let relaxed = Vec::new();
     let effects = Vec::new();
-    let mut sweep = Sweep { object, history, now: 0, open, relaxed, possible, effects };
+    let unexpanded = VecDeque::new();
+    let mut sweep = Sweep { object, history, now: 0, open, relaxed, possible, effects, unexpanded };
     for (time, is_end, index) in events {
         sweep.now = time;
         if is_end {
@@ -175,7 +175,6 @@ impl<O: DataModel> Sweep<'_, O> {
     /// Adds the search states that become reachable when an operation is invoked:
     /// `self.relaxed[relaxed]` if given, or else the last one in `self.open`.
     fn expand(&mut self, relaxed: Option<usize>, budget: &mut usize) {
-        let mut new = VecDeque::new();
         let known: Vec<(Configuration<O::State>, u32)> =
             self.possible.iter().map(|(it, number)| (it.clone(), *number)).collect();
         let size = |Configuration { done, state, used }: &Configuration<O::State>| {
@@ -187,11 +186,11 @@ impl<O: DataModel> Sweep<'_, O> {
                 return;
             }
             match relaxed {
-                Some(nth) => self.repeat(nth, configuration, *number, &mut new),
-                None => self.take(self.open.len() - 1, configuration, *number, &mut new),
+                Some(nth) => self.repeat(nth, configuration, *number),
+                None => self.take(self.open.len() - 1, configuration, *number),
             }
         }
-        while let Some((configuration, number)) = new.pop_front() {
+        while let Some((configuration, number)) = self.unexpanded.pop_front() {
             *budget = budget.saturating_sub(
                 self.open.len() + self.relaxed.len() + O::state_size(&configuration.state),
             );
@@ -199,83 +198,61 @@ impl<O: DataModel> Sweep<'_, O> {
                 return;
             }
             for nth in 0..self.relaxed.len() {
-                self.repeat(nth, &configuration, number, &mut new);
+                self.repeat(nth, &configuration, number);
             }
             for nth in 0..self.open.len() {
-                self.take(nth, &configuration, number, &mut new);
+                self.take(nth, &configuration, number);
             }
         }
     }
 
-    fn repeat(
-        &mut self,
-        nth: usize,
-        from: &Configuration<O::State>,
-        before: u32,
-        new: &mut VecDeque<(Configuration<O::State>, u32)>,
-    ) {
+    fn repeat(&mut self, nth: usize, from: &Configuration<O::State>, before: u32) {
         let (end, index, action) = &self.relaxed[nth];
         let client = self.history.operations[*index as usize].client;
         if *end < self.now {
             return;
         }
         let first = self.object.apply_relaxed(&from.state, client, action);
-        let others = self.object.alternative_states(&from.state, client, action);
+        let others = self.object.alternative_states(&from.state, action);
         let numbers = std::iter::once(None).chain((0..).map(Some));
         let all: Vec<_> = first.into_iter().chain(others).zip(numbers).collect();
-        let index = *index;
+        let (operation, time) = (*index, self.now);
         let action = action.clone();
-        for (after, other) in all {
+        for (after, alternative) in all {
             if self.object.can_explain_results(&action, &after) {
-                self.add(from.with_state(after), (before, index, true, other), new);
+                let step =
+                    LinearizationStep { before, operation, is_relaxed: true, alternative, time };
+                self.add(from.with_state(after), step);
             }
         }
     }
 
-    fn take(
-        &mut self,
-        nth: usize,
-        from: &Configuration<O::State>,
-        before: u32,
-        new: &mut VecDeque<(Configuration<O::State>, u32)>,
-    ) {
+    fn take(&mut self, nth: usize, from: &Configuration<O::State>, before: u32) {
         let (index, action) = &self.open[nth];
-        let index = *index;
-        let Operation { client, end, .. } = self.history.operations[index as usize];
+        let (operation, time) = (*index, self.now);
+        let Operation { client, end, .. } = self.history.operations[operation as usize];
         let taken = if end.is_some() { &from.done } else { &from.used };
-        let Err(at) = taken.binary_search(&index) else { return };
+        let Err(at) = taken.binary_search(&operation) else { return };
         let first = self.object.apply(&from.state, client, action).map(|after| (after, None));
-        let others = self
-            .object
-            .alternative_states(&from.state, client, action)
-            .into_iter()
-            .zip((0..).map(Some));
+        let others = self.object.alternative_states(&from.state, action);
+        let others = others.into_iter().zip((0..).map(Some));
         let all: Vec<_> = first.into_iter().chain(others).collect();
-        for (after, other) in all {
+        for (after, alternative) in all {
             let mut next = from.with_state(after);
             let taken = if end.is_some() { &mut next.done } else { &mut next.used };
-            taken.insert(at, index);
-            self.add(next, (before, index, false, other), new);
+            taken.insert(at, operation);
+            let step =
+                LinearizationStep { before, operation, is_relaxed: false, alternative, time };
+            self.add(next, step);
         }
     }
 
-    fn add(
-        &mut self,
-        configuration: Configuration<O::State>,
-        (before, index, is_relaxed, alternative): (u32, u32, bool, Option<u32>),
-        new: &mut VecDeque<(Configuration<O::State>, u32)>,
-    ) {
+    fn add(&mut self, configuration: Configuration<O::State>, step: LinearizationStep) {
         if !self.is_subsumed(&configuration) {
             let number = self.effects.len() as u32;
-            self.effects.push(LinearizationStep {
-                before,
-                operation: index,
-                is_relaxed,
-                alternative,
-                time: self.now,
-            });
+            self.effects.push(step);
             self.possible.insert(configuration.clone(), number);
-            new.push_back((configuration, number));
+            self.unexpanded.push_back((configuration, number));
         }
     }
 
@@ -295,12 +272,10 @@ impl<O: DataModel> Sweep<'_, O> {
             .any(|known| known.used.iter().all(|index| used.contains(index)))
     }
 
-    fn path_to(self, last: u32) -> Vec<LinearizationStep> {
+    fn path_to(&self, last: u32) -> Vec<LinearizationStep> {
         let mut path = Vec::new();
         let mut at = last;
-        let mut effects: Vec<Option<LinearizationStep>> =
-            self.effects.into_iter().map(Some).collect();
-        while let Some(effect) = effects.get_mut(at as usize).and_then(Option::take) {
+        while let Some(&effect) = self.effects.get(at as usize) {
             at = effect.before;
             path.push(effect);
         }

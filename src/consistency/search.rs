@@ -81,8 +81,6 @@ pub(crate) struct OrderSearch<O: DataModel> {
     has_deadlines: bool,
     /// The completed operations.
     returned: Chains<O::Action>,
-    /// The number of objects.
-    objects: usize,
     /// The interned id of each object's initial state.
     starts: Vec<u32>,
     /// The operations that never returned, with equal ones grouped in one list.
@@ -172,20 +170,8 @@ impl<O: DataModel> OrderSearch<O> {
         let rows = VisitedSet::new(fixed + unknown.len(), fixed);
         let mut states = StateInterner { numbers: BTreeMap::new(), all: Vec::new() };
         let starts = objects.iter().map(|it| states.number(object.initial_state(*it)).0).collect();
-        let objects = objects.len();
         let has_deadlines = order == OrderConstraint::RealTime;
-        Self {
-            object,
-            order,
-            has_deadlines,
-            returned,
-            objects,
-            starts,
-            unknown,
-            free,
-            states,
-            rows,
-        }
+        Self { object, order, has_deadlines, returned, starts, unknown, free, states, rows }
     }
 
     /// Makes a search for program order respect real time too.
@@ -197,7 +183,7 @@ impl<O: DataModel> OrderSearch<O> {
     /// out.
     pub fn run(mut self, budget: &mut WorkBudget) -> OrderSearchResult {
         // Any order needs at least one row per operation, so that much work is not charged.
-        let width = self.returned.len() + self.objects + self.unknown.len();
+        let width = self.returned.len() + self.starts.len() + self.unknown.len();
         let count: usize = self.returned.iter().map(Vec::len).sum();
         let own = (3 * width * count).min(budget.limit);
         let found = self.search(budget.left + own);
@@ -297,7 +283,7 @@ impl<O: DataModel> OrderSearch<O> {
             let choice = choices[at];
             let others = self.step(row, choice).map_or(0, |step| {
                 let state = &self.states.all[row[self.returned.len() + step.object] as usize];
-                self.object.alternative_states(state, step.client, &step.action).len() as u32
+                self.object.alternative_states(state, &step.action).len() as u32
             });
             choices.extend((1..=others).map(|other| choice + other * all));
         }
@@ -312,7 +298,7 @@ impl<O: DataModel> OrderSearch<O> {
         }
         let other = choice - self.returned.len();
         match self.unknown.get(other) {
-            Some(chain) => chain.get(row[choice + self.objects] as usize),
+            Some(chain) => chain.get(row[choice + self.starts.len()] as usize),
             None => self.free.get(other - self.unknown.len()),
         }
     }
@@ -332,7 +318,7 @@ impl<O: DataModel> OrderSearch<O> {
             None if is_free => self.object.apply_relaxed(state, step.client, &step.action),
             None => self.object.apply(state, step.client, &step.action),
             Some(other) => {
-                let others = self.object.alternative_states(state, step.client, &step.action);
+                let others = self.object.alternative_states(state, &step.action);
                 others.into_iter().nth(other as usize)
             }
         };
@@ -348,7 +334,7 @@ impl<O: DataModel> OrderSearch<O> {
         row[object] = number;
         if is_needed {
             row[choice as usize] += 1;
-        } else if let Some(used) = row.get_mut(choice as usize + self.objects) {
+        } else if let Some(used) = row.get_mut(choice as usize + self.starts.len()) {
             *used += 1;
         }
         taken.push(index);

@@ -3,20 +3,13 @@
 
 use crate::hint::ConflictHint;
 use crate::history::{History, Operation};
-use crate::object::{Register, RegisterAction, Value};
+use crate::object::{Register, RegisterAction, Value, ValueAccess};
 use crate::verdict::ConflictReason;
 
 /// Returns the value that a completed operation certainly observed.
 fn observed_value(operation: &Operation<RegisterAction>) -> Option<Value> {
     operation.end?;
-    match &operation.action {
-        RegisterAction::Read(value) => value.clone(),
-        RegisterAction::CompareAndSet { expected, was_set: Some(true), .. } => {
-            Some(expected.clone())
-        }
-        RegisterAction::Append { before, .. } => before.clone().map(Value::Text),
-        _ => None,
-    }
+    operation.action.observed()
 }
 
 /// Returns the value that an operation may have written, regardless of its result.

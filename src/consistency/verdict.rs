@@ -24,6 +24,12 @@ pub enum ConsistencyVerdict {
     },
 }
 
+impl ConsistencyVerdict {
+    pub(crate) fn from_order(order: impl IntoIterator<Item = u32>) -> Self {
+        Self::Yes { order: order.into_iter().map(|index| index as usize).collect() }
+    }
+}
+
 /// Operations that have no legal order, even if each other operation may take effect any number of
 /// times within its interval, or never, with any result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +43,18 @@ pub struct Conflict {
     pub reason: ConflictReason,
     /// The constraint that an order would have had to respect.
     pub constraint: OrderConstraint,
+}
+
+impl Conflict {
+    /// Creates a conflict that is not known to be minimal.
+    pub(crate) fn new(
+        indexes: &[u32],
+        reason: ConflictReason,
+        constraint: OrderConstraint,
+    ) -> Self {
+        let operations = indexes.iter().map(|index| *index as usize).collect();
+        Self { operations, is_minimal: false, reason, constraint }
+    }
 }
 
 /// The reason why operations have no legal order.

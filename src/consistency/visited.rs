@@ -7,6 +7,7 @@ const NONE: u32 = u32::MAX;
 ///
 /// A row is dominated, and not stored, if another has the same first `fixed` numbers and no greater
 /// number after them.
+#[derive(Default)]
 pub(crate) struct VisitedSet {
     width: usize,
     fixed: usize,
@@ -21,10 +22,7 @@ pub(crate) struct VisitedSet {
 
 impl VisitedSet {
     pub fn new(width: usize, fixed: usize) -> Self {
-        let numbers = Vec::new();
-        let origins = Vec::new();
-        let before = Vec::new();
-        Self { width, fixed, numbers, origins, buckets: vec![NONE; 64], before, work: 0 }
+        Self { width, fixed, buckets: vec![NONE; 64], ..Self::default() }
     }
 
     pub fn len(&self) -> usize {

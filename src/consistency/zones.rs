@@ -5,7 +5,7 @@
 //! zone. Otherwise it needs to be current for only an instant. A linearization exists if no two
 //! zones overlap and no value must have its instant inside another's zone.
 
-use crate::hint::ConflictHint;
+use crate::hint::{ConflictHint, FastVerdict};
 use crate::history::History;
 use crate::object::{Register, RegisterAction, Value};
 use crate::verdict::ConflictReason;
@@ -25,15 +25,15 @@ struct Access {
 /// lock's acquire and release.
 pub(crate) struct OperationBlock {
     pub accesses: Range<usize>,
-    write: Option<u32>,
+    pub write: Option<u32>,
     /// The earliest end time of an operation in the block; `None` for the reads of the initial
     /// value.
-    from: Option<u64>,
+    pub from: Option<u64>,
     /// The latest start time of an operation in the block.
-    to: u64,
+    pub to: u64,
     /// The operations that determine `from` and `to`.
-    first: u32,
-    last: u32,
+    pub first: u32,
+    pub last: u32,
 }
 
 impl OperationBlock {
@@ -51,18 +51,6 @@ impl OperationBlock {
         })
     }
 
-    /// Creates the block of a lock that is held, from the end of the acquire to the start of the
-    /// release.
-    pub fn from_lock_hold(
-        accesses: Range<usize>,
-        from: Option<u64>,
-        to: u64,
-        first: u32,
-        last: Option<u32>,
-    ) -> Self {
-        Self { accesses, write: None, from, to, first, last: last.unwrap_or(first) }
-    }
-
     /// True if the register had to hold this block's value for longer than an instant.
     fn is_zone(&self) -> bool {
         self.from < Some(self.to)
@@ -78,20 +66,14 @@ impl OperationBlock {
 
 /// Returns a linearization of a register's operations, or operations that contradict each other.
 /// Returns `None` unless there are only reads and writes of distinct values.
-pub(crate) fn linearize_distinct_writes(
-    history: &History<Register>,
-    all: &[u32],
-) -> Option<Result<Vec<u32>, ConflictHint>> {
+pub(crate) fn linearize_distinct_writes(history: &History<Register>, all: &[u32]) -> FastVerdict {
     let mut accesses = accesses(history, all)?;
     let initial = history.object.initial_value(history.object_of(all));
     let blocks = match blocks(&mut accesses, initial)? {
         Ok(blocks) => blocks,
         Err(conflict_hint) => return Some(Err(conflict_hint)),
     };
-    Some(order_blocks(&blocks).map(|order| {
-        let accesses = order.into_iter().flat_map(|block| &accesses[block.accesses.clone()]);
-        accesses.map(|access| access.place).collect()
-    }))
+    Some(order_blocks(&blocks).map(|positions| positions.map(|at| accesses[at].place).collect()))
 }
 
 /// Returns the writes and reads, sorted, or `None` if there are other operations.
@@ -166,11 +148,11 @@ fn blocks(
     Some(Ok(blocks))
 }
 
-/// Sorts blocks of adjacent operations in an order that respects real time, or returns the
-/// operations of two blocks that cannot be ordered.
+/// Sorts blocks of adjacent operations in an order that respects real time. Returns the positions
+/// of their accesses, or the operations of two blocks that cannot be ordered.
 pub(crate) fn order_blocks(
     blocks: &[OperationBlock],
-) -> Result<Vec<&OperationBlock>, ConflictHint> {
+) -> Result<impl Iterator<Item = usize>, ConflictHint> {
     let mut zones: Vec<&OperationBlock> = blocks.iter().filter(|block| block.is_zone()).collect();
     zones.sort_unstable_by_key(|zone| zone.from);
     for &[one, other] in zones.array_windows() {
@@ -203,5 +185,5 @@ pub(crate) fn order_blocks(
         }
     }
     order.sort_unstable_by_key(|(at, is_zone, _)| (*at, *is_zone));
-    Ok(order.into_iter().map(|(.., block)| block).collect())
+    Ok(order.into_iter().flat_map(|(.., block)| block.accesses.clone()))
 }

@@ -56,6 +56,18 @@ impl ConsistencyModel {
             Self::Kept(WeakModel::WritesFollowReads) => phrase!("writes follow reads", "写跟随读"),
         }
     }
+
+    /// Returns a verdict for this model that cites no operations.
+    fn view(
+        self,
+        status: VerdictStatus,
+        why: String,
+        language: Language,
+    ) -> ConsistencyVerdictView {
+        let name = self.name().to_owned();
+        let title = self.title().say(language).to_owned();
+        ConsistencyVerdictView { name, title, status, why, ..ConsistencyVerdictView::default() }
+    }
 }
 
 /// Returns a one-sentence definition of a weak consistency model.
@@ -148,10 +160,7 @@ impl RecordedHistory {
         let verdict = match question {
             ConsistencyModel::Linearizable => self.linearizable(limit),
             ConsistencyModel::Sequential => self.sequential(limit),
-            ConsistencyModel::Kept(guarantee) => {
-                let (status, why, conflict) = self.check_guarantee(guarantee, language);
-                return view(question, status, why, (&[], &conflict), language);
-            }
+            ConsistencyModel::Kept(guarantee) => return self.check_guarantee(guarantee, language),
         };
         self.answer(question, &verdict, language)
     }
@@ -207,76 +216,68 @@ impl RecordedHistory {
             earlier.iter().any(|it| it.status == VerdictStatus::Holds && is_strong(&it.name));
         match (question, &self.operations) {
             (ConsistencyModel::Kept(guarantee), TypedHistory::Register(_)) if has_total_order => {
-                let why = success_text(guarantee, language);
-                view(question, VerdictStatus::Holds, why, (&[], &[]), language)
+                question.view(VerdictStatus::Holds, success_text(guarantee, language), language)
             }
             _ => self.judge(question, limit, language),
         }
     }
 
-    /// Checks a weak consistency model. Returns the status, an explanation and the operations that
-    /// violate it.
-    fn check_guarantee(
-        &self,
-        guarantee: WeakModel,
-        language: Language,
-    ) -> (VerdictStatus, String, Vec<usize>) {
+    /// Checks a weak consistency model.
+    fn check_guarantee(&self, guarantee: WeakModel, language: Language) -> ConsistencyVerdictView {
         let (kept, operations) = match &self.operations {
             TypedHistory::Register(history) => {
                 (check_weak_model(history, guarantee), &history.operations[..])
             }
             _ => (WeakVerdict::Unknown, &[][..]),
         };
-        match kept {
-            WeakVerdict::Yes => {
-                (VerdictStatus::Holds, success_text(guarantee, language), Vec::new())
+        let (status, conflict) = match &kept {
+            WeakVerdict::Yes => (VerdictStatus::Holds, Vec::new()),
+            WeakVerdict::No(conflict) => (VerdictStatus::Violated, indices(conflict)),
+            // A session guarantee is about the order of writes, and this read saw none.
+            WeakVerdict::NeverWritten(read) if guarantee == WeakModel::Causal => {
+                (VerdictStatus::Violated, indices(&[*read]))
             }
+            _ => (VerdictStatus::Unknown, Vec::new()),
+        };
+
+        let why = match kept {
+            WeakVerdict::Yes => success_text(guarantee, language),
             WeakVerdict::NeverWritten(read) => {
                 let reason = ConflictReason::NeverWritten { read };
                 let constraint = OrderConstraint::Program;
                 let conflict =
                     Conflict { operations: vec![read], is_minimal: true, reason, constraint };
-                let why = self.explain(&ConsistencyVerdict::No(conflict), language);
-                match guarantee {
-                    WeakModel::Causal => (VerdictStatus::Violated, why, vec![read]),
-                    // A session guarantee is about the order of writes, and this read saw none.
-                    _ => (VerdictStatus::Unknown, why, Vec::new()),
-                }
+                self.explain(&ConsistencyVerdict::No(conflict), language)
             }
             WeakVerdict::No(conflict) => {
                 let why = violation_text(guarantee, was_seen_later(operations, &conflict));
                 let why = why.say(language);
-                let why = match self.explain_weak_conflict(guarantee, &conflict, language) {
+                match self.explain_weak_conflict(guarantee, &conflict, language) {
                     Some(cycle) => say!(language, "{why} {cycle}", "{why}{cycle}"),
                     None => why.to_owned(),
-                };
-                (VerdictStatus::Violated, why, conflict)
+                }
             }
             WeakVerdict::TooLong(limit) => {
                 let limit = group_digits(limit as u64);
-                let why = say!(
+                say!(
                     language,
                     "This can be checked only for histories of up to {limit} operations.",
                     "只有操作不超过 {limit} 个时，才能判断。"
-                );
-                (VerdictStatus::Unknown, why, Vec::new())
+                )
             }
-            WeakVerdict::Ambiguous => {
-                let why = say!(
-                    language,
-                    "Too many reads could have returned either an initial value or a written one.",
-                    "有太多读操作分不清读到的是初始值还是写入的值。"
-                );
-                (VerdictStatus::Unknown, why, Vec::new())
-            }
-            WeakVerdict::Unknown => {
-                let why = phrase!(
-                    "This can be checked only for read/write registers where every write has a distinct value.",
-                    "只有对寄存器的读写，并且每次写入的值都不同时，才能判断。"
-                );
-                (VerdictStatus::Unknown, why.say(language).to_owned(), Vec::new())
-            }
-        }
+            WeakVerdict::Ambiguous => say!(
+                language,
+                "Too many reads could have returned either an initial value or a written one.",
+                "有太多读操作分不清读到的是初始值还是写入的值。"
+            ),
+            WeakVerdict::Unknown => say!(
+                language,
+                "This can be checked only for read/write registers where every write has a distinct value.",
+                "只有对寄存器的读写，并且每次写入的值都不同时，才能判断。"
+            ),
+        };
+        let view = ConsistencyModel::Kept(guarantee).view(status, why, language);
+        ConsistencyVerdictView { conflict, ..view }
     }
 
     /// Converts a consistency checker's verdict into the form shown to the user, with an
@@ -294,7 +295,8 @@ impl RecordedHistory {
             }
             ConsistencyVerdict::Unknown { .. } => (VerdictStatus::Unknown, &[], &[]),
         };
-        view(question, status, self.explain(verdict, language), (order, conflict), language)
+        let view = question.view(status, self.explain(verdict, language), language);
+        ConsistencyVerdictView { order: indices(order), conflict: indices(conflict), ..view }
     }
 
     /// Like [`Self::answer`], but with its arrows, and marks every operation that the explanation counts.
@@ -306,28 +308,13 @@ impl RecordedHistory {
     ) -> ConsistencyVerdictView {
         let mut answer = self.answer(question, verdict, language);
         if let ConsistencyVerdict::No(conflict) = verdict {
-            answer.conflict = self.listed(conflict).into_iter().map(|it| it as u32).collect();
+            answer.conflict = indices(&self.listed(conflict));
             answer.arrows = self.arrows(conflict);
         }
         answer
     }
 }
 
-fn view(
-    question: ConsistencyModel,
-    status: VerdictStatus,
-    why: String,
-    (order, conflict): (&[usize], &[usize]),
-    language: Language,
-) -> ConsistencyVerdictView {
-    let indices = |all: &[usize]| all.iter().map(|index| *index as u32).collect();
-    ConsistencyVerdictView {
-        name: question.name().to_owned(),
-        title: question.title().say(language).to_owned(),
-        status,
-        why,
-        order: indices(order),
-        conflict: indices(conflict),
-        arrows: Vec::new(),
-    }
+fn indices(operations: &[usize]) -> Vec<u32> {
+    operations.iter().map(|index| *index as u32).collect()
 }

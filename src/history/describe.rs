@@ -1,11 +1,10 @@
 //! Describes operations and verdicts in text.
 
-use super::evidence::ValueAccess;
 use super::value_text::{format_value, quoted};
 use super::{Action, ConsistencyVerdict, DataModelKind, RecordedHistory, TimeBase, TypedHistory};
 use bivalent_consistency::{
     Conflict, ConflictReason, LockAction, Operation, OrderConstraint, PutResult, QueueAction,
-    RegisterAction, SetAction, Value, VersionedAction,
+    RegisterAction, SetAction, Value, ValueAccess, VersionedAction,
 };
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -197,7 +196,6 @@ impl RecordedHistory {
     }
 
     fn explain_conflict(&self, conflict: &Conflict, language: Language) -> String {
-        let value = |index: usize| self.value_text(index);
         match conflict.reason {
             ConflictReason::NeverWritten { read } => self.never_written(read, language),
             ConflictReason::ReadTooEarly { read, .. } if self.is_aborted_read(read) => {
@@ -225,7 +223,7 @@ impl RecordedHistory {
             }
             ConflictReason::SumOutOfRange { read, bound, is_most } => {
                 let client = self.client(read, language);
-                let value = value(read);
+                let value = self.value_text(read);
                 match is_most {
                     true => say!(
                         language,

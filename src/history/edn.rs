@@ -15,8 +15,9 @@ use std::collections::BTreeSet;
 const MAX_DEPTH: usize = 32;
 
 /// A parsed EDN or JSON value. Strings without escapes are borrowed from the input.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub enum EdnForm<'a> {
+    #[default]
     Nil,
     Bool(bool),
     Number(i64),

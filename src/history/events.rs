@@ -11,6 +11,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// The invocation or completion of an operation.
+#[derive(Default)]
 pub struct JepsenEvent<'a> {
     pub line: usize,
     /// The event's `:index`.
@@ -29,8 +30,9 @@ pub struct JepsenEvent<'a> {
     pub is_initial: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum EventType {
+    #[default]
     Invoke,
     Ok,
     Fail,

@@ -5,7 +5,7 @@ use super::failure::{FailedOperation, FailureKind};
 use super::value_text::{format_value, quoted};
 use super::{RecordedHistory, TypedHistory};
 use bivalent_consistency::{
-    Conflict, ConflictReason, Operation, QueueAction, RegisterAction, Value,
+    Conflict, ConflictReason, Operation, RegisterAction, Value, ValueAccess,
 };
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -48,41 +48,6 @@ impl Evidence {
     }
 }
 
-/// An action that may return or store a value.
-pub(super) trait ValueAccess {
-    fn observed(&self) -> Option<Value>;
-    fn stored(&self) -> Option<&Value>;
-}
-
-impl ValueAccess for RegisterAction {
-    fn observed(&self) -> Option<Value> {
-        match self {
-            Self::Read(value) => value.clone(),
-            Self::CompareAndSet { expected, was_set: Some(true), .. } => Some(expected.clone()),
-            Self::Append { before, .. } => before.clone().map(Value::Text),
-            _ => None,
-        }
-    }
-
-    fn stored(&self) -> Option<&Value> {
-        match self {
-            Self::CompareAndSet { was_set: Some(false), .. } => None,
-            Self::Write(new) | Self::CompareAndSet { new, .. } => Some(new),
-            _ => None,
-        }
-    }
-}
-
-impl ValueAccess for QueueAction {
-    fn observed(&self) -> Option<Value> {
-        if let Self::Dequeue(Some(value)) = self { value.clone() } else { None }
-    }
-
-    fn stored(&self) -> Option<&Value> {
-        if let Self::Enqueue(value) = self { Some(value) } else { None }
-    }
-}
-
 /// Finds the write of the value that `read` observed: the last one invoked before the read
 /// completed, or else the first one invoked afterwards.
 fn find_write<A: ValueAccess>(operations: &[Operation<A>], read: usize) -> Option<usize> {
@@ -99,7 +64,6 @@ fn find_write<A: ValueAccess>(operations: &[Operation<A>], read: usize) -> Optio
 impl RecordedHistory {
     /// Lists the operations of a conflict, with the successful or failed writes of the values that they observed.
     pub fn evidence(&self, conflict: &[usize], language: Language) -> Vec<Evidence> {
-        let index = |index: u64| (!self.indices.is_empty()).then_some(index);
         let judged = self.with_sources(conflict).into_iter();
         let judged = judged.map(|at| self.row(at, conflict.contains(&at), language));
         let mut rows: Vec<Evidence> = judged.collect();
@@ -107,7 +71,7 @@ impl RecordedHistory {
             let Some(failure) = self.failure_behind(*read) else { continue };
             let row = Evidence {
                 line: failure.line,
-                index: index(failure.index),
+                index: (!self.indices.is_empty()).then_some(failure.index),
                 client: self.client_title(failure.client, language),
                 action: failed_action(&failure.kind, language),
                 key: self.key(*read).to_owned(),

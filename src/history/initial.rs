@@ -6,11 +6,10 @@
 
 use crate::action::{parse_value, value_to_edn};
 use crate::edn::{EdnForm, parse_line};
-use crate::evidence::ValueAccess;
 use crate::failure::FailureKind;
 use crate::source::key_name;
 use crate::{DataModelKind, HistoryError, RecordedHistory, TypedHistory};
-use bivalent_consistency::{Operation, Register, RegisterAction, Value};
+use bivalent_consistency::{Operation, Register, RegisterAction, Value, ValueAccess};
 use bivalent_wire::words::clip;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};

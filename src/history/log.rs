@@ -157,18 +157,15 @@ pub fn read_events<'a>(
         if is_used && value.is_none() {
             reject_malformed(rest.trim_start_matches(is_separator), line)?;
         }
+        let name = name[1..].into();
         events.push(JepsenEvent {
             line,
-            index: None,
-            time: None,
             process,
             kind,
-            name: name[1..].into(),
-            key: None,
+            name,
             value,
             error,
-            was_set: None,
-            is_initial: false,
+            ..Default::default()
         })?;
     }
     Ok(())

@@ -92,14 +92,12 @@ fn interpret(
     }
     source.split_keys()?;
     take_initial(&mut source);
-    let named = match source.model.take() {
-        None => None,
-        Some(name) => {
-            let named = name.as_name().map(|name| name.trim().to_lowercase());
-            let model = named.as_deref().and_then(DataModelKind::named);
-            Some(model.ok_or_else(|| line_error(1, DataModelKind::EXPECTED, Some(&name)))?)
-        }
+    let parse_model = |name: EdnForm| {
+        let named = name.as_name().map(|name| name.trim().to_lowercase());
+        let model = named.as_deref().and_then(DataModelKind::named);
+        model.ok_or_else(|| line_error(1, DataModelKind::EXPECTED, Some(&name)))
     };
+    let named = source.model.take().map(parse_model).transpose()?;
     let model = match model.or(named) {
         Some(model) => model,
         None => infer_model(&source.entries)?,
@@ -287,10 +285,9 @@ fn build_history<O: DataModel<Action: FileCodec>>(
     let enqueued = entries.iter().filter(|entry| entry.action.name == "enqueue").count();
     let returns_previous = appends_return_previous(&entries);
     let mut operations = Vec::with_capacity(entries.len());
-    for RawOperation {
-        line, index, client, key, start, end, has_failed, action: mut raw, ..
-    } in drain_and_free(entries)
-    {
+    for entry in drain_and_free(entries) {
+        let RawOperation { line, index, client, key, start, end, has_failed, .. } = entry;
+        let mut raw = entry.action;
         // `memcmp` is slow on the dangling pointer of an empty string, which most files have here.
         let key = key.as_ref().map(key_name).filter(|key| !key.is_empty());
         let object = *numbers.entry(key).or_insert_with_key(|key| {

@@ -1,7 +1,7 @@
 //! An unordered queue (multiset).
 
 use super::{DataModel, QueueAction, Value};
-use crate::hint::ConflictHint;
+use crate::hint::FastVerdict;
 use crate::{History, bags};
 use std::collections::BTreeMap;
 
@@ -50,12 +50,7 @@ impl DataModel for Bag {
         }
     }
 
-    fn alternative_states(
-        &self,
-        state: &Self::State,
-        _: u32,
-        action: &QueueAction,
-    ) -> Vec<Self::State> {
+    fn alternative_states(&self, state: &Self::State, action: &QueueAction) -> Vec<Self::State> {
         match action {
             QueueAction::Dequeue(None) => {
                 state.keys().skip(1).filter_map(|value| without(state, value)).collect()
@@ -91,7 +86,7 @@ impl DataModel for Bag {
         }
     }
 
-    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+    fn fast_check(history: &History<Self>, all: &[u32]) -> FastVerdict {
         bags::linearize_bag(history, all)
     }
 

@@ -1,7 +1,7 @@
 //! Locks.
 
 use super::DataModel;
-use crate::hint::ConflictHint;
+use crate::hint::FastVerdict;
 use crate::{History, locks};
 
 /// An operation on a lock.
@@ -36,7 +36,7 @@ impl DataModel for Lock {
         *action
     }
 
-    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+    fn fast_check(history: &History<Self>, all: &[u32]) -> FastVerdict {
         locks::linearize_lock(history, all)
     }
 }
@@ -69,7 +69,7 @@ impl DataModel for OwnedLock {
         *action
     }
 
-    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+    fn fast_check(history: &History<Self>, all: &[u32]) -> FastVerdict {
         locks::linearize_owned_lock(history, all)
     }
 }

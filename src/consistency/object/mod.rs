@@ -14,10 +14,19 @@ pub use register::{Register, RegisterAction, Value};
 pub use set::{GrowOnlySet, SetAction};
 pub use versioned::{PutResult, VersionedAction, VersionedEntry};
 
-use crate::History;
-use crate::hint::ConflictHint;
+use crate::hint::FastVerdict;
 use crate::history::Subproblem;
 use crate::verdict::ConflictReason;
+use crate::{History, Operation};
+
+/// An action that may return or store a value.
+pub trait ValueAccess {
+    /// Returns the value that the action found in its object, according to its result.
+    fn observed(&self) -> Option<Value>;
+
+    /// Returns the value that the action stores, unless its result says that it did not.
+    fn stored(&self) -> Option<&Value>;
+}
 
 /// The sequential specification of a data type: its operations and their legal results.
 pub trait DataModel: Clone {
@@ -38,12 +47,7 @@ pub trait DataModel: Clone {
 
     /// Returns the states, other than the one from `apply`, that an action with an unknown result
     /// may lead to.
-    fn alternative_states(
-        &self,
-        _state: &Self::State,
-        _client: u32,
-        _: &Self::Action,
-    ) -> Vec<Self::State> {
+    fn alternative_states(&self, _state: &Self::State, _: &Self::Action) -> Vec<Self::State> {
         Vec::new()
     }
 
@@ -60,6 +64,12 @@ pub trait DataModel: Clone {
 
     /// Returns the action with its result unknown.
     fn without_result(action: &Self::Action) -> Self::Action;
+
+    /// Returns an operation's action, without its result if it has not returned.
+    fn known_action(operation: &Operation<Self::Action>) -> Self::Action {
+        let action = &operation.action;
+        if operation.end.is_some() { action.clone() } else { Self::without_result(action) }
+    }
 
     /// True if the action never modifies the object. It may still narrow down an unknown state.
     /// Searches use this as a shortcut.
@@ -92,11 +102,7 @@ pub trait DataModel: Clone {
     }
 
     /// Checks linearizability of the operations on one object without search, if the model can.
-    /// Returns a linearization, or operations that contradict each other.
-    fn fast_check(
-        _history: &History<Self>,
-        _all: &[u32],
-    ) -> Option<Result<Vec<u32>, ConflictHint>> {
+    fn fast_check(_history: &History<Self>, _all: &[u32]) -> FastVerdict {
         None
     }
 

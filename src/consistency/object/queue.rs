@@ -1,7 +1,7 @@
 //! A first-in, first-out queue.
 
-use super::{DataModel, Value};
-use crate::hint::ConflictHint;
+use super::{DataModel, Value, ValueAccess};
+use crate::hint::FastVerdict;
 use crate::{History, queues};
 
 /// An operation on a queue.
@@ -20,6 +20,16 @@ impl QueueAction {
             Self::Enqueue(value) => Self::Enqueue(value.clone()),
             Self::Dequeue(_) => Self::Dequeue(None),
         }
+    }
+}
+
+impl ValueAccess for QueueAction {
+    fn observed(&self) -> Option<Value> {
+        if let Self::Dequeue(Some(value)) = self { value.clone() } else { None }
+    }
+
+    fn stored(&self) -> Option<&Value> {
+        if let Self::Enqueue(value) = self { Some(value) } else { None }
     }
 }
 
@@ -107,7 +117,7 @@ impl DataModel for Queue {
         }
     }
 
-    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+    fn fast_check(history: &History<Self>, all: &[u32]) -> FastVerdict {
         queues::linearize_queue(history, all)
     }
 

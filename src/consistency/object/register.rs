@@ -1,7 +1,7 @@
 //! A register, which also models one key of a key-value store.
 
-use super::DataModel;
-use crate::hint::ConflictHint;
+use super::{DataModel, ValueAccess};
+use crate::hint::FastVerdict;
 use crate::verdict::ConflictReason;
 use crate::{History, WeakModel, WeakVerdict, check_weak_model, greedy, stale, zones};
 use std::collections::BTreeMap;
@@ -98,8 +98,59 @@ pub enum RegisterAction {
     },
 }
 
+impl RegisterAction {
+    /// True if the action has its recorded result on a register that holds `value`. `None` is the
+    /// undefined value that follows a type mismatch or an overflow.
+    pub fn is_legal_on(&self, value: Option<&Value>) -> bool {
+        match self {
+            Self::Read(Some(read)) => value == Some(read),
+            Self::Append { before: Some(told), .. } => value == Some(&Value::Text(told.clone())),
+            Self::CompareAndSet { expected, was_set: Some(was_set), .. } => {
+                *was_set == (value == Some(expected))
+            }
+            _ => true,
+        }
+    }
+
+    /// Returns the value that follows `value`, whatever the recorded result is. It is `None` after
+    /// a type mismatch or an overflow.
+    pub fn value_after(&self, value: Option<&Value>) -> Option<Value> {
+        match (self, value) {
+            (Self::Write(new), _) => Some(new.clone()),
+            (Self::CompareAndSet { expected, new, .. }, Some(value)) if value == expected => {
+                Some(new.clone())
+            }
+            (Self::Add(more), _) => value?.plus(*more),
+            (Self::Append { end, .. }, Some(Value::Text(text))) => {
+                Some(format!("{text}{end}").as_str().into())
+            }
+            (Self::Append { .. }, _) => None,
+            _ => value.cloned(),
+        }
+    }
+}
+
+impl ValueAccess for RegisterAction {
+    fn observed(&self) -> Option<Value> {
+        match self {
+            Self::Read(value) => value.clone(),
+            Self::CompareAndSet { expected, was_set: Some(true), .. } => Some(expected.clone()),
+            Self::Append { before, .. } => before.clone().map(Value::Text),
+            _ => None,
+        }
+    }
+
+    fn stored(&self) -> Option<&Value> {
+        match self {
+            Self::CompareAndSet { was_set: Some(false), .. } => None,
+            Self::Write(new) | Self::CompareAndSet { new, .. } => Some(new),
+            _ => None,
+        }
+    }
+}
+
 /// The data model of a register with read, write, append, add and compare-and-set.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Register {
     /// The initial value of the objects that have none of their own.
     initial: Value,
@@ -147,24 +198,10 @@ impl RegisterState {
     }
 }
 
-impl Default for Register {
-    fn default() -> Self {
-        Self::new(Value::default())
-    }
-}
-
 impl Register {
     /// Creates a register with the initial value `initial`.
     pub fn new(initial: Value) -> Self {
-        Self {
-            initial,
-            own_initial: Arc::default(),
-            observed: Vec::new(),
-            length: 0,
-            has_failed_cas: false,
-            has_sums: false,
-            is_counter: false,
-        }
+        Self { initial, ..Self::default() }
     }
 
     /// Creates a counter that starts at 0. Until the first addition, a read may also return "no
@@ -267,12 +304,7 @@ impl DataModel for Register {
         self.state_of(self.initial_value(object))
     }
 
-    fn apply(
-        &self,
-        state: &RegisterState,
-        _: u32,
-        action: &RegisterAction,
-    ) -> Option<RegisterState> {
+    fn apply(&self, state: &Self::State, _: u32, action: &Self::Action) -> Option<Self::State> {
         match action {
             RegisterAction::Read(None) => Some(state.clone()),
             RegisterAction::Read(Some(value)) => self.is(state, value).then(|| match state {
@@ -309,12 +341,7 @@ impl DataModel for Register {
 
     /// If the number is unknown, a compare-and-set with an unknown result may also have
     /// failed.
-    fn alternative_states(
-        &self,
-        state: &RegisterState,
-        _: u32,
-        action: &RegisterAction,
-    ) -> Vec<RegisterState> {
+    fn alternative_states(&self, state: &Self::State, action: &Self::Action) -> Vec<Self::State> {
         match (action, state) {
             (
                 RegisterAction::CompareAndSet { expected, was_set: None, .. },
@@ -401,7 +428,7 @@ impl DataModel for Register {
         }
     }
 
-    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+    fn fast_check(history: &History<Self>, all: &[u32]) -> FastVerdict {
         let impossible = stale::find_impossible_result(history, all).map(Err);
         // The other checks assume that a state has only one value.
         if history.object.is_counter {

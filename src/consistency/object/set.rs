@@ -1,7 +1,7 @@
 //! A grow-only set.
 
 use super::{DataModel, Value};
-use crate::hint::ConflictHint;
+use crate::hint::FastVerdict;
 use crate::history::Subproblem;
 use crate::{History, sets};
 use std::collections::BTreeSet;
@@ -51,7 +51,7 @@ impl DataModel for GrowOnlySet {
         matches!(action, SetAction::Read(_))
     }
 
-    fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+    fn fast_check(history: &History<Self>, all: &[u32]) -> FastVerdict {
         Some(sets::linearize_set(history, all))
     }
 

@@ -73,60 +73,56 @@ impl DrawnHistory {
         let returned = (0..self.operations.len()).filter(|it| self.operations[*it].end.is_some());
         let left = returned.filter(|index| !order.contains(index)).count();
         let describe = |index: usize| record.describe_operation(index, language);
-        let (status, why, conflict) = match record.flaw(&order) {
+        let flaw = record.flaw(&order);
+        let (status, conflict) = match flaw {
+            Some(OrderFlaw::Answer(index)) => (VerdictStatus::Violated, vec![index as u32]),
+            Some(OrderFlaw::Program(_)) => (VerdictStatus::Violated, Vec::new()),
+            _ if left > 0 => (VerdictStatus::Pending, Vec::new()),
+            _ => (VerdictStatus::Holds, Vec::new()),
+        };
+
+        let why = match flaw {
             Some(OrderFlaw::Answer(index)) => {
                 let describe = describe(index);
-                let why = say!(
+                say!(
                     language,
                     "{describe}: not possible at this position in your order.",
                     "{describe}：在你的顺序中，此处不可能得到这个结果。"
-                );
-                (VerdictStatus::Violated, why, vec![index as u32])
+                )
             }
             Some(OrderFlaw::Program([later, first])) => {
                 let later = describe(later);
                 let first = describe(first);
-                let why = say!(
+                say!(
                     language,
                     "This violates the client's program order: {first}, and then {later}.",
                     "这违反了该客户端的程序顺序：{first}，然后{later}。"
-                );
-                (VerdictStatus::Violated, why, Vec::new())
+                )
             }
-            _ if left > 0 => {
-                let why = say!(
-                    language,
-                    "So far every result is valid. Operations left: {left}.",
-                    "到目前为止，每个返回值都对。剩余操作：{left} 个。"
-                );
-                (VerdictStatus::Pending, why, Vec::new())
-            }
-            _ if self.is_untimed => {
-                let why = say!(
-                    language,
-                    "It explains every result, so the history is sequentially consistent.",
-                    "它能解释每个返回值，所以历史是顺序一致的。"
-                );
-                (VerdictStatus::Holds, why, Vec::new())
-            }
+            _ if left > 0 => say!(
+                language,
+                "So far every result is valid. Operations left: {left}.",
+                "到目前为止，每个返回值都对。剩余操作：{left} 个。"
+            ),
+            _ if self.is_untimed => say!(
+                language,
+                "It explains every result, so the history is sequentially consistent.",
+                "它能解释每个返回值，所以历史是顺序一致的。"
+            ),
             Some(OrderFlaw::RealTime([later, first])) => {
                 let later = describe(later);
                 let first = describe(first);
-                let why = say!(
+                say!(
                     language,
                     "It explains every result, so the history is sequentially consistent. But it violates real-time order: {first}, and only later {later}.",
                     "它能解释每个返回值，所以历史是顺序一致的；但它与真实时间不符：{first}，之后才{later}。"
-                );
-                (VerdictStatus::Holds, why, Vec::new())
+                )
             }
-            None => {
-                let why = say!(
-                    language,
-                    "It explains every result and respects real-time order, so the history is linearizable.",
-                    "它能解释每个返回值，也符合真实时间。所以历史是线性一致的。"
-                );
-                (VerdictStatus::Holds, why, Vec::new())
-            }
+            None => say!(
+                language,
+                "It explains every result and respects real-time order, so the history is linearizable.",
+                "它能解释每个返回值，也符合真实时间。所以历史是线性一致的。"
+            ),
         };
         let name = PROPOSED.0.to_owned();
         let title = PROPOSED.1.say(language).to_owned();
@@ -198,10 +194,7 @@ fn register_action(one: &OperationView) -> RegisterAction {
         OperationKind::Append => {
             RegisterAction::Append { end: one.value.to_string().as_str().into(), before: None }
         }
-        OperationKind::Add => match it {
-            Value::Number(more) => RegisterAction::Add(more),
-            _ => RegisterAction::Add(0),
-        },
+        OperationKind::Add => RegisterAction::Add(one.value.number().unwrap_or(0).into()),
         OperationKind::Swap | OperationKind::Miss => RegisterAction::CompareAndSet {
             expected: value(&one.expected),
             new: it,

@@ -53,25 +53,20 @@ impl BuiltInHistory {
 
 /// Returns the gallery entry that lists all built-in histories.
 pub fn gallery(language: Language) -> ProtocolView {
-    let scenario = |one: &BuiltInHistory| {
-        let expect =
-            ConsistencyModel::STRONG.into_iter().zip(one.expected).map(|(question, holds)| {
-                ExpectedVerdict {
-                    property: question.name().to_owned(),
-                    title: question.title().say(language).to_owned(),
-                    verdict: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
-                }
-            });
-        ScenarioView {
-            name: one.name.to_owned(),
-            title: one.title.say(language).to_owned(),
-            about: one.about.say(language).to_owned(),
-            idea: IDEA.say(language).to_owned(),
-            link: format!("#v1/{NAME}?name={}&ops={}", one.name, one.operations),
-            until: 0,
-            expect: expect.collect(),
-            broken: Vec::new(),
-        }
+    let expected = |(question, holds): (ConsistencyModel, bool)| ExpectedVerdict {
+        property: question.name().to_owned(),
+        title: question.title().say(language).to_owned(),
+        verdict: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
+    };
+    let scenario = |one: &BuiltInHistory| ScenarioView {
+        name: one.name.to_owned(),
+        title: one.title.say(language).to_owned(),
+        about: one.about.say(language).to_owned(),
+        idea: IDEA.say(language).to_owned(),
+        link: format!("#v1/{NAME}?name={}&ops={}", one.name, one.operations),
+        until: 0,
+        expect: ConsistencyModel::STRONG.into_iter().zip(one.expected).map(expected).collect(),
+        broken: Vec::new(),
     };
     ProtocolView {
         name: NAME.to_owned(),

@@ -21,9 +21,7 @@ impl HistoryEditor {
         let mut name = None;
         let mut operations = None;
         let mut initial = vec![DEFAULT_INITIAL];
-        let mut order = Vec::new();
-        let (mut objects, mut is_untimed) = (Vec::new(), false);
-        let (mut clients, mut excerpt) = (Vec::new(), None);
+        let mut history = DrawnHistory::default();
         let mut figure = Figure::default();
         for (key, value) in fragment.fields() {
             match key {
@@ -39,11 +37,15 @@ impl HistoryEditor {
                         .collect::<Option<_>>()
                         .ok_or_else(|| HistoryEditorError::Operation(clip(value)))?;
                 }
-                "order" => order = parse_indices(value)?,
-                "objects" => objects = parse_list(value, MAX_NAME_CHARS).unwrap_or_default(),
-                "clients" => clients = parse_list(value, MAX_NAME_CHARS).unwrap_or_default(),
-                "excerpt" => excerpt = parse_excerpt(value),
-                "times" => is_untimed = value == "none",
+                "order" => history.order = parse_indices(value)?,
+                "objects" => {
+                    history.objects = parse_list(value, MAX_NAME_CHARS).unwrap_or_default()
+                }
+                "clients" => {
+                    history.clients = parse_list(value, MAX_NAME_CHARS).unwrap_or_default()
+                }
+                "excerpt" => history.excerpt = parse_excerpt(value),
+                "times" => history.is_untimed = value == "none",
                 _ if Figure::has_field(key) => {
                     figure.set(key, value).map_err(FragmentError::from)?
                 }
@@ -52,28 +54,25 @@ impl HistoryEditor {
         }
         let named = name.as_deref().and_then(find_built_in);
         // A link that is cut before its operations is still an excerpt.
-        let Some(operations) = operations.or(excerpt.map(|_| Vec::new())) else {
+        let Some(operations) = operations.or(history.excerpt.map(|_| Vec::new())) else {
             let history = named.unwrap_or(&gallery::BUILT_IN_HISTORIES[0]).to_drawn();
             return Ok(Self { figure, ..Self::of(history) });
         };
-        if let Some(index) = order.iter().find(|index| **index as usize >= operations.len()) {
+        if let Some(index) = history.order.iter().find(|index| **index as usize >= operations.len())
+        {
             return Err(HistoryEditorError::Place(*index as usize));
         }
         // Keep the name only if the operations are exactly those of the built-in history.
         let is_unchanged = |named: &&BuiltInHistory| {
-            named.operations() == operations && initial == [DEFAULT_INITIAL] && !is_untimed
+            named.operations() == operations && initial == [DEFAULT_INITIAL] && !history.is_untimed
         };
-        let name = named.filter(is_unchanged).map(|it| it.name.to_owned());
-        let history = DrawnHistory {
-            name,
-            order: if excerpt.is_some() { Vec::new() } else { order },
-            objects,
-            is_untimed,
-            clients,
-            excerpt,
-            ..DrawnHistory::of(operations).starting_with(initial)
-        };
-        let history = history.validated()?;
+        history.name = named.filter(is_unchanged).map(|it| it.name.to_owned());
+        history.operations = operations;
+        if history.excerpt.is_some() {
+            history.order.clear();
+        }
+
+        let history = history.starting_with(initial).validated()?;
         Ok(Self { figure, ..Self::of(history) })
     }
 

@@ -62,10 +62,8 @@ impl Problem<'_> {
         let is_initial = source.is_none() && self.saw_initial_value(second);
         let cause = if is_initial { ArrowCause::InitialValue } else { ArrowCause::Result };
         let support = source.into_iter().chain(self.latest_source(first)).chain(self.parts(second));
-        Some(vec![
-            arrow(first, second, ArrowCause::RealTime, []),
-            arrow(second, first, cause, support),
-        ])
+        let forward = arrow(first, second, ArrowCause::RealTime, []);
+        Some(vec![forward, arrow(second, first, cause, support)])
     }
 
     /// True if an operation returned something that depends on the state of its object.

@@ -1,9 +1,8 @@
 //! A history of any data model in one form, with the order that a consistency model imposes.
 
-use crate::evidence::ValueAccess;
 use crate::{Action, RecordedHistory};
 use bivalent_consistency::{
-    Operation, OrderConstraint, RegisterAction, SetAction, Value, WeakModel,
+    Operation, OrderConstraint, RegisterAction, SetAction, Value, ValueAccess, WeakModel,
 };
 
 /// The pairs of operations whose order is fixed.

@@ -159,7 +159,7 @@ fn outcomes(problem: &Problem, index: usize, now: &[Value]) -> Vec<(Content, Con
     let model = &problem.record.operations;
     let with = |value: &Value| [now, std::slice::from_ref(value)].concat();
     let after = match operation.action {
-        Action::Register(action) => Vec::from_iter(register_after(action, now)),
+        Action::Register(action) => Vec::from_iter(action.value_after(now.first())),
         Action::Queue(QueueAction::Enqueue(value)) => with(value),
         Action::Queue(QueueAction::Dequeue(_)) if !now.is_empty() => {
             let choices = if matches!(model, TypedHistory::Bag(_)) { now.len() } else { 1 };
@@ -186,22 +186,6 @@ fn outcomes(problem: &Problem, index: usize, now: &[Value]) -> Vec<(Content, Con
     vec![(now.to_vec(), after)]
 }
 
-/// Returns a register's next value, or `None` after a type mismatch or an overflow.
-fn register_after(action: &RegisterAction, now: &[Value]) -> Option<Value> {
-    match (action, now.first()) {
-        (RegisterAction::Write(new), _) => Some(new.clone()),
-        (RegisterAction::CompareAndSet { expected, new, .. }, Some(now)) if now == expected => {
-            Some(new.clone())
-        }
-        (RegisterAction::Add(more), now) => now?.plus(*more),
-        (RegisterAction::Append { end, .. }, Some(Value::Text(text))) => {
-            Some(format!("{text}{end}").as_str().into())
-        }
-        (RegisterAction::Append { .. }, _) => None,
-        (_, now) => now.cloned(),
-    }
-}
-
 /// True if an action has its recorded result when it observes `seen`.
 pub fn fits(problem: &Problem, action: Action, seen: &[Value]) -> bool {
     let is = |value: &Value| seen.first() == Some(value);
@@ -211,12 +195,7 @@ pub fn fits(problem: &Problem, action: Action, seen: &[Value]) -> bool {
             let is_counter = problem.record.register().is_some_and(|it| it.is_counter());
             is(value) || is_counter && *value == Value::Number(0) && is(&Value::default())
         }
-        Action::Register(RegisterAction::Append { before: Some(before), .. }) => {
-            is(&Value::Text(before.clone()))
-        }
-        Action::Register(RegisterAction::CompareAndSet { expected, was_set, .. }) => {
-            was_set.is_none_or(|was_set| was_set == is(expected))
-        }
+        Action::Register(action) => action.is_legal_on(seen.first()),
         Action::Queue(QueueAction::Dequeue(Some(taken))) => seen.first() == taken.as_ref(),
         Action::Set(SetAction::Read(Some(values))) => values.iter().eq(seen),
         Action::Versioned(VersionedAction::Get(Some(found))) => match found {
