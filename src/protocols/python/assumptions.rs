@@ -130,11 +130,8 @@ pub fn warnings(program: &Arc<Program>, language: Language) -> Vec<DiagnosticVie
             ),
             _ => return None,
         };
-        reads_faulty_process(program, property).then_some(DiagnosticView {
-            line: at.line,
-            column: at.column,
-            text,
-        })
+        let warning = DiagnosticView { line: at.line, column: at.column, text };
+        reads_faulty_process(program, property).then_some(warning)
     };
     program.properties.iter().filter_map(warning).collect()
 }

@@ -3,10 +3,10 @@
 
 use super::causal_order::CausalOrder;
 use super::messages::Output;
-use super::process::ScriptProcess;
+use super::process::{Global, Local, ScriptProcess};
 use crate::shared::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_engine::sim::{ProcessId, ProcessSet, digest_of};
 use bivalent_python::{Problem, Program, Value};
 use bivalent_wire::words::{Language, Phrase, list, verbatim};
 use bivalent_wire::{phrase, say};
@@ -33,17 +33,19 @@ pub fn monitors(program: &Program) -> Vec<Box<dyn Monitor<ScriptProcess>>> {
     }
     for rule in [Rule::Integrity, Rule::Validity, agreement] {
         if rule != Rule::Validity || program.submits {
-            all.push(Box::new(Broadcast {
-                rule,
-                submits: program.submits,
-                ..Broadcast::default()
-            }));
+            let monitor = Broadcast { rule, submits: program.submits, ..Broadcast::default() };
+            all.push(Box::new(monitor));
         }
     }
     if problem == Some(Problem::TotalOrderBroadcast) {
         all.push(Box::new(TotalOrder::default()));
     }
     all
+}
+
+/// Returns the submissions and deliveries among the outputs of a step.
+pub fn broadcast_events(outputs: &[Output]) -> Vec<&Output> {
+    outputs.iter().filter(|it| matches!(it, Output::Submitted(_) | Output::Delivered(_))).collect()
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -227,7 +229,7 @@ impl Monitor<ScriptProcess> for Broadcast {
         }
     }
 
-    fn on_state(&mut self, _: u32, p: ProcessId, local_state: LocalState<'_, ScriptProcess>) {
+    fn on_state(&mut self, _: u32, p: ProcessId, local_state: Local<'_>) {
         self.processes.insert(p);
         if local_state.status.is_down() || local_state.process.has_restarted {
             self.crashed.insert(p);
@@ -237,14 +239,8 @@ impl Monitor<ScriptProcess> for Broadcast {
         }
     }
 
-    fn input_digest(
-        &self,
-        outputs: &[Output],
-        state: LocalState<'_, ScriptProcess>,
-    ) -> Option<u128> {
-        let is_relevant =
-            |one: &&Output| matches!(one, Output::Submitted(_) | Output::Delivered(_));
-        let outputs: Vec<&Output> = outputs.iter().filter(is_relevant).collect();
+    fn input_digest(&self, outputs: &[Output], state: Local<'_>) -> Option<u128> {
+        let outputs = broadcast_events(outputs);
         let faults = (state.status.is_down() || state.process.has_restarted, state.is_byzantine);
         (!outputs.is_empty() || faults != (false, false)).then(|| digest_of(&(outputs, faults)))
     }
@@ -266,7 +262,7 @@ impl Monitor<ScriptProcess> for Broadcast {
         self.rule != Rule::Integrity
     }
 
-    fn status(&self, _: &dyn GlobalState<ScriptProcess>) -> VerdictStatus {
+    fn status(&self, _: Global<'_>) -> VerdictStatus {
         match self.violation {
             Some(_) => VerdictStatus::Violated,
             None if self.first_missing().is_some() => VerdictStatus::Pending,
@@ -275,11 +271,7 @@ impl Monitor<ScriptProcess> for Broadcast {
         }
     }
 
-    fn verdict(
-        &self,
-        engine: &dyn GlobalState<ScriptProcess>,
-        language: Language,
-    ) -> PropertyVerdict {
+    fn verdict(&self, engine: Global<'_>, language: Language) -> PropertyVerdict {
         let witness = self.violation.iter().map(|(step, ..)| *step).collect();
         PropertyVerdict { status: self.status(engine), why: self.explain(language), witness }
     }
@@ -317,7 +309,7 @@ impl Monitor<ScriptProcess> for TotalOrder {
         self.counts.remove(&p);
     }
 
-    fn input_digest(&self, outputs: &[Output], _: LocalState<'_, ScriptProcess>) -> Option<u128> {
+    fn input_digest(&self, outputs: &[Output], _: Local<'_>) -> Option<u128> {
         let delivered = outputs.iter().filter(|one| matches!(one, Output::Delivered(_)));
         let delivered: Vec<&Output> = delivered.collect();
         (!delivered.is_empty()).then(|| digest_of(&delivered))
@@ -327,11 +319,7 @@ impl Monitor<ScriptProcess> for TotalOrder {
         Some(self.order.divergence().is_some())
     }
 
-    fn verdict(
-        &self,
-        engine: &dyn GlobalState<ScriptProcess>,
-        language: Language,
-    ) -> PropertyVerdict {
+    fn verdict(&self, engine: Global<'_>, language: Language) -> PropertyVerdict {
         let why = match self.order.divergence() {
             Some(Divergence { position: nth, earlier, later }) => {
                 let (mine, theirs) = (verbatim(&later.entry), verbatim(&earlier.entry));

@@ -1,10 +1,11 @@
 //! The property of causal broadcast, after Birman, Schiper and Stephenson, "Lightweight Causal and
 //! Atomic Group Multicast".
 
+use super::broadcast::broadcast_events;
 use super::messages::Output;
-use super::process::ScriptProcess;
+use super::process::{Global, Local, ScriptProcess};
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_engine::sim::{ProcessId, ProcessSet, digest_of};
 use bivalent_python::Value;
 use bivalent_wire::words::{Language, Phrase, verbatim};
 use bivalent_wire::{phrase, say};
@@ -91,9 +92,8 @@ impl Monitor<ScriptProcess> for CausalOrder {
         self.byzantine.insert(p);
     }
 
-    fn input_digest(&self, outputs: &[Output], _: LocalState<'_, ScriptProcess>) -> Option<u128> {
-        let is_relevant = |it: &&Output| matches!(it, Output::Submitted(_) | Output::Delivered(_));
-        let outputs: Vec<&Output> = outputs.iter().filter(is_relevant).collect();
+    fn input_digest(&self, outputs: &[Output], _: Local<'_>) -> Option<u128> {
+        let outputs = broadcast_events(outputs);
         (!outputs.is_empty()).then(|| digest_of(&outputs))
     }
 
@@ -106,7 +106,7 @@ impl Monitor<ScriptProcess> for CausalOrder {
         Some(self.violation.is_some())
     }
 
-    fn status(&self, _: &dyn GlobalState<ScriptProcess>) -> VerdictStatus {
+    fn status(&self, _: Global<'_>) -> VerdictStatus {
         match self.violation {
             Some(_) => VerdictStatus::Violated,
             None if self.is_full => VerdictStatus::Unknown,
@@ -114,11 +114,7 @@ impl Monitor<ScriptProcess> for CausalOrder {
         }
     }
 
-    fn verdict(
-        &self,
-        engine: &dyn GlobalState<ScriptProcess>,
-        language: Language,
-    ) -> PropertyVerdict {
+    fn verdict(&self, engine: Global<'_>, language: Language) -> PropertyVerdict {
         let why = match &self.violation {
             Some(Violation { process: p, message, missing, .. }) => {
                 let [message, missing] =

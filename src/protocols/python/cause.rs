@@ -79,19 +79,13 @@ pub fn find_cause(run: &Run<'_>, language: Language) -> Option<Cause> {
         };
     let events = [graph.key_events(&witnesses, last), waits].concat();
     let text = |it: &KeyEvent| describe_event(it.process, &it.event, language);
-    flow.lines = events
-        .iter()
-        .filter(|it| it.line > 0)
-        .map(|it| key_line(program, it.step, it.line, text(it)))
-        .collect();
+    let in_source = events.iter().filter(|it| it.line > 0);
+    flow.lines = in_source.map(|it| key_line(program, it.step, it.line, text(it))).collect();
     let mut cause = Cause { data_flow: Some(flow), ..Cause::new(title, String::new()) };
     for events in events.chunk_by(|a, b| a.step == b.step) {
         let title = events.iter().map(text).collect::<Vec<_>>().join(&say!(language, "; ", "；"));
-        cause.steps.push(KeyStep {
-            step: events[0].step,
-            title,
-            is_cause: events.iter().any(is_cause),
-        });
+        let is_cause = events.iter().any(is_cause);
+        cause.steps.push(KeyStep { step: events[0].step, title, is_cause });
     }
     for p in run.down.iter().take(MAX_FOLLOWED) {
         if let Some(last) = run.steps.iter().rfind(|it| it.process == p) {
@@ -154,10 +148,10 @@ fn replay(run: &Run<'_>, program: &Arc<Program>) -> Option<FlowGraph> {
         }
         let (stimulus, sent) = match step.trigger {
             Trigger::Start | Trigger::Restart => (Stimulus::Start, 0),
-            Trigger::Message(from, message) => (
-                Stimulus::Receive(from.0, message.inner.clone()),
-                send_step(run, step, from, message),
-            ),
+            Trigger::Message(from, message) => {
+                let sent = send_step(run, step, from, message);
+                (Stimulus::Receive(from.0, message.inner.clone()), sent)
+            }
             Trigger::Timer(timer) => (Stimulus::Timer(timer.name.0.into(), timer.keys()), 0),
             Trigger::Input(input) => {
                 let number = input.number.or(program.responds.then_some(0));
@@ -177,11 +171,8 @@ fn replay(run: &Run<'_>, program: &Arc<Program>) -> Option<FlowGraph> {
             continue;
         }
         let disks = &mut disks[p.0 as usize];
-        let restarted = disks
-            .iter()
-            .rev()
-            .take(MAX_LOST_WRITES)
-            .chain(disks.first())
+        let surviving = disks.iter().rev().take(MAX_LOST_WRITES).chain(disks.first());
+        let restarted = surviving
             .filter(|_| stimulus == Stimulus::Start)
             .map(|disk| if number == 0 { previous.initial() } else { previous.after_crash(disk) });
         let (before, effects) = restarted.chain([previous.clone()]).find_map(|mut before| {

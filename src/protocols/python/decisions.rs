@@ -2,14 +2,12 @@
 //! Byzantine agreement.
 
 use super::messages::Output;
-use super::process::ScriptProcess;
+use super::process::{Global, Local, ScriptProcess};
 use bivalent_engine::check::{
     Consensus, ConsensusEvent, Monitor, PropertyVerdict, Termination, Value, VerdictStatus,
     consensus_monitors,
 };
-use bivalent_engine::sim::{
-    GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of,
-};
+use bivalent_engine::sim::{ProcessId, ProcessSet, ProcessStatus, digest_of};
 use bivalent_python::{Count, Problem, Program};
 use bivalent_wire::property::{AGREEMENT, TERMINATION, VALIDITY};
 use bivalent_wire::words::{Language, Phrase, list};
@@ -228,7 +226,7 @@ impl Violation {
 }
 
 /// Returns the current state of a process as a record.
-fn observe(state: LocalState<'_, ScriptProcess>) -> Record {
+fn observe(state: Local<'_>) -> Record {
     Record {
         proposal: ScriptProcess::proposal(state),
         decision: ScriptProcess::decision(state),
@@ -257,7 +255,7 @@ impl Monitor<ScriptProcess> for Decisions {
         }
     }
 
-    fn on_state(&mut self, step: u32, p: ProcessId, state: LocalState<'_, ScriptProcess>) {
+    fn on_state(&mut self, step: u32, p: ProcessId, state: Local<'_>) {
         let now = observe(state);
         // All processes start in one step, and a rule must not judge only the first few.
         self.has_seen_all |= p.0 + 1 == state.process.inner.process_count();
@@ -277,11 +275,7 @@ impl Monitor<ScriptProcess> for Decisions {
         }
     }
 
-    fn input_digest(
-        &self,
-        outputs: &[Output],
-        state: LocalState<'_, ScriptProcess>,
-    ) -> Option<u128> {
+    fn input_digest(&self, outputs: &[Output], state: Local<'_>) -> Option<u128> {
         let events: Vec<_> = outputs.iter().filter_map(ScriptProcess::consensus_event).collect();
         Some(digest_of(&(events, observe(state))))
     }
@@ -309,7 +303,7 @@ impl Monitor<ScriptProcess> for Decisions {
         self.rule == Rule::Termination { is_required: true }
     }
 
-    fn status(&self, _: &dyn GlobalState<ScriptProcess>) -> VerdictStatus {
+    fn status(&self, _: Global<'_>) -> VerdictStatus {
         match self.violation {
             Some(_) => VerdictStatus::Violated,
             None if self.is_goal_reached() == Some(false) => VerdictStatus::Pending,
@@ -317,11 +311,7 @@ impl Monitor<ScriptProcess> for Decisions {
         }
     }
 
-    fn verdict(
-        &self,
-        engine: &dyn GlobalState<ScriptProcess>,
-        language: Language,
-    ) -> PropertyVerdict {
+    fn verdict(&self, engine: Global<'_>, language: Language) -> PropertyVerdict {
         let (why, witness) = match self.violation {
             Some((step, violation)) => (violation.describe(language), vec![step]),
             None => (self.describe_progress(language), Vec::new()),

@@ -1,10 +1,10 @@
 //! The monitor of a program's errors and assertions.
 
 use super::messages::Output;
-use super::process::ScriptProcess;
+use super::process::{Global, Local, ScriptProcess};
 use super::properties::{describe_diagnostic, quoted_title};
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits};
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId};
+use bivalent_engine::sim::ProcessId;
 use bivalent_python::{Assertion, Diagnostic, Process, Program};
 use bivalent_wire::property::NO_ERRORS;
 use bivalent_wire::words::{Language, Phrase, list, verbatim};
@@ -102,7 +102,7 @@ impl Monitor<ScriptProcess> for NoErrors {
         (NO_ERRORS, self.title)
     }
 
-    fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, ScriptProcess>) {
+    fn on_state(&mut self, step: u32, p: ProcessId, local_state: Local<'_>) {
         if self.failure.is_some() || local_state.is_byzantine {
             return;
         }
@@ -114,11 +114,7 @@ impl Monitor<ScriptProcess> for NoErrors {
         }
     }
 
-    fn input_digest(
-        &self,
-        _: &[Output],
-        local_state: LocalState<'_, ScriptProcess>,
-    ) -> Option<u128> {
+    fn input_digest(&self, _: &[Output], local_state: Local<'_>) -> Option<u128> {
         Some(u128::from(local_state.process.inner.failure().is_some() && !local_state.is_byzantine))
     }
 
@@ -134,11 +130,7 @@ impl Monitor<ScriptProcess> for NoErrors {
         Some(self.failure.as_ref()?.assertion()?.at.line)
     }
 
-    fn verdict(
-        &self,
-        engine: &dyn GlobalState<ScriptProcess>,
-        language: Language,
-    ) -> PropertyVerdict {
+    fn verdict(&self, engine: Global<'_>, language: Language) -> PropertyVerdict {
         let why = match (&self.program, &self.failure) {
             (Err(diagnostic), _) => {
                 let description = describe_diagnostic(diagnostic, language);

@@ -5,21 +5,16 @@
 //! withholds the tick.
 
 use super::messages::Output;
-use super::process::ScriptProcess;
+use super::process::{Global, Local, ScriptProcess};
 use super::properties::describe_diagnostic;
 use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits, VerdictClaim, VerdictStatus};
-use bivalent_engine::sim::{
-    GlobalState, LocalState, MessageId, ProcessId, ProcessSet, SearchRequest,
-};
+use bivalent_engine::sim::{MessageId, ProcessId, ProcessSet, SearchRequest};
 use bivalent_python::Diagnostic;
 use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{DiagnosticView, OperationView, say};
 
 /// The digest of every step and every state at a limit.
 const LIMIT_DIGEST: u128 = u128::MAX;
-
-type Global<'a> = &'a dyn GlobalState<ScriptProcess>;
-type Local<'a> = LocalState<'a, ScriptProcess>;
 
 /// The stop of a process at a limit of the interpreter.
 #[derive(Clone)]

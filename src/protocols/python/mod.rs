@@ -63,7 +63,7 @@ use bivalent_wire::{phrase, say};
 use errors::NoErrors;
 use limits::UpToLimit;
 use messages::{InternedName, Message, Output, Reason, ScriptInput, Timer};
-use process::{Disk, FORGED_BY_HAND, ScriptProcess, as_number};
+use process::{Disk, FORGED_BY_HAND, Global, ScriptProcess, as_number};
 use program::{identifier_title, kind_title, load_program, setting_warnings, title, word_title};
 use properties::{UserProperty, describe_diagnostic};
 use std::collections::BTreeSet;
@@ -298,10 +298,8 @@ pub fn misses_all_handlers(code: &str, reached: &BTreeSet<u32>) -> bool {
 pub fn compile_warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
     let Some(program) = &compiled(code) else { return Vec::new() };
     let warnings = program.warnings.iter().map(|it| diagnostic_view(it, language));
-    warnings
-        .chain(assumptions::warnings(program, language))
-        .chain(setting_warnings(program, language))
-        .collect()
+    let about_assumptions = assumptions::warnings(program, language);
+    warnings.chain(about_assumptions).chain(setting_warnings(program, language)).collect()
 }
 
 /// Returns the lines that the named settings affect. Empty if the program has errors.
@@ -392,13 +390,10 @@ impl ProtocolText for Python {
             StateEntry::new(phrase!("stopped", "已停下"), describe_diagnostic(diagnostic, language))
         });
         // The variables that the properties read come first.
-        let read: BTreeSet<_> = script
-            .program()
-            .properties
-            .iter()
-            .flat_map(|it| &it.reads)
-            .map(|index| identifier_title(&script.program().variables[*index].name).en)
-            .collect();
+        let program = script.program();
+        let name_of = |index: &usize| identifier_title(&program.variables[*index].name).en;
+        let read: BTreeSet<_> =
+            program.properties.iter().flat_map(|it| &it.reads).map(name_of).collect();
         let unused = unused_variables(&script.inner);
         let used = all.iter().filter(|it| !unused.contains(it.name.en));
         let (first, rest): (Vec<_>, Vec<_>) = used.partition(|it| read.contains(it.name.en));
@@ -413,13 +408,10 @@ impl ProtocolText for Python {
                 let have = have.into_iter().map(ProcessId);
                 run::quorum_progress(identifier_title(&name), have, need, None, language)
             });
+        let waiting = waiting_entry(&script.inner, language);
         ProcessSummary {
             highlights,
-            state: failed
-                .into_iter()
-                .chain(all)
-                .chain(waiting_entry(&script.inner, language))
-                .collect(),
+            state: failed.into_iter().chain(all).chain(waiting).collect(),
             stable: stable.collect(),
             quorum,
             decided: script.inner.decision().map(Value),
@@ -434,11 +426,7 @@ impl ProtocolText for Python {
         labels::labels(step, language)
     }
 
-    fn replicated_log(
-        &self,
-        all: &dyn GlobalState<ScriptProcess>,
-        language: Language,
-    ) -> Option<ReplicatedLogView> {
+    fn replicated_log(&self, all: Global<'_>, language: Language) -> Option<ReplicatedLogView> {
         picture::replicated_log(all, language)
     }
 
@@ -495,7 +483,7 @@ impl ProtocolText for Python {
         labels::timer_title(timer, Some(script.program()))
     }
 
-    fn tolerated_faults(&self, all: &dyn GlobalState<ScriptProcess>) -> Option<u32> {
+    fn tolerated_faults(&self, all: Global<'_>) -> Option<u32> {
         let count = all.state_of(ProcessId(0)).process.system_model().byzantine;
         (count > 0).then_some(count.into())
     }
@@ -549,7 +537,7 @@ impl ProtocolText for Python {
     fn program(
         &self,
         settings: &ProtocolSettings,
-        all: &dyn GlobalState<ScriptProcess>,
+        all: Global<'_>,
         acted: Option<ProcessId>,
         language: Language,
     ) -> Option<ProgramView> {
@@ -567,9 +555,7 @@ impl ProtocolText for Python {
         let crashes = all.state_of(ProcessId(0)).process.system_model().crashes;
         Some(ProgramView {
             source: displayed_source(&loaded.source, language),
-            diagnostics: diagnostics
-                .map(|diagnostic| diagnostic_view(diagnostic, language))
-                .collect(),
+            diagnostics: diagnostics.map(|it| diagnostic_view(it, language)).collect(),
             warnings,
             difference_line: warning_line(&scripts),
             ran,

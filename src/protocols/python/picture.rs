@@ -1,10 +1,10 @@
 //! Turns a program's `show` lines into the roles, links and logs that built-in protocols supply.
 
-use super::process::ScriptProcess;
+use super::process::Global;
 use super::truncated;
 use crate::shared::logs::{LogCell, LogRow, log_table_view};
 use bivalent_engine::run::Appearance;
-use bivalent_engine::sim::{GlobalState, ProcessId, digest_of};
+use bivalent_engine::sim::{ProcessId, digest_of};
 use bivalent_python::{Diagnostic, Process, Shown, Value};
 use bivalent_wire::link::figure::MAX_NAME_CHARS;
 use bivalent_wire::words::{Language, Phrase, verbatim};
@@ -79,10 +79,7 @@ pub fn appearance(process: &Process, language: Language) -> Appearance {
     Appearance { name: text(process, Shown::Name, MAX_NAME_CHARS, language), role, neighbours }
 }
 
-pub fn replicated_log(
-    all: &dyn GlobalState<ScriptProcess>,
-    language: Language,
-) -> Option<ReplicatedLogView> {
+pub fn replicated_log(all: Global<'_>, language: Language) -> Option<ReplicatedLogView> {
     let process = |p| &all.state_of(p).process.inner;
     let program = process(ProcessId(0)).program();
     let line = program.line(program.show_line(Shown::Log)?);
@@ -145,7 +142,7 @@ pub fn replicated_log(
 }
 
 /// Returns the first error of each `show` line in the current state.
-pub fn errors(all: &dyn GlobalState<ScriptProcess>) -> Vec<Diagnostic> {
+pub fn errors(all: Global<'_>) -> Vec<Diagnostic> {
     let error =
         |(_, subject)| all.ids().find_map(|p| all.state_of(p).process.inner.shown(subject).err());
     Shown::ALL.into_iter().filter_map(error).collect()

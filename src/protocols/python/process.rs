@@ -49,6 +49,11 @@ const LARGE_RESULT: Phrase = phrase!("This number is too large.", "这个数太�
 /// A runtime error in an effect, and the limit of the interpreter that has caused it, if one has.
 type EffectError = (Phrase, Option<Difference>);
 
+/// The state of all processes of a program.
+pub(super) type Global<'a> = &'a dyn GlobalState<ScriptProcess>;
+/// The state of one process of a program.
+pub(super) type Local<'a> = LocalState<'a, ScriptProcess>;
+
 #[derive(Clone, Debug)]
 pub struct ScriptProcess {
     pub inner: language::Process,

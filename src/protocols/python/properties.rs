@@ -2,10 +2,10 @@
 
 use super::explanation::headline;
 use super::messages::{InternedName, Output};
-use super::process::ScriptProcess;
+use super::process::{Global, Local, ScriptProcess};
 use super::{diagnostic_view, truncated};
 use bivalent_engine::check::{GoalKind, Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_engine::sim::{LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_python::{
     Diagnostic, Faults, FlowGraph, Process, Program, ProgramProperty, TemporalOperator,
     TruthValues, Value, translation,
@@ -184,7 +184,7 @@ impl UserProperty {
     }
 
     /// Returns the faults of a process, and whether it has one that the property does not test for.
-    fn faults(&self, local_state: LocalState<'_, ScriptProcess>) -> (Faults, bool) {
+    fn faults(&self, local_state: Local<'_>) -> (Faults, bool) {
         let LocalState { status, is_byzantine: byzantine, .. } = local_state;
         let faults = Faults { crashed: status.is_down(), byzantine };
         (faults, is_exempt(&self.program, &self.property, faults))
@@ -204,7 +204,7 @@ impl Monitor<ScriptProcess> for UserProperty {
         (InternedName::new(&self.property.name).0, self.title)
     }
 
-    fn on_state(&mut self, _: u32, p: ProcessId, local_state: LocalState<'_, ScriptProcess>) {
+    fn on_state(&mut self, _: u32, p: ProcessId, local_state: Local<'_>) {
         let index = p.0 as usize;
         self.seen.resize(self.seen.len().max(index + 1), Value::None);
         let process = &local_state.process.inner;
@@ -241,7 +241,7 @@ impl Monitor<ScriptProcess> for UserProperty {
         }
     }
 
-    fn on_step_end(&mut self, engine: &dyn GlobalState<ScriptProcess>) {
+    fn on_step_end(&mut self, engine: Global<'_>) {
         if self.violation.is_some() {
             return;
         }
@@ -258,11 +258,7 @@ impl Monitor<ScriptProcess> for UserProperty {
         };
     }
 
-    fn input_digest(
-        &self,
-        _: &[Output],
-        local_state: LocalState<'_, ScriptProcess>,
-    ) -> Option<u128> {
+    fn input_digest(&self, _: &[Output], local_state: Local<'_>) -> Option<u128> {
         let (faults, is_unhandled) = self.faults(local_state);
         let view = local_state.process.inner.view_with_faults(&self.property, faults);
         Some(if is_unhandled { digest_of(&(view, true)) } else { digest_of(&view) })
@@ -282,10 +278,8 @@ impl Monitor<ScriptProcess> for UserProperty {
 
     fn waiting_processes(&self) -> ProcessSet {
         let is_waiting = self.is_eventual() && !self.is_suspended();
-        (0..self.seen.len() as u32)
-            .filter(|p| is_waiting && self.owed >> p & 1 == 1)
-            .map(ProcessId)
-            .collect()
+        let processes = (0..self.seen.len() as u32).map(ProcessId);
+        processes.filter(|p| is_waiting && self.owed >> p.0 & 1 == 1).collect()
     }
 
     fn search_traits(&self) -> SearchTraits {
@@ -316,7 +310,7 @@ impl Monitor<ScriptProcess> for UserProperty {
         self.is_eventual()
     }
 
-    fn status(&self, _: &dyn GlobalState<ScriptProcess>) -> VerdictStatus {
+    fn status(&self, _: Global<'_>) -> VerdictStatus {
         match (&self.violation, !self.is_safety()) {
             (Some(_), _) => VerdictStatus::Violated,
             _ if self.is_suspended() || self.first_limit.is_some() => VerdictStatus::Unknown,
@@ -325,11 +319,7 @@ impl Monitor<ScriptProcess> for UserProperty {
         }
     }
 
-    fn verdict(
-        &self,
-        engine: &dyn GlobalState<ScriptProcess>,
-        language: Language,
-    ) -> PropertyVerdict {
+    fn verdict(&self, engine: Global<'_>, language: Language) -> PropertyVerdict {
         let status = self.status(engine);
         let why = match (&self.violation, status) {
             (Some((_, Err(diagnostic))), _) => describe_diagnostic(diagnostic, language),

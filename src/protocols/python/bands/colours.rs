@@ -23,11 +23,9 @@ pub struct Palette {
 impl Palette {
     /// Colours values in the order of their appearance. Those in outlined segments have priority.
     pub fn new(subject: &Subject<'_>, segments: &[Segment], labels: &[Label<'_>]) -> Self {
-        let mut timeline: Vec<(u32, &[Word])> = segments
-            .iter()
-            .map(|it| (it.step, &it.words[..]))
-            .chain(labels.iter().map(|it| (it.sent.step, &it.words[..])))
-            .collect();
+        let on_bands = segments.iter().map(|it| (it.step, &it.words[..]));
+        let on_arrows = labels.iter().map(|it| (it.sent.step, &it.words[..]));
+        let mut timeline: Vec<(u32, &[Word])> = on_bands.chain(on_arrows).collect();
         timeline.compact_sort_by_key(|(step, _)| *step);
         let outlined = segments.iter().filter(|it| it.is_outlined).flat_map(|it| &it.words);
         let outlined: Vec<&Identity> = outlined.filter_map(|it| it.identity.as_ref()).collect();
@@ -44,9 +42,8 @@ impl Palette {
             seen.retain(is_value);
         }
         while seen.len() > COLOURS.len() {
-            seen.remove(
-                seen.iter().rposition(|it| !outlined.contains(it)).unwrap_or(seen.len() - 1),
-            );
+            let last_plain = seen.iter().rposition(|it| !outlined.contains(it));
+            seen.remove(last_plain.unwrap_or(seen.len() - 1));
         }
         // A number that is decided or read has its own colour in every picture.
         let own_colour = |identity: &Identity| match identity {

@@ -95,13 +95,11 @@ impl Recording {
         let palette = Palette::new(&subject, &segments, &labels);
         let culprits = &subject.culprits;
         let is_short = self.messages.len() <= ValueBands::FEW_MESSAGES;
+        let messages = labels.into_iter().map(|it| palette.message(it, culprits, is_short));
         Some(ValueBands {
             last: self.last,
             segments: segments.into_iter().map(|it| palette.segment(it)).collect(),
-            messages: labels
-                .into_iter()
-                .map(|it| palette.message(it, culprits, is_short))
-                .collect(),
+            messages: messages.collect(),
             timers: self.timers.clone(),
             failure: failure.map(|Failure { property, step, is_liveness }| BandFailure {
                 step,

@@ -102,13 +102,8 @@ impl<'a> Band<'a> {
                 None if words.is_empty() => return,
                 None => {
                     self.words.clone_from(&words);
-                    self.segments.push(Segment {
-                        step,
-                        process,
-                        status,
-                        words,
-                        is_outlined: false,
-                    });
+                    let segment = Segment { step, process, status, words, is_outlined: false };
+                    self.segments.push(segment);
                 }
             }
         }
