@@ -334,15 +334,8 @@ impl Program {
             let name = function.name.as_str().into();
             let (at, title) = (function.at, function.summary.clone());
             let (scope, function) = (Scope::default(), index);
-            self.properties.push(ProgramProperty {
-                name,
-                title,
-                operator,
-                at,
-                reads,
-                scope,
-                function,
-            });
+            let property = ProgramProperty { name, title, operator, at, reads, scope, function };
+            self.properties.push(property);
             return;
         }
         let Some(name) = function.name.strip_prefix("on_").filter(|name| *name != "start") else {

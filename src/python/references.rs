@@ -102,9 +102,8 @@ impl<'a> ReferenceIndex<'a> {
                 }
                 ReferenceKind::Read(variable) => {
                     let definitions = self.by_variable[usize::from(variable)].iter();
-                    all.extend(
-                        definitions.filter(|it| statements.insert(it[0].at)).copied().flatten(),
-                    );
+                    let unseen = definitions.filter(|it| statements.insert(it[0].at));
+                    all.extend(unseen.copied().flatten());
                 }
                 _ => {}
             }

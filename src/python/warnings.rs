@@ -14,10 +14,7 @@ use crate::value::Value;
 
 /// Returns the warnings about properties that check nothing. They withhold the tick.
 pub fn ineffective_properties(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
-    let warn = |(index, function): (usize, &Function)| match property_operator(
-        function,
-        uses.called[index],
-    ) {
+    let warn = |(index, function)| match property_operator(function, uses.called[index]) {
         Some(operator) => missing_result(function, operator),
         None => uncalled_property(program, index, uses),
     };

@@ -260,10 +260,8 @@ impl Splitter<'_> {
         if value.is_await() {
             let done = self.new_block();
             let timed_out = targets.timed_out;
-            self.end(
-                Exit::Await(Await { expression: value.clone(), result, done, timed_out }),
-                done,
-            );
+            let wait = Await { expression: value.clone(), result, done, timed_out };
+            self.end(Exit::Await(wait), done);
             let result = Builder { at: value.at }.item(self.graph.outcome, 1);
             return Expression { follows_is: value.follows_is, ..result };
         }
@@ -404,12 +402,8 @@ impl Splitter<'_> {
             code.assign(variables.clone(), code.node(ExpressionKind::Item, operands)),
             code.increase(position, 1),
         ];
-        self.split_loop(
-            &has_more,
-            advance,
-            blocks,
-            Targets { depth: targets.depth + 1, ..targets },
-        );
+        let inside = Targets { depth: targets.depth + 1, ..targets };
+        self.split_loop(&has_more, advance, blocks, inside);
     }
 }
 

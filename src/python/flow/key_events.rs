@@ -364,10 +364,8 @@ impl FlowGraph {
 
     /// True if one of the nodes contains the value of a trail.
     fn holds(&self, nodes: &[NodeId], trail: &Trail<'_>) -> bool {
-        let mut creations = self
-            .occurrences(nodes, trail.value)
-            .into_iter()
-            .filter_map(|it| self.provenance(it).last());
+        let occurrences = self.occurrences(nodes, trail.value).into_iter();
+        let mut creations = occurrences.filter_map(|it| self.provenance(it).last());
         creations.any(|it| self.nodes[it.node].at == trail.origin)
     }
 
@@ -389,10 +387,8 @@ impl FlowGraph {
         });
         // A loop takes each item in turn, so the step's last selection is the real one.
         let first = picks.next()?;
-        let found = picks
-            .take_while(|it| self.nodes[it.node].step == self.nodes[first.node].step)
-            .last()
-            .unwrap_or(first);
+        let step = self.nodes[first.node].step;
+        let found = picks.take_while(|it| self.nodes[it.node].step == step).last().unwrap_or(first);
         Some(self.event(found.node, FlowEvent::Picks(kept.value.clone(), dropped.value.clone())))
     }
 

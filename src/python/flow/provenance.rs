@@ -83,13 +83,11 @@ impl FlowGraph {
             nodes.iter().map(|id| (Part::whole(*id), &self.nodes[*id].value)).collect();
         let mut found = Vec::new();
         while let Some((part, value)) = queue.pop_front().filter(|_| self.spend(1)) {
-            match value.equals(wanted) {
-                true => found.push(part),
-                false => queue.extend(
-                    children(value)
-                        .take_while(|_| self.spend(4))
-                        .map(|(index, it)| (part.join(&[index]), it)),
-                ),
+            if value.equals(wanted) {
+                found.push(part);
+            } else {
+                let affordable = children(value).take_while(|_| self.spend(4));
+                queue.extend(affordable.map(|(index, it)| (part.join(&[index]), it)));
             }
         }
         found
@@ -152,11 +150,8 @@ impl FlowGraph {
                 let has_key = |id: &&NodeId| {
                     child(&self.nodes[**id].value, 0) == child(&node.value, index & !1)
                 };
-                at(
-                    *node.operands.iter().take_while(|_| self.spend(1)).filter(has_key).last()?,
-                    &[index % 2],
-                    rest,
-                )
+                let entries = node.operands.iter().take_while(|_| self.spend(1));
+                at(*entries.filter(has_key).last()?, &[index % 2], rest)
             }
             (Source::Zip, [index, side, rest @ ..]) => {
                 at(*node.operands.get(*side)?, &[*index], rest)

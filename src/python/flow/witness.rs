@@ -264,11 +264,10 @@ impl FlowGraph {
             (Some(Value::List(a)), Some(Value::List(b))) => {
                 a.iter().zip(b.iter()).position(|(a, b)| !a.equals(b))
             }
-            (Some(Value::Dict(a)), Some(Value::Dict(b))) => a
-                .iter()
-                .zip(b.iter())
-                .position(|(a, b)| a.0 == b.0 && !a.1.equals(&b.1))
-                .map(|it| 2 * it + 1),
+            (Some(Value::Dict(a)), Some(Value::Dict(b))) => {
+                let mut pairs = a.iter().zip(b.iter());
+                pairs.position(|(a, b)| a.0 == b.0 && !a.1.equals(&b.1)).map(|it| 2 * it + 1)
+            }
             _ => None,
         };
         [a, b].map(|it| it.join(index.as_slice()))

@@ -1,7 +1,7 @@
 //! The built-in functions on single values, and the dispatch of all others.
 
 use super::call::Arguments;
-use super::operation::{calculate, number};
+use super::operation::{calculate, number, overflow};
 use super::text::character;
 use super::{EvalResult, Interpreter};
 use crate::ast::{Collection, Expression, ExpressionKind, Operator};
@@ -224,9 +224,7 @@ impl Interpreter<'_> {
         let base = base.first().map_or(Ok(10), |it| self.integer(it, at))?;
         match parse_integer(text, base) {
             Some(Ok(number)) => Ok(number),
-            Some(Err(error)) if matches!(error.kind(), PosOverflow | NegOverflow) => {
-                fail_at_limit!(UnsupportedNumber, at, "This number is too large.", "这个数太大了。")
-            }
+            Some(Err(error)) if matches!(error.kind(), PosOverflow | NegOverflow) => overflow(at),
             _ => {
                 let text = value.to_short_string();
                 fail!(at, "\"{text}\" is not an integer.", "\"{text}\" 不是整数。")

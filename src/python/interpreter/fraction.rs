@@ -1,6 +1,6 @@
 //! Exact division, inside comparisons and rounding.
 
-use super::operation::calculate;
+use super::operation::{calculate, overflow};
 use super::{EvalResult, Interpreter};
 use crate::ast::{Expression, ExpressionKind, Operator};
 use crate::library::Builtin;
@@ -24,12 +24,7 @@ impl Interpreter<'_> {
             _ => (a * d * c.signum(), b * c.abs()),
         };
         if numerator.abs().max(denominator) > i64::MAX.into() {
-            return fail_at_limit!(
-                UnsupportedNumber,
-                it.at,
-                "This number is too large.",
-                "这个数太大了。"
-            );
+            return overflow(it.at);
         }
         Ok((numerator, denominator))
     }

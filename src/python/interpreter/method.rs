@@ -50,19 +50,12 @@ impl Interpreter<'_> {
             return Ok(first);
         }
 
-        let rebuilds = matches!(
+        let reorders = matches!(method, Sort | Heapify | HeapPush | HeapPop);
+        let combines = matches!(
             method,
-            Extend
-                | Sort
-                | Heapify
-                | HeapPush
-                | HeapPop
-                | Update
-                | DifferenceUpdate
-                | IntersectionUpdate
-                | SymmetricDifferenceUpdate
+            Extend | Update | DifferenceUpdate | IntersectionUpdate | SymmetricDifferenceUpdate
         );
-        if !rebuilds {
+        if !reorders && !combines {
             let arguments = &arguments.positional;
             return self.change(receiver, at, |it| mutate_in_place(it, method, arguments, at));
         }
@@ -139,11 +132,10 @@ impl Interpreter<'_> {
             _ if dict.is_counter() => {
                 self.items_of(other, at)?.iter().map(|it| (it.clone(), Value::Int(1))).collect()
             }
-            _ => self
-                .items_of(other, at)?
-                .iter()
-                .map(|it| entry(it, at))
-                .collect::<EvalResult<_>>()?,
+            _ => {
+                let pairs = self.items_of(other, at)?;
+                pairs.iter().map(|it| entry(it, at)).collect::<EvalResult<_>>()?
+            }
         };
 
         if dict.is_counter() {
@@ -316,10 +308,8 @@ fn mutate_in_place(
             }
         }
         (Value::Set(items) | Value::List(items), Method::Remove, [item]) => {
-            let index = items
-                .iter()
-                .position(|one| one.is_same_key(item))
-                .ok_or_else(|| missing_item_error(item, at))?;
+            let found = items.iter().position(|one| one.is_same_key(item));
+            let index = found.ok_or_else(|| missing_item_error(item, at))?;
             Arc::make_mut(items).modify_items(|all| all.remove(index));
         }
         (Value::List(_), Method::Pop, []) => return remove(value, &Value::Int(-1), at),

@@ -406,10 +406,13 @@ pub(super) fn calculate(
     match number {
         Some(number) => Ok(Value::Int(number)),
         None if right == 0 => fail!(at, "Division by zero.", "除数为零。"),
-        None => {
-            fail_at_limit!(UnsupportedNumber, at, "This number is too large.", "这个数太大了。")
-        }
+        None => overflow(at),
     }
+}
+
+/// Fails because a result does not fit in 64 bits.
+pub(super) fn overflow<T>(at: SourceLocation) -> EvalResult<T> {
+    fail_at_limit!(UnsupportedNumber, at, "This number is too large.", "这个数太大了。")
 }
 
 /// Returns the error for operand types that an operator does not support.

@@ -132,11 +132,8 @@ impl<'a> Recorder<'a> {
 
     /// Returns the values that an expression has had among the current operands.
     fn values_of(&self, it: &Expression) -> Vec<NodeId> {
-        self.stack[self.base..]
-            .iter()
-            .filter(|(_, of)| std::ptr::eq(*of, it))
-            .map(|(id, _)| *id)
-            .collect()
+        let operands = self.stack[self.base..].iter();
+        operands.filter(|(_, of)| std::ptr::eq(*of, it)).map(|(id, _)| *id).collect()
     }
 
     /// Returns a comprehension's elements or, if it has none, the conditions that excluded them.
@@ -160,10 +157,8 @@ impl<'a> Recorder<'a> {
     fn source(&self, it: &Expression, value: &Value) -> (Source, Vec<NodeId>) {
         use Builtin::{All, Any, Choice, Int, Max, Min, Next, Zip};
         let all = self.operands();
-        let generator = it
-            .parts
-            .first()
-            .filter(|it| matches!(it.kind, Kind::Generator) && self.values_of(it).is_empty());
+        let generator = it.parts.first().filter(|it| matches!(it.kind, Kind::Generator));
+        let generator = generator.filter(|it| self.values_of(it).is_empty());
         let is_collection = value.length().is_some() && !matches!(value, Value::Text(_));
         let source = match (&it.kind, &all[..]) {
             (Kind::And | Kind::Or, &[first, last]) if matches!(value, Value::Bool(is) if *is == matches!(it.kind, Kind::And)) =>
@@ -220,10 +215,8 @@ impl<'a> Recorder<'a> {
             (Kind::Call(_) | Kind::CallValue | Kind::Coroutine, _) => return self.returned(value),
             (Kind::Slice, &[all, from, ..]) => {
                 let length = self.value(all).length().unwrap_or(0);
-                return (
-                    Source::Slice(all, clamp_index(number(self.value(from)).unwrap_or(0), length)),
-                    vec![all],
-                );
+                let start = clamp_index(number(self.value(from)).unwrap_or(0), length);
+                return (Source::Slice(all, start), vec![all]);
             }
             (Kind::Method(method), _) if method.is_mutating() => Source::Among,
             (_, [_, ..]) if is_collection || value.as_record().is_some() => Source::Among,

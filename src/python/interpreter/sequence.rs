@@ -108,10 +108,8 @@ impl Interpreter<'_> {
     ) -> EvalResult<Vec<Value>> {
         let mut prefixes: Vec<Vec<usize>> = vec![Vec::new()];
         for (length, pool) in pools.iter().enumerate() {
-            self.spend_each(
-                prefixes.len().saturating_mul(pool.len()).saturating_mul(length + 1),
-                at,
-            )?;
+            let candidates = prefixes.len().saturating_mul(pool.len());
+            self.spend_each(candidates.saturating_mul(length + 1), at)?;
             let mut longer = Vec::new();
             for prefix in &prefixes {
                 let is_allowed = |index: &usize| match builtin {

@@ -276,11 +276,8 @@ impl Interpreter<'_> {
             Method::Split => {
                 let most = all.get(1).map_or(Ok(-1), |it| self.integer(it, at))?;
                 let count = usize::try_from(most).map_or(usize::MAX, |it| it.saturating_add(1));
-                self.collect(
-                    Collection::List,
-                    text.splitn(count, part).map(Value::text).collect(),
-                    at,
-                )?
+                let pieces = text.splitn(count, part).map(Value::text).collect();
+                self.collect(Collection::List, pieces, at)?
             }
             _ => {
                 self.spend_each(text.len().saturating_mul(part.len() / 16), at)?;

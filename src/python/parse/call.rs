@@ -191,9 +191,8 @@ impl<'a> Parser<'a> {
         let (Token::Symbol("."), Token::Word(member), true) =
             (self.token(), self.peek(1), is_type || MODULES.contains(&module))
         else {
-            return Ok(
-                (module == "inf" && self.aliases.contains_key(name)).then(|| self.infinity(1, at))
-            );
+            let is_infinity = module == "inf" && self.aliases.contains_key(name);
+            return Ok(is_infinity.then(|| self.infinity(1, at)));
         };
         if module == "asyncio" {
             check_member(member, at)?;

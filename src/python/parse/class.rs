@@ -121,14 +121,8 @@ impl<'a> Parser<'a> {
         if self.scope.local_count() == MAX_FIELDS {
             self.scope.locals.truncate(positional);
         }
-        let head = Function {
-            name: name.to_owned(),
-            at,
-            parameters,
-            defaults,
-            positional,
-            ..Function::default()
-        };
+        let name = name.to_owned();
+        let head = Function { name, at, parameters, defaults, positional, ..Function::default() };
         class.constructor = self.output.closures.len();
         self.output.closures.push(self.finish_function(head, Vec::new()));
         self.output.classes.push(Arc::new(class));
@@ -267,9 +261,8 @@ impl<'a> Parser<'a> {
         for part in if is_sequence(names) { &names.parts[..] } else { std::slice::from_ref(names) }
         {
             let Some(Value::Text(text)) = constant(part) else { return Err(usage()) };
-            all.extend(
-                text.replace(',', " ").split_whitespace().map(|name| (name.to_owned(), None)),
-            );
+            let names = text.replace(',', " ");
+            all.extend(names.split_whitespace().map(|name| (name.to_owned(), None)));
         }
         for (field, default) in all.iter_mut().rev().zip(defaults.iter().rev()) {
             field.1 = Some(default.clone());
