@@ -161,16 +161,16 @@ impl Run {
     }
 
     /// Returns the simulator of the current branch.
-    pub(crate) fn machine(&self) -> &TimeMachine<AnyProtocol> {
+    pub fn machine(&self) -> &TimeMachine<AnyProtocol> {
         self.tree.current_run()
     }
 
     /// Returns the engine at the current step.
-    pub(crate) fn engine(&self) -> &Engine<AnyProcess> {
+    pub fn engine(&self) -> &Engine<AnyProcess> {
         self.machine().engine()
     }
 
-    pub(crate) fn log(&self) -> LogReader<'_, AnyProtocol> {
+    pub fn log(&self) -> LogReader<'_, AnyProtocol> {
         self.machine().log()
     }
 
@@ -178,7 +178,7 @@ impl Run {
         self.tree.current_branch().id
     }
 
-    pub(crate) fn goal(&self) -> Goal {
+    pub fn goal(&self) -> Goal {
         self.protocol().goal(self.scenario(), self.engine())
     }
 
