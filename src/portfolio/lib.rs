@@ -228,18 +228,10 @@ impl SearchPortfolio {
     /// True if another scheduled exhaustive search is the same except for faults that have no
     /// effect.
     fn is_repeated(&self, faults: FaultBudget, most: u32) -> bool {
-        let matters = |count: u8, kind: fn(&FaultBudget) -> u8| {
-            // A proof also lifts the limits that no run has met, although more faults may meet them.
-            let is_unlimited = self.verified.iter().any(|known| kind(known) == UNLIMITED);
-            if is_unlimited && !self.has_proof() { 0 } else { count }
-        };
-        let same = FaultBudget {
-            crashes: matters(faults.crashes, |it| it.crashes),
-            timeouts: matters(faults.timeouts, |it| it.timeouts),
-            duplicates: matters(faults.duplicates, |it| it.duplicates),
-            lies: matters(faults.lies, |it| it.lies),
-        };
-        let same = self.usable(same);
+        let largest = self.verified.iter().fold(FaultBudget::default(), |all, it| all.union(*it));
+        // A proof also lifts the limits that no run has met, although more faults may meet them.
+        let matters = |count, most| if most == UNLIMITED && !self.has_proof() { 0 } else { count };
+        let same = self.usable(faults.combine(largest, matters));
         same != faults && self.exhaustive.contains(&(same, most))
     }
 
@@ -332,12 +324,8 @@ impl SearchPortfolio {
             self.scope.tolerated = self.first_budget();
         }
 
-        self.observed = self
-            .observed
-            .take()
-            .into_iter()
-            .chain(result.observed.take())
-            .reduce(Observations::merge);
+        let observations = self.observed.take().into_iter().chain(result.observed.take());
+        self.observed = observations.reduce(Observations::merge);
         match nth {
             DELAY_ROUND => self.delays.record(&mut result),
             MORE_DELAYS_ROUND => self.record_more_delays(&mut result),

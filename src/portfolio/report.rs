@@ -209,10 +209,8 @@ impl SearchPortfolio {
         let rows = self.merged_rows(language);
         let proved = PropertyRow::titles(&rows, PropertyResult::Holds, language);
         let properties = if proved.is_empty() { &self.properties } else { &proved };
-        let all = self
-            .listed_budgets()
-            .into_iter()
-            .map(|it| it.describe_limits_in(&self.scope, language));
+        let budgets = self.listed_budgets();
+        let all = budgets.iter().map(|it| it.describe_limits_in(&self.scope, language));
         let all = one_of(language, all.filter(|description| !description.is_empty()));
         let all = match (all.is_empty(), language) {
             (true, _) => all,
@@ -234,12 +232,8 @@ impl SearchPortfolio {
                 "{unasked}{all}{links}，任何运行都不会违反{properties}。"
             ),
             SearchTarget::DecisionOtherThan(value) => {
-                let value = self
-                    .scope
-                    .values
-                    .get(value as usize)
-                    .cloned()
-                    .unwrap_or_else(|| value.to_string());
+                let name = self.scope.values.get(value as usize).cloned();
+                let value = name.unwrap_or_else(|| value.to_string());
                 say!(
                     language,
                     "No run{all} decides a value other than {value}, {links}{unasked}.",

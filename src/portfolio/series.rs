@@ -40,11 +40,8 @@ pub struct SearchSeries {
 impl SearchSeries {
     /// Creates a series that runs a copy of `portfolio` in each system.
     pub fn new(plan: SearchPlan, portfolio: &SearchPortfolio) -> Self {
-        let searches = plan
-            .systems
-            .iter()
-            .map(|system| portfolio.clone().with_early_proof(system.proof))
-            .collect();
+        let search_of = |system: &SearchSystem| portfolio.clone().with_early_proof(system.proof);
+        let searches = plan.systems.iter().map(search_of).collect();
         Self { plan, searches, running: Vec::new(), abandoned: Vec::new() }
     }
 

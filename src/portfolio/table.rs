@@ -17,13 +17,8 @@ impl SearchPortfolio {
     pub(super) fn listed_budgets(&self) -> Vec<FaultBudget> {
         let mut all = self.verified.clone();
         all.compact_sort_by_key(|it| {
-            std::cmp::Reverse((
-                self.scope.is_tested_by(*it),
-                it.sum(),
-                it.timeouts,
-                it.crashes,
-                it.duplicates,
-            ))
+            let is_tested = self.scope.is_tested_by(*it);
+            std::cmp::Reverse((is_tested, it.sum(), it.timeouts, it.crashes, it.duplicates))
         });
         all.truncate(MAX_LISTED);
         all
@@ -87,24 +82,15 @@ impl SearchPortfolio {
     /// Returns the least certain result of the exhaustive searches that checked a property.
     fn merged_row(&self, initial: &PropertyRow, language: Language) -> PropertyRow {
         let is_same = |row: &&PropertyRow| row.name == initial.name;
-        let weakest = self
-            .outcomes
-            .iter()
-            .map(|(_, row)| row)
-            .filter(is_same)
-            .min_by_key(|row| (row.result == PropertyResult::NotChecked, row.result));
-        match self.reached.iter().find(is_same).or(weakest).unwrap_or(initial) {
-            // A larger budget may still reach what the smaller ones have not.
-            row if row.result == PropertyResult::Refuted
-                && row != initial
-                && !self.is_exhausted() =>
-            {
-                PropertyRow {
-                    note: say!(language, "No run has reached it so far.", "目前还没有运行达到它。"),
-                    ..initial.clone()
-                }
-            }
-            row => row.clone(),
+        let rows = self.outcomes.iter().map(|(_, row)| row).filter(is_same);
+        let weakest = rows.min_by_key(|row| (row.result == PropertyResult::NotChecked, row.result));
+        let row = self.reached.iter().find(is_same).or(weakest).unwrap_or(initial);
+
+        // A larger budget may still reach what the smaller ones have not.
+        if row.result == PropertyResult::Refuted && row != initial && !self.is_exhausted() {
+            let note = say!(language, "No run has reached it so far.", "目前还没有运行达到它。");
+            return PropertyRow { note, ..initial.clone() };
         }
+        row.clone()
     }
 }

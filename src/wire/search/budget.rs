@@ -43,10 +43,7 @@ impl FaultBudget {
 
     /// True if `other` allows at least as many faults of every kind.
     pub fn is_within(self, other: Self) -> bool {
-        self.crashes <= other.crashes
-            && self.timeouts <= other.timeouts
-            && self.duplicates <= other.duplicates
-            && self.lies <= other.lies
+        self.union(other) == other
     }
 
     /// Restricts the budget to the largest one that a declared system model allows. In place of the
@@ -55,12 +52,7 @@ impl FaultBudget {
         let is_default = self == DEFAULT_FAULT_BUDGET;
         let limit =
             |count: u8, max| if is_default && max < UNLIMITED { max } else { count.min(max) };
-        Self {
-            crashes: limit(self.crashes, max.crashes),
-            timeouts: limit(self.timeouts, max.timeouts),
-            duplicates: limit(self.duplicates, max.duplicates),
-            lies: limit(self.lies, max.lies),
-        }
+        self.combine(max, limit)
     }
 
     /// Describes the budget: `with at most 2 timeouts`. Unlimited kinds are omitted.
@@ -128,11 +120,6 @@ impl FaultBudget {
     }
 
     /// Describes the budget as a label: `1 crash, 2 timeouts`. Unlimited kinds are omitted.
-    pub fn label(self, language: Language) -> String {
-        self.label_in(&SearchScope::default(), language)
-    }
-
-    /// Like [`Self::label`], for a search with the given scope.
     pub fn label_in(self, scope: &SearchScope, language: Language) -> String {
         match self.counts_in(scope, language).join(phrase!(", ", "，").say(language)) {
             label if label.is_empty() => say!(language, "Message order only", "只改变消息顺序"),
@@ -182,11 +169,16 @@ impl FaultBudget {
 
     /// Returns the smallest budget that includes both.
     pub fn union(self, other: Self) -> Self {
+        self.combine(other, u8::max)
+    }
+
+    /// Returns the budget whose count of each kind is `pick` of the two budgets' counts.
+    pub fn combine(self, other: Self, pick: impl Fn(u8, u8) -> u8) -> Self {
         Self {
-            crashes: self.crashes.max(other.crashes),
-            timeouts: self.timeouts.max(other.timeouts),
-            duplicates: self.duplicates.max(other.duplicates),
-            lies: self.lies.max(other.lies),
+            crashes: pick(self.crashes, other.crashes),
+            timeouts: pick(self.timeouts, other.timeouts),
+            duplicates: pick(self.duplicates, other.duplicates),
+            lies: pick(self.lies, other.lies),
         }
     }
 }

@@ -151,6 +151,10 @@ impl ResultTable {
         searches: &[(Coverage, FaultBudget)],
         language: Language,
     ) -> Self {
+        if searches.is_empty() {
+            return Self { properties, ..Self::default() };
+        }
+
         let row = |name: &str, title: String, bound: &dyn Fn(FaultBudget) -> Option<u8>| FaultRow {
             name: name.to_owned(),
             title,
@@ -173,6 +177,11 @@ impl ResultTable {
             }
             _ => say!(language, "lost messages", "消息丢失"),
         };
+        let duplicates = say!(language, "duplicated messages", "消息重复");
+        let lies = FaultRow {
+            is_impossible: searches.iter().all(|(_, budget)| budget.lies == u8::MAX),
+            ..row("lies", lies, &|it| Some(if it.lies == u8::MAX { 0 } else { it.lies }))
+        };
         let faults = vec![
             row("losses", losses, &|budget| match scope.loss {
                 LossBound::None => Some(0),
@@ -181,23 +190,11 @@ impl ResultTable {
             }),
             row("crashes", scope.crash_title.clone(), &counted(|it| it.crashes)),
             row("timeouts", say!(language, "timeouts", "超时"), &counted(|it| it.timeouts)),
-            row(
-                "duplicates",
-                say!(language, "duplicated messages", "消息重复"),
-                &counted(|it| it.duplicates),
-            ),
-            FaultRow {
-                is_impossible: searches.iter().all(|(_, budget)| budget.lies == u8::MAX),
-                ..row("lies", lies, &|budget| {
-                    Some(if budget.lies == u8::MAX { 0 } else { budget.lies })
-                })
-            },
+            row("duplicates", duplicates, &counted(|it| it.duplicates)),
+            lies,
         ];
-        let (faults, omissions) = if searches.is_empty() {
-            Default::default()
-        } else {
-            (faults, scope.omissions.clone())
-        };
+
+        let omissions = scope.omissions.clone();
         let (searches, budgets) = searches.iter().copied().unzip();
         Self { properties, searches, budgets, faults, omissions, ..Self::default() }
     }

@@ -137,10 +137,8 @@ impl Counterexample {
             .then(|| vec![self.property.clone()]);
         let figure =
             Figure { title: Some(title), about: Some(about), properties, ..Figure::default() };
-        let own = fragment
-            .fields()
-            .filter(|(key, _)| *key != "fig-about")
-            .map(|(key, value)| format!("{key}={value}"));
+        let kept = fragment.fields().filter(|(key, _)| *key != "fig-about");
+        let own = kept.map(|(key, value)| format!("{key}={value}"));
         write(fragment.form, fragment.name(), &own.chain(figure.fields()).collect::<Vec<_>>())
     }
 

@@ -366,10 +366,8 @@ impl Reach<'_> {
         let counts = budget.counts_in(scope, language);
         let included = list(language, [processes].into_iter().chain(losses).chain(counts));
         let lacks_lies = scope.tolerated.lies > 0 && matches!(budget.lies, 0 | UNLIMITED);
-        match one_of(
-            language,
-            name_faults([budget.crashes == 0, budget.timeouts == 0, lacks_lies], language),
-        ) {
+        let is_lacking = [budget.crashes == 0, budget.timeouts == 0, lacks_lies];
+        match one_of(language, name_faults(is_lacking, language)) {
             lacking if lacking.is_empty() => say!(
                 language,
                 "every order of events with {included}",
@@ -408,10 +406,8 @@ fn name_faults(selected: [bool; 3], language: Language) -> impl Iterator<Item = 
         phrase!("timeouts", "超时"),
         phrase!("Byzantine faults", "拜占庭故障"),
     ];
-    kinds
-        .into_iter()
-        .zip(selected)
-        .filter_map(move |(kind, is_selected)| is_selected.then_some(kind.say(language)))
+    let all = kinds.into_iter().zip(selected);
+    all.filter_map(move |(kind, is_selected)| is_selected.then_some(kind.say(language)))
 }
 
 /// Returns a warning that names the handlers of a user's program that a search never ran, if there
