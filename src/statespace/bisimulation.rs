@@ -47,13 +47,10 @@ impl TransitionTables {
             let mut messages = classes.messages.clone();
             for reaction in &closure.reactions {
                 let Reaction { state, message, .. } = reaction;
-                let outcomes = closure
-                    .outcomes(reaction)
-                    .iter()
-                    .filter(|it| !self.is_stuttering(closure, &classes, *state, **it));
-                let result = outcomes
-                    .map(|it| self.signature(closure, &classes, *it))
-                    .fold(0, u64::wrapping_add);
+                let matters = |it: &&Id| !self.is_stuttering(closure, &classes, *state, **it);
+                let outcomes = closure.outcomes(reaction).iter().filter(matters);
+                let signatures = outcomes.map(|it| self.signature(closure, &classes, *it));
+                let result = signatures.fold(0, u64::wrapping_add);
                 if result == 0 {
                     continue;
                 }
@@ -68,16 +65,13 @@ impl TransitionTables {
             }
             let again = |class: &mut u64| *class = splitmix64(*class);
             states.iter_mut().chain(&mut messages).for_each(again);
-            let all: BTreeSet<(bool, u64)> = states
-                .iter()
-                .map(|class| (false, *class))
-                .chain(messages.iter().map(|class| (true, *class)))
-                .collect();
-            (classes.states, classes.messages) = (states, messages);
-            if all.len() == count {
+            let distinct = |classes: &[u64]| classes.iter().collect::<BTreeSet<_>>().len();
+            let new_count = distinct(&states) + distinct(&messages);
+            classes = Partition { states, messages };
+            if new_count == count {
                 return classes;
             }
-            count = all.len();
+            count = new_count;
         }
     }
 
@@ -100,11 +94,8 @@ impl TransitionTables {
     /// partition refinement.
     fn signature(&self, closure: &ReachableSet, classes: &Partition, outcome: Id) -> u64 {
         let known = self.outcome(outcome);
-        let sent = self
-            .sent(outcome)
-            .iter()
-            .map(|message| splitmix64(classes.messages[*message as usize]));
-        let sent = sent.fold(0, u64::wrapping_add);
+        let class = |message: &Id| splitmix64(classes.messages[*message as usize]);
+        let sent = self.sent(outcome).iter().map(class).fold(0, u64::wrapping_add);
         let parts = [classes.states[known.after as usize], sent, known.cost.into()];
         let seen = closure.observations[known.transition as usize];
         parts.into_iter().fold(splitmix64(seen), |sum, part| splitmix64(sum ^ part))

@@ -89,12 +89,8 @@ impl<M: Send> Search<M> {
     #[cfg(feature = "parallel")]
     pub fn parallelize(&mut self, cluster: &std::sync::Arc<Cluster>, max_bytes: u64) {
         if self.parallel.is_none() && self.parents.len() == 1 && !self.frontier.is_depth_first() {
-            let search = ParallelSearch::new(
-                cluster.clone(),
-                &self.start,
-                self.fingerprint_and_head,
-                max_bytes,
-            );
+            let (cluster, start) = (cluster.clone(), &self.start);
+            let search = ParallelSearch::new(cluster, start, self.fingerprint_and_head, max_bytes);
             self.parallel = Some(Box::new(search));
         }
     }

@@ -112,10 +112,9 @@ impl TransitionTables {
         }
         search.pair_messages(messages, messages)?;
         while std::mem::take(&mut search.changed) {
-            closure
-                .reactions
-                .iter()
-                .try_for_each(|reaction| search.pair_reaction(closure, reaction))?;
+            for reaction in &closure.reactions {
+                search.pair_reaction(closure, reaction)?;
+            }
         }
         search.pair_monitor_states(closure, *monitor_state)?;
         Some(search.mapping)
@@ -253,12 +252,8 @@ impl StateVector<'_> {
         let renamed = tables.permutations.iter().map(|names| {
             let states = self.states.iter().map(|id| names.states[*id as usize]);
             let messages = self.messages.iter().map(|id| names.messages[*id as usize]);
-            tables.fingerprint(
-                states,
-                self.budget_left,
-                names.monitor_states[self.monitor_state as usize],
-                messages,
-            )
+            let monitor_state = names.monitor_states[self.monitor_state as usize];
+            tables.fingerprint(states, self.budget_left, monitor_state, messages)
         });
         renamed.chain([self.fingerprint(tables)]).min().unwrap_or_default()
     }

@@ -121,12 +121,8 @@ pub(crate) struct CachedOutcome {
 impl TransitionTables {
     /// Adds a local state of a process. `hash` is its contribution to fingerprints.
     pub fn add_state(&mut self, hash: u64, process: u32, is_byzantine: bool) -> Id {
-        self.states.push(StateEntry {
-            hash,
-            process,
-            is_byzantine,
-            reactions: SparseRow::default(),
-        });
+        let reactions = SparseRow::default();
+        self.states.push(StateEntry { hash, process, is_byzantine, reactions });
         self.states.len() as Id - 1
     }
 
@@ -248,22 +244,17 @@ impl TransitionTables {
         let first = self.outcomes.len() as u32;
         for StepOutcome { after, mut sent, cost, transition } in outcomes {
             sent.sort_unstable();
-            let hash = self.step_delta(state, after, &sent);
             let start = self.sent.len() as u32;
-            self.sent.extend(sent);
-            let sent = start..self.sent.len() as u32;
-            let process = self.states[state as usize].process;
-            let cost = cost.pack();
-            let known = CachedOutcome {
-                process,
+            self.sent.extend(&sent);
+            self.outcomes.push(CachedOutcome {
+                process: self.states[state as usize].process,
                 after,
                 transition,
-                cost,
-                sent,
-                fingerprint_delta: hash,
+                cost: cost.pack(),
+                sent: start..self.sent.len() as u32,
+                fingerprint_delta: self.step_delta(state, after, &sent),
                 kills_messages: true,
-            };
-            self.outcomes.push(known);
+            });
         }
         self.cache_reaction(state, column(message), first)
     }

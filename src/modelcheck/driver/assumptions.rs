@@ -4,7 +4,7 @@ use super::Driver;
 use super::query::fault_budget;
 use crate::explore::{max_faults, system_model};
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{Goal, Protocol, ProtocolText};
+use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{CrashModel, Recovery, SystemModel, Timing};
 use bivalent_portfolio::tuning::{
     EARLY_PROOF_PROCESSES, MAX_INVENTED_MESSAGES, RANDOM_ROUNDS_FACTOR,
@@ -90,23 +90,16 @@ impl Driver<'_> {
             guarantees.iter().any(|one| one.max_faulty > 0 || one.tolerates_loss);
         // Without a message in flight, nothing happens before a timeout.
         let is_idle = self.start().engine().configuration().buffer.is_empty();
-        let needs_timeout = survives_crashes && is_idle || self.goal().decides_on_timeout;
+        let goal = self.run.goal();
+        let needs_timeout = survives_crashes && is_idle || goal.decides_on_timeout;
         FaultBudget {
             crashes: u8::from(survives_crashes && !is_byzantine),
-            timeouts: self.leader_change_timeouts().max(u8::from(needs_timeout)),
+            // Most of a protocol's rules protect a change of leader, so a search without one tests
+            // few of them.
+            timeouts: goal.leader_change_timeouts.max(u8::from(needs_timeout)),
             duplicates: 0,
             lies: u8::from(is_byzantine),
         }
-    }
-
-    /// Returns the timeouts that a change of leader needs. Most of a protocol's rules protect that
-    /// change, so a search without one tests few of them.
-    pub(super) fn leader_change_timeouts(&self) -> u8 {
-        self.goal().leader_change_timeouts
-    }
-
-    pub(super) fn goal(&self) -> Goal {
-        self.run.protocol().goal(self.run.scenario(), self.start().engine())
     }
 
     /// Returns the faults with which to verify the protocol early, if it is small and likely correct.

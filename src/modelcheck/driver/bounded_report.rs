@@ -3,17 +3,17 @@
 use super::Driver;
 use super::exhaustive::{ExhaustiveSearch, Outcome};
 use super::passes::Snapshot;
-use super::progress::ProgressOptions;
+use super::progress::ProgressCheck;
 use super::properties::Evidence;
 use super::query::Query;
 use super::report::describe_counterexample;
 use crate::explore::{CounterexampleTrace, Limits, ModelChecker, Reductions};
 use bivalent_engine::check::{Value, VerdictClaim};
-use bivalent_engine::run::{LoggedEffect, ProtocolText};
+use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{FailureModel, Recovery};
 use bivalent_portfolio::tuning::{MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_STANDALONE_BYTES};
 use bivalent_portfolio::{describe_omitted_runs, describe_unchecked_properties};
-use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_protocols::AnyProtocol;
 use bivalent_wire::PropertyResult::{self, Refuted};
 use bivalent_wire::words::{Language, group_digits};
 use bivalent_wire::{
@@ -22,24 +22,25 @@ use bivalent_wire::{
 };
 
 impl Driver<'_> {
-    /// Describes the result of an exhaustive search; `None` while it is still running.
+    /// Describes the result of an exhaustive search that has ended or was interrupted.
     pub(super) fn describe_progress(
         &self,
         search: &ExhaustiveSearch,
         progress: &Snapshot,
         table: Option<&ResultTable>,
         language: Language,
-    ) -> Option<String> {
+    ) -> String {
         let target = search.query.target;
         let text = match &progress.outcome {
-            Outcome::Running => return None,
             Outcome::Found(counterexample) => {
                 let min_steps = progress.min_steps.filter(|_| search.checker.depth_counts_steps());
                 describe_counterexample(self.run, target, counterexample, min_steps, language)
                     + &self.describe_context(counterexample, language)
             }
             Outcome::Exhausted => self.describe_exhausted(search, table, language),
-            Outcome::OutOfMemory => self.describe_out_of_memory(search, progress, language),
+            Outcome::Running | Outcome::OutOfMemory => {
+                self.describe_early_stop(search, progress, language)
+            }
             Outcome::NeedsStillClocks => say!(
                 language,
                 "The search stopped at a run that needs a clock to stand still while a timer runs out. That is no counterexample, and no proof.",
@@ -47,22 +48,21 @@ impl Driver<'_> {
             ),
         };
         let violations = self.describe_existing_violations(language);
-        Some(match violations.filter(|_| target == SearchTarget::Violation) {
+        match violations.filter(|_| target == SearchTarget::Violation) {
             Some(start) => start + language.gap() + &text,
             None => text,
-        })
+        }
     }
 
     /// Describes the first decision on a value other than `value` before the search, if there is one.
     pub fn describe_other_decision(&self, value: u32, language: Language) -> Option<String> {
-        let log = self.run.tree().current_run().log();
-        let other_decision = |effect: &LoggedEffect<AnyProcess>| {
-            let LoggedEffect::Output(p, output) = effect else { return None };
+        let log = self.run.log();
+        let other_decision = |(p, output)| {
             let (decided, _) = self.run.protocol().values(output);
-            Some((*p, decided.filter(|it| it.0 != value)?))
+            Some((p, decided.filter(|it| it.0 != value)?))
         };
         let (step, (p, other)) = (0..=self.run.current_step())
-            .find_map(|step| Some((step, log.effects(step).iter().find_map(other_decision)?)))?;
+            .find_map(|step| Some((step, log.outputs(step).find_map(other_decision)?)))?;
 
         let (p, other) =
             (self.run.with_names(p.to_string()), self.run.value_name(other.0, language));
@@ -90,11 +90,8 @@ impl Driver<'_> {
     ) -> String {
         // The states before a restart are among these, so they are not added.
         let configurations = group_digits(search.checker.visited_count() as u64);
-        let loss = if self.is_lossless() {
-            ""
-        } else {
-            phrase!(", or get lost", "或丢失").say(language)
-        };
+        let or_lost = phrase!(", or get lost", "或丢失");
+        let loss = if self.is_lossless() { "" } else { or_lost.say(language) };
         let result = match search.query.target {
             SearchTarget::Violation => {
                 let proved = table
@@ -141,7 +138,8 @@ impl Driver<'_> {
         text + &self.describe_omissions(&search.checker, language)
     }
 
-    fn describe_out_of_memory(
+    /// Says what a search has covered before its memory was full or it was interrupted.
+    fn describe_early_stop(
         &self,
         search: &ExhaustiveSearch,
         progress: &Snapshot,
@@ -245,38 +243,37 @@ impl Driver<'_> {
         }
     }
 
-    /// Returns the table of a search with explicit bounds; `None` while it has no result.
+    /// Returns the table of a search with explicit bounds, if it looks for a violation.
     pub(super) fn result_table(
         &self,
         search: &ExhaustiveSearch,
         outcome: &Outcome,
         language: Language,
     ) -> Option<Box<ResultTable>> {
-        let (evidence, column) = match outcome {
-            _ if search.query.target != SearchTarget::Violation => return None,
-            Outcome::Running => return None,
-            Outcome::Exhausted => (
-                Evidence::Exhausted(search, MAX_EXHAUSTIVE_BUTTON_PRESSES),
-                (Coverage::Exhaustive, search.covered_faults()),
-            ),
-            _ => (
-                Evidence::None,
-                (Coverage::Partial, self.possible_faults(&search.checker, search.query)),
-            ),
+        if search.query.target != SearchTarget::Violation {
+            return None;
+        }
+
+        let partial = || (Coverage::Partial, self.possible_faults(&search.checker, search.query));
+        let mut table = match outcome {
+            Outcome::Exhausted => {
+                let evidence = Evidence::Exhausted(search, MAX_EXHAUSTIVE_BUTTON_PRESSES);
+                let column = (Coverage::Exhaustive, search.covered_faults());
+                self.table_of(evidence, column, None, language)
+            }
+            Outcome::Found(found) => {
+                self.table_of(Evidence::None, partial(), Some(found), language)
+            }
+            _ => self.table_of(Evidence::None, partial(), None, language),
         };
-        let found = match outcome {
-            Outcome::Found(counterexample) => Some(counterexample),
-            _ => None,
-        };
-        let mut table = self.table_of(evidence, column, found, language);
         table.unreached = self.unreached_handlers(&search.checker.reached_handlers());
         let requests = match self.buttons() {
             [] => phrase!("further requests", "新的请求"),
             _ => phrase!("a second button press at a process", "在同一进程上第二次按下按钮"),
         };
-        table
-            .omissions
-            .extend((!self.inputs().is_empty()).then(|| requests.say(language).to_owned()));
+        if !self.inputs().is_empty() {
+            table.omissions.push(requests.say(language).to_owned());
+        }
         Some(Box::new(table))
     }
 
@@ -290,21 +287,16 @@ impl Driver<'_> {
     ) {
         let Some(table) = &mut status.table else { return };
         let bytes = max_bytes.min(MAX_STANDALONE_BYTES as u64);
-        let options = ProgressOptions {
-            limits: Limits { states: usize::MAX, bytes, operations: u64::MAX },
-            max_presses: MAX_EXHAUSTIVE_BUTTON_PRESSES,
-            needs_whole_runs: false,
-        };
+        let limits = Limits { states: usize::MAX, bytes, operations: u64::MAX };
+        let max_presses = MAX_EXHAUSTIVE_BUTTON_PRESSES;
+        let check = ProgressCheck { query, limits, max_presses, needs_whole_runs: false, language };
         let outcomes = std::mem::take(&mut table.properties);
         let mut result = RoundResult { outcomes, ..RoundResult::default() };
-        self.check_progress(query, options, &mut result, language);
-        self.clone().with_limits(options.limits).add_failure_with_stopped_clock(
-            &mut result,
-            |stopped| {
-                let query = stopped.query(query.target, query.faults);
-                stopped.proof_round(&mut None, query, u64::MAX, language)
-            },
-        );
+        self.check_progress(check, &mut result);
+        self.clone().with_limits(limits).add_failure_with_stopped_clock(&mut result, |stopped| {
+            let query = stopped.query(query.target, query.faults);
+            stopped.proof_round(&mut None, query, u64::MAX, language)
+        });
 
         table.properties = result.outcomes;
         if self.has_read_clock() {
@@ -319,46 +311,26 @@ impl Driver<'_> {
         status.is_stuck = status.trace.is_some();
         (status.finding, status.stuck_cause) = (result.finding.map(Box::new), result.stuck_cause);
     }
-
-    /// Checks the liveness of a built-in protocol after a search with explicit bounds.
-    pub(super) fn liveness_status(
-        &self,
-        query: Query,
-        max_states: usize,
-        language: Language,
-    ) -> ExplorationStatus {
-        let vacuity = self.describe_vacuity(query, max_states, language);
-        let is_simulated =
-            query.target == SearchTarget::Violation && self.has_liveness_assumptions();
-        let round = is_simulated.then(|| self.simulated_round(0, query.faults, false, language));
-        let (finding, simulated) = round.map_or_default(|it| (it.finding, it.simulated));
-        let result = finding.as_ref().map(|it| it.full_description(language));
-        let result = result.or(simulated.as_ref().map(|it| it.describe(language)));
-        let result = result.map_or_default(|it| language.gap().to_owned() + &it);
-        let finding = finding.or_else(|| simulated.as_ref()?.stall.clone());
-        ExplorationStatus {
-            description: Some(vacuity + &result),
-            trace: finding.as_ref().map(|it| it.trace.clone()),
-            finding: finding.map(Box::new),
-            simulated: simulated.map(Box::new),
-            ..ExplorationStatus::default()
-        }
-    }
 }
 
-/// Adds the result of [`Driver::liveness_status`] to that of the search for a safety violation.
+/// Adds the result of a built-in protocol's liveness check to that of the search for a safety violation.
 pub(super) fn append_liveness(
     status: &mut ExplorationStatus,
-    liveness: ExplorationStatus,
+    RoundResult { besides, finding, simulated, .. }: RoundResult,
     language: Language,
 ) {
+    let result = finding.as_ref().map(|it| it.full_description(language));
+    let result = result.or(simulated.as_ref().map(|it| it.describe(language)));
+    let result = result.map_or_default(|it| language.gap().to_owned() + &it);
+    *status.description.get_or_insert_default() += &(besides + &result);
+
+    let finding = finding.or_else(|| simulated.as_ref()?.stall.clone());
     if let Some(table) = &mut status.table {
-        table.record(liveness.simulated.as_deref(), liveness.finding.as_deref(), language);
+        table.record(simulated.as_ref(), finding.as_ref(), language);
     }
-    *status.description.get_or_insert_default() += &liveness.description.unwrap_or_default();
-    status.is_stuck = liveness.trace.is_some();
-    (status.trace, status.finding, status.simulated) =
-        (liveness.trace, liveness.finding, liveness.simulated);
+    status.trace = finding.as_ref().map(|it| it.trace.clone());
+    status.is_stuck = status.trace.is_some();
+    (status.finding, status.simulated) = (finding.map(Box::new), simulated.map(Box::new));
 }
 
 /// Describes the state-space reductions in use.

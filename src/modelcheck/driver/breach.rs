@@ -66,11 +66,10 @@ impl Driver<'_> {
 
         let (crashes, is_reliable) = (model.crashes, model.loss == Some(false));
         let is_limited = |max: u8| max < u8::MAX;
+        let has_too_many_crashes =
+            crashes.is_some_and(|it| is_limited(it.max) && crashed.len() > it.max.into());
         let breaches = [
-            (
-                crashes.is_some_and(|it| is_limited(it.max) && crashed.len() > it.max.into()),
-                CRASHES,
-            ),
+            (has_too_many_crashes, CRASHES),
             (crashed.iter().any(|p| !all.state_of(*p).process.may_crash()), CORRECT),
             (crashes.is_some_and(|it| !it.recovers) && has_restart, RESTART),
             (crashes.is_some() && keeps_disks && !engine.storage_losses().is_empty(), DISK),
@@ -85,7 +84,7 @@ impl Driver<'_> {
     }
 
     pub(super) fn has_effect(&self, is_wanted: &dyn Fn(&LoggedEffect<AnyProcess>) -> bool) -> bool {
-        let log = self.run.tree().current_run().log();
+        let log = self.run.log();
         (0..=self.run.current_step()).flat_map(|step| log.effects(step)).any(is_wanted)
     }
 
@@ -98,7 +97,7 @@ impl Driver<'_> {
 
     /// True if even a reliable link need not deliver a message, because one of its ends has failed.
     fn is_optional(&self, id: MessageId, to: ProcessId) -> bool {
-        let sent = self.run.tree().current_run().log().send_step(id);
+        let sent = self.run.log().send_step(id);
         let receiver = self.start().engine().configuration().get(to);
         receiver.is_none_or(|it| it.status.is_down())
             || sent
@@ -113,9 +112,9 @@ impl Driver<'_> {
 
     /// True if a message has arrived before an older one on its link.
     fn has_reordering(&self) -> bool {
-        let log = self.run.tree().current_run().log();
+        let log = self.run.log();
         let arrivals = (1..=self.run.current_step()).filter_map(|step| {
-            let Event::Deliver { id, to, .. } = log.step_record(step)?.event else { return None };
+            let Event::Deliver { id, to, .. } = *log.event(step)? else { return None };
             Some((id, to))
         });
 
@@ -137,7 +136,7 @@ impl Driver<'_> {
             return false;
         };
 
-        let log = self.run.tree().current_run().log();
+        let log = self.run.log();
         (1..=scenario.at).any(|step| {
             let Some(record) = log.step_record(step) else { return false };
             let Event::Fire { id, .. } = record.event else { return false };

@@ -85,7 +85,7 @@ pub struct Driver<'a> {
 
 impl<'a> Driver<'a> {
     pub fn new(run: &'a OpenRun, assumed: SearchAssumptions) -> Self {
-        let state = run.tree().current_run().state();
+        let state = run.machine().state();
         let selected = assumed.property.and_then(|index| state.monitors().get(index as usize));
         let narrowed = selected.map(|selected| {
             // An error in a program ends its run, so it counts against every property.
@@ -108,7 +108,7 @@ impl<'a> Driver<'a> {
 
     /// The state from which searches start.
     fn start(&self) -> &RunState<AnyProtocol> {
-        self.narrowed.as_ref().unwrap_or(self.run.tree().current_run().state())
+        self.narrowed.as_ref().unwrap_or(self.run.machine().state())
     }
 
     /// Runs one bounded search, exhaustive or random, out of a sequence of searches with growing

@@ -16,7 +16,7 @@ use bivalent_portfolio::tuning::MAX_LIVENESS_STATES;
 use bivalent_protocols::AnyProtocol;
 use bivalent_statespace::Cluster;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ExplorationStatus, FaultBudget, SearchTarget, say};
+use bivalent_wire::{ExplorationStatus, FaultBudget, RoundResult, SearchTarget, say};
 use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver};
 
@@ -44,7 +44,7 @@ pub struct ParallelOptions {
 }
 
 /// The progress of a parallel search.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct SearchProgress {
     /// The states that all processes have visited, in all passes.
     pub states: u64,
@@ -130,7 +130,7 @@ impl Driver<'_> {
         let needs_shortest = options.finds_shortest && query.target == SearchTarget::Violation;
         let mut breadth_first = None;
         let (mut snapshot, early_stop) = loop {
-            let mut snapshot = passes.advance(self, STATES_PER_CHECK)?;
+            let snapshot = passes.advance(self, STATES_PER_CHECK)?;
             if snapshot.pass.completed_depth.is_some() {
                 breadth_first = Some(snapshot.pass);
             }
@@ -151,10 +151,6 @@ impl Driver<'_> {
             let bytes = passes.current.checker.process_bytes();
             let wants_to_stop = !on_progress(SearchProgress { states, depth, bytes });
             if cluster.sum(states, wants_to_stop.into()) > 0 {
-                if matches!(snapshot.outcome, Outcome::Running) {
-                    // The report of a full memory says what was covered, and gives no reason.
-                    snapshot.outcome = Outcome::OutOfMemory;
-                }
                 break (snapshot, Some(EarlyStop::Interrupted));
             }
         };
@@ -172,9 +168,7 @@ impl Driver<'_> {
         let completed_depth = covering.completed_depth.filter(|_| early_stop.is_some());
         snapshot.depth = completed_depth.unwrap_or(snapshot.depth);
         let table = self.result_table(&search, &snapshot.outcome, language);
-        let mut text = self
-            .describe_progress(&search, &snapshot, table.as_deref(), language)
-            .unwrap_or_default();
+        let mut text = self.describe_progress(&search, &snapshot, table.as_deref(), language);
         if let Some(depth) = completed_depth {
             text += &describe_depth(depth, covering, language);
         }
@@ -182,6 +176,7 @@ impl Driver<'_> {
             status: ExplorationStatus {
                 configurations: snapshot.states,
                 steps: snapshot.depth,
+                description: Some(text),
                 table,
                 ..ExplorationStatus::default()
             },
@@ -193,7 +188,6 @@ impl Driver<'_> {
             exchanged_bytes: cluster.sum(snapshot.states, cluster.sent_bytes()),
         };
         drop(search);
-        result.status.description = Some(text);
         if let Outcome::Found(counterexample) = snapshot.outcome {
             result.status.trace = Some(counterexample.actions_text());
             result.status.finding =
@@ -203,17 +197,23 @@ impl Driver<'_> {
         } else if early_stop.is_none() {
             let liveness = liveness
                 .and_then(|report| report.recv().ok())
-                .unwrap_or_else(|| self.liveness_report(options, language));
+                .unwrap_or_else(|| self.check_liveness(options, language));
             append_liveness(&mut result.status, liveness, language);
         }
         Ok(result)
     }
 
-    fn liveness_report(&self, options: ParallelOptions, language: Language) -> ExplorationStatus {
+    /// Checks the liveness of a built-in protocol.
+    fn check_liveness(&self, options: ParallelOptions, language: Language) -> RoundResult {
         let query = self.query(options.target, options.faults);
         let affordable = options.max_bytes / BYTES_PER_LIVENESS_STATE;
         let max_states = affordable.min(MAX_LIVENESS_STATES as u64) as usize;
-        self.liveness_status(query, max_states, language)
+        let besides = self.describe_vacuity(query, max_states, language);
+
+        let is_simulated =
+            query.target == SearchTarget::Violation && self.has_liveness_assumptions();
+        let round = is_simulated.then(|| self.simulated_round(0, query.faults, false, language));
+        RoundResult { besides, ..round.unwrap_or_default() }
     }
 
     /// Starts the liveness check on a second thread, if there is one and memory allows. That
@@ -222,7 +222,7 @@ impl Driver<'_> {
         &self,
         options: ParallelOptions,
         language: Language,
-    ) -> Option<Receiver<ExplorationStatus>> {
+    ) -> Option<Receiver<RoundResult>> {
         let has_room = rayon::current_num_threads() > 1 && options.max_bytes >= 2 * RESERVED_BYTES;
         // The checks of a program need as much memory as its search, so they follow it.
         if !has_room || self.program().is_some() {
@@ -233,7 +233,7 @@ impl Driver<'_> {
         rayon::spawn(move || {
             if let Ok(run) = bivalent_session::open_at_link_step(link) {
                 // Nobody receives the report if the search has found a counterexample.
-                let _ = sender.send(Driver::new(&run, assumed).liveness_report(options, language));
+                let _ = sender.send(Driver::new(&run, assumed).check_liveness(options, language));
             }
         });
         Some(receiver)

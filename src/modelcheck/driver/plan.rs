@@ -73,12 +73,8 @@ impl Driver<'_> {
         kind: SystemKind,
         note: String,
     ) -> Option<SearchSystem> {
-        let run = open(Scenario {
-            name: None,
-            notes: Default::default(),
-            figure: Default::default(),
-            ..scenario
-        })?;
+        let (notes, figure) = Default::default();
+        let run = open(Scenario { name: None, notes, figure, ..scenario })?;
         let driver = Driver::new(&run, self.assumed);
         driver.searchable_start().is_ok().then(|| driver.as_system(kind, note))
     }
@@ -133,8 +129,7 @@ impl Driver<'_> {
     }
 
     pub(super) fn client_count(&self) -> u32 {
-        let all = self.start().engine().configuration();
-        all.process_ids().filter(|p| all.state_of(*p).process.is_client()).count() as u32
+        self.run.engine().configuration().processes_where(|it| it.process.is_client()).len()
     }
 
     /// Returns a built-in scenario, with the open run's bugs in place of its own.

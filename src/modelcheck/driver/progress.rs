@@ -9,7 +9,9 @@ use crate::explore::{
     Check, CounterexampleKind, CounterexampleTrace, Deadlock, FaultCounts, Limits, ModelChecker,
     Obstacle, TracedRun, Waits, checks_liveness,
 };
+use bivalent_engine::check::Monitor;
 use bivalent_engine::sim::Action;
+use bivalent_protocols::AnyProcess;
 use bivalent_protocols::python::Wait;
 use bivalent_wire::property::{NO_DEADLOCK, NO_ERRORS, as_noun, describe_deadlock};
 use bivalent_wire::words::{Language, list};
@@ -18,34 +20,30 @@ use bivalent_wire::{
     say,
 };
 
-/// The way in which the checks of progress run.
+/// The subject of the checks of progress, and the way in which they run.
 #[derive(Clone, Copy)]
-pub(super) struct ProgressOptions {
+pub(super) struct ProgressCheck {
+    pub query: Query,
     pub limits: Limits,
     pub max_presses: u8,
     /// True if runs that the bounds cut off are a final answer. Otherwise the check counts as having
     /// given up, so that a larger search replaces it.
     pub needs_whole_runs: bool,
+    pub language: Language,
 }
 
 impl Driver<'_> {
     /// Runs the checks that apply to the program, and enters what they find into `result`.
-    pub(super) fn check_progress(
-        &self,
-        query: Query,
-        options: ProgressOptions,
-        result: &mut RoundResult,
-        language: Language,
-    ) {
+    pub(super) fn check_progress(&self, check: ProgressCheck, result: &mut RoundResult) {
         self.unless_clock_is_read(result, |result| {
-            if self.can_judge_progress(query) && self.has_unsearched_goals() {
-                self.check_goals(query, options, result, language);
+            if self.can_judge_progress(check.query) && self.has_unsearched_goals() {
+                self.check_goals(check, result);
             }
             if result.finding.is_none() {
-                self.check_locks(query, options, result, language);
+                self.check_locks(check, result);
             }
             if result.finding.is_none() && result.stuck.is_none() {
-                self.check_calls(query, options, result, language);
+                self.check_calls(check, result);
             }
         });
     }
@@ -69,21 +67,21 @@ impl Driver<'_> {
         query.target == SearchTarget::Violation && !self.has_read_clock()
     }
 
+    /// Returns the monitors of the properties that must hold eventually.
+    pub(super) fn goals(&self) -> impl Iterator<Item = &dyn Monitor<AnyProcess>> {
+        self.start().monitors().iter().map(Box::as_ref).filter(|it| it.must_hold_eventually())
+    }
+
     /// True if the program has a goal that the search for violations ignores, because its links may
     /// lose messages or it may read its clock. A program with buttons may rightly wait for one.
     fn has_unsearched_goals(&self) -> bool {
-        let has_goals = self.start().monitors().iter().any(|it| it.must_hold_eventually());
-        has_goals && !checks_liveness(self.start()) && self.buttons().is_empty()
+        self.goals().next().is_some() && !checks_liveness(self.start()) && self.buttons().is_empty()
     }
 
     /// Checks that every fair run reaches the goals, within the faults that the program declares.
-    fn check_goals(
-        &self,
-        query: Query,
-        options: ProgressOptions,
-        result: &mut RoundResult,
-        language: Language,
-    ) {
+    fn check_goals(&self, check: ProgressCheck, result: &mut RoundResult) {
+        let ProgressCheck { query, limits, needs_whole_runs, language, .. } = check;
+
         // A program that declares nothing is also tried with crashes, which it need not survive.
         let declared = self.declared_part(query);
         let undeclared_crashes =
@@ -96,7 +94,7 @@ impl Driver<'_> {
         let mut obstacle = None;
         for (more, is_lossy) in without_loss.chain(with_loss) {
             let budget = FaultCounts { crashes: declared.crashes + more, ..declared };
-            match ModelChecker::check_goals(self.start(), budget, is_lossy, options.limits) {
+            match ModelChecker::check_goals(self.start(), budget, is_lossy, limits) {
                 Check::Proved => {}
                 Check::Refuted(run) => {
                     let is_promised = more == 0 && !self.has_past_faults();
@@ -114,16 +112,13 @@ impl Driver<'_> {
         match obstacle {
             None if is_claimed => self.enter_proved_goals(result, language),
             None => result.besides = self.describe_reached_goals(language),
-            Some(Obstacle::CutOff) if !options.needs_whole_runs && !is_claimed => {
-                result.gave_up = true
-            }
+            Some(Obstacle::CutOff) if !needs_whole_runs && !is_claimed => result.gave_up = true,
             Some(obstacle) => {
-                let is_cut_off = obstacle == Obstacle::CutOff && !options.needs_whole_runs;
+                let is_cut_off = obstacle == Obstacle::CutOff && !needs_whole_runs;
                 result.gave_up |= obstacle == Obstacle::Resources || is_cut_off;
-                let goals = self.start().monitors().iter().filter(|it| it.must_hold_eventually());
-                goals.for_each(|goal| {
-                    leave_unproved(result, goal.name(), obstacle.phrase().say(language).to_owned())
-                });
+                for goal in self.goals() {
+                    leave_unproved(result, goal.name(), obstacle.phrase().say(language).to_owned());
+                }
             }
         }
     }
@@ -135,7 +130,7 @@ impl Driver<'_> {
         let Some(PropertyRow { result: safety, note, .. }) = of_errors.cloned() else { return };
         let note = if safety == PropertyResult::Holds { FAIR.say(language).into() } else { note };
 
-        for goal in self.start().monitors().iter().filter(|it| it.must_hold_eventually()) {
+        for goal in self.goals() {
             let row = result.outcomes.iter_mut().find(|row| row.name == goal.name());
             if let Some(row) = row.filter(|row| row.result == PropertyResult::NotProved) {
                 (row.result, row.note) = (safety, note.clone());
@@ -183,24 +178,20 @@ impl Driver<'_> {
     }
 
     /// Checks that no task waits for a lock forever. Other endless waits may be long polls.
-    pub(super) fn check_locks(
-        &self,
-        query: Query,
-        options: ProgressOptions,
-        result: &mut RoundResult,
-        language: Language,
-    ) {
+    pub(super) fn check_locks(&self, check: ProgressCheck, result: &mut RoundResult) {
+        let ProgressCheck { query, limits, max_presses, language, .. } = check;
+
         // A wait that follows a crash or a loss is a matter for an `eventually_` property.
         if !self.takes_locks() || !self.can_judge_progress(query) || self.has_past_faults() {
             return;
         }
 
-        let driver = self.clone().with_limits(options.limits);
-        let mut check = driver.check_waits(query.faults, options.max_presses, &|it| it.is_for_lock);
-        if matches!(check, Check::Proved) {
-            check = driver.check_restarts(query, options.max_presses);
+        let driver = self.clone().with_limits(limits);
+        let mut waits = driver.check_waits(query.faults, max_presses, &|it| it.is_for_lock);
+        if matches!(waits, Check::Proved) {
+            waits = driver.check_restarts(query, max_presses);
         }
-        let note = match check {
+        let note = match waits {
             Check::Proved => return,
             Check::Refuted(deadlock) => enter_deadlock(result, deadlock, language),
             Check::GaveUp(obstacle) => {
@@ -223,13 +214,9 @@ impl Driver<'_> {
 
     /// Looks for a call that stays unanswered without any fault. It may be a long poll, so a tick
     /// only mentions it.
-    fn check_calls(
-        &self,
-        query: Query,
-        options: ProgressOptions,
-        result: &mut RoundResult,
-        language: Language,
-    ) {
+    fn check_calls(&self, check: ProgressCheck, result: &mut RoundResult) {
+        let ProgressCheck { query, limits, max_presses, language, .. } = check;
+
         // Without faults, nothing else blocks a handler.
         let program = self.compiled_program();
         let may_block =
@@ -238,8 +225,8 @@ impl Driver<'_> {
             return;
         }
 
-        let driver = self.clone().with_limits(options.limits);
-        match driver.check_waits(query.faults, options.max_presses, &|it| it.owes_reply) {
+        let driver = self.clone().with_limits(limits);
+        match driver.check_waits(query.faults, max_presses, &|it| it.owes_reply) {
             Check::Proved => {}
             Check::Refuted(Deadlock { line, .. }) => {
                 let unanswered_call_line = Some(line);

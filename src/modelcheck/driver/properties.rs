@@ -5,7 +5,7 @@ use super::exhaustive::ExhaustiveSearch;
 use super::query::Query;
 use crate::explore::{Check, SearchStatus, checks_liveness};
 use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
-use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
+use bivalent_engine::run::{Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, Recovery};
 use bivalent_portfolio::tuning::{MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK};
 use bivalent_protocols::{AnyProcess, python};
@@ -80,7 +80,7 @@ pub(super) enum Evidence<'a> {
 impl Driver<'_> {
     /// Returns a row for each property of the run. Searches for the goals of reachability properties.
     pub(super) fn property_rows(&self, evidence: Evidence, language: Language) -> Vec<PropertyRow> {
-        let monitors = self.run.tree().current_run().state().monitors().iter();
+        let monitors = self.run.machine().state().monitors().iter();
         let dormant = self.dormant_bug_warnings(language).join(language.gap());
         let vacuous = self.vacuous_conclusion(evidence);
         let doubt = match evidence {
@@ -88,9 +88,8 @@ impl Driver<'_> {
             _ => None,
         };
         let conclude = |monitor: &dyn Monitor<AnyProcess>| {
-            let conclusion = self
-                .foregone_conclusion(monitor)
-                .unwrap_or_else(|| self.conclude(monitor, evidence));
+            let foregone = self.foregone_conclusion(monitor);
+            let conclusion = foregone.unwrap_or_else(|| self.conclude(monitor, evidence));
             (monitor.name(), monitor.title(), conclusion)
         };
         let checked = monitors.filter(|it| !is_assumption(it.name()));
@@ -159,12 +158,10 @@ impl Driver<'_> {
             return false;
         }
         let (mut has_decided, mut has_proposed) = (false, false);
-        for effect in self.run.tree().current_run().log().effects(0).iter() {
-            if let LoggedEffect::Output(_, output) = effect {
-                let (decided, proposed) = self.run.protocol().values(output);
-                has_decided |= decided.is_some();
-                has_proposed |= proposed.is_some();
-            }
+        for (_, output) in self.run.log().outputs(0) {
+            let (decided, proposed) = self.run.protocol().values(output);
+            has_decided |= decided.is_some();
+            has_proposed |= proposed.is_some();
         }
         if !has_proposed && self.inputs().iter().any(|input| input.name == "propose") {
             return true;
@@ -263,9 +260,8 @@ impl Driver<'_> {
             Evidence::Exhausted(done, presses) => {
                 let search = self.new_search(Query { goal, ..done.query }, false).ok()?;
                 let max_bytes = done.spare_bytes.min(MAX_LIVENESS_BYTES);
-                let mut search = search
-                    .with_button_presses(self.buttons(), presses)
-                    .with_memory_limit(max_bytes);
+                let search = search.with_button_presses(self.buttons(), presses);
+                let mut search = search.with_memory_limit(max_bytes);
                 while search.total_bytes() < max_bytes && !search.progress().is_halted {
                     match search.advance(STATES_PER_MEMORY_CHECK) {
                         SearchStatus::InProgress => {}

@@ -15,14 +15,12 @@ use bivalent_wire::property::{AGREEMENT, TERMINATION};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{FaultBudget, SearchTarget};
 
-/// Identifies a search. A paused search resumes only for an equal query.
+/// The target and the fault budget of a search.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Query {
-    pub branch: u32,
-    pub step: u32,
     pub target: SearchTarget,
     pub faults: FaultBudget,
-    /// The name of a property whose goal is the target, in place of `sought`.
+    /// The name of a property whose goal is the target, in place of `target`.
     pub goal: Option<&'static str>,
 }
 
@@ -42,15 +40,8 @@ impl Query {
 impl Driver<'_> {
     /// Returns the query for a search from the current step.
     pub(super) fn query(&self, target: SearchTarget, faults: FaultBudget) -> Query {
-        let tree = self.run.tree();
         let faults = self.max_faults().map_or(faults, |max| faults.within_model(max));
-        Query {
-            branch: tree.current_branch().id,
-            step: tree.current_run().step(),
-            target,
-            faults,
-            goal: None,
-        }
+        Query { target, faults, goal: None }
     }
 
     /// Returns the start state, unless it is too large.

@@ -142,12 +142,7 @@ impl Driver<'_> {
     ) -> FaultBudget {
         if let Some(max) = self.max_faults() {
             let possible = |count, max| if max == 0 { u8::MAX } else { count };
-            return FaultBudget {
-                crashes: possible(query.faults.crashes, max.crashes),
-                timeouts: possible(query.faults.timeouts, max.timeouts),
-                duplicates: possible(query.faults.duplicates, max.duplicates),
-                lies: possible(query.faults.lies, max.lies),
-            };
+            return query.faults.combine(max, possible);
         }
         let crashes = search.covered_faults(query.fault_counts()).crashes;
         let lies = if self.has_byzantine_candidate() { query.faults.lies } else { u8::MAX };

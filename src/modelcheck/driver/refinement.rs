@@ -60,23 +60,16 @@ impl Driver<'_> {
         let names: Vec<_> = monitors.iter().map(|monitor| monitor.name()).collect();
         let main = main_properties(&names, self.run.protocol().info().presentation.main_properties);
         let is_main = |name: &str| main.iter().any(|other| other == name);
-        if self
-            .start()
-            .statuses()
-            .any(|(name, status)| is_main(name) && status == VerdictStatus::Violated)
-        {
+        let mut statuses = self.start().statuses();
+        if statuses.any(|(name, status)| is_main(name) && status == VerdictStatus::Violated) {
             return None;
         }
-        let kept = monitors
-            .iter()
-            .filter(|monitor| is_main(monitor.name()) || is_assumption(monitor.name()));
-        let driver = Self {
-            narrowed: Some(self.start().with_monitors(kept.cloned().collect())),
-            ..self.clone()
-        };
+        let kept = monitors.iter().filter(|it| is_main(it.name()) || is_assumption(it.name()));
+        let narrowed = Some(self.start().with_monitors(kept.cloned().collect()));
+        let driver = Self { narrowed, ..self.clone() };
         let query = |timeouts| {
-            driver
-                .query(SearchTarget::Violation, FaultBudget { timeouts, ..FaultBudget::default() })
+            let faults = FaultBudget { timeouts, ..FaultBudget::default() };
+            driver.query(SearchTarget::Violation, faults)
         };
         let mut search =
             driver.new_search(query(0), false).ok()?.with_memory_limit(MAX_REDUCTION_BYTES);
@@ -84,13 +77,8 @@ impl Driver<'_> {
             SearchStatus::Violation(state) => search.counterexample_to(state),
             _ => None,
         };
-        let sample = |seed| {
-            driver
-                .random_search(query(DEFAULT_FAULT_BUDGET.timeouts), seed)
-                .ok()?
-                .1
-                .counterexample?
-        };
+        let with_timeouts = query(DEFAULT_FAULT_BUDGET.timeouts);
+        let sample = |seed| driver.random_search(with_timeouts, seed).ok()?.1.counterexample?;
         let mut found = shortest.into_iter().chain((0..MAX_SAMPLES).filter_map(sample));
         found.find(|more| more.is_timely && more.trace.len() <= MAX_STEPS)
     }
@@ -98,7 +86,7 @@ impl Driver<'_> {
 
 /// True if a finding is a safety violation of `run` that a search of states can continue.
 fn is_violation(finding: &Counterexample, run: &OpenRun) -> bool {
-    let mut monitors = run.tree().current_run().state().monitors().iter();
+    let mut monitors = run.machine().state().monitors().iter();
     parse_continuation(&finding.trace).is_none()
         && monitors.any(|monitor| {
             monitor.name() == finding.property && monitor.is_violated() == Some(true)

@@ -70,71 +70,47 @@ impl Driver<'_> {
             *name == counterexample.property.0
                 || is_assumption(name) && verdict.status == VerdictStatus::Impossible
         });
-        let why = match counterexample.kind {
-            CounterexampleKind::Safety { .. } => reasons
-                .map(|(_, verdict)| verdict.why)
-                .chain(self.describe_ending(counterexample, language))
-                .collect::<Vec<_>>()
-                .join(language.gap()),
-            // The verdict of a program's property names the values that keep it from holding.
-            _ => {
-                let mut sentences: Vec<_> = reasons
-                    .filter(|(_, it)| {
-                        self.program().is_some() && it.status == VerdictStatus::Pending
-                    })
-                    .map(|(_, verdict)| verdict.why)
-                    .collect();
-                // That of termination already says that nothing more happens.
-                let is_end_told = !sentences.is_empty()
-                    && counterexample.property.0 == TERMINATION
-                    && matches!(counterexample.kind, CounterexampleKind::Stuck);
-                if !is_end_told {
-                    sentences.extend(self.describe_ending(counterexample, language));
-                }
-                sentences.join(language.gap())
-            }
-        };
+        let is_liveness = !matches!(counterexample.kind, CounterexampleKind::Safety { .. });
+        // The verdict of a program's property names the values that keep it from holding.
+        let names_values = |status| self.program().is_some() && status == VerdictStatus::Pending;
+        let reasons = reasons.filter(|(_, verdict)| !is_liveness || names_values(verdict.status));
+        let mut sentences: Vec<_> = reasons.map(|(_, verdict)| verdict.why).collect();
+
+        // The verdict of termination already says that nothing more happens.
+        let is_end_told = !sentences.is_empty()
+            && counterexample.property.0 == TERMINATION
+            && matches!(counterexample.kind, CounterexampleKind::Stuck);
+        let ending = self.describe_ending(counterexample, language);
+        if !is_end_told {
+            sentences.extend(ending.clone());
+        }
+        let why = sentences.join(language.gap());
         let demonstration_steps = counterexample.demonstration_steps() as u32;
-        let faults = replayed
-            .iter()
-            .flat_map(|run| {
-                describe_faults(run, start + 1, start + steps - demonstration_steps, language)
-            })
-            .collect();
+        let (first, last) = (start + 1, start + steps - demonstration_steps);
+        let faults =
+            replayed.as_ref().map_or_default(|run| describe_faults(run, first, last, language));
 
         let bugs = link.scenario.settings.injected_bugs(language);
         let is_fixed =
             bugs.iter().all(|bug| link.scenario.set(&bug.parameter, &bug.restored).is_ok());
         let is_safe = |run: Box<OpenRun>| {
-            let state = run.tree().current_run().state();
+            let state = run.machine().state();
             let mut checked = state.statuses().filter(|(name, _)| self.start().promises(name));
             checked.all(|(_, status)| status != VerdictStatus::Violated)
         };
         let is_rule_at_fault = !bugs.is_empty() && is_fixed && replay(link).is_some_and(is_safe);
         let text = describe_counterexample(self.run, target, counterexample, None, language);
-        let cause = match counterexample.kind {
-            CounterexampleKind::Safety { .. } => first_sentence(&why).to_owned(),
+        let mut cause = first_sentence(&why).to_owned();
+        if is_liveness {
             // The verdict has the values, and the rest of the ending is a detail.
-            _ => {
-                let ending = self.describe_ending(counterexample, language).unwrap_or_default();
-                let state = why.replace(&ending, first_sentence(&ending));
-
-                let has_fault = counterexample.trace.iter().any(|it| {
-                    matches!(
-                        it.action,
-                        Action::Crash(_)
-                            | Action::CrashDuring(..)
-                            | Action::CrashDuringRestart(..)
-                            | Action::Drop(_)
-                    )
-                });
-                if has_fault && self.program().is_some() {
-                    self.describe_missed_goal(counterexample, language) + language.gap() + &state
-                } else {
-                    state
-                }
+            let ending = ending.unwrap_or_default();
+            cause = why.replace(&ending, first_sentence(&ending));
+            let has_fault = counterexample.trace.iter().any(|it| is_crash_or_loss(&it.action));
+            if has_fault && self.program().is_some() {
+                let faults = self.describe_missed_goal(counterexample, language);
+                cause = faults + language.gap() + &cause;
             }
-        };
+        }
         let timing =
             replayed.as_ref().and_then(|run| Driver::new(run, self.assumed).timing_cause());
         let timing_text = timing.map_or_default(|it| it.describe(language));
@@ -159,7 +135,7 @@ impl Driver<'_> {
                 CounterexampleKind::Loop { steps } => steps as u32,
                 _ => 0,
             },
-            is_liveness: !matches!(counterexample.kind, CounterexampleKind::Safety { .. }),
+            is_liveness,
             last_step: start + steps,
             property: counterexample.property.0.to_owned(),
             property_title: self.program().map(|_| counterexample.property.1.say(language).into()),
@@ -230,6 +206,11 @@ impl Driver<'_> {
     }
 }
 
+fn is_crash_or_loss(action: &Action) -> bool {
+    use Action::{Crash, CrashDuring, CrashDuringRestart, Drop};
+    matches!(action, Crash(_) | CrashDuring(..) | CrashDuringRestart(..) | Drop(_))
+}
+
 /// Lists the properties that a search checks.
 pub(super) fn property_list(search: &ModelChecker<AnyProtocol>, language: Language) -> String {
     property_names(language, search.property_titles().iter().copied())
@@ -274,9 +255,9 @@ pub(super) fn describe_counterexample(
 /// Describes the faults, requests and timeouts in the steps `first..=last`. If there are too many,
 /// it prefers faults to requests, and requests to timeouts.
 fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> Vec<String> {
-    let log = run.tree().current_run().log();
+    let log = run.log();
     // Faults rank first, then requests, then timeouts and random choices.
-    let rank = |step: u32| match &log.step_record(step)?.event {
+    let rank = |step: u32| match log.event(step)? {
         Event::Intervention(action) => Some(u8::from(matches!(**action, Action::Input(..)))),
         Event::Fire { timer, .. } if !AnyProcess::is_routine_timer(*timer) => Some(2),
         Event::Choose { .. } => Some(2),
@@ -290,7 +271,7 @@ fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> 
     let rest = omitted.map(|more| {
         say!(language, "The run has {more} more such steps.", "这样的步骤还有 {more} 个。")
     });
-    let describe = |step| match &log.step_record(step)?.event {
+    let describe = |step| match log.event(step)? {
         Event::Intervention(action) if matches!(**action, Action::SetSchedule(_)) => Some(say!(
             language,
             "The counterexample needs the clocks to stand still, so it first switches to the timed schedule.",

@@ -1,7 +1,7 @@
 //! The exhaustive rounds of the automatic search: single ones, and the turns of a program's proof.
 
 use super::exhaustive::{ExhaustiveSearch, Outcome};
-use super::progress::ProgressOptions;
+use super::progress::ProgressCheck;
 use super::properties::Evidence;
 use super::query::Query;
 use super::{Driver, report};
@@ -17,8 +17,9 @@ use bivalent_wire::{RoundResult, SearchAssumptions};
 
 /// The proof of a program within one fault budget, between two of its turns.
 pub struct PausedProof {
-    /// All that the search depends on: the run's link, the assumptions, the query and the limits.
-    subject: (String, SearchAssumptions, Query, Limits),
+    /// All that the search depends on: the run's link, branch and step, the assumptions, the query
+    /// and the limits.
+    subject: (String, u32, u32, SearchAssumptions, Query, Limits),
     search: ExhaustiveSearch,
     /// The work that the last turn was allowed.
     allowed_work: u64,
@@ -93,8 +94,9 @@ impl Driver<'_> {
         drop(search);
         if is_program {
             let limits = self.limits.with_max_states(max_states);
-            let options = ProgressOptions { limits, max_presses: 0, needs_whole_runs: false };
-            self.check_progress(query, options, &mut result, language);
+            let check =
+                ProgressCheck { query, limits, max_presses: 0, needs_whole_runs: false, language };
+            self.check_progress(check, &mut result);
         } else {
             let max_states = max_states / SAFETY_TO_LIVENESS_STATE_RATIO;
             result.besides = self.describe_vacuity(query, max_states, language);
@@ -110,7 +112,8 @@ impl Driver<'_> {
         allowed_work: u64,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        let subject = (self.run.link().write(), self.assumed, query, self.limits);
+        let (branch, step) = (self.run.tree().current_branch().id, self.run.current_step());
+        let subject = (self.run.link().write(), branch, step, self.assumed, query, self.limits);
         let start = |max_calls| ExhaustiveSearch::for_proof(self, query, max_calls);
         let resumed =
             paused.take().filter(|it| it.subject == subject && it.allowed_work <= allowed_work);
@@ -155,9 +158,15 @@ impl Driver<'_> {
             Outcome::Running => {}
             Outcome::Exhausted => {
                 result.excluded = Some(covered);
-                let options =
-                    ProgressOptions { limits: self.limits, max_presses: 0, needs_whole_runs: true };
-                self.check_progress(query, options, &mut result, language);
+                let limits = self.limits;
+                let check = ProgressCheck {
+                    query,
+                    limits,
+                    max_presses: 0,
+                    needs_whole_runs: true,
+                    language,
+                };
+                self.check_progress(check, &mut result);
             }
             Outcome::Found(_) | Outcome::NeedsStillClocks => {
                 result.gave_up = result.finding.is_none()
@@ -171,8 +180,9 @@ impl Driver<'_> {
     fn give_up(&self, query: Query, result: &mut RoundResult, language: Language) {
         result.gave_up = true;
         let limits = self.limits.with_max_states(EXHAUSTIVE_SEARCH_LIMITS[0].1 as usize);
-        let options = ProgressOptions { limits, max_presses: 0, needs_whole_runs: true };
-        self.unless_clock_is_read(result, |it| self.check_locks(query, options, it, language));
+        let check =
+            ProgressCheck { query, limits, max_presses: 0, needs_whole_runs: true, language };
+        self.unless_clock_is_read(result, |it| self.check_locks(check, it));
     }
 
     /// Returns the result of the search for violations.

@@ -40,7 +40,7 @@ impl Driver<'_> {
 
     /// The source of the user's program as encoded in the URL, if the run has one.
     pub(super) fn program(&self) -> Option<&str> {
-        let scenario = &self.run.tree().current_branch().scenario;
+        let scenario = self.run.scenario();
         python::is_user_program(scenario).then(|| scenario.settings.text_value(&python::CODE))
     }
 
@@ -51,7 +51,7 @@ impl Driver<'_> {
 
     /// The requests that clients can make.
     pub(super) fn inputs(&self) -> &'static [InputSpec] {
-        self.run.protocol().inputs(&self.run.tree().current_branch().scenario.settings)
+        self.run.protocol().inputs(&self.run.scenario().settings)
     }
 
     /// The inputs of a user-written program, which the page shows as buttons. Empty for built-in
@@ -80,7 +80,7 @@ impl Driver<'_> {
     }
 
     pub(super) fn is_lossless(&self) -> bool {
-        let network = self.run.tree().current_run().engine().network();
+        let network = self.run.engine().network();
         let mut qualities = network.links.values().chain([&network.quality]);
         self.assumed.lossless_fifo
             && network.fifo
@@ -125,10 +125,10 @@ impl Driver<'_> {
             has_liveness_assumptions: self.has_liveness_assumptions(),
             processes: self.run.scenario().processes,
             clients: self.client_count(),
-            omits_commands: !is_program && self.goal().purpose.is_service(),
+            omits_commands: !is_program && self.run.goal().purpose.is_service(),
             tolerated: self.tolerated_faults(),
             has_cuts: self.has_cuts(),
-            leader_change_timeouts: self.leader_change_timeouts(),
+            leader_change_timeouts: self.run.goal().leader_change_timeouts,
             has_bug: self.run.scenario().settings.has_bug(),
             has_assertions: self.start().has_assertions(),
             reads_clocks: model.reads_clocks,

@@ -51,7 +51,7 @@ impl Driver<'_> {
             return false;
         }
 
-        let has_goals = self.start().monitors().iter().any(|it| it.must_hold_eventually());
+        let has_goals = self.goals().next().is_some();
         // Such timers advance the clocks of a replay, whose messages then carry other times.
         let may_fail_to_replay = model.timing == Timing::OnTime;
         has_goals || self.takes_locks() || may_fail_to_replay

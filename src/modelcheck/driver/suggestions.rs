@@ -97,7 +97,7 @@ impl Driver<'_> {
         link.checks.clear();
         link.scenario.set(python::CODE.name, &pack(&source)).ok()?;
         let run = bivalent_session::open_at_link_step(link).ok()?;
-        let mut monitors = run.tree().current_run().state().monitors().iter();
+        let mut monitors = run.machine().state().monitors().iter();
         let index = monitors.position(|it| {
             it.name() == counterexample.property.0 && it.is_violated() != Some(true)
         })?;

@@ -48,6 +48,8 @@ impl Environment {
     pub(super) fn from_engine<P: Process>(engine: &Engine<P>, target: TargetKind) -> Self {
         let configuration = engine.configuration();
         let behaviour_count = configuration.byzantine_behaviours().len() as u8;
+        let may_be_byzantine =
+            |p: &ProcessId| behaviour_count > 0 && engine.failure_model_of(*p) == FailureModel::Any;
         let is_correct = |p: &ProcessId| {
             engine.failure_model_of(*p) == FailureModel::Correct
                 || !configuration.state_of(*p).process.may_crash()
@@ -56,11 +58,8 @@ impl Environment {
             let semantics = engine.crash_semantics_of(p);
             let declared = configuration.state_of(p).process.system_model().crashes;
             let recovers = declared.is_none_or(|it| it.recovers);
-            if recovers {
-                semantics
-            } else {
-                CrashSemantics { recovery: Recovery::Never, ..semantics }
-            }
+            let recovery = if recovers { semantics.recovery } else { Recovery::Never };
+            CrashSemantics { recovery, ..semantics }
         };
         // Clocks stand still, as they do while a timed run replays a counterexample.
         let context =
@@ -70,10 +69,7 @@ impl Environment {
             contexts: configuration.process_ids().map(context).collect(),
             crashes: configuration.process_ids().map(crash_semantics).collect(),
             never_crash: configuration.process_ids().filter(is_correct).collect(),
-            may_be_byzantine: configuration
-                .process_ids()
-                .filter(|p| behaviour_count > 0 && engine.failure_model_of(*p) == FailureModel::Any)
-                .collect(),
+            may_be_byzantine: configuration.process_ids().filter(may_be_byzantine).collect(),
             behaviour_count,
             cuts: engine.network().cuts.clone(),
             fifo: engine.network().fifo,

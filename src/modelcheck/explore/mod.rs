@@ -208,28 +208,26 @@ impl CounterexampleTrace {
     /// Returns a sentence that names the violated property and the length of the trace.
     pub fn describe(&self, language: Language) -> String {
         let title = property_name(language, self.property.1.say(language));
-        let steps = self.steps() - self.demonstration_steps();
+        let total = self.steps() - self.demonstration_steps();
         let happened = describe_violation(self.property.0, self.property.1.say(language), language);
         let count = |steps| match steps {
             1 => say!(language, "one step", "1 步"),
             _ => say!(language, "{steps} steps", "{steps} 步"),
         };
-        match (self.kind, steps) {
+        let steps = count(total);
+        match (self.kind, total) {
             (CounterexampleKind::Stuck, 0) => say!(
                 language,
                 "Counterexample: the run has ended, and {title} does not hold.",
                 "找到反例：运行已经结束，而{title}不成立。"
             ),
-            (CounterexampleKind::Stuck, _) => {
-                let steps = count(steps);
-                say!(
-                    language,
-                    "Counterexample: the run ends after {steps}, and {title} does not hold.",
-                    "找到反例：再走 {steps}，运行就会结束，而{title}不成立。"
-                )
-            }
+            (CounterexampleKind::Stuck, _) => say!(
+                language,
+                "Counterexample: the run ends after {steps}, and {title} does not hold.",
+                "找到反例：再走 {steps}，运行就会结束，而{title}不成立。"
+            ),
             (CounterexampleKind::Loop { steps: length }, _) => {
-                let (prefix, length) = (count(steps - length), count(length));
+                let (prefix, length) = (count(total - length), count(length));
                 say!(
                     language,
                     "Counterexample: after {prefix}, a loop of {length} can repeat forever, which violates {title}.",
@@ -241,14 +239,11 @@ impl CounterexampleTrace {
                 "Counterexample: after some slow messages, the run does not satisfy {title}.",
                 "找到反例：部分消息变慢之后，运行一直没有满足{title}。"
             ),
-            _ => {
-                let steps = count(steps);
-                say!(
-                    language,
-                    "Counterexample: {happened} in {steps}.",
-                    "找到反例：再走 {steps}，即{happened}。"
-                )
-            }
+            _ => say!(
+                language,
+                "Counterexample: {happened} in {steps}.",
+                "找到反例：再走 {steps}，即{happened}。"
+            ),
         }
     }
 }

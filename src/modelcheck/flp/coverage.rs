@@ -4,16 +4,16 @@
 //! suffice to make up for crashes and losses, so after a fault it would rule out reachable values.
 
 use super::valency::State;
-use bivalent_engine::sim::{Action, Event};
+use bivalent_engine::sim::Action;
 use bivalent_session::OpenRun;
 use bivalent_wire::{EventView, StatusChange};
 
 /// Returns the step of the first fault among a run's events.
 pub(super) fn first_fault(run: &OpenRun, events: &[EventView]) -> Option<u32> {
-    let log = run.tree().current_run().log();
+    let log = run.log();
     let is_fault = |event: &&EventView| {
-        let cause = log.step_record(event.step).map(|record| &record.event);
-        matches!(cause, Some(Event::Intervention(action)) if matches!(**action, Action::CrashDuring(..) | Action::CrashDuringRestart(..)))
+        let cause = log.intervention(event.step);
+        matches!(cause, Some(Action::CrashDuring(..) | Action::CrashDuringRestart(..)))
             || event.turn == Some(StatusChange::Crash)
             || !event.turned.is_empty()
             || event.received.iter().chain(&event.sends).any(|message| message.lost.is_some())

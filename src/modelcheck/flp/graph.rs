@@ -60,7 +60,7 @@ impl GraphSearch {
     /// Returns the graph at the current step, after visiting about `more` further states. Repeat the
     /// call while [`GraphView::is_searching`] is true.
     pub fn advance(&mut self, run: &OpenRun, more: u32, language: Language) -> GraphView {
-        let engine = run.tree().current_run().engine();
+        let engine = run.engine();
         let key = (run.link().text(), engine.configuration().fingerprint(), language);
         let known = self.walk.take().filter(|walk| walk.key == key);
         let walk = self.walk.insert(known.unwrap_or_else(|| Walk::new(run, key)));
@@ -151,7 +151,7 @@ impl Walk {
         let events = recent_events(run, u32::MAX, Language::English);
         let fault = first_fault(run, &events);
         let mut nodes = Vec::new();
-        let scenario = &run.tree().current_branch().scenario;
+        let scenario = run.scenario();
         if let Ok(mut machine) = TimeMachine::new(*run.protocol(), scenario) {
             for ((_, label), step) in starts.iter().zip(ends).skip(earlier) {
                 machine.seek(step);
@@ -165,7 +165,7 @@ impl Walk {
                 nodes.push(Node { step, label: label.clone(), state, values, moves, is_covered });
             }
         }
-        let processes = run.tree().current_run().engine().configuration().process_count();
+        let processes = run.engine().configuration().process_count();
         let rounds = fair_rounds(processes, &events);
         let plan = nodes.last().map_or_default(Plan::new);
         let start = starts.get(1).map_or(run.current_step(), |(step, _)| step - 1);
@@ -179,7 +179,7 @@ type Timeline<T> = Vec<(u32, T)>;
 /// Divides the run into moves. Returns the first step and the label of each, beginning with the
 /// start of the run, and the proposed values.
 fn find_moves(run: &OpenRun, language: Language) -> (Timeline<String>, Timeline<Value>) {
-    let (protocol, log) = (run.protocol(), run.tree().current_run().log());
+    let (protocol, log) = (run.protocol(), run.log());
     let mut starts = vec![(0, String::new())];
     let mut proposals = Vec::new();
     let mut acting: Option<ProcessId> = None;
@@ -191,7 +191,7 @@ fn find_moves(run: &OpenRun, language: Language) -> (Timeline<String>, Timeline<
             reaction = Some(step);
         }
         let is_first = starts.len() == 1;
-        let changes_nothing = match log.step_record(number).map(|record| &record.event) {
+        let changes_nothing = match log.event(number) {
             Some(Event::Intervention(action)) => {
                 matches!(**action, Action::Pause(_) | Action::Resume(_))
             }

@@ -9,7 +9,7 @@
 
 use super::DecisionObserver;
 use super::proof::pending_events;
-use bivalent_engine::run::{Epoch, Protocol, ProtocolText, Standing};
+use bivalent_engine::run::{Epoch, Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, Engine, MessageId, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::RoleKind;
@@ -40,23 +40,14 @@ pub fn livelocks(
 ) -> impl Iterator<Item = Livelock> {
     let n = start.configuration().process_count();
     let rhythms = [1, 2, n, 2 * n, 4 * n].into_iter().flat_map(|timeouts| {
-        [(1, true), (2, false), (1, false)].map(|(delays, overtakes)| Rhythm {
-            delays,
-            timeouts,
-            overtakes,
-        })
+        let rhythm = |(delays, overtakes)| Rhythm { delays, timeouts, overtakes };
+        [(1, true), (2, false), (1, false)].map(rhythm)
     });
     let strategies = rhythms.map(Strategy::Rhythm).chain([Strategy::DelayLeaders]);
     strategies.filter_map(move |strategy| {
         let observer = DecisionObserver::new(&protocol, u32::MAX / 4);
-        Adversary {
-            engine: start.clone(),
-            observer,
-            strategy,
-            epochs: BTreeMap::new(),
-            moves: Vec::new(),
-        }
-        .find_loop()
+        let (epochs, moves) = (BTreeMap::new(), Vec::new());
+        Adversary { engine: start.clone(), observer, strategy, epochs, moves }.find_loop()
     })
 }
 
@@ -150,8 +141,8 @@ impl Adversary {
         let (known, mut delayed) = (std::mem::take(&mut self.epochs), Vec::new());
         for (_, sent) in all.buffer.iter() {
             let led = known.get(&sent.id).copied().unwrap_or_else(|| {
-                let Standing { role, epoch, .. } = standing(sent.id.from);
-                epoch.filter(|_| role.is_some_and(|role| role.kind == RoleKind::Leader))
+                let sender = standing(sent.id.from);
+                sender.epoch.filter(|_| sender.has_role(RoleKind::Leader))
             });
             self.epochs.insert(sent.id, led);
             let is_up = !all.state_of(sent.to).status.is_down();

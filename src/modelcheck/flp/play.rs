@@ -41,7 +41,7 @@ pub fn play_adversary(
         return Err(DECIDED);
     }
     let protocol = run.protocol();
-    let engine = run.tree().current_run().engine();
+    let engine = run.engine();
     if protocol.info().is_store && estimate_valence(protocol, engine).iter().all(Option::is_none) {
         return Err(NO_ANSWERS);
     }
@@ -78,7 +78,7 @@ pub fn play_adversary(
 }
 
 fn has_decided(run: &OpenRun) -> bool {
-    let configuration = run.tree().current_run().engine().configuration();
+    let configuration = run.engine().configuration();
     let summaries = process_summaries(run.protocol(), configuration, Language::English);
     summaries.iter().any(|summary| summary.decided.is_some())
 }
@@ -91,7 +91,7 @@ fn describe_store_result(
     stages: u32,
     language: Language,
 ) -> String {
-    let configuration = run.tree().current_run().engine().configuration();
+    let configuration = run.engine().configuration();
     match status {
         GameStatus::Blocked(p) if configuration.state_of(p).process.is_client() => say!(
             language,

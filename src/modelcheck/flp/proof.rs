@@ -8,7 +8,7 @@
 use super::DecisionObserver;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::ProtocolText;
-use bivalent_engine::sim::{Action, Engine, Process, ProcessId, Schedule};
+use bivalent_engine::sim::{Action, Engine, Process, ProcessId, Schedule, TimerId};
 
 /// The maximum number of steps simulated while waiting for a decision.
 const MAX_STEPS_TO_DECISION: u32 = 500;
@@ -121,30 +121,28 @@ fn enabled_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
 
 pub(super) fn pending_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
     let configuration = engine.configuration();
-    let messages = configuration.buffer.iter().map(|(key, envelope)| {
-        let since = engine.delivery_state(key).origin;
-        let id = envelope.id;
-        PendingEvent { since, at: envelope.to, from: id.from, action: Action::Deliver(id) }
-    });
-    let timers = configuration.process_ids().flat_map(|p| {
-        let timers = configuration.state_of(p).timers.iter();
-        timers.map(move |timer| {
-            let id = bivalent_engine::sim::TimerId { process: p, nth: timer.nth };
-            PendingEvent { since: timer.origin, at: p, from: p, action: Action::Fire(id) }
-        })
-    });
-    let choices = configuration.process_ids().flat_map(|p| {
+    let mut events = Vec::new();
+    for (key, envelope) in configuration.buffer.iter() {
+        let (id, since) = (envelope.id, engine.delivery_state(key).origin);
+        let action = Action::Deliver(id);
+        events.push(PendingEvent { since, at: envelope.to, from: id.from, action });
+    }
+
+    for p in configuration.process_ids() {
+        for timer in &configuration.state_of(p).timers {
+            let action = Action::Fire(TimerId { process: p, nth: timer.nth });
+            events.push(PendingEvent { since: timer.origin, at: p, from: p, action });
+        }
+    }
+
+    // A random choice is resolved before any other event, so it counts as the oldest.
+    for p in configuration.process_ids() {
         let options = configuration.state_of(p).choices.first().copied().unwrap_or_default();
-        let choice = move |option| Action::Choose(p, option);
-        // A random choice is resolved before any other event, so it counts as the oldest.
-        (0..options).map(move |option| PendingEvent {
-            since: 0,
-            at: p,
-            from: p,
-            action: choice(option),
-        })
-    });
-    messages.chain(timers).chain(choices).collect()
+        for action in (0..options).map(|option| Action::Choose(p, option)) {
+            events.push(PendingEvent { since: 0, at: p, from: p, action });
+        }
+    }
+    events
 }
 
 /// Returns deciding runs in which `silent` takes no step. It tries orders that favour no process

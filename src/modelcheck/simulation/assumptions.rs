@@ -3,7 +3,7 @@
 use super::Simulation;
 use super::run::Run;
 use bivalent_engine::run::{LoggedEffect, Survivor, TimeMachine};
-use bivalent_engine::sim::{Action, Event, Process, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -58,8 +58,7 @@ pub(super) fn had_loss(machine: &TimeMachine<AnyProtocol>) -> bool {
     let (log, all) = (machine.log(), machine.engine().configuration());
     let survives = |p: ProcessId| all.get(p).is_some_and(|it| it.status != ProcessStatus::Stopped);
     (0..=machine.step()).any(|step| {
-        let event = log.step_record(step).map(|it| &it.event);
-        matches!(event, Some(Event::Intervention(action)) if matches!(**action, Action::Recover(..)))
+        matches!(log.intervention(step), Some(Action::Recover(..)))
             || log.effects(step).iter().any(|effect| match effect {
                 LoggedEffect::Lost { id, to, .. } => survives(id.from) && survives(*to),
                 LoggedEffect::Sent { id, .. } => id.copy > 0,
@@ -92,12 +91,10 @@ impl Simulation<'_> {
         }
         let has_restart =
             run.interventions.iter().any(|it| matches!(it.action, Action::Recover(..)));
+        let failed_survivor = guarantee.survivor.filter(|it| it.among.without(faulty).is_empty());
         let all = [
             guarantee.unmet.map(Broken::Other),
-            guarantee
-                .survivor
-                .filter(|it| it.among.without(faulty).is_empty())
-                .map(Broken::Survivor),
+            failed_survivor.map(Broken::Survivor),
             (faulty.len() > guarantee.max_faulty)
                 .then_some(Broken::MaxFaulty(guarantee.max_faulty)),
             (self.had_loss || has_restart && !guarantee.tolerates_loss)

@@ -228,12 +228,9 @@ impl Plan {
         }
 
         let all = run.engine().configuration();
-        let may_crash = |p: &ProcessId| {
-            let state = all.state_of(*p);
-            state.status == ProcessStatus::Up && state.process.may_crash()
-        };
-        let candidates: Vec<_> = all.process_ids().filter(may_crash).collect();
-        let process = *candidates.get(rng.below(candidates.len() as u32) as usize)?;
+        let candidates =
+            all.processes_where(|it| it.status == ProcessStatus::Up && it.process.may_crash());
+        let process = candidates.iter().nth(rng.below(candidates.len()) as usize)?;
 
         let downtime = DOWNTIMES[rng.below(DOWNTIMES.len() as u32) as usize];
         let restart = faults.recovers.then_some(step + downtime);

@@ -92,7 +92,7 @@ impl<'a> Simulation<'a> {
         let last_fault = random_faults(seed, processes, random_fault_count, crashes.recovery).pop();
         let later = last_fault.filter(|it| it.step > at);
         let later = later.and_then(|it| replay(*open.protocol(), scenario, it.step));
-        let machine = later.as_ref().unwrap_or(open.tree().current_run());
+        let machine = later.as_ref().unwrap_or(open.machine());
         let start = Run::new(machine.state(), guarantee.property)?;
         let had_loss = !guarantee.tolerates_loss && assumptions::had_loss(machine);
         Some(Self { open, scenario, guarantee, limits, start, had_loss })
@@ -113,6 +113,11 @@ impl<'a> Simulation<'a> {
         let mut scenario = self.scenario.clone();
         scenario.interventions.extend(run.interventions.iter().cloned());
         scenario
+    }
+
+    /// Replays `run` up to a step, with its event log and all monitors.
+    fn replay(&self, run: &Run, step: u32) -> Option<TimeMachine<AnyProtocol>> {
+        replay(*self.open.protocol(), &self.scenario_of(run), step)
     }
 
     /// Replays the interventions of `run` on the correct algorithm, if a bug is injected.

@@ -7,7 +7,7 @@
 use super::plan::{Item, shrink};
 use super::proof::prove;
 use super::run::Run;
-use super::{Ending, Finding, Simulation, replay};
+use super::{Ending, Finding, Simulation};
 use crate::explore::{CounterexampleKind, CounterexampleTrace};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::RunState;
@@ -149,8 +149,7 @@ impl Simulation<'_> {
         let broken = self.broken_by(&late);
         // After a safety violation, the missing progress is only a symptom.
         let end = run.step_count() + SHOWN_STEPS;
-        let full = replay(*self.open.protocol(), &self.scenario_of(&run), end)
-            .ok_or(NoFinding::Discarded)?;
+        let full = self.replay(&run, end).ok_or(NoFinding::Discarded)?;
         let is_safe = full.state().monitors().iter().all(|it| it.is_violated() != Some(true));
         if is_safe && let Some((run, ending)) = prove(run.clone()) {
             return Ok(Finding { run, ending, broken });
@@ -196,10 +195,8 @@ impl Simulation<'_> {
     /// Returns the start with only the checked monitor, unless it has faults that must end first.
     pub fn stable_start(&self) -> Option<&RunState<AnyProtocol>> {
         let repairs = self.execute(&[]).interventions;
-        repairs
-            .iter()
-            .all(|it| matches!(it.action, Action::SetSchedule(_)))
-            .then_some(&self.start.state)
+        let is_stable = repairs.iter().all(|it| matches!(it.action, Action::SetSchedule(_)));
+        is_stable.then_some(&self.start.state)
     }
 }
 

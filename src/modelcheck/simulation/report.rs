@@ -3,7 +3,7 @@
 use super::assumptions::Broken;
 use super::recovery::{RECOVERY_STEPS, STALL_STEPS};
 use super::run::Run;
-use super::{Ending, Finding, Simulation, replay};
+use super::{Ending, Finding, Simulation};
 use crate::flp::LOOP_REPETITIONS;
 use bivalent_engine::run::{Protocol, ProtocolText, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};
@@ -133,10 +133,9 @@ impl Simulation<'_> {
             why: self.open.with_names(why),
             trace: format_continuation(&run.interventions, last_step),
             steps: last_step - self.scenario.at,
-            faults: if broken.is_some() {
-                Vec::new()
-            } else {
-                self.describe_interventions(run, language)
+            faults: match broken {
+                Some(_) => Vec::new(),
+                None => self.describe_interventions(run, language),
             },
             is_rule_at_fault,
             is_liveness: self.guarantee.is_liveness,
@@ -159,11 +158,8 @@ impl Simulation<'_> {
     }
 
     /// Says why the run fails, in the protocol's terms.
-    fn describe_cause(
-        &self,
-        Finding { run, ending, broken }: &Finding,
-        language: Language,
-    ) -> String {
+    fn describe_cause(&self, finding: &Finding, language: Language) -> String {
+        let Finding { run, ending, broken } = finding;
         let verdict = || run.monitor().verdict(run.engine(), language).why;
         let remark = match (*ending, broken) {
             (Ending::Violated, _) => return verdict(),
@@ -183,21 +179,17 @@ impl Simulation<'_> {
     /// Describes the message of a loop that would have brought progress, had it come in time.
     fn describe_loop(&self, run: &Run, steps: u32, language: Language) -> String {
         let last = run.step_count();
-        let late =
-            replay(*self.open.protocol(), &self.scenario_of(run), last).and_then(|machine| {
-                let events = (last + 1 - steps..=last)
-                    .filter_map(|step| event_view(machine.log(), step, language));
-                let ignored =
-                    events.filter(|event| event.ignored.is_some() && event.received.is_some());
-                ignored.max_by_key(|event| {
-                    let message = event.received.as_ref()?;
-                    Some((
-                        message.from != message.to,
-                        message.mark.is_some(),
-                        event.step - message.sent_step,
-                    ))
-                })
-            });
+        let late = self.replay(run, last).and_then(|machine| {
+            let steps = last + 1 - steps..=last;
+            let events = steps.filter_map(|step| event_view(machine.log(), step, language));
+            let ignored = events.filter(|it| it.ignored.is_some() && it.received.is_some());
+            ignored.max_by_key(|event| {
+                let message = event.received.as_ref()?;
+                let age = event.step - message.sent_step;
+                Some((message.from != message.to, message.mark.is_some(), age))
+            })
+        });
+
         match late.map(|event| event.text) {
             Some(event) => say!(
                 language,
@@ -214,7 +206,7 @@ impl Simulation<'_> {
 
     /// True if the awaited event is a decision.
     fn decides(&self) -> bool {
-        let mut monitors = self.open.tree().current_run().state().monitors().iter();
+        let mut monitors = self.open.machine().state().monitors().iter();
         self.guarantee.property == TERMINATION
             && !self.open.protocol().info().is_store
             && monitors.any(|it| it.name() == AGREEMENT)
@@ -297,17 +289,9 @@ impl Simulation<'_> {
         let protocol = self.open.protocol();
         let is_fault = |action: &Action| match action {
             SetLink(_, quality) => quality.loss > 0,
-            _ => matches!(
-                action,
-                Crash(_)
-                    | Drop(_)
-                    | Cut(..)
-                    | Partition(_)
-                    | Mute(_)
-                    | Deafen(_)
-                    | SetBehaviour(..)
-                    | Input(..)
-            ),
+            Crash(_) | Drop(_) | SetBehaviour(..) | Input(..) => true,
+            Cut(..) | Partition(_) | Mute(_) | Deafen(_) => true,
+            _ => false,
         };
         let mut faults: Vec<_> =
             run.interventions.iter().filter(|it| is_fault(&it.action)).collect();

@@ -67,8 +67,7 @@ impl Run {
     }
 
     pub fn processes(&self, is_wanted: impl Fn(&ProcessState<AnyProcess>) -> bool) -> ProcessSet {
-        let all = self.engine().configuration();
-        all.process_ids().filter(|p| is_wanted(all.state_of(*p))).collect()
+        self.engine().configuration().processes_where(is_wanted)
     }
 
     pub fn messages(&self) -> impl Iterator<Item = MessageId> {

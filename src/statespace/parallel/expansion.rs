@@ -9,6 +9,7 @@ use std::ops::Range;
 const RECENT_KEYS: usize = 2048;
 
 /// A state that is being expanded.
+#[derive(Default)]
 struct Parent {
     words: Range<usize>,
     moves: Range<usize>,
@@ -119,13 +120,7 @@ impl<M> Expansion<M> {
                 let start = self.words.len();
                 frontier::decode(&mut block, &mut self.words, self.head);
                 self.pending.push(self.parents.len() as u32);
-                let words = start..self.words.len();
-                self.parents.push(Parent {
-                    words,
-                    moves: 0..0,
-                    ample: None,
-                    has_new_successor: false,
-                });
+                self.parents.push(Parent { words: start..self.words.len(), ..Parent::default() });
             }
         }
         if self.pending.is_empty() {

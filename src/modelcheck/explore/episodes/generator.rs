@@ -185,12 +185,8 @@ impl<R: Run> EpisodeGenerator<R> {
             true => *self.draw.rng.pick(&self.state.lineup[..self.quorum]),
             false => self.state.lineup[0],
         };
-        let size = if self.draw.percent(self.draw.swarm.full_group) {
-            self.state.lineup.len()
-        } else {
-            self.quorum
-        };
-        self.form_group(size);
+        let includes_all = self.draw.percent(self.draw.swarm.full_group);
+        self.form_group(if includes_all { self.state.lineup.len() } else { self.quorum });
         if !self.clients.is_empty() && self.draw.percent(20) {
             self.state.actor = *self.draw.rng.pick(&self.clients);
         }

@@ -65,9 +65,8 @@ impl NoveltyTracker {
             self.add_feature(statement.shape);
             for nth in 0..self.seen_shapes.len() {
                 if self.seen_shapes[nth].shape == statement.shape {
-                    self.add_feature(
-                        statement.shape ^ statement.difference_mask(&self.seen_shapes[nth]),
-                    );
+                    let difference = statement.difference_mask(&self.seen_shapes[nth]);
+                    self.add_feature(statement.shape ^ difference);
                 }
             }
             if self.seen_shapes.len() < MAX_REMEMBERED {

@@ -186,19 +186,17 @@ impl<P: Protocol> GlobalSearch<P> {
         system.start.write(&mut start);
         let search = Search::new(start, system.start.fingerprint(), usize::MAX);
         let checks_liveness = system.rules().checks_liveness;
+        let monitors = &system.cache.monitor_set(0).monitors;
+        let ends_at_goal = system.cache.environment.target == TargetKind::Nontermination
+            && monitors.iter().all(|it| it.name() == TERMINATION);
+
         Self {
             search: if is_depth_first { search.into_depth_first() } else { search },
             next_loop_check: if checks_liveness { FIRST_LOOP_CHECK } else { usize::MAX },
             found: system.ending(&system.start).map(|ending| Trace { moves: Vec::new(), ending }),
             is_exhausted: false,
             space: Space {
-                ends_at_goal: system.cache.environment.target == TargetKind::Nontermination
-                    && system
-                        .cache
-                        .monitor_set(0)
-                        .monitors
-                        .iter()
-                        .all(|it| it.name() == TERMINATION),
+                ends_at_goal,
                 system,
                 dead,
                 graph: Mutex::default(),

@@ -81,9 +81,13 @@ impl Graph {
 
     /// Returns the reversed edges, without those that need a fault.
     pub fn predecessors(&self) -> Predecessors {
+        self.reversed(&|edge| !edge.one.has_fault())
+    }
+
+    fn reversed(&self, is_kept: &dyn Fn(&Edge) -> bool) -> Predecessors {
         let mut all = vec![Vec::new(); self.nodes.len()];
         for (from, node) in (0..).zip(&self.nodes) {
-            let edges = node.edges.iter().filter(|edge| !edge.one.has_fault());
+            let edges = node.edges.iter().filter(|edge| is_kept(edge));
             edges.filter_map(|edge| self.target(edge)).for_each(|to| all[to].push(from));
         }
         Predecessors(all)
@@ -152,22 +156,15 @@ impl Graph {
     /// True if the absence of a fair loop proves the properties: no run was cut off, and every goal
     /// can be reached from every state. A run whose timers all fire early could otherwise miss one.
     pub fn is_conclusive<P: Protocol>(&self, system: &System<P>) -> bool {
-        let is_always_reachable = |goal| {
-            let mut is_far: Vec<_> = self.nodes.iter().map(|it| it.misses(system, goal)).collect();
-            let mut has_changed = true;
-            while std::mem::take(&mut has_changed) {
-                for (index, node) in self.nodes.iter().enumerate().rev() {
-                    if is_far[index]
-                        && node.edges.iter().filter_map(|it| self.target(it)).any(|to| !is_far[to])
-                    {
-                        (is_far[index], has_changed) = (false, true);
-                    }
-                }
-            }
-            !is_far.contains(&true)
-        };
-        self.nodes.iter().all(|it| !it.is_cut_off)
-            && self.goals(system).into_iter().all(is_always_reachable)
+        if self.nodes.iter().any(|it| it.is_cut_off) {
+            return false;
+        }
+
+        let predecessors = self.reversed(&|_| true);
+        self.goals(system).into_iter().all(|goal| {
+            let can_reach = predecessors.reaching(|node| !self.nodes[node].misses(system, goal));
+            !can_reach.contains(&false)
+        })
     }
 }
 

@@ -143,9 +143,8 @@ impl<P: Protocol> LocalSteps<'_, P> {
                     (Event::Fire(it.id), FaultCounts { timeouts, ..free })
                 });
                 let press = |id: &Id| (Event::Request(*id), FaultCounts { duplicates: 1, ..free });
-                Vec::from_iter(
-                    timers.chain(system.buttons[local.process.0 as usize].iter().map(press)),
-                )
+                let presses = system.buttons[local.process.0 as usize].iter().map(press);
+                Vec::from_iter(timers.chain(presses))
             }
             (ProcessStatus::Paused, ..) => return vec![(Event::Resume, free)],
             _ => return vec![(Event::Recover, free)],
@@ -179,9 +178,8 @@ impl<P: Protocol> LocalSteps<'_, P> {
         let label = if is_hidden { 0 } else { digest_of(&label) as u64 };
         let cache = &self.system.cache;
         if cache.local(next).is_byzantine {
-            sent.extend(
-                sent.clone().into_iter().flat_map(|id| cache.forgeries(id)).map(|it| it.message),
-            );
+            let forgeries = sent.clone().into_iter().flat_map(|id| cache.forgeries(id));
+            sent.extend(forgeries.map(|it| it.message));
         }
         cost.crashes += u8::from(crashed_after.is_some());
         self.bytes += BYTES_PER_STEP;
@@ -202,11 +200,9 @@ impl<P: Protocol> Model for LocalSteps<'_, P> {
             {
                 self.copy_ids(tables);
                 all.push(self.outcome(id, step, None, cost));
-                all.extend(
-                    crashes
-                        .into_iter()
-                        .map(|(effects, it)| self.outcome(id, it, Some(effects), cost)),
-                );
+                for (effects, torn) in crashes {
+                    all.push(self.outcome(id, torn, Some(effects), cost));
+                }
             }
         }
         all

@@ -134,10 +134,7 @@ impl<P: Protocol> PathReplayer<'_, P> {
             same.map(|index| index as u8)
         });
         let is_duplicate = is_duplicate && system.may_duplicate(state);
-        Some(Move {
-            kind: MoveKind::Deliver { message, forgery, is_duplicate },
-            crash: wanted.crash,
-            ..one
-        })
+        let kind = MoveKind::Deliver { message, forgery, is_duplicate };
+        Some(Move { kind, crash: wanted.crash, ..one })
     }
 }

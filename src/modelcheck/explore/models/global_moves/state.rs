@@ -60,13 +60,9 @@ impl State {
     pub fn write(&self, to: &mut Vec<u32>) {
         let Self { locals, messages, deadlines, presses, monitors, usage, has_begun } = self;
         let Usage { crashes, timeouts, duplicates, byzantine, rounds, inventions } = *usage;
-        to.extend(
-            [
-                [crashes, timeouts, duplicates, byzantine],
-                [u8::from(*has_begun), rounds, inventions, 0],
-            ]
-            .map(u32::from_le_bytes),
-        );
+        let faults = [crashes, timeouts, duplicates, byzantine];
+        let counts = [u8::from(*has_begun), rounds, inventions, 0];
+        to.extend([faults, counts].map(u32::from_le_bytes));
         to.extend([*monitors, locals.len() as u32, messages.len() as u32, presses.len() as u32]);
         to.extend(locals);
         to.extend(messages.iter().map(|it| it.id << 1 | u32::from(it.is_interrupted)));
@@ -139,11 +135,9 @@ pub struct Move {
 impl Move {
     /// True if the move is a fault or includes one, so that no run has to take it.
     pub fn has_fault(self) -> bool {
-        self != self.without_faults()
-            || matches!(
-                self.kind,
-                MoveKind::Crash | MoveKind::BecomeByzantine | MoveKind::Invent(_)
-            )
+        let is_fault =
+            matches!(self.kind, MoveKind::Crash | MoveKind::BecomeByzantine | MoveKind::Invent(_));
+        is_fault || self != self.without_faults()
     }
 
     /// Returns the move without its forgery, duplicate and crash.

@@ -182,12 +182,10 @@ impl Zone {
         let (deadlines, differences) = rows.split_at(words[0] as usize);
         let deadline =
             |&[a, b, c]: &[_; 3]| Deadline { key: key(a), ahead: bound(b), behind: -bound(c) };
+        let difference = |&[a, b, c]: &[_; 3]| ((key(a), key(b)), bound(c));
         Self {
             deadlines: deadlines.iter().map(deadline).collect(),
-            differences: differences
-                .iter()
-                .map(|&[a, b, c]| ((key(a), key(b)), bound(c)))
-                .collect(),
+            differences: differences.iter().map(difference).collect(),
         }
     }
 }

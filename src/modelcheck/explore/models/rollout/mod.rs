@@ -54,19 +54,15 @@ impl<'a, P: Process> Rollout<'a, P> {
     ) -> Self {
         let configuration = run.engine().configuration();
         let mail = LinkMessage::in_transit(run.engine()).into_iter();
+        let connected = mail.filter(|it| environment.is_connected(it.from, it.to));
+        let states = configuration.process_ids().map(|p| configuration.state_of(p).clone());
         let clocks = run.monitors().iter().filter(|it| it.violates_timing() == Some(false));
         Self {
             environment,
-            process_states: configuration
-                .process_ids()
-                .map(|p| Rc::new(configuration.state_of(p).clone()))
-                .collect(),
+            process_states: states.map(Rc::new).collect(),
             monitors: environment.target.monitors(run).into_iter().chain(clocks.cloned()).collect(),
             request_counts: vec![0; configuration.process_count() as usize],
-            in_transit: mail
-                .filter(|it| environment.is_connected(it.from, it.to))
-                .map(Rc::new)
-                .collect(),
+            in_transit: connected.map(Rc::new).collect(),
             remaining_budget,
             trace: Vec::new(),
             reached_target: false,
@@ -168,14 +164,11 @@ impl<'a, P: Process> Rollout<'a, P> {
         move_kind: MoveKind<P>,
         crash_near: Option<u32>,
     ) -> Vec<Effect<P>> {
-        self.remaining_budget = self
-            .remaining_budget
-            .checked_sub(self.fault_cost(p, &move_kind))
-            .expect("it is within the budget");
+        let left = self.remaining_budget.checked_sub(self.fault_cost(p, &move_kind));
+        self.remaining_budget = left.expect("it is within the budget");
         if let MoveKind::Receive { envelope, is_duplicate } = &move_kind {
-            for gone in
-                self.messages_ahead_of(envelope).iter().chain((!is_duplicate).then_some(envelope))
-            {
+            let dropped = self.messages_ahead_of(envelope);
+            for gone in dropped.iter().chain((!is_duplicate).then_some(envelope)) {
                 self.in_transit.remove(self.index_of(gone).expect("it is in transit"));
             }
         }

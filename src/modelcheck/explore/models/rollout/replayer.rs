@@ -111,12 +111,8 @@ fn forge<P: Process>(
     byzantine: ProcessId,
     forgery: &Forgery<P::Message>,
 ) -> Option<Forgery<P::Message>> {
-    let original = &forgery
-        .to
-        .iter()
-        .find_map(|to| closest_message(rollout, (byzantine, *to), &forgery.original))?
-        .message;
-    let original = original.clone();
+    let closest = |to: &ProcessId| closest_message(rollout, (byzantine, *to), &forgery.original);
+    let original = forgery.to.iter().find_map(closest)?.message.clone();
     let to = ProcessSet::from_iter(forgery.to.iter().copied());
     let forged = rollout.forged_message(byzantine, &original, (forgery.field, forgery.value))?;
     let to = rollout.forge((byzantine, to), &original, &forged).iter().map(|it| it.to).collect();
