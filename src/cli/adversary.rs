@@ -1,10 +1,10 @@
 //! `adversary`: schedules messages against a protocol as in the FLP impossibility proof.
 
+use super::explore::counterexample_link;
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::play_adversary;
 use bivalent_playground::{Link, open_at_link_step};
 use bivalent_wire::AdversaryResult;
-use bivalent_wire::link::fragment::seal;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
 use serde_json::json;
@@ -26,10 +26,7 @@ pub fn run_adversary(arguments: &Arguments, language: Language) -> CommandResult
     let result =
         play_adversary(&run, arguments.stages, language).map_err(|why| why.say(language))?;
     let AdversaryResult { stages, steps, longest_wait, description, trace } = result;
-    if !trace.is_empty() {
-        run.act(&trace)?;
-    }
-    let link = seal(&run.link().text());
+    let link = counterexample_link(&mut run, &trace)?;
     let text = if arguments.format.json {
         text::format_json(&json!({
             "stages": stages,

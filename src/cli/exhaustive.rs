@@ -59,7 +59,7 @@ pub fn search(
         });
         let _ = sender.send(Update::Done(result.map(Box::new)));
     });
-    let mut progress = SearchProgress { states: 0, depth: 0, bytes: 0 };
+    let mut progress = SearchProgress::default();
     let result = loop {
         let was_interrupted = interrupted.load(Ordering::Relaxed);
         match updates.recv_timeout(POLL_INTERVAL) {
@@ -97,30 +97,17 @@ pub fn search(
 }
 
 /// Returns the result of an interrupted search that could not report what it had covered.
-fn abandoned(
-    SearchProgress { states, depth, .. }: SearchProgress,
-    language: Language,
-) -> ParallelResult {
-    let count = group_digits(states);
+fn abandoned(progress: SearchProgress, language: Language) -> ParallelResult {
+    let SearchProgress { states: configurations, depth: steps, .. } = progress;
+    let count = group_digits(configurations);
     let description = Some(say!(
         language,
         "Interrupted after {count} states. The search was not exhaustive.",
         "检查 {count} 个状态后被中断。搜索没有穷尽所有状态。"
     ));
-    ParallelResult {
-        status: ExplorationStatus {
-            configurations: states,
-            steps: depth,
-            description,
-            ..Default::default()
-        },
-        distinct_states: 0,
-        reductions: Reductions::NONE,
-        early_stop: Some(EarlyStop::Interrupted),
-        completed_depth: None,
-        omits_runs: true,
-        exchanged_bytes: 0,
-    }
+    let status = ExplorationStatus { configurations, steps, description, ..Default::default() };
+    let early_stop = Some(EarlyStop::Interrupted);
+    ParallelResult { status, early_stop, omits_runs: true, ..Default::default() }
 }
 
 /// Shows progress on standard error: in place on a terminal, and otherwise line by line.

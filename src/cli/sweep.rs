@@ -169,18 +169,15 @@ fn run_one(link: Link, steps: u32, language: Language) -> Result<SweepTotals, Op
         let count = |status| (status, u64::from(status == verdict.status));
         VerdictCounts { name: name.to_owned(), verdicts: VerdictStatus::ALL.map(count).into() }
     });
-    let violation = session.first_property_with_status(VerdictStatus::Violated);
+    let violated = session.first_property_with_status(VerdictStatus::Violated);
+    let violation = violated.map(|(name, step)| Violation { seed, step, property: name.into() });
     Ok(SweepTotals {
         runs: 1,
         steps: taken.into(),
         ended: (taken < steps && session.memory_limit_warning(language).is_none()).into(),
         tally: session.event_counts().into_iter().map(|(name, n)| (name.to_owned(), n)).collect(),
         properties: properties.collect(),
-        violation: violation.map(|(property, step)| Violation {
-            seed,
-            step,
-            property: property.to_owned(),
-        }),
+        violation,
     })
 }
 

@@ -5,6 +5,7 @@ mod report;
 mod result_table;
 
 pub use random::RandomSearchResult;
+pub use report::counterexample_link;
 
 use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, Resources, run_portfolio_search};
 use super::program::ProgramText;
@@ -12,7 +13,8 @@ use super::seeds::{SeedRange, Shard, ShardResult, interrupt_flag};
 use super::start::SearchStart;
 use super::{CommandResult, OutputFormat, Report, exhaustive, print_notice, text};
 use bivalent_playground::{
-    EarlyStop, ParallelOptions, Reductions, SearchStrategy, Session, with_late_start,
+    EarlyStop, ParallelOptions, ParallelResult, Reductions, SearchStrategy, Session,
+    with_late_start,
 };
 use bivalent_portfolio::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
 use bivalent_portfolio::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
@@ -373,19 +375,8 @@ impl Search<'_> {
         let cluster = bivalent_playground::Cluster::default();
         let threads = arguments.workers.map(usize::from);
         let result = exhaustive::search(start, options, threads, cluster, language)?;
-        let keys = json!({
-            "distinct_states": result.distinct_states,
-            "reductions": exhaustive::reduction_names(result.reductions),
-            "stopped": result.early_stop.map(|reason| match reason {
-                EarlyStop::MemoryLimit => "memory",
-                EarlyStop::Interrupted => "interrupted",
-            }),
-            "completed_depth": result.completed_depth,
-            "omits_runs": result.omits_runs,
-            "exchanged_bytes": result.exchanged_bytes,
-        });
         Ok(SearchReport {
-            keys,
+            keys: bounded_search_keys(&result),
             is_inconclusive: result.early_stop.is_some(),
             is_interrupted: result.early_stop == Some(EarlyStop::Interrupted),
             ..SearchReport::new(result.status, target)
@@ -444,17 +435,13 @@ impl Search<'_> {
             || arguments.workers.is_some()
             || arguments.memory.is_some()
             || arguments.shortest;
-        let keys = match has_all_keys {
-            false => json!({}),
-            true => json!({
-                "distinct_states": status.configurations,
-                "reductions": [],
-                "stopped": is_interrupted.then_some("interrupted"),
-                "completed_depth": null,
-                "omits_runs": true,
-                "exchanged_bytes": 0,
-            }),
+        let as_bounded = ParallelResult {
+            distinct_states: status.configurations,
+            early_stop: is_interrupted.then_some(EarlyStop::Interrupted),
+            omits_runs: true,
+            ..ParallelResult::default()
         };
+        let keys = if has_all_keys { bounded_search_keys(&as_bounded) } else { json!({}) };
         let is_unchecked =
             run.driver().needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
         let summary =
@@ -463,6 +450,21 @@ impl Search<'_> {
         let is_inconclusive = start.property.is_some() && (stall.is_some() || is_unchecked);
         Ok(SearchReport { status, target, summary, notes, keys, is_inconclusive, is_interrupted })
     }
+}
+
+/// Returns the JSON keys that a search within fixed bounds adds to a report.
+fn bounded_search_keys(result: &ParallelResult) -> serde_json::Value {
+    json!({
+        "distinct_states": result.distinct_states,
+        "reductions": exhaustive::reduction_names(result.reductions),
+        "stopped": result.early_stop.map(|reason| match reason {
+            EarlyStop::MemoryLimit => "memory",
+            EarlyStop::Interrupted => "interrupted",
+        }),
+        "completed_depth": result.completed_depth,
+        "omits_runs": result.omits_runs,
+        "exchanged_bytes": result.exchanged_bytes,
+    })
 }
 
 /// Writes the options on which the result of a search depends, as flags.

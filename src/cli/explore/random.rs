@@ -72,13 +72,8 @@ pub fn explore_randomly(
     let totals =
         seeds.run_in_parallel(language, || start.open().ok(), one, RandomSearchTotals::merge);
     let (seeds, totals) = totals.map_err(|why: Phrase| why.say(language))?;
-    Ok(RandomSearchResult {
-        link: start.link.write(),
-        property_index: start.property,
-        faults,
-        seeds,
-        totals,
-    })
+    let (link, property_index) = (start.link.write(), start.property);
+    Ok(RandomSearchResult { link, property_index, faults, seeds, totals })
 }
 
 impl ShardResult for RandomSearchResult {
@@ -110,20 +105,16 @@ impl RandomSearchResult {
         let [searches, steps, found] = counts.map(group_digits);
         let mut run =
             SearchStart { link: Link::read(&self.link)?, property: self.property_index }.open()?;
-        let violated = run.driver().describe_existing_violations(language);
-        let limits = run
-            .driver()
-            .describe_search_limits(self.faults, language)
-            .map_err(|why| why.say(language))?;
-        let table =
-            run.driver().random_search_table(self.faults, violation.map(|it| it.seed), language);
-        let table = table.map_err(|why| why.say(language))?;
+        let (driver, explain) = (run.driver(), |why: Phrase| why.say(language));
+        let violated = driver.describe_existing_violations(language);
+        let limits = driver.describe_search_limits(self.faults, language).map_err(explain)?;
+        let table = driver.random_search_table(self.faults, violation.map(|it| it.seed), language);
+        let table = table.map_err(explain)?;
         let rows = if has_details { result_table::format(&table, language) } else { String::new() };
         let first = match violation {
             Some(ViolatingSeed { seed }) => {
-                let explored = run.driver().run_random_search(self.faults, *seed, language);
-                let ExplorationStatus { description, trace, .. } =
-                    explored.map_err(|why| why.say(language))?;
+                let explored = driver.run_random_search(self.faults, *seed, language);
+                let ExplorationStatus { description, trace, .. } = explored.map_err(explain)?;
                 let link = trace.map(|trace| counterexample_link(&mut run, &trace)).transpose()?;
                 description.zip(link).map(|(description, link)| (seed, description, link))
             }

@@ -1,15 +1,13 @@
 //! The summary and the result table of `explore` as text.
 
 use crate::text::{align_columns, replace_controls};
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Conclusion, ResultTable, SearchSummary, say};
 
 /// Formats the table, with a blank line before each of its parts.
 pub fn format(table: &ResultTable, language: Language) -> String {
-    let mut properties = vec![vec![
-        ResultTable::PROPERTY.say(language).to_owned(),
-        ResultTable::RESULT.say(language).to_owned(),
-    ]];
+    let heading = |title: Phrase| title.say(language).to_owned();
+    let mut properties = vec![vec![heading(ResultTable::PROPERTY), heading(ResultTable::RESULT)]];
     for row in table.asked_properties() {
         let (result, note) = (row.result.title().say(language), replace_controls(&row.note));
         let result = match note.is_empty() {
@@ -19,16 +17,13 @@ pub fn format(table: &ResultTable, language: Language) -> String {
         properties.push(vec![replace_controls(&row.title), result]);
     }
     let titles = [ResultTable::FAULT].into_iter().chain(table.searches.iter().map(|it| it.title()));
-    let mut faults = vec![titles.map(|it| it.say(language).to_owned()).collect::<Vec<_>>()];
-    faults.extend(
-        table
-            .possible_faults()
-            .map(|row| [row.title.clone()].into_iter().chain(row.cells(language)).collect()),
-    );
-    let tables = [properties, faults]
-        .into_iter()
-        .filter(|rows| rows.len() > 1)
-        .map(|rows| align_columns(0, &rows));
+    let mut faults = vec![titles.map(heading).collect::<Vec<_>>()];
+    for row in table.possible_faults() {
+        faults.push([row.title.clone()].into_iter().chain(row.cells(language)).collect());
+    }
+
+    let filled = [properties, faults].into_iter().filter(|rows| rows.len() > 1);
+    let tables = filled.map(|rows| align_columns(0, &rows));
     let parts = tables.chain([table.describe_omissions(language)]).filter(|it| !it.is_empty());
     parts.map(|part| format!("\n{}\n", part.trim_end())).collect()
 }
