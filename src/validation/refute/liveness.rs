@@ -5,8 +5,8 @@ use super::{Budget, CheckAborted, FalseClaim, Machine, State, interventions};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{
-    Action, Event, KeyedRng, LinkQuality, LocalClock, ProcessId, ProcessStatus, RecoveredState,
-    Recovery, RngStream, Schedule, Time, TimerId,
+    Action, KeyedRng, LinkQuality, LocalClock, ProcessId, ProcessStatus, RecoveredState, Recovery,
+    RngStream, Schedule, Time, TimerId,
 };
 use bivalent_modelcheck::explore::{FaultCounts, ModelChecker, SearchStatus};
 use bivalent_wire::overlays::overlay::OVERLAY_NAMES;
@@ -70,10 +70,8 @@ impl<'a> LivenessOracle<'a> {
     pub fn check_step(&mut self, machine: &Machine) -> Result<(), CheckAborted> {
         for (property, status) in machine.state().statuses() {
             let before = self.previous.insert(property, status);
-            let asked = matches!(
-                machine.log().step_record(machine.step()).map(|record| &record.event),
-                Some(Event::Intervention(action)) if matches!(**action, Action::Input(..))
-            );
+            let asked =
+                matches!(machine.log().intervention(machine.step()), Some(Action::Input(..)));
             if property == TERMINATION
                 && before == Some(VerdictStatus::Holds)
                 && status != VerdictStatus::Holds
@@ -146,9 +144,9 @@ impl<'a> LivenessOracle<'a> {
         machine: &Machine,
         property: &'static str,
     ) -> Result<(), CheckAborted> {
+        let now = machine.state();
         if property == TERMINATION
-            && let Some(mut search) =
-                ModelChecker::for_liveness_goal(machine.state(), FAULTS, false)
+            && let Some(mut search) = ModelChecker::for_liveness_goal(now, FAULTS, false)
         {
             for _ in 0..MAX_STATES / STATES_PER_BATCH {
                 self.budget.spend(STATES_PER_BATCH as u32)?;
@@ -161,12 +159,8 @@ impl<'a> LivenessOracle<'a> {
         }
         // The model checker issues no client requests, and some runs are too large for it.
         let continuations = (0..IMPOSSIBLE_CONTINUATIONS).step_by(3);
-        let found = self.find_continuation(
-            machine.state(),
-            property,
-            continuations,
-            VerdictStatus::Impossible,
-        )?;
+        let found =
+            self.find_continuation(now, property, continuations, VerdictStatus::Impossible)?;
         let Some(continuation) = found else { return Ok(()) };
         let properties = machine.properties(Language::English);
         let why = properties.into_iter().find(|it| it.name == property).map(|it| it.verdict.why);
@@ -204,7 +198,8 @@ impl<'a> LivenessOracle<'a> {
     }
 }
 
-fn status(run_state: &State, property: &str) -> Option<VerdictStatus> {
+/// Returns the status of a property, if it is monitored.
+pub fn status(run_state: &State, property: &str) -> Option<VerdictStatus> {
     let monitor = run_state.monitors().iter().find(|monitor| monitor.name() == property)?;
     Some(monitor.status(run_state.engine()))
 }

@@ -8,12 +8,10 @@
 
 use super::logs;
 use super::outcomes::waiting_in;
-use bivalent_engine::run::{
-    Epoch, Goal, LogReader, LoggedEffect, OverlayEvent, ProtocolText, Standing,
-};
+use bivalent_engine::run::{Epoch, Goal, OverlayEvent, ProtocolText, Standing};
 use bivalent_engine::sim::{Action, Event, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_protocols::AnyProcess;
 use bivalent_protocols::paxos::process::ProposerState;
-use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::OpenRun;
 use bivalent_wire::property::ONE_CHOSEN;
 use bivalent_wire::{ProcessView, RoleKind, RunView};
@@ -126,7 +124,7 @@ impl Facts<'_> {
         };
         let is_slow = |process: &ProcessView| process.lag > 0 && !process.status.is_down();
         let is_preparing = |process: &ProcessView| self.is_preparing(ProcessId(process.id));
-        let waiting = waiting_in(self.run.tree().current_run().state());
+        let waiting = waiting_in(self.run.machine().state());
 
         Some(match *rest {
             ["is", "the", "new", ..] => (Pattern::IsNewLeader, all(&ProcessView::is_leader)?),
@@ -174,7 +172,7 @@ impl Facts<'_> {
     fn is_behind_refusers(&self, candidate: ProcessId, before: &[&str]) -> Option<bool> {
         let verb = before.iter().rposition(|word| matches!(*word, "refuses" | "refuse"))?;
         let sentence = before[..verb].rsplit(|word| *word == ".").next()?;
-        let ahead = logs::servers_ahead_of(self.run.tree().current_run().state(), candidate);
+        let ahead = logs::servers_ahead_of(self.run.machine().state(), candidate);
 
         match self.names_beginning(sentence) {
             Some(refusers) => Some(refusers.without(ahead).is_empty()),
@@ -184,14 +182,14 @@ impl Facts<'_> {
 
     /// True for a proposer of Paxos that has not crashed, and is collecting promises.
     fn is_preparing(&self, p: ProcessId) -> bool {
-        let state = self.run.tree().current_run().engine().configuration().state_of(p);
+        let state = self.run.engine().configuration().state_of(p);
         let AnyProcess::Paxos(paxos) = &state.process else { return false };
         matches!(paxos.process.proposer, ProposerState::Preparing { .. }) && !state.status.is_down()
     }
 
     /// Checks what is said to be decided or found.
     fn check_result(&self, _before: &[&str], rest: &[&str]) -> Option<Verdict> {
-        let state = self.run.tree().current_run().state();
+        let state = self.run.machine().state();
         let is_decided = |value: &str| self.running().any(|it| self.has_decided(it, value));
         let locked = state.locked_value();
 
@@ -266,7 +264,7 @@ impl Facts<'_> {
                 // Only a count is a forecast.
                 let is_true = match *after {
                     [count, "times", ..] => {
-                        self.leaders_deposed_by(p, self.log().last_step()) >= number(count)?
+                        self.leaders_deposed_by(p, self.run.log().last_step()) >= number(count)?
                     }
                     _ => self.leaders_deposed_by(p, self.view.step) > 0,
                 };
@@ -294,7 +292,7 @@ impl Facts<'_> {
                 ..,
             ] => (Pattern::IsOverwritten, !self.was_applied(number(command)?)),
             ["lost", "its" | "their", "disk" | "disks", ",", ..] if !subjects.is_empty() => {
-                let losses = self.run.tree().current_run().engine().storage_losses();
+                let losses = self.run.engine().storage_losses();
                 (Pattern::LostDisk, subjects.iter().all(|p| losses.iter().any(|(_, q)| p == *q)))
             }
             ["new", "command", ..] | ["lookup", "from", ..] => {
@@ -319,7 +317,7 @@ impl Facts<'_> {
     /// Returns the processes from which a chain of messages, delivered after step `since`, leads
     /// to the answer.
     fn heard_for_answer(&self, since: u32) -> Option<ProcessSet> {
-        let ((answerer, last), log) = (self.answer?, self.log());
+        let ((answerer, last), log) = (self.answer?, self.run.log());
         let alone = |p| ProcessSet::from_iter([p]);
 
         let mut heard: Vec<ProcessSet> = self.run.scenario().ids().map(alone).collect();
@@ -328,7 +326,7 @@ impl Facts<'_> {
             let Some(reaction) = log.reactions(step).next() else { continue };
             let own = &mut heard[reaction.process.0 as usize];
 
-            if let Event::Deliver { origin, .. } = log.step_record(step)?.event
+            if let Event::Deliver { origin, .. } = *log.event(step)?
                 && let Some((from, _)) = reaction.received()
             {
                 let relayed = heard_at_step.get(&log.step_of_effect(origin));
@@ -348,7 +346,7 @@ impl Facts<'_> {
     /// Counts the leaders that stepped down for a term or ballot which `p` was the first to have,
     /// up to step `end`.
     fn leaders_deposed_by(&self, p: ProcessId, end: u32) -> u32 {
-        let log = self.log();
+        let log = self.run.log();
         let mut founders: BTreeMap<Epoch, ProcessId> = BTreeMap::new();
 
         let mut count = 0;
@@ -363,32 +361,29 @@ impl Facts<'_> {
 
     /// True if the process has sent a message by this step.
     fn has_sent(&self, process: &ProcessView) -> bool {
-        let log = self.log();
+        let log = self.run.log();
         let mut reactions = (0..=self.view.step).flat_map(|step| log.reactions(step));
         reactions.any(|reaction| reaction.process.0 == process.id && !reaction.sent.is_empty())
     }
 
     /// True if a request from `node` to `suspect` has timed out by this step.
     fn has_timed_out(&self, node: ProcessId, suspect: ProcessId) -> bool {
-        let (log, protocol) = (self.log(), self.run.protocol());
-        (1..=self.view.step).flat_map(|step| log.effects(step)).any(|effect| match effect {
-            LoggedEffect::Output(p, output) if *p == node => {
-                protocol.overlay().and_then(|it| it.event(output))
-                    == Some(OverlayEvent::Timeout(suspect))
-            }
-            _ => false,
-        })
+        let (log, overlay) = (self.run.log(), self.run.protocol().overlay());
+        let outputs = (1..=self.view.step).flat_map(|step| log.outputs(step));
+        let mut events =
+            outputs.filter(|(p, _)| *p == node).filter_map(|(_, it)| overlay?.event(it));
+        events.any(|event| event == OverlayEvent::Timeout(suspect))
     }
 
     fn has_led(&self, p: ProcessId) -> bool {
-        let log = self.log();
+        let log = self.run.log();
         let mut changes = (1..=self.view.step).flat_map(|step| log.standing_changes(step));
         changes.any(|change| change.process == p && is_leader(change.after))
     }
 
     /// True if a replica has applied the command, and only one request can have brought it.
     fn was_applied(&self, command: u32) -> bool {
-        let (log, protocol) = (self.log(), self.run.protocol());
+        let (log, protocol) = (self.run.log(), self.run.protocol());
         let asks_for_it = |action: &Action| match action {
             Action::Input(_, input) => input.rsplit('.').next().and_then(number) == Some(command),
             _ => false,
@@ -398,16 +393,8 @@ impl Facts<'_> {
             return false;
         }
 
-        (1..=self.view.step).flat_map(|step| log.effects(step)).any(|effect| match effect {
-            LoggedEffect::Output(_, output) => {
-                protocol.final_value(output).is_some_and(|value| value.0 == command)
-            }
-            _ => false,
-        })
-    }
-
-    fn log(&self) -> LogReader<'_, AnyProtocol> {
-        self.run.tree().current_run().log()
+        let mut outputs = (1..=self.view.step).flat_map(|step| log.outputs(step));
+        outputs.any(|(_, output)| protocol.final_value(output).is_some_and(|it| it.0 == command))
     }
 
     fn process(&self, p: ProcessId) -> &ProcessView {
@@ -452,7 +439,7 @@ pub fn is_running(process: &ProcessView) -> bool {
 }
 
 fn is_leader(standing: Standing) -> bool {
-    standing.role.is_some_and(|role| role.kind == RoleKind::Leader)
+    standing.has_role(RoleKind::Leader)
 }
 
 fn strip_comma(word: &str) -> &str {

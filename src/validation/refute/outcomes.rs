@@ -94,7 +94,7 @@ fn check_story_up_to(
     let mut matched = BTreeSet::new();
     let told = story(scenario.clone(), end, English).ok();
     let Some((told, mut run)) = told.zip(open(scenario.clone())) else { return Ok(matched) };
-    let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
+    let goal = run.goal();
     let horizon = run.outcomes().outcome_claims().map_or(0, |claims| claims.story_horizon);
     extend_log(&mut run, horizon.max(told.end));
 
@@ -160,7 +160,7 @@ impl ReplayedOutcome {
     fn of(original: &OpenRun) -> Option<Self> {
         let (outcome, claims) = (original.outcome(English)?, original.outcomes().outcome_claims()?);
         let mut run = open(Link::read(&outcome.link).ok()?.scenario)?;
-        let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
+        let goal = run.goal();
         let view = run.view_without_outcome(English);
         let action_step = original.outcomes().outcome_action_step()?;
         Some(Self { outcome, claims, action_step, goal, run, view })
@@ -200,7 +200,7 @@ impl ReplayedOutcome {
         }
         // An unpromised property that failed earlier does not decide the outcomes that follow. In a
         // service, no earlier failure does.
-        let state = self.run.tree().current_run().state();
+        let state = self.run.machine().state();
         let is_old = |property: &PropertyStatus| {
             let mut earlier = property.timeline.iter().filter(|(step, _)| *step < self.action_step);
             self.goal.purpose.is_service() && earlier.any(|(_, it)| *it == VerdictStatus::Violated)
@@ -229,7 +229,7 @@ impl ReplayedOutcome {
                 let has_fault =
                     self.running().count() < view.processes.len() || !view.cuts.is_empty();
                 let is_tested = since_action.any(|done| matches!(done.action, Action::Input(..)));
-                let log = self.run.tree().current_run().log();
+                let log = self.run.log();
                 let is_at_start =
                     log.step_record(self.action_step).is_some_and(|record| record.time.0 == 0);
                 require(is_tested || is_at_start || !has_fault, "no request follows the fault")
@@ -342,7 +342,7 @@ impl ReplayedOutcome {
             let is_lost = waiting.is_empty() || lookup.is_none_or(|lookup| lookup.owner.is_none());
             return Ok(self.require(is_lost, "blocked", "the lookup ends later")?);
         }
-        let state = self.run.tree().current_run().state();
+        let state = self.run.machine().state();
         let goals = state.monitors().iter().filter(|it| is_goal(it.name()));
         let state = state.with_monitors(goals.cloned().collect());
         // A log without a quorum commits nothing, although its followers may have nothing to wait for.

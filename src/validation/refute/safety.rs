@@ -43,10 +43,7 @@ impl SafetyOracle {
     pub fn check_step(&mut self, machine: &Machine) -> Result<(), FalseClaim> {
         self.record_event(machine)?;
         self.record_states(machine);
-        let status = |wanted: &str| {
-            let mut all = machine.state().statuses();
-            all.find(|(name, _)| *name == wanted).map(|(_, status)| status)
-        };
+        let status = |property: &str| super::liveness::status(machine.state(), property);
         // If only liveness is lost, `statements` still checks the guarantee that the explanation
         // gives.
         let mut assumptions = machine.state().statuses().filter(|(name, _)| is_assumption(name));
@@ -96,21 +93,14 @@ impl SafetyOracle {
     fn record_event(&mut self, machine: &Machine) -> Result<(), FalseClaim> {
         let log = machine.log();
         let step = machine.step();
-        let outputs = log.effects(step).iter().filter_map(|done| match done {
-            LoggedEffect::Output(_, output) => machine.protocol().values(output).1,
-            _ => None,
-        });
-        self.proposed.extend(outputs);
+        let values = |output| machine.protocol().values(output);
+        self.proposed.extend(log.outputs(step).filter_map(|(_, output)| values(output).1));
         // A process that crashes in the middle of a step no longer shows the decision that it made
         // in that step.
         let configuration = machine.engine().configuration();
-        let lost = log.effects(step).iter().filter_map(|done| match done {
-            LoggedEffect::Output(p, output) if configuration.state_of(*p).status.is_down() => {
-                machine.protocol().values(output).0.map(|value| (*p, value))
-            }
-            _ => None,
-        });
-        let mut lost = lost.peekable();
+        let of_crashed =
+            log.outputs(step).filter(|(p, _)| configuration.state_of(*p).status.is_down());
+        let mut lost = of_crashed.filter_map(|(p, output)| Some((p, values(output).0?))).peekable();
         // A committed log entry does not count as a decision of a process.
         let has_log =
             || machine.protocol().replicated_log(machine.engine(), Language::English).is_some();
@@ -120,8 +110,8 @@ impl SafetyOracle {
         if step == 0 && machine.engine().crash_semantics().recovery == Recovery::Amnesia {
             self.record_lost_disk(machine);
         }
-        let Some(record) = log.step_record(step) else { return Ok(()) };
-        match &record.event {
+        let Some(event) = log.event(step) else { return Ok(()) };
+        match event {
             Event::Deliver { id, to, .. } if machine.engine().network().fifo => {
                 let last = self.last_delivered.insert((id.from, *to), *id);
                 if let Some(last) = last.filter(|last| (last.nth, last.copy) > (id.nth, id.copy)) {

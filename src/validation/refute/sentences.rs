@@ -3,7 +3,6 @@
 
 use super::{FalseClaim, Machine};
 use bivalent_engine::run::{MonitoredProperty, Scenario};
-use bivalent_playground::{Link, open_at_link_step};
 use bivalent_wire::words::Language;
 
 /// Character sequences that indicate a missing word, in either language.
@@ -22,10 +21,8 @@ pub fn check_explanations(
         let english_text = &english.verdict.why;
         let chinese_text = &chinese.verdict.why;
         let wrong = |what: &str, text: &str| {
-            Err(FalseClaim {
-                claim: "a sentence",
-                description: format!("{}: {what}: {text}", english.name),
-            })
+            let description = format!("{}: {what}: {text}", english.name);
+            Err(FalseClaim { claim: "a sentence", description })
         };
         for text in [english_text, chinese_text] {
             if let Some(flaw) = gap(text).or_else(|| agreement_error(text)) {
@@ -48,14 +45,13 @@ pub fn check_explanations(
 /// Checks all other text that the page shows for a run: the event log and the view of the last
 /// step.
 pub fn check_page_texts(scenario: &Scenario) -> Result<(), FalseClaim> {
-    let link = Link { scenario: scenario.clone(), checks: Vec::new() };
-    let Ok(mut session) = open_at_link_step(link) else { return Ok(()) };
+    let Some(mut session) = super::outcomes::open(scenario.clone()) else { return Ok(()) };
     let last = session.current_step();
     // An overlay can have a node named `1`, which `1 crashes` then refers to.
     let is_one_a_name =
         session.view_without_outcome(Language::English).processes.iter().any(|it| it.name == "1");
     let flaw = |text: &str| gap(text).or_else(|| agreement_error(text).filter(|_| !is_one_a_name));
-    let mut texts = [Language::English, Language::Chinese].map(|language| {
+    let [english, chinese] = [Language::English, Language::Chinese].map(|language| {
         let view = session.view_without_outcome(language);
         let processes = view.processes.into_iter().flat_map(|process| {
             let fields = process.glance.into_iter().chain(process.state).chain(process.stable);
@@ -69,8 +65,7 @@ pub fn check_page_texts(scenario: &Scenario) -> Result<(), FalseClaim> {
         let all = events.chain(processes).chain(summary).chain(messages);
         all.collect::<Vec<String>>()
     });
-    let [english_text, chinese_text] = &mut texts;
-    for (english_text, chinese_text) in english_text.iter().zip(chinese_text.iter()) {
+    for (english_text, chinese_text) in english.iter().zip(&chinese) {
         let differs = numbers(english_text) != numbers(chinese_text);
         let differs = differs.then(|| "other numbers in Chinese".to_owned());
         if let Some(flaw) = flaw(english_text).or_else(|| flaw(chinese_text)).or(differs) {

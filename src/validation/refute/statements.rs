@@ -89,10 +89,8 @@ pub struct StatementChecker {
 impl StatementChecker {
     /// Records which processes are down at the current step. Must be called at every step.
     pub fn record_crashes(&mut self, machine: &Machine) {
-        let configuration = machine.engine().configuration();
-        let down =
-            configuration.process_ids().filter(|p| configuration.state_of(*p).status.is_down());
-        self.crashed = self.crashed.union(down.collect());
+        let down = machine.engine().configuration().processes_where(|it| it.status.is_down());
+        self.crashed = self.crashed.union(down);
     }
 
     /// Checks what a property's explanation says about the current step.

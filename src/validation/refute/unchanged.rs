@@ -3,7 +3,7 @@
 use super::narration::is_running;
 use super::outcomes::{open, waiting_in};
 use super::{State, new_request};
-use bivalent_engine::run::{Intervention, LoggedEffect, ProtocolText, Purpose, Scenario};
+use bivalent_engine::run::{Intervention, ProtocolText, Purpose, Scenario};
 use bivalent_engine::sim::{Action, ProcessId, ProcessSet, ProcessStatus, Time};
 use bivalent_session::OpenRun;
 use bivalent_wire::property::is_assumption;
@@ -107,12 +107,12 @@ impl Ending {
     fn of(scenario: Scenario, start: u32, end: u32) -> Option<Self> {
         let mut run = open(Scenario { at: start, ..scenario })?;
         run.seek(start);
-        let goal = run.protocol().goal(run.scenario(), run.tree().current_run().engine());
+        let goal = run.goal();
 
         // A program's goal may be one of the whole system, for which no single process waits.
         let mut waiting = match goal.purpose {
             Purpose::Properties | Purpose::Lookup => ProcessSet::default(),
-            _ => waiting_in(run.tree().current_run().state()),
+            _ => waiting_in(run.machine().state()),
         };
         let mut served = BTreeMap::new();
         for step in start + 1..=end {
@@ -121,7 +121,7 @@ impl Ending {
             }
             run.seek(step);
 
-            let state = run.tree().current_run().state();
+            let state = run.machine().state();
             let is_running = |p: &ProcessId| {
                 let process = state.engine().configuration().state_of(*p);
                 process.status == ProcessStatus::Up && process.byzantine.is_none()
@@ -133,21 +133,20 @@ impl Ending {
 
         run.seek(end);
         let executed = if goal.has_clients { executions(&run, start) } else { BTreeMap::new() };
-        let state = run.tree().current_run().state().clone();
+        let state = run.machine().state().clone();
         Some(Self { view: run.view_without_outcome(English), state, served, executed })
     }
 }
 
 fn executions(run: &OpenRun, start: u32) -> BTreeMap<(ProcessId, u32), Time> {
-    let log = run.tree().current_run().log();
+    let log = run.log();
     let mut times = BTreeMap::new();
     for step in start + 1..=run.current_step() {
-        for effect in log.effects(step) {
-            if let LoggedEffect::Output(p, output) = effect
-                && let (Some(sequence), _) = run.protocol().values(output)
+        for (p, output) in log.outputs(step) {
+            if let (Some(sequence), _) = run.protocol().values(output)
                 && let Some(record) = log.step_record(step)
             {
-                times.entry((*p, sequence.0)).or_insert(record.time);
+                times.entry((p, sequence.0)).or_insert(record.time);
             }
         }
     }
