@@ -292,8 +292,7 @@ impl<'a> Layout<'a> {
             Valency::Unknown | Valency::Unsearched => sign("?").into(),
             Valency::Blocked => sign("–").into(),
         };
-        let options = GraphOptions { hides_valencies: false, ..self.options };
-        let tooltip = tooltip_element(describe_valency(self.graph, valency, options));
+        let tooltip = tooltip_element(describe_valency(self.graph, valency, self.options));
         let is_hidden = self.options.hides_valencies && valency == Valency::Unknown;
         let tooltip = (!is_hidden).then_some(tooltip);
         group_element("graph-token").translated_to(at).with_children(tooltip).with_children(parts)

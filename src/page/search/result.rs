@@ -95,21 +95,16 @@ fn has_found_nothing(search: &SearchState) -> bool {
 }
 
 fn describe(search: &SearchState, language: Language) -> SentenceProps {
+    let open = |headline: Phrase, text: &str| {
+        SentenceProps::new(Tone::Open, headline.say(language).to_owned(), text.to_owned())
+    };
     let SearchSummary { conclusion, headline, text } = match &search.status {
         SearchStatus::Running { .. } => return describe_progress(search, language),
-        SearchStatus::Failed(why) => {
-            return SentenceProps::new(Tone::Open, FAILED.say(language).to_owned(), why.clone());
-        }
-        SearchStatus::Refused(why) => {
-            return SentenceProps::new(
-                Tone::Open,
-                NOT_SOLVED.say(language).to_owned(),
-                why.clone(),
-            );
-        }
+        SearchStatus::Failed(why) => return open(FAILED, why),
+        SearchStatus::Refused(why) => return open(NOT_SOLVED, why),
         SearchStatus::Shown { finding, .. } => SearchSummary::of_finding(finding),
         SearchStatus::Ended | SearchStatus::Stopped if awaits_grade(search) => {
-            return SentenceProps::new(Tone::Open, STOPPED.say(language).to_owned(), String::new());
+            return open(STOPPED, "");
         }
         SearchStatus::Ended => summarize(search, language),
         SearchStatus::Stopped => match summarize(search, language) {
