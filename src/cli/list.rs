@@ -80,12 +80,7 @@ fn cases_as_json(language: Language) -> Value {
 fn format_cases(language: Language) -> String {
     let row = |Case { name, title, symptom, .. }: &Case| {
         let page = say!(language, "cases/{name}.html", "cases/{name}.zh-Hans.html");
-        vec![
-            (*name).to_owned(),
-            title.say(language).to_owned(),
-            page,
-            symptom.say(language).to_owned(),
-        ]
+        [*name, title.say(language), &page, symptom.say(language)].map(str::to_owned).to_vec()
     };
     let rows: Vec<_> = CASES.iter().filter(|case| case.is_in_gallery).map(row).collect();
     let heading =

@@ -28,6 +28,8 @@ pub struct Layout {
     pub titles: Vec<String>,
     names: Vec<usize>,
     ids: Vec<(usize, IdKind)>,
+    /// The columns of identifiers that `--id` overrides.
+    aliases: Vec<(usize, IdKind)>,
     answers: Vec<usize>,
     /// Columns that are titled as identifiers, but in which different students have one value.
     ignored: Vec<usize>,
@@ -319,14 +321,7 @@ fn is_answer(header: &Header, column: usize) -> bool {
     header.answers == Some(column) || header.has_solutions[column]
 }
 
-/// The roles of a table's columns.
-pub struct Columns {
-    pub layout: Layout,
-    /// The columns of identifiers that `--id` overrides.
-    aliases: Vec<(usize, IdKind)>,
-}
-
-impl Columns {
+impl Layout {
     /// Chooses the columns of a table.
     ///
     /// # Errors
@@ -344,9 +339,8 @@ impl Columns {
         };
         let (name, id) = (chosen.name.map(find).transpose()?, chosen.id.map(find).transpose()?);
         let answers = all().filter(|column| is_answer(header, *column)).collect();
-        let layout =
-            Layout { header_lines: header.lines.clone(), titles, answers, ..Layout::default() };
-        let mut columns = Self { layout, aliases: Vec::new() };
+        let mut layout =
+            Self { header_lines: header.lines.clone(), titles, answers, ..Self::default() };
         let sample = Sample::new(header, rows);
         let candidates = sample.id_columns();
         let taken: Vec<usize> = candidates.iter().map(|it| it.0).chain(id).collect();
@@ -361,10 +355,9 @@ impl Columns {
             |column: &usize| sample.has_names(*column) || sample.matches_signatures(*column);
         let known =
             if !titled.is_empty() || inferred.iter().all(is_known) { &inferred[..] } else { &[] };
-        columns.layout.names = name.map_or_else(|| inferred.clone(), |name| vec![name]);
-        let witnesses = if name.is_some() { columns.layout.names.clone() } else { known.to_vec() };
-        columns.choose_ids(&sample, candidates, id, &witnesses);
-        let layout = &mut columns.layout;
+        layout.names = name.map_or_else(|| inferred.clone(), |name| vec![name]);
+        let witnesses = if name.is_some() { layout.names.clone() } else { known.to_vec() };
+        layout.choose_ids(&sample, candidates, id, &witnesses);
         let has_ids = !layout.ids.is_empty();
         layout.lists_students = has_ids
             || !header.lines.is_empty()
@@ -376,9 +369,9 @@ impl Columns {
             layout.names.retain(|it| known.contains(it) && sample.distinct(*it) * 2 > students);
         }
         if !has_ids && id.is_none() {
-            layout.ambiguous = ambiguous_names(&sample, layout, name, known);
+            layout.ambiguous = ambiguous_names(&sample, &layout, name, known);
         }
-        Ok(columns)
+        Ok(layout)
     }
 
     fn choose_ids(
@@ -394,47 +387,46 @@ impl Columns {
             let witnesses = sample.texts(if names.is_empty() { &emails } else { names });
             sample.tells_apart(&sample.keys(column, kind), &witnesses, is_titled)
         };
-        let layout = &mut self.layout;
         if let Some(column) = chosen {
             let is_titled = candidates.iter().any(|it| it.0 == column && it.2);
             let keys = sample.keys(column, &IdKind::Number);
-            layout.rounded = sample.values(column).any(is_rounded).then_some(column);
+            self.rounded = sample.values(column).any(is_rounded).then_some(column);
             let is_empty = !keys.is_empty() && keys.iter().all(String::is_empty);
             match !is_empty && tells_apart(column, &IdKind::Number, is_titled) {
-                true => layout.ids.push((column, IdKind::Number)),
-                false => layout.ambiguous.push(column),
+                true => self.ids.push((column, IdKind::Number)),
+                false => self.ambiguous.push(column),
             }
             candidates.retain(|it| it.0 != column);
             self.aliases = candidates.into_iter().map(|(column, kind, _)| (column, kind)).collect();
             return;
         }
         for (column, kind, is_titled) in candidates {
-            let has_number = layout.ids.iter().any(|(_, kind)| *kind == IdKind::Number);
+            let has_number = self.ids.iter().any(|(_, kind)| *kind == IdKind::Number);
             if sample.values(column).any(is_rounded) {
-                layout.rounded = Some(column);
+                self.rounded = Some(column);
             }
             if sample.keys(column, &kind).iter().all(String::is_empty) {
                 continue;
             }
             if !tells_apart(column, &kind, is_titled) {
-                layout.ignored.extend(is_titled.then_some(column));
+                self.ignored.extend(is_titled.then_some(column));
             } else if kind != IdKind::Number || !has_number {
-                layout.ids.push((column, kind));
+                self.ids.push((column, kind));
             } else if sample.role(column).identifies_student() {
-                layout.ids.push((column, sample.own_kind(column)));
+                self.ids.push((column, sample.own_kind(column)));
             }
         }
-        layout.ids.sort();
+        self.ids.sort();
     }
 
     pub fn entry(&self, row: Row) -> StudentRow {
-        let Layout { names, ids, answers, .. } = &self.layout;
+        let Self { names, ids, aliases, answers, .. } = self;
         let name = names.iter().map(|column| row.text(*column)).filter(|it| !is_placeholder(it));
         let name = name.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ");
         let read = |columns: &[(usize, IdKind)]| {
             columns.iter().filter_map(|(at, kind)| Id::read(row.text(*at), kind)).collect()
         };
-        let (ids, aliases) = (read(ids), read(&self.aliases));
+        let (ids, aliases) = (read(ids), read(aliases));
         let mut entry = StudentRow { line: row.line, name, ids, aliases, ..StudentRow::default() };
         let has_solution = row.cells.iter().any(|cell| cell.has(LinkKind::Solution));
         for (column, Cell { text, links }) in row.cells.into_iter().enumerate() {

@@ -1,17 +1,16 @@
 //! Grades one solution, submitted as a URL, against its task.
 
+use super::GradedSubmission;
 use super::tasks::Task;
 use bivalent_playground::course::task::{LinkInterventions, grade};
 use bivalent_playground::{Document, Link};
 use bivalent_protocols::python;
 use bivalent_wire::link::fragment::seal;
-use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, join_sentences, list};
 use bivalent_wire::{AnswerKey, TaskSpec, phrase};
 use bivalent_wire::{Question, QuestionKind, Submission, TaskAttempt, without_question};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
-use std::sync::Arc;
 
 /// The longest run that is graded, in steps. It bounds the time that a malicious submission can
 /// take.
@@ -64,25 +63,7 @@ impl Grade {
     }
 }
 
-/// The grade of a submitted solution URL, with the details shown in the report.
-#[derive(Clone, Debug, Default)]
-pub struct GradedSolution {
-    pub result: Grade,
-    /// The task that the solution's link names.
-    pub task: Option<Task>,
-    pub steps: u32,
-    pub interventions: u32,
-    pub means: Vec<(String, u32)>,
-    /// The student's answer to a question, as text.
-    pub answer: String,
-    /// A canonical form of the solution, which is equal for identical solutions.
-    pub canonical_form: Arc<str>,
-    pub why: Option<String>,
-    /// The link of the run because of which a program is refused.
-    pub failing_run: Option<String>,
-}
-
-impl GradedSolution {
+impl GradedSubmission {
     fn unread(why: String) -> Self {
         Self { why: Some(why), ..Self::default() }
     }
@@ -98,9 +79,9 @@ pub fn signature_and_hash(link: &str) -> (String, [u8; 32]) {
 }
 
 /// Grades a solution URL against the `assigned` edition of the task that it contains, or else
-/// against that task itself.
-pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> GradedSolution {
-    let unread = |why: Phrase| GradedSolution::unread(why.say(language).to_owned());
+/// against that task itself. Leaves the fields about the student and the task's number empty.
+pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> GradedSubmission {
+    let unread = |why: Phrase| GradedSubmission::unread(why.say(language).to_owned());
     let question = match Question::of_link(link) {
         Err(_) => return unread(TRUNCATED),
         Ok(None) => return unread(NO_QUESTION),
@@ -112,7 +93,7 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
     let way = without_question(link);
     let parsed = match LinkInterventions::from_link(way) {
         Ok(parsed) => parsed,
-        Err(error) => return GradedSolution::unread(error.explain(language)),
+        Err(error) => return GradedSubmission::unread(error.explain(language)),
     };
 
     // The answer to a question refers to the options that the student saw.
@@ -124,7 +105,7 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
     let mut judged = match &question.asks {
         QuestionKind::Answers(answers) => grade_answer(answers, answer, language),
         QuestionKind::Task(task) => {
-            grade_run(task, start, way, &parsed, language).unwrap_or_else(GradedSolution::unread)
+            grade_run(task, start, way, &parsed, language).unwrap_or_else(GradedSubmission::unread)
         }
     };
 
@@ -132,17 +113,17 @@ pub fn grade_solution(link: &str, assigned: &[Task], language: Language) -> Grad
         let why = judged.why.unwrap_or_default();
         judged.why = Some(join_sentences(&[&why, OTHER_EDITION.say(language)], language));
     }
-    judged.task = Some(named);
+    judged.named_task = Some(named.into());
     judged
 }
 
-fn grade_answer(answers: &AnswerKey, answer: String, language: Language) -> GradedSolution {
+fn grade_answer(answers: &AnswerKey, answer: String, language: Language) -> GradedSubmission {
     let given = answers.given(&answer);
     let texts = given.iter().filter_map(|index| answers.options.get(*index)).map(|it| &it.text);
-    GradedSolution {
+    GradedSubmission {
         result: if answers.is_right(&given) { Grade::Solved } else { Grade::NotSolved },
         answer: if answers.is_typed { answer } else { list(language, texts) },
-        ..GradedSolution::default()
+        ..GradedSubmission::default()
     }
 }
 
@@ -153,7 +134,7 @@ fn grade_run(
     way: &str,
     parsed: &LinkInterventions,
     language: Language,
-) -> Result<GradedSolution, String> {
+) -> Result<GradedSubmission, String> {
     let mut opened = open(way, language)?;
     let (steps, limit) = match &opened {
         Document::Run(run) => (run.current_step(), run.memory_limit_warning(language)),
@@ -170,18 +151,18 @@ fn grade_run(
     let bounds = attempt.bounds.map(|it| it.description);
     let warning = opened.facts(language).warning().map(str::to_owned);
 
-    Ok(GradedSolution {
+    Ok(GradedSubmission {
         result: if attempt.solved { Grade::Solved } else { Grade::NotSolved },
         steps,
-        interventions: attempt.acts,
-        means: attempt.means,
-        canonical_form: match task.means.program {
+        acts: attempt.acts,
+        means: attempt.means.into_iter().collect(),
+        trace: match task.means.program {
             Some(_) => program(way).unwrap_or_default().into(),
             None => format!("{} {:?}", parsed.settings, parsed.acts).into(),
         },
         why: attempt.refused.or(unmet).or(bounds).or(warning),
         failing_run: attempt.failure.map(|it| seal(&it.link)),
-        ..GradedSolution::default()
+        ..GradedSubmission::default()
     })
 }
 
@@ -205,21 +186,4 @@ fn open(link: &str, language: Language) -> Result<Document, String> {
         }
     }
     Ok(opened)
-}
-
-/// Returns a remark for a solution signed with the name of the student in another `line` of the
-/// table, or with an unknown name if `line` is `None`.
-pub fn describe_signature_mismatch(line: Option<&str>, signed: &str, language: Language) -> String {
-    match line {
-        Some(line) => say!(
-            language,
-            "Another student's solution: signed {signed}, who is listed in line {line}.",
-            "这是别人的解答：署名 {signed}，此人所在的行是 {line}。"
-        ),
-        None => say!(
-            language,
-            "Signed {signed}, which matches no name or number in the table. The result is not affected.",
-            "署名为 {signed}，与表中的姓名和学号都不符。评判结果不受影响。"
-        ),
-    }
 }

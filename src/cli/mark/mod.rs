@@ -20,9 +20,9 @@ mod workbook;
 use self::carried::CarriedColumns;
 use self::columns::ChosenColumns;
 use self::duplicates::flag_duplicates;
-use self::judge::{Grade, GradedSolution};
+use self::judge::Grade;
 use self::names::{Roster, SignatureOwner};
-use self::students::{Claim, Class};
+use self::students::Class;
 use self::table::{StudentRow, Table};
 use self::tasks::{Task, assigned_tasks, find_lookalike};
 use self::totals::{StudentTotal, count_solved_tasks};
@@ -68,7 +68,7 @@ pub struct Arguments {
 }
 
 /// The grade of one submission, or of a row without a submission.
-#[derive(Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct GradedSubmission {
     file: String,
@@ -93,7 +93,11 @@ struct GradedSubmission {
     /// The index of the student who handed it in.
     #[serde(skip)]
     owner: usize,
-    #[serde(rename = "way", skip)]
+    /// The task that the solution's link names, which identical solutions share.
+    #[serde(skip)]
+    named_task: Option<Arc<Task>>,
+    /// A canonical form of the solution, which is equal for identical solutions.
+    #[serde(skip)]
     trace: Arc<str>,
     /// The submission's line number for display, with the file name if there are several files.
     #[serde(skip)]
@@ -117,14 +121,6 @@ struct JsonOutput<'a> {
     tasks: &'a [TaskSummary],
     #[serde(skip_serializing_if = "Option::is_none")]
     totals: Option<&'a [StudentTotal]>,
-}
-
-/// A row of an input file.
-struct Row<'a> {
-    file: &'a str,
-    /// The line number, prefixed with the file name if there are several files.
-    location: String,
-    entry: &'a StudentRow,
 }
 
 /// A task, with the numbers of correct and of all submissions.
@@ -152,10 +148,8 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
     let chosen = ChosenColumns { name: arguments.name.as_deref(), id: arguments.id.as_deref() };
     let (tables, mut notices) =
         input::read_files(&arguments.files, chosen, arguments.totals, language)?;
-    let rows = rows(&tables);
-    let submissions = submissions(&rows);
-    let claims = claims(&submissions);
-    let class = Class::new(&claims);
+    let submissions = submissions(&tables);
+    let class = Class::new(&submissions);
     let overused = class.overused_id().map(|id| {
         say!(
             language,
@@ -175,7 +169,7 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
     if !is_assigned && let Some(why) = find_lookalike(&tasks, language) {
         notices.push(why);
     }
-    notices.extend(class.doubts(&claims, language));
+    notices.extend(class.doubts(&submissions, language));
     let notices = notices.iter().map(|notice| text::replace_controls(notice)).collect();
 
     let task = |(number, task): (usize, Task)| TaskSummary {
@@ -213,54 +207,40 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
     Ok(Report { text, notices, ..Report::default() })
 }
 
-/// Returns the rows of all named tables.
-fn rows(tables: &[(String, Table)]) -> Vec<Row<'_>> {
-    let all = tables.iter().flat_map(|(file, table)| {
-        table.entries.iter().map(move |entry| {
-            let line = entry.line;
-            let location =
-                if tables.len() > 1 { format!("{file}:{line}") } else { line.to_string() };
-            Row { file, location, entry }
-        })
-    });
-    all.collect()
-}
-
 /// A link that was handed in; empty for a row without one.
 struct Submission<'a> {
-    row: &'a Row<'a>,
+    file: &'a str,
+    row: &'a StudentRow,
+    /// The row's line, with the file name if there are several files.
+    place: String,
     link: Arc<str>,
     signed: String,
     /// Submissions with the same hash get the same grade.
     hash: [u8; 32],
 }
 
-/// Returns the submissions in `rows`, one for each task of a worksheet.
-fn submissions<'a>(rows: &'a [Row<'a>]) -> Vec<Submission<'a>> {
-    let mut all: Vec<(&Row, Arc<str>)> = Vec::new();
+/// Returns the submissions in the named `tables`, one for each task of a worksheet.
+fn submissions<'a>(tables: &'a [(String, Table)]) -> Vec<Submission<'a>> {
+    let mut all: Vec<(&str, &StudentRow, Arc<str>)> = Vec::new();
     let mut interned: BTreeSet<Arc<str>> = BTreeSet::new();
-    for row in rows {
-        let links: Vec<Arc<str>> = row.entry.links.iter().flat_map(task_links).collect();
-        for link in if links.is_empty() { vec![Arc::default()] } else { links } {
-            let link = interned.get(&link).cloned().unwrap_or(link);
-            interned.insert(link.clone());
-            all.push((row, link));
+    for (file, table) in tables {
+        for row in &table.entries {
+            let links: Vec<Arc<str>> = row.links.iter().flat_map(task_links).collect();
+            for link in if links.is_empty() { vec![Arc::default()] } else { links } {
+                let link = interned.get(&link).cloned().unwrap_or(link);
+                interned.insert(link.clone());
+                all.push((file, row, link));
+            }
         }
     }
-    let submission = |(row, link): (&'a Row<'a>, Arc<str>)| {
+
+    let submission = |(file, row, link): (&'a str, &'a StudentRow, Arc<str>)| {
+        let line = row.line;
+        let place = if tables.len() > 1 { format!("{file}:{line}") } else { line.to_string() };
         let (signed, hash) = judge::signature_and_hash(&link);
-        Submission { row, link, signed, hash }
+        Submission { file, row, place, link, signed, hash }
     };
     all.into_par_iter().map(submission).collect()
-}
-
-fn claims<'a>(submissions: &'a [Submission<'a>]) -> Vec<Claim<'a>> {
-    let claim = |Submission { row, signed, .. }: &'a Submission<'a>| Claim {
-        row: row.entry,
-        place: &row.location,
-        signed,
-    };
-    submissions.iter().map(claim).collect()
 }
 
 /// Grades `submissions`, in order. Unless tasks were assigned, appends each newly seen task to
@@ -275,7 +255,7 @@ fn grade_all(
     let distinct: BTreeMap<[u8; 32], &str> =
         submissions.iter().map(|it| (it.hash, &*it.link)).collect();
     let bar = ProgressBar::new(distinct.len() as u64);
-    let judged: BTreeMap<[u8; 32], GradedSolution> = distinct
+    let judged: BTreeMap<[u8; 32], GradedSubmission> = distinct
         .into_par_iter()
         .map(|(hash, link)| {
             let judged = judge::grade_solution(link, tasks, language);
@@ -287,38 +267,31 @@ fn grade_all(
     let mut marks: Vec<GradedSubmission> = Vec::with_capacity(submissions.len());
     let roster = Roster::new(&class.students);
     let mut numbers: BTreeMap<&str, Option<usize>> = BTreeMap::new();
-    for (Submission { row, link, signed, hash }, &owner) in submissions.iter().zip(&class.owners) {
-        let Row { file, ref location, entry } = **row;
+    for (submission, &owner) in submissions.iter().zip(&class.owners) {
+        let Submission { file, row, place, link, signed, hash } = submission;
         let judged = &judged[hash];
         let student = &class.students[owner];
-        let name = [entry.name.as_str(), student.name].into_iter().find(|name| !name.is_empty());
+        let name = [row.name.as_str(), student.name].into_iter().find(|name| !name.is_empty());
         let name = name.filter(|_| student.is_listed()).map_or_else(|| student.id(), str::to_owned);
-        let missing = if entry.has_text { NO_LINK } else { NO_SUBMISSION };
+        let missing = if row.has_text { NO_LINK } else { NO_SUBMISSION };
         let missing = link.is_empty().then(|| missing.say(language).to_owned());
         let mut mark = GradedSubmission {
-            file: file.to_owned(),
-            place: location.clone(),
-            line: entry.line,
+            file: (*file).to_owned(),
+            place: place.clone(),
+            line: row.line,
             name,
             owner,
-            result: judged.result,
-            steps: judged.steps,
-            acts: judged.interventions,
-            means: judged.means.iter().cloned().collect(),
-            answer: judged.answer.clone(),
             why: missing.or_else(|| judged.why.clone()),
-            trace: judged.canonical_form.clone(),
             signed: signed.clone(),
             link: link.clone(),
-            failing_run: judged.failing_run.clone(),
-            ..GradedSubmission::default()
+            ..judged.clone()
         };
-        if let Some(task) = &judged.task {
+        if let Some(task) = &judged.named_task {
             mark.task = *numbers.entry(&task.key).or_insert_with(|| {
                 if is_assigned {
                     return task.position_in(tasks).map(|index| index + 1);
                 }
-                tasks.push(task.clone());
+                tasks.push(Task::clone(task));
                 Some(tasks.len())
             });
             if mark.task.is_none() {
@@ -334,13 +307,20 @@ fn grade_all(
         match student.is_listed().then(|| roster.identify_signer(owner, signed)) {
             None | Some(SignatureOwner::Own) => {}
             Some(SignatureOwner::Other(other)) => {
-                let location = Some(class.students[other].place);
+                let line = class.students[other].place;
                 mark.result = Grade::Unread;
-                mark.why =
-                    Some(judge::describe_signature_mismatch(location, &mark.signed, language));
+                mark.why = Some(say!(
+                    language,
+                    "Another student's solution: signed {signed}, who is listed in line {line}.",
+                    "这是别人的解答：署名 {signed}，此人所在的行是 {line}。"
+                ));
             }
             Some(SignatureOwner::Unknown) => {
-                let remark = judge::describe_signature_mismatch(None, &mark.signed, language);
+                let remark = say!(
+                    language,
+                    "Signed {signed}, which matches no name or number in the table. The result is not affected.",
+                    "署名为 {signed}，与表中的姓名和学号都不符。评判结果不受影响。"
+                );
                 mark.why = Some(match mark.why {
                     Some(why) => say!(language, "{why} {remark}", "{why}{remark}"),
                     None => remark,
@@ -445,7 +425,7 @@ fn source_rows<'a>(
     class: &Class,
     totals: Option<&[StudentTotal]>,
 ) -> Vec<Vec<(&'a str, &'a StudentRow)>> {
-    let rows = submissions.iter().map(|it| (it.row.file, it.row.entry));
+    let rows = submissions.iter().map(|it| (it.file, it.row));
     let Some(totals) = totals else { return rows.map(|row| vec![row]).collect() };
 
     let mut of_student = vec![Vec::new(); class.students.len()];
@@ -513,9 +493,8 @@ mod tests {
     use bivalent_wire::Question;
 
     fn grade(tables: &[(String, Table)], tasks: &mut Vec<Task>) -> Vec<GradedSubmission> {
-        let rows = rows(tables);
-        let submissions = submissions(&rows);
-        grade_all(&submissions, &Class::new(&claims(&submissions)), tasks, true, Language::English)
+        let submissions = submissions(tables);
+        grade_all(&submissions, &Class::new(&submissions), tasks, true, Language::English)
     }
 
     #[test]

@@ -117,12 +117,10 @@ pub fn is_same_name(a: &str, b: &str) -> bool {
     if fewer.concat() == more.concat() {
         return true;
     }
-    if fewer.iter().any(|word| word.starts_with(is_han)) {
+    let is_chinese = |word: &&String| word.starts_with(is_han);
+    if fewer.iter().any(|word| is_chinese(&word)) {
         // One character more makes another Chinese name.
-        return fewer
-            .iter()
-            .filter(|it| it.starts_with(is_han))
-            .eq(more.iter().filter(|it| it.starts_with(is_han)));
+        return fewer.iter().filter(is_chinese).eq(more.iter().filter(is_chinese));
     }
     let is_shared =
         |word: &String| more.iter().any(|it| without_digraphs(it) == without_digraphs(word));

@@ -3,6 +3,7 @@
 //! A number, email address or user name decides first. The name joins rows whose identifiers do
 //! not contradict each other. The signature decides only what the table leaves open.
 
+use super::Submission;
 use super::ids::{Id, IdKind};
 use super::names::{Roster, canonical_name, count_people, names_differ};
 use super::table::StudentRow;
@@ -13,14 +14,6 @@ use std::collections::BTreeMap;
 /// The maximum number of names, and of identifiers, that are remembered for one student. It bounds
 /// the work for a column in which all rows have the same value.
 const MAX_SPELLINGS: usize = 16;
-
-/// A submission, or a row without one.
-pub struct Claim<'a> {
-    pub row: &'a StudentRow,
-    /// The row's line, with the file name if there are several files.
-    pub place: &'a str,
-    pub signed: &'a str,
-}
 
 #[derive(Default)]
 pub struct Student<'a> {
@@ -97,23 +90,23 @@ impl<'a> Student<'a> {
 /// The students of all input files, in the order of their first rows.
 pub struct Class<'a> {
     pub students: Vec<Student<'a>>,
-    /// The index of the student of each claim.
+    /// The index of the student of each submission.
     pub owners: Vec<usize>,
 }
 
-/// Disjoint sets of claims. The first claim of a set holds its student.
+/// Disjoint sets of submissions. The first submission of a set holds its student.
 struct Groups<'a> {
     parents: Vec<usize>,
     students: Vec<Student<'a>>,
 }
 
 impl Groups<'_> {
-    fn root(&mut self, mut claim: usize) -> usize {
-        while self.parents[claim] != claim {
-            self.parents[claim] = self.parents[self.parents[claim]];
-            claim = self.parents[claim];
+    fn root(&mut self, mut submission: usize) -> usize {
+        while self.parents[submission] != submission {
+            self.parents[submission] = self.parents[self.parents[submission]];
+            submission = self.parents[submission];
         }
-        claim
+        submission
     }
 
     fn join(&mut self, a: usize, b: usize) {
@@ -126,9 +119,10 @@ impl Groups<'_> {
         }
     }
 
-    /// Returns the distinct sets of `claims`.
-    fn roots(&mut self, claims: &[usize]) -> Vec<usize> {
-        let mut roots: Vec<usize> = claims.iter().map(|claim| self.root(*claim)).collect();
+    /// Returns the distinct sets of `submissions`.
+    fn roots(&mut self, submissions: &[usize]) -> Vec<usize> {
+        let mut roots: Vec<usize> =
+            submissions.iter().map(|submission| self.root(*submission)).collect();
         roots.sort_unstable();
         roots.dedup();
         roots
@@ -136,15 +130,15 @@ impl Groups<'_> {
 
     fn join_by_id(&mut self) {
         let mut holders: BTreeMap<(IdKind, String), Vec<usize>> = BTreeMap::new();
-        for claim in 0..self.parents.len() {
-            for Id { kind, key, .. } in self.students[claim].ids.clone() {
+        for submission in 0..self.parents.len() {
+            for Id { kind, key, .. } in self.students[submission].ids.clone() {
                 let holders = holders.entry((kind, key)).or_default();
-                let (own, others) = (self.root(claim), self.roots(holders));
+                let (own, others) = (self.root(submission), self.roots(holders));
                 let is_same =
                     |it: &usize| !self.students[*it].is_distinct_from(&self.students[own]);
                 match others.into_iter().find(is_same) {
                     Some(other) => self.join(own, other),
-                    None if holders.len() < MAX_SPELLINGS => holders.push(claim),
+                    None if holders.len() < MAX_SPELLINGS => holders.push(submission),
                     None => {}
                 }
             }
@@ -152,11 +146,11 @@ impl Groups<'_> {
     }
 
     /// Joins the sets that have the same name, unless the name belongs to several students.
-    fn join_by_name(&mut self, claims: &[Claim]) {
+    fn join_by_name(&mut self, submissions: &[Submission]) {
         let mut bearers: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        for (claim, student) in self.students.iter().enumerate() {
+        for (submission, student) in self.students.iter().enumerate() {
             for name in &student.names {
-                bearers.entry(canonical_name(name)).or_default().push(claim);
+                bearers.entry(canonical_name(name)).or_default().push(submission);
             }
         }
         for bearers in bearers.values() {
@@ -168,60 +162,60 @@ impl Groups<'_> {
                 known.iter().any(|b| self.students[*a].conflicts(&self.students[*b]).count() > 0)
             };
             if known.iter().any(contradicts) {
-                open.retain(|claim| {
-                    let signed = Id::split_from_name(claims[*claim].signed).1;
+                open.retain(|submission| {
+                    let signed = Id::split_from_name(&submissions[*submission].signed).1;
                     let known = self.roots(known);
                     let is_signer = |it: &usize| {
                         let ids = &self.students[*it].ids;
                         ids.iter().any(|id| signed.iter().any(|other| other.key == id.key))
                     };
                     let signer = known.into_iter().find(is_signer);
-                    signer.inspect(|signer| self.join(*signer, *claim)).is_none()
+                    signer.inspect(|signer| self.join(*signer, *submission)).is_none()
                 });
             } else {
                 open.extend(known);
             }
-            open.iter().for_each(|claim| self.join(open[0], *claim));
+            open.iter().for_each(|submission| self.join(open[0], *submission));
         }
     }
 
-    /// Assigns the claims whose rows name no student, such as those below a merged cell.
-    fn join_by_signature(&mut self, claims: &[Claim]) {
+    /// Assigns the submissions whose rows name no student, such as those below a merged cell.
+    fn join_by_signature(&mut self, submissions: &[Submission]) {
         let roster = Roster::new(&self.students);
         let mut signers: BTreeMap<String, usize> = BTreeMap::new();
         let mut pairs = Vec::new();
-        for (nth, claim) in claims.iter().enumerate() {
+        for (nth, submission) in submissions.iter().enumerate() {
             if self.parents[nth] != nth || self.students[nth].is_listed() {
                 continue;
             }
-            let key = match Id::split_from_name(claim.signed) {
+            let key = match Id::split_from_name(&submission.signed) {
                 (_, ids) if !ids.is_empty() => ids[0].key.clone(),
                 (name, _) if !canonical_name(&name).is_empty() => canonical_name(&name),
-                _ => format!(" {}", claim.place),
+                _ => format!(" {}", submission.place),
             };
-            let listed = roster.only_signer(claim.signed);
+            let listed = roster.only_signer(&submission.signed);
             pairs.push((listed.unwrap_or(*signers.entry(key).or_insert(nth)), nth));
         }
-        for (student, claim) in pairs {
-            self.join(student, claim);
+        for (student, submission) in pairs {
+            self.join(student, submission);
         }
     }
 }
 
 impl<'a> Class<'a> {
-    pub fn new(claims: &[Claim<'a>]) -> Self {
-        let students = claims.iter().map(|it| Student::of_row(it.row, it.place)).collect();
-        let mut groups = Groups { parents: (0..claims.len()).collect(), students };
+    pub fn new(submissions: &'a [Submission<'a>]) -> Self {
+        let students = submissions.iter().map(|it| Student::of_row(it.row, &it.place)).collect();
+        let mut groups = Groups { parents: (0..submissions.len()).collect(), students };
         groups.join_by_id();
-        groups.join_by_name(claims);
-        groups.join_by_signature(claims);
+        groups.join_by_name(submissions);
+        groups.join_by_signature(submissions);
         let mut class = Self { students: Vec::new(), owners: Vec::new() };
-        for (nth, claim) in claims.iter().enumerate() {
+        for (nth, submission) in submissions.iter().enumerate() {
             let root = groups.root(nth);
             if root == nth {
                 let mut student = std::mem::take(&mut groups.students[nth]);
                 if !student.is_listed() {
-                    student.name = claim.signed;
+                    student.name = &submission.signed;
                 }
                 class.owners.push(class.students.len());
                 class.students.push(student);
@@ -241,11 +235,11 @@ impl<'a> Class<'a> {
     }
 
     /// Describes the decisions that a lecturer should check.
-    pub fn doubts(&self, claims: &[Claim], language: Language) -> Vec<String> {
+    pub fn doubts(&self, submissions: &[Submission], language: Language) -> Vec<String> {
         let mut places: Vec<Vec<&str>> = vec![Vec::new(); self.students.len()];
-        for (claim, owner) in claims.iter().zip(&self.owners) {
-            if places[*owner].last() != Some(&claim.place) {
-                places[*owner].push(claim.place);
+        for (Submission { place, .. }, owner) in submissions.iter().zip(&self.owners) {
+            if places[*owner].last() != Some(&place.as_str()) {
+                places[*owner].push(place);
             }
         }
         let mut doubts = Vec::new();

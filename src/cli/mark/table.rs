@@ -1,6 +1,6 @@
 //! Parses files of submissions: one URL per line, or a table exported by a learning platform.
 
-use super::columns::{ChosenColumns, Columns, Layout};
+use super::columns::{ChosenColumns, Layout};
 use super::header::Header;
 use super::ids::Id;
 use super::links::{self, FoundLink, LinkKind};
@@ -164,20 +164,20 @@ pub fn parse_rows(
     };
     let mut rows: Vec<Row> = lines.filter(|(_, cells)| !is_fence(cells)).map(row).collect();
     let header = Header::take(&mut rows);
-    let columns = Columns::choose(&header, &rows, chosen)?;
-    let entries = rows.into_iter().map(|row| columns.entry(row)).collect();
-    Ok(Table { entries, layout: columns.layout })
+    let layout = Layout::choose(&header, &rows, chosen)?;
+    let entries = rows.into_iter().map(|row| layout.entry(row)).collect();
+    Ok(Table { entries, layout })
 }
 
 /// Splits text into rows of cells at `separator`, skipping empty rows.
 fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = RawRow> + '_> {
     let tidy = |cell: &str| cell.trim().to_owned();
     let Some(separator) = separator else {
-        let lines = text
-            .lines()
-            .enumerate()
-            .map(move |(i, line)| (i + 1, vec![tidy(line.trim().trim_matches('"'))]));
-        return Box::new(lines.filter(|(_, cells)| !cells[0].is_empty()));
+        let row =
+            move |(line, text): (usize, &str)| (line, vec![tidy(text.trim().trim_matches('"'))]);
+        return Box::new(
+            (1..).zip(text.lines()).map(row).filter(|(_, cells)| !cells[0].is_empty()),
+        );
     };
     let mut reader = csv::ReaderBuilder::new();
     let reader =

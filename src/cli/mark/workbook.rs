@@ -92,11 +92,9 @@ pub fn read_workbook(bytes: &[u8]) -> Result<Option<Vec<Sheet>>, WorkbookError> 
         let stream: Vec<u8> =
             "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes).collect();
         let is_encrypted = bytes.windows(stream.len()).any(|window| window == stream);
-        return Err(if is_encrypted {
-            WorkbookError::Encrypted
-        } else {
-            WorkbookError::Unsupported(XLS)
-        });
+        let why =
+            if is_encrypted { WorkbookError::Encrypted } else { WorkbookError::Unsupported(XLS) };
+        return Err(why);
     }
     if bytes.starts_with(b"%PDF-") {
         return Err(WorkbookError::Unsupported(phrase!("a PDF file", "PDF 文件")));
