@@ -102,16 +102,15 @@ fn catalog_files(lessons: &[[&Lesson; 2]], glossary: &str) -> Vec<DataFile> {
 }
 
 fn list_entry(lesson: &Lesson) -> LessonEntry {
-    let counted = || lesson.sections.iter().filter(|section| section.role.is_none());
+    let counted = lesson.sections.iter().filter(|section| section.role.is_none());
     let (_, core) = lesson.numbering(0);
     LessonEntry {
         id: lesson.id.clone(),
         title: lesson.title.clone(),
         about: lesson.about.clone(),
         minutes: lesson.minutes,
-        sections: counted().count() as u32,
         core: core as u32,
-        names: counted().map(|it| it.names().map(str::to_owned).collect()).collect(),
+        names: counted.map(|it| it.names().map(str::to_owned).collect()).collect(),
     }
 }
 

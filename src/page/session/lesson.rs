@@ -203,8 +203,7 @@ pub fn fetch_exercise_list(language: Language, then: impl FnOnce(Option<Exercise
 pub fn gather_progress(tasks: Vec<String>, then: impl FnOnce() + 'static) {
     fetch_exercise_list(Language::English, move |english| {
         fetch_exercise_list(Language::Chinese, move |chinese| {
-            let topics = english.iter().chain(&chinese).flat_map(|list| &list.topics);
-            let all = topics.flat_map(|topic| &topic.exercises);
+            let all = english.iter().chain(&chinese).flat_map(|list| list.all());
             all.filter(|it| tasks.contains(&it.link)).for_each(progress::migrate_exercise_progress);
             then();
         });

@@ -18,8 +18,8 @@ use bivalent_wire::navigation::catalog::{Algorithm, Bug, Catalog, compact};
 use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Answer, ExerciseList, FLP_LESSON, FLP_LINK, FLP_NAME, FLP_TITLE, Gallery, LessonEntry,
-    ParameterView, ScenarioView, VerdictStatus,
+    Answer, ExerciseList, ExerciseView, FLP_LESSON, FLP_LINK, FLP_NAME, FLP_TITLE, Gallery,
+    LessonEntry, ParameterView, ScenarioView, VerdictStatus,
 };
 
 /// The groups of `groups.toml`: (name, title).
@@ -139,13 +139,11 @@ fn members(group: &str) -> Vec<(&'static str, &'static AlgorithmContent)> {
 
 /// Returns the names of an algorithm's `own` exercises and of the others that run on it.
 fn exercise_names(algorithm: &str, own: &[Exercise], exercises: &ExerciseList) -> Vec<String> {
-    let all = exercises.topics.iter().flat_map(|topic| &topic.exercises);
-    all.filter(|exercise| {
+    let belongs = |exercise: &&ExerciseView| {
         LinkFragment::read(&exercise.link).is_ok_and(|link| link.name() == algorithm)
             || own.iter().any(|it| it.name == exercise.name)
-    })
-    .map(|exercise| exercise.name.clone())
-    .collect()
+    };
+    exercises.all().filter(belongs).map(|exercise| exercise.name.clone()).collect()
 }
 
 /// Returns the link of an algorithm's opening run. The editors have none.

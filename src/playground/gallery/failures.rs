@@ -256,7 +256,7 @@ fn cell(model: &FailureMode, column: &Column, runs: &Sample, language: Language)
     let broken = count(VerdictStatus::Violated);
     let waiting = count(VerdictStatus::Pending);
     let found = if model.crashes == "amnesia" { amnesia_link(column) } else { None };
-    let (outcome, text) = match found {
+    let (fate, description) = match found {
         _ if runs.is_empty() => {
             let text = say!(
                 language,
@@ -300,15 +300,9 @@ fn cell(model: &FailureMode, column: &Column, runs: &Sample, language: Language)
             (Some(VerdictStatus::Holds), text)
         }
     };
-    let example =
-        runs.iter().find(|(_, other)| Some(*other) == outcome).map(|(link, _)| link.clone());
+    let example = runs.iter().find(|(_, other)| Some(*other) == fate).map(|(link, _)| link.clone());
     let link = example.or(found).unwrap_or_default();
-    FailureCell {
-        protocol: column.title.say(language).to_owned(),
-        fate: outcome,
-        description: text,
-        link,
-    }
+    FailureCell { protocol: column.title.say(language).to_owned(), fate, description, link }
 }
 
 /// Simulates a run in which one process fails within `length` steps. Returns the run's link and the

@@ -49,11 +49,10 @@ fn part_entries(lesson: &Lesson, translation: &Lesson) -> Vec<SearchEntry> {
             texts.push(question);
             texts.extend(options.iter().flat_map(|option| [&option.text, &option.reveal]));
         }
-        texts
-            .extend(part.then.iter().chain(&part.yours).chain(part.task.iter().map(|it| &it.text)));
-        entry
-            .text
-            .extend(texts.into_iter().map(|html| format!(" {}", normalize(&plain_text(html)))));
+        texts.extend(part.then.iter().chain(&part.yours));
+        texts.extend(part.task.iter().map(|it| &it.text));
+        let words = |html: &String| format!(" {}", normalize(&plain_text(html)));
+        entry.text.extend(texts.into_iter().map(words));
         entry
     };
     lesson.sections.iter().zip(&translation.sections).map(part).collect()
@@ -106,7 +105,7 @@ fn index(
         }
         entries.push(entry);
     }
-    for exercise in exercises(language).topics.iter().flat_map(|topic| &topic.exercises) {
+    for exercise in exercises(language).all() {
         let algorithm = catalog.algorithms.iter().find(|it| it.exercises.contains(&exercise.name));
         let context = algorithm.map_or("", |it| &it.title);
         let (name, title) = (&exercise.name, &exercise.title);

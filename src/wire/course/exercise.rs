@@ -19,7 +19,8 @@ impl ExerciseView {
 }
 
 impl ExerciseList {
-    fn all(&self) -> impl Iterator<Item = &ExerciseView> {
+    /// Returns the exercises of all topics.
+    pub fn all(&self) -> impl Iterator<Item = &ExerciseView> {
         self.topics.iter().flat_map(|topic| &topic.exercises)
     }
 
@@ -69,6 +70,5 @@ pub struct ExerciseView {
     pub previous_link: Option<String>,
     /// The URLs of earlier editions whose solutions may not solve this one, in both languages, the
     /// newest first.
-    #[serde(default)]
     pub superseded_links: Vec<String>,
 }

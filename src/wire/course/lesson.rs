@@ -16,14 +16,9 @@ pub struct LessonEntry {
     pub about: String,
     /// The estimated duration, in minutes.
     pub minutes: u32,
-    /// The number of sections.
-    #[serde(rename = "beats")]
-    pub sections: u32,
     /// The number of sections in the first chapter.
-    #[serde(default)]
     pub core: u32,
     /// The [names](LessonSection::names) of each section.
-    #[serde(default)]
     pub names: Vec<Vec<String>>,
 }
 
@@ -41,7 +36,6 @@ pub struct Lesson {
     pub sections: Vec<LessonSection>,
     /// The names of the sections that the numbers in old addresses lead to. Empty if no section has
     /// moved.
-    #[serde(default)]
     pub numbered: Vec<String>,
 }
 
@@ -62,7 +56,7 @@ impl Lesson {
         }
     }
 
-    /// Returns the indexes of the sections in the chapter that contains section `beat`.
+    /// Returns the indexes of the sections in the chapter that contains `section`.
     pub fn chapter_of(&self, section: usize) -> Range<usize> {
         let count = self.sections.len();
         let starts = || (0..count).filter(|index| self.sections[*index].chapter.is_some());
@@ -86,21 +80,15 @@ pub struct LessonSection {
     pub id: String,
     pub title: String,
     /// The title of the chapter that the section starts.
-    #[serde(default)]
     pub chapter: Option<String>,
-    #[serde(default)]
     pub role: Option<SectionRole>,
     /// The names of deleted sections, whose addresses and ticks lead to this one.
-    #[serde(default)]
     pub replaces: Vec<String>,
     /// The challenge that supplies the run, the task and the verdict.
-    #[serde(default)]
     pub challenge: Option<SectionChallenge>,
     /// The keys of the rules that appear after the first move in the challenge.
-    #[serde(default)]
     pub rules: Vec<String>,
     /// True if the moves of a guided challenge get no captions, because those use later terms.
-    #[serde(default)]
     pub hides_captions: bool,
     /// The scenario URL that the section opens; `None` to continue with the previous section's run.
     pub run: Option<String>,
@@ -112,19 +100,14 @@ pub struct LessonSection {
     /// The node of the overlay network that is selected when the section begins.
     pub look: Option<u32>,
     /// The view that the section opens, and the steps that are highlighted once its run has played.
-    #[serde(default)]
     pub focus: Focus,
     /// The other views that the text refers to.
-    #[serde(default)]
     pub tabs: Vec<ViewKind>,
     /// The figure that takes the picture's place.
-    #[serde(default)]
     pub figure: Option<ProofFigure>,
     /// The name of the ready-made comparison below the text.
-    #[serde(default)]
     pub comparison: Option<String>,
     /// The properties that the section's conditions name.
-    #[serde(default)]
     pub properties: Vec<String>,
     /// The introductory text.
     pub text: String,
@@ -174,11 +157,8 @@ impl LessonSection {
     /// stored answers are indexes.
     pub fn answer_order(&self) -> Vec<usize> {
         let count = self.prediction.as_ref().map_or(0, |prediction| prediction.options.len());
-        let mut seed = self
-            .id
-            .bytes()
-            .fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(u32::from(byte)))
-            as usize;
+        let mix = |hash: u32, byte: u8| hash.wrapping_mul(31).wrapping_add(u32::from(byte));
+        let mut seed = self.id.bytes().fold(0, mix) as usize;
 
         let mut order: Vec<usize> = (0..count).collect();
         for last in (1..count).rev() {

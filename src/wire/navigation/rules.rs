@@ -18,10 +18,8 @@ pub struct RuleList {
     /// The parameters that change a rule when they differ from their defaults.
     pub variants: Vec<String>,
     /// The last line, which says what the rules assume and leave out.
-    #[serde(default)]
     pub omits: String,
     /// The path of the algorithm's source file in the repository.
-    #[serde(default)]
     pub code: String,
 }
 

@@ -4,6 +4,7 @@
 //! document: each operation that differs from the start is one move.
 
 use super::moves::NOT_ALLOWED;
+use super::verdict::plain_verdict;
 use crate::{Condition, ConditionFacts};
 use bivalent_history::ConsistencyModel;
 use bivalent_history::lab::{self, HistoryEditor};
@@ -168,13 +169,8 @@ impl HistoryChallenge {
 
         if let Some(model) = model_if_true(self.spec.condition) {
             let (headline, text) = self.spec.solved;
-            return Some(ChallengeVerdict {
-                is_solved: true,
-                headline: word(headline),
-                text: word(text),
-                model,
-                ..ChallengeVerdict::default()
-            });
+            let verdict = plain_verdict(0, word(headline), word(text));
+            return Some(ChallengeVerdict { is_solved: true, model, ..verdict });
         }
         if Some(spent) < self.spec.budget {
             return None;
@@ -184,12 +180,7 @@ impl HistoryChallenge {
         let (model, reason) =
             reasons.find_map(|(condition, reason)| Some((model_if_true(condition)?, *reason)))?;
         let text = short_reason(history, &model).unwrap_or_default();
-        Some(ChallengeVerdict {
-            headline: word(reason),
-            text,
-            model,
-            ..ChallengeVerdict::default()
-        })
+        Some(ChallengeVerdict { model, ..plain_verdict(0, word(reason), text) })
     }
 }
 

@@ -5,6 +5,7 @@
 
 use super::attempt::Attempt;
 use super::moves::NOT_ALLOWED;
+use super::verdict::plain_verdict;
 use super::{Challenge, parse_move};
 use crate::Link;
 use bivalent_engine::run::Scenario;
@@ -85,16 +86,12 @@ impl Challenge {
         let step = run.switch_difference(language)?.step?;
         run.seek(step);
 
-        Some(ChallengeVerdict {
-            step,
-            is_repaired: true,
-            headline: say!(
-                language,
-                "The same moves first play differently at step {step}.",
-                "同样的操作，从第 {step} 步起有了不同。"
-            ),
-            text: run.events(step, step + 1, language).events.pop()?.text,
-            ..ChallengeVerdict::default()
-        })
+        let headline = say!(
+            language,
+            "The same moves first play differently at step {step}.",
+            "同样的操作，从第 {step} 步起有了不同。"
+        );
+        let text = run.events(step, step + 1, language).events.pop()?.text;
+        Some(ChallengeVerdict { is_repaired: true, ..plain_verdict(step, headline, text) })
     }
 }

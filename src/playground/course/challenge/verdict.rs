@@ -80,16 +80,21 @@ pub(super) fn judge(
         && let Some((_, reason)) = judge.unmet(&facts)
     {
         let headline = judge.say(reason.say(language));
-        return Some(ChallengeVerdict { step: last, headline, ..ChallengeVerdict::default() });
+        return Some(plain_verdict(last, headline, String::new()));
     }
 
     // A stepped attempt is over only when its moves are spent, or the visitor has let the run play.
     let has_moves_left = spec.budget.is_some_and(|budget| attempt.spent < budget);
     if challenge.is_stepped() && has_moves_left {
         let headline = RAN_ON.say(language).to_owned();
-        return Some(ChallengeVerdict { step: last + 1, headline, ..ChallengeVerdict::default() });
+        return Some(plain_verdict(last + 1, headline, String::new()));
     }
     Some(judge.miss(&facts))
+}
+
+/// Returns a verdict that is neither a win nor a repair.
+pub(super) fn plain_verdict(step: u32, headline: String, text: String) -> ChallengeVerdict {
+    ChallengeVerdict { step, headline, text, ..ChallengeVerdict::default() }
 }
 
 impl Judge<'_> {
@@ -120,12 +125,10 @@ impl Judge<'_> {
         };
 
         let (headline, text) = script.result;
+        let word = |text: Phrase| self.say(text.say(self.language));
         Some(ChallengeVerdict {
-            step,
             is_repaired: true,
-            headline: self.say(headline.say(self.language)),
-            text: self.say(text.say(self.language)),
-            ..ChallengeVerdict::default()
+            ..plain_verdict(step, word(headline), word(text))
         })
     }
 
@@ -140,13 +143,10 @@ impl Judge<'_> {
 
         let (headline, text) = self.spec.solved;
         Some(ChallengeVerdict {
-            step,
             is_solved: true,
-            headline: word(headline),
-            text: word(text),
             callout: self.spec.callout.map_or_default(word),
             ring,
-            ..ChallengeVerdict::default()
+            ..plain_verdict(step, word(headline), word(text))
         })
     }
 
@@ -166,26 +166,23 @@ impl Judge<'_> {
         // An outcome is about one move, so it would mislead about several that were made together.
         let outcome = self.outcome.as_ref().filter(|it| it.step == step && self.attempt.spent == 1);
         let outcome = if self.spec.budget.is_some() { outcome } else { self.outcome.as_ref() };
-        let miss = ChallengeVerdict { step, ..ChallengeVerdict::default() };
 
         match (reason, outcome) {
             (Some(headline), Some(outcome)) => {
-                ChallengeVerdict { headline, text: outcome.text(self.language), ..miss }
+                plain_verdict(step, headline, outcome.text(self.language))
             }
             (None, Some(outcome)) => ChallengeVerdict {
-                headline: outcome.headline.clone(),
-                text: outcome.reason.clone(),
                 is_failure: matches!(
                     outcome.kind,
                     OutcomeKind::Violated | OutcomeKind::Blocked | OutcomeKind::Partial
                 ),
-                ..miss
+                ..plain_verdict(step, outcome.headline.clone(), outcome.reason.clone())
             },
-            (reason, None) => ChallengeVerdict {
-                headline: reason.unwrap_or_else(|| GOAL_NOT_MET.say(self.language).to_owned()),
-                text: self.run.outcomes().ending(self.language).unwrap_or_default(),
-                ..miss
-            },
+            (reason, None) => {
+                let headline = reason.unwrap_or_else(|| GOAL_NOT_MET.say(self.language).to_owned());
+                let ending = self.run.outcomes().ending(self.language).unwrap_or_default();
+                plain_verdict(step, headline, ending)
+            }
         }
     }
 

@@ -77,39 +77,33 @@ fn exercise_view(exercise: &Exercise, language: Language) -> ExerciseView {
 
 fn question(exercise: &Exercise, language: Language) -> Question {
     let owned = |phrase: &Phrase| phrase.say(language).to_owned();
-    let asks = match exercise.kind {
-        ExerciseKind::Quiz { answers, is_typed, until, interventions, .. } => {
-            QuestionKind::Answers(AnswerKey {
-                options: answers
-                    .iter()
-                    .map(|QuizAnswer { text, is_correct, feedback }| AnswerOption {
-                        text: owned(text),
-                        right: *is_correct,
-                        reveal: owned(feedback),
-                    })
-                    .collect(),
-                is_typed,
-                until,
-                does: interventions.map(str::to_owned),
-            })
-        }
-        ExerciseKind::Task { condition, allowed, hint, .. } => QuestionKind::Task(TaskSpec {
-            condition: condition.to_owned(),
-            means: allowed,
-            hint: Some(owned(&hint)),
-        }),
-        ExerciseKind::Program { condition, faults, worlds, hint, .. } => {
-            let mut means =
-                TaskRestrictions { program: Some(faults), ..TaskRestrictions::default() };
-            for name in worlds.split_whitespace() {
-                let world = World::from_name(name);
-                debug_assert!(world.is_some(), "{}: there is no world `{name}`", exercise.name);
-                world.into_iter().for_each(|world| means.worlds.insert(world));
+    let asks =
+        match exercise.kind {
+            ExerciseKind::Quiz { answers, is_typed, until, interventions, .. } => {
+                let option = |QuizAnswer { text, is_correct, feedback }: &QuizAnswer| {
+                    AnswerOption { text: owned(text), right: *is_correct, reveal: owned(feedback) }
+                };
+                let options = answers.iter().map(option).collect();
+                let does = interventions.map(str::to_owned);
+                QuestionKind::Answers(AnswerKey { options, is_typed, until, does })
             }
-            let (condition, hint) = (condition.to_owned(), Some(owned(&hint)));
-            QuestionKind::Task(TaskSpec { condition, means, hint })
-        }
-    };
+            ExerciseKind::Task { condition, allowed, hint, .. } => QuestionKind::Task(TaskSpec {
+                condition: condition.to_owned(),
+                means: allowed,
+                hint: Some(owned(&hint)),
+            }),
+            ExerciseKind::Program { condition, faults, worlds, hint, .. } => {
+                let mut means =
+                    TaskRestrictions { program: Some(faults), ..TaskRestrictions::default() };
+                for name in worlds.split_whitespace() {
+                    let world = World::from_name(name);
+                    debug_assert!(world.is_some(), "{}: there is no world `{name}`", exercise.name);
+                    world.into_iter().for_each(|world| means.worlds.insert(world));
+                }
+                let (condition, hint) = (condition.to_owned(), Some(owned(&hint)));
+                QuestionKind::Task(TaskSpec { condition, means, hint })
+            }
+        };
     Question::new(exercise.text.say(language), asks)
 }
 

@@ -53,11 +53,8 @@ impl Refusal {
             is_explained: true,
             ..Counterexample::default()
         };
-        Self {
-            why,
-            failure: Some(Box::new(ShownFinding { finding, link: run.link().text() })),
-            is_by_search: false,
-        }
+        let failure = Some(Box::new(ShownFinding { finding, link: run.link().text() }));
+        Self { why, failure, is_by_search: false }
     }
 
     /// Explains an ordinary run that has not met `condition` by its current step. If a property is

@@ -158,18 +158,14 @@ impl AnswerKey {
 impl TaskSpec {
     fn sanitize(self) -> Option<Self> {
         let Self { condition, means, hint } = self;
-        Some(Self {
-            condition: exact_line(&condition)?,
-            means,
-            hint: hint.and_then(|it| sanitize_line(&it)),
-        })
+        let hint = hint.and_then(|it| sanitize_line(&it));
+        Some(Self { condition: exact_line(&condition)?, means, hint })
     }
 
     fn lines(&self) -> Vec<String> {
         let mut lines = vec![self.condition.clone()];
-        lines.extend(
-            (self.means != TaskRestrictions::default()).then(|| format!("~{}", self.means.write())),
-        );
+        let is_restricted = self.means != TaskRestrictions::default();
+        lines.extend(is_restricted.then(|| format!("~{}", self.means.write())));
         lines.extend(self.hint.iter().map(|hint| format!("%{hint}")));
         lines
     }
