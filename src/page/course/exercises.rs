@@ -2,10 +2,10 @@
 //! tasks.
 
 use super::authoring::update_draft_callback;
-use super::line_field;
 use super::print::{PrintableWorksheet, short_worksheet_url};
+use super::{TaskLinkProps, line_field};
 use crate::components::{
-    Collapsible, LinkField, ProtocolProps, icon_button, icons, quiet_line, text_button,
+    Collapsible, LinkField, ProtocolProps, icon_button, icons, quiet_line, subheading, text_button,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::data::{catalog_notice, use_data};
@@ -107,7 +107,7 @@ pub fn ExerciseIndex() -> Html {
     let topic = |ExerciseTopic { title, exercises }: &ExerciseTopic| {
         html! {
             <section key={title.clone()}>
-                <h3>{ title }</h3>
+                { subheading(title) }
                 <ul class="plain exercise-list">
                     { for exercises.iter().map(|one| exercise(page, one, &composed)) }
                 </ul>
@@ -226,7 +226,7 @@ fn question_text(link: &str) -> String {
 
 /// A button in the task form that adds the task to the worksheet draft or removes it.
 #[component]
-pub fn AddToWorksheet(props: &AddToWorksheetProps) -> Html {
+pub fn AddToWorksheet(props: &TaskLinkProps) -> Html {
     let language = use_page_context().language;
     let composed = use_state_eq(load_draft);
     let is_on = composed.tasks.contains(&props.link);
@@ -250,10 +250,4 @@ fn toggle_label(language: Language, is_on: bool, count: usize) -> String {
         ),
         false => say!(language, "Put it on an exercise sheet", "加入练习卷"),
     }
-}
-
-#[derive(PartialEq, Properties)]
-pub struct AddToWorksheetProps {
-    /// The scenario URL that encodes the task.
-    pub link: String,
 }

@@ -15,6 +15,23 @@ mod worksheet;
 use crate::components::on_text;
 use yew::prelude::*;
 
+/// The properties of a component that depends only on a task.
+#[derive(PartialEq, Properties)]
+pub struct TaskLinkProps {
+    /// The scenario URL that encodes the task.
+    pub link: String,
+}
+
+/// Renders secondary text whose changes screen readers announce.
+fn status_line(text: &str) -> Html {
+    html! { <p class="quiet" role="status">{ text }</p> }
+}
+
+/// Renders a warning that screen readers announce without interrupting.
+fn warning_line(text: &str) -> Html {
+    html! { <p class="warning" role="status">{ text }</p> }
+}
+
 /// Renders a labelled field for one line of text.
 fn line_field(
     label: &str,

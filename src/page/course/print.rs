@@ -1,5 +1,6 @@
 //! The printable version of a worksheet: each task with its diagram, its answers and a QR code.
 
+use super::TaskLinkProps;
 use crate::components::{text_button, use_drawing};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::{browser, location};
@@ -130,14 +131,9 @@ fn qr_code(address: &str) -> Option<Html> {
     })
 }
 
-#[derive(PartialEq, Properties)]
-struct TaskDiagramProps {
-    link: String,
-}
-
 /// The diagram of the run at the start of the task.
 #[component]
-fn TaskDiagram(props: &TaskDiagramProps) -> Html {
+fn TaskDiagram(props: &TaskLinkProps) -> Html {
     // The full drawing of a history lists its verdicts, which may give away the answer.
     let figure =
         FigureOptions { small: props.link.starts_with(HISTORY_PREFIX), ..FigureOptions::default() };

@@ -1,6 +1,6 @@
 //! The navigation of a worksheet: its tasks, and which of them are solved.
 
-use crate::components::text_button;
+use crate::components::{quiet_span, text_button};
 use crate::context::PageContext;
 use crate::state::CourseAction;
 use crate::state::worksheet::OpenWorksheet;
@@ -44,7 +44,7 @@ pub fn worksheet_nav(page: &PageContext, working: &OpenWorksheet) -> Html {
     html! {
         <div class="worksheet">
             <nav aria-label={TASKS.say(language)}>{ for (0..count).map(step) }</nav>
-            <span class="quiet">{ status }</span>
+            { quiet_span(&status) }
         </div>
     }
 }

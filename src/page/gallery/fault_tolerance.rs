@@ -3,7 +3,7 @@
 use super::data::use_data;
 use super::scenarios::{described, on_open_scenario};
 use crate::components::{
-    column_heading, icons, quiet_line, quiet_span, session_button, toggle_button,
+    column_heading, icons, plain_button, quiet_line, quiet_span, toggle_button,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
@@ -69,9 +69,8 @@ pub fn FailureTable(props: &FailureTableProps) -> Html {
 /// Renders a button that opens the table of which protocol tolerates which fault.
 pub fn open_table_button(page: &PageContext) -> Html {
     let content = described(FAULT_TABLE_TITLE.say(page.language), SHORT.say(page.language));
-    session_button(&page.session, "scenario to-failures", content, |session| {
-        session.dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
-    })
+    let open = page.session.on_dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
+    plain_button("scenario to-failures", content, true, open)
 }
 
 fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option<usize>>) -> Html {

@@ -202,16 +202,14 @@ pub fn is_target_within(event: &Event, selector: &str) -> bool {
 /// closes nothing else.
 #[hook]
 pub fn use_escape(cancel: Callback<(), bool>) {
-    use_window_event(
-        "keydown",
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" && cancel.emit(()) {
-                consume();
-                event.stop_propagation();
-                event.prevent_default();
-            }
-        }),
-    );
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" && cancel.emit(()) {
+            consume();
+            event.stop_propagation();
+            event.prevent_default();
+        }
+    });
+    use_window_event("keydown", onkeydown);
 }
 
 /// Passes the events of the whole page to the latest `listener`, before any element gets them.

@@ -5,8 +5,8 @@ use super::challenge::{ChallengeBar, introduction, step_buttons};
 use super::play::title;
 use super::sentence::sentence;
 use super::track::play_button;
-use crate::components::StateProps;
 use crate::components::icons::STAR;
+use crate::components::{StateProps, attribute_at};
 use crate::context::use_page_context;
 use crate::figure::playback::use_figure_playback;
 use crate::gallery::stars::ladder_progress;
@@ -145,10 +145,8 @@ impl TileProgress {
             (after("<small>")? + "<small>".len(), after("</small>")?, after("</a>")?);
 
         let description = self.next.as_deref().unwrap_or(&tiles[start..end]);
-        Some(
-            [&tiles[..start], description, &tiles[end..close], &self.stars, &tiles[close..]]
-                .concat(),
-        )
+        let (before, within, after) = (&tiles[..start], &tiles[end..close], &tiles[close..]);
+        Some([before, description, within, &self.stars, after].concat())
     }
 }
 
@@ -161,8 +159,7 @@ fn open_tile(session: &SessionHandle, event: &MouseEvent) {
         return;
     }
 
-    let tile = press::closest(event, "[data-algorithm]");
-    let Some(name) = tile.and_then(|tile| tile.get_attribute("data-algorithm")) else { return };
+    let Some(name) = attribute_at(event, "data-algorithm") else { return };
     if name.is_empty() {
         session.dispatch(LayoutAction::OpenDialog(Dialog::Gallery));
     } else if intercept_click(event) {

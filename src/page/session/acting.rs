@@ -38,7 +38,7 @@ impl SessionHandle {
     fn perform_move(&self, action: Move, rules: MoveRules) {
         self.leave_story();
         // On a phone, the rules would cover the consequences.
-        if self.state().layout.rules.is_tab_open && media::is_narrow_layout() {
+        if self.state().layout.shows_rules_tab && media::is_narrow_layout() {
             self.dispatch(LayoutAction::RulesTab(false));
         }
         let then = match rules {

@@ -134,11 +134,8 @@ impl SessionHandle {
 
     /// Ends the moment at which the open challenge waits, and plays on to the verdict.
     pub fn let_time_pass(&self) {
-        self.send_and_wait(
-            Command::Step { steps: 1 },
-            AfterAnswer::PlayToOutcome,
-            Self::count_miss,
-        );
+        let step = Command::Step { steps: 1 };
+        self.send_and_wait(step, AfterAnswer::PlayToOutcome, Self::count_miss);
     }
 
     /// Makes a move in the open challenge about a history, given as an edit.

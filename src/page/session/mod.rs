@@ -519,15 +519,13 @@ impl SessionHandle {
     /// for those that are not.
     pub fn validate_actions(&self, actions: &[Action]) {
         let acts: Vec<String> = actions.iter().map(Action::to_string).collect();
-        self.send_request_then(
-            Command::CheckActions { acts: acts.clone() },
-            move |session, answer| {
-                if let Answer::Refusals(reasons) = answer {
-                    let reasons = acts.into_iter().zip(reasons.iter().cloned());
-                    session.dispatch(PageAction::AddRefusals(reasons.collect()));
-                }
-            },
-        );
+        let check = Command::CheckActions { acts: acts.clone() };
+        self.send_request_then(check, move |session, answer| {
+            if let Answer::Refusals(reasons) = answer {
+                let reasons = acts.into_iter().zip(reasons.iter().cloned());
+                session.dispatch(PageAction::AddRefusals(reasons.collect()));
+            }
+        });
     }
 
     /// Selects a process, message or other item, and pauses playback so that the user can act on

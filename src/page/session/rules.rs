@@ -3,7 +3,7 @@
 use super::SessionHandle;
 use crate::platform::media;
 use crate::state::outcome::verdict;
-use crate::state::{LayoutAction, PageAction, RulesLayout};
+use crate::state::{LayoutAction, LayoutState, PageAction};
 use bivalent_wire::navigation::rules::Switch;
 use bivalent_wire::{Answer, Command, say};
 
@@ -15,7 +15,7 @@ impl SessionHandle {
         if media::is_narrow_layout() {
             return self.dispatch(LayoutAction::RulesTab(is_open));
         }
-        RulesLayout::save_column(is_open);
+        LayoutState::save_rules_column(is_open);
         self.dispatch(LayoutAction::RulesColumn(is_open));
     }
 

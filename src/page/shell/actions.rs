@@ -1,6 +1,6 @@
 //! The row of actions of a run: request, Byzantine behaviour, crash, partition, bugs, and the search.
 
-use crate::components::{Popover, action_button, action_row, icons, on_set, session_button};
+use crate::components::{Popover, action_button, action_row, icons, on_set, plain_button};
 use crate::context::{PageContext, use_page_context};
 use crate::run::menu::action_forms::{RequestForm, crash_form, next_command, partition_form};
 use crate::run::menu::byzantine::MakeByzantine;
@@ -149,9 +149,8 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
 pub fn comparison_link(page: &PageContext, view: &RunView) -> Option<Html> {
     let other = &view.beside.as_ref().filter(|_| !view.can_undo)?.protocol;
     let label = say!(page.language, "Compare with {other}", "与 {other} 对照");
-    Some(session_button(&page.session, "text-link comparison-link", label.into(), |session| {
-        session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide));
-    }))
+    let open = page.session.on_dispatch(LayoutAction::OpenDialog(Dialog::SideBySide));
+    Some(plain_button("text-link comparison-link", label.into(), true, open))
 }
 
 fn accepts(view: &RunView, request: &str) -> bool {

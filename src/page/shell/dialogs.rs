@@ -28,6 +28,9 @@ use bivalent_wire::navigation::catalog::PAPERS_TITLE;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
+const WIDE_DIALOGS: [Dialog; 5] =
+    [Dialog::Branches, Dialog::Help, Dialog::Lessons, Dialog::FaultTolerance, Dialog::Exercises];
+
 /// Renders the open modal dialog, if any.
 #[component]
 pub fn ActiveDialog(props: &StateProps) -> Html {
@@ -38,14 +41,7 @@ pub fn ActiveDialog(props: &StateProps) -> Html {
         return render_error_toast(state);
     };
     let onclose = page.session.callback(close_dialog);
-    let wide = matches!(
-        dialog,
-        Dialog::Branches
-            | Dialog::Help
-            | Dialog::Lessons
-            | Dialog::FaultTolerance
-            | Dialog::Exercises
-    );
+    let wide = WIDE_DIALOGS.contains(&dialog);
     html! {
         <components::Dialog title={title.say(state.language)} class={classes!(wide.then_some("wide"))} {onclose}>
             { content }

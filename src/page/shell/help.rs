@@ -1,7 +1,7 @@
 //! The help dialog: keyboard shortcuts, pointer gestures and the legend.
 
 use super::keyboard;
-use crate::components::{Collapsible, ValueBadge, column_heading, icons, subheading};
+use crate::components::{Collapsible, ValueBadge, column_heading, icons, subheading, table_row};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::fault_tolerance;
 use crate::manual::{ManualPage, manual_links};
@@ -243,7 +243,7 @@ pub fn HelpContent(props: &HelpContentProps) -> Html {
                 { gestures }
                 <Collapsible {title}>{ keys }</Collapsible>
             } else {
-                <h3>{ title }</h3>
+                { subheading(title) }
                 { keys }
                 { gestures }
                 { legend(language) }
@@ -328,12 +328,8 @@ fn keys(language: Language, title: Phrase, keys: &[(Phrase, Phrase)]) -> Html {
 
 fn gestures(language: Language) -> Html {
     let row = |(what, mouse, touch, keyboard): &(Phrase, Phrase, Phrase, Phrase)| {
-        html! {
-            <tr>
-                <th scope="row">{ what.say(language) }</th>
-                { for [mouse, touch, keyboard].map(|way| html! { <td>{ way.say(language) }</td> }) }
-            </tr>
-        }
+        let ways = [mouse, touch, keyboard].map(|way| way.say(language).to_owned());
+        table_row(what.say(language).into(), &ways)
     };
     let heads = [WHAT, MOUSE, TOUCH, KEYBOARD];
     html! {

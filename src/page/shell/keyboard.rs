@@ -136,7 +136,7 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
     // The other keys would act on the run behind the editor.
     if state.screen == Screen::Editor {
         let is_search = event.key() == "/" && state.shortcuts;
-        return is_search && open(session, Dialog::Gallery);
+        return is_search && handle_global_dialog_key(session, "/");
     }
     let key = event.key();
     let is_presenting = state.layout.is_presenting();
@@ -156,6 +156,9 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
 /// Handles a key that needs a run.
 fn handle_run_key(session: &SessionHandle, state: &PageState, event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
+        "u" | "U" => open(session, Dialog::RunUntil),
+        "b" | "B" => open(session, Dialog::Branches),
+        "n" | "N" => open(session, Dialog::Note),
         "e" | "E" => find_counterexample(session),
         "v" | "V" => show_panel(session, ViewKind::Events, ".event-search"),
         "x" | "X" => show_panel(session, ViewKind::Pending, ".pending button"),
@@ -165,7 +168,6 @@ fn handle_run_key(session: &SessionHandle, state: &PageState, event: &KeyboardEv
         }
         key => {
             return handle_playback_key(session, state, event)
-                || handle_run_dialog_key(session, key)
                 || handle_global_dialog_key(session, key);
         }
     }
@@ -190,35 +192,20 @@ fn run_playback_key(session: &SessionHandle, state: &PageState, event: &Keyboard
     true
 }
 
-/// Handles the keys that open a dialog about the run.
-fn handle_run_dialog_key(session: &SessionHandle, key: &str) -> bool {
-    let dialog = match key {
-        "u" | "U" => Dialog::RunUntil,
-        "b" | "B" => Dialog::Branches,
-        "n" | "N" => Dialog::Note,
-        _ => return false,
-    };
-    open(session, dialog)
-}
-
 /// Handles the keys that open the help, search and share dialogs.
 fn handle_global_dialog_key(session: &SessionHandle, key: &str) -> bool {
-    let dialog = match key {
-        "?" => Dialog::Help,
-        "/" | "g" | "G" => Dialog::Gallery,
-        "s" | "S" => {
-            session.open_share_dialog();
-            return true;
-        }
+    match key {
+        "?" => open(session, Dialog::Help),
+        "/" | "g" | "G" => open(session, Dialog::Gallery),
+        "s" | "S" => session.open_share_dialog(),
         _ => return false,
-    };
-    open(session, dialog)
+    }
+    true
 }
 
-fn open(session: &SessionHandle, dialog: Dialog) -> bool {
+fn open(session: &SessionHandle, dialog: Dialog) {
     session.pause();
     session.dispatch(LayoutAction::OpenDialog(dialog));
-    true
 }
 
 /// Shows a panel in the open lesson or exercise, or else in the workbench, and focuses the element

@@ -4,7 +4,7 @@
 
 use super::actions::comparison_link;
 use super::model::model_summary;
-use crate::components::{IconButton, StateProps, icons, session_button};
+use crate::components::{IconButton, StateProps, icons, plain_button};
 use crate::context::{PageContext, use_page_context};
 use crate::course::question::render_question_panel;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
@@ -68,9 +68,8 @@ pub fn SidePanel(props: &StateProps) -> Html {
 fn opener(page: &PageContext, state: &PageState) -> Html {
     let title = state.document.as_ref().map_or(DETAILS.say(page.language), Document::title);
     let content = html! { <><span>{ title }</span>{ icons::chevron_down() }</> };
-    session_button(&page.session, "tool side-opener", content, |session| {
-        session.dispatch(LayoutAction::ExpandSide);
-    })
+    let open = page.session.on_dispatch(LayoutAction::ExpandSide);
+    plain_button("tool side-opener", content, true, open)
 }
 
 fn settings_button(page: &PageContext, state: &PageState) -> Option<Html> {

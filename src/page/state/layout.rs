@@ -1,6 +1,5 @@
 //! The layout: the open dialog or menu, the panes, and presentation mode.
 
-use super::RulesLayout;
 use crate::platform::storage;
 use bivalent_wire::presentation::ViewKind;
 
@@ -71,6 +70,8 @@ impl Pane {
 const PANELS_KEY: &str = "bivalent.panels";
 /// The entry of that list that shows two pictures side by side. Other entries are ignored.
 const SIDE_BY_SIDE: &str = "diagram";
+/// The storage key of the visitor's choice to show the rules beside the picture.
+const RULES_KEY: &str = "bivalent.rules";
 
 /// The visible dialog, tabs and panes.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -91,7 +92,11 @@ pub struct LayoutState {
     pub is_blacked_out: bool,
     /// True if the next drag in the network view draws a partition, wherever it starts.
     pub is_drawing_partition: bool,
-    pub rules: RulesLayout,
+    /// True if the rules stand beside the pictures in the wide layout.
+    pub shows_rules_column: bool,
+    /// True if the rules take the picture's place in the narrow layout. This choice is not
+    /// remembered.
+    pub shows_rules_tab: bool,
 }
 
 /// A change of the [`LayoutState`].
@@ -143,12 +148,19 @@ impl LayoutState {
     /// Creates the initial layout, as it was on the last visit.
     pub(super) fn load() -> Self {
         let views = storage::load_local(PANELS_KEY).unwrap_or_default();
-        Self { rules: RulesLayout::load(), ..Self::with_stored_views(&views) }
+        let shows_rules_column =
+            storage::load_local(RULES_KEY).is_some_and(|saved| saved == "open");
+        Self { shows_rules_column, ..Self::with_stored_views(&views) }
     }
 
     /// Saves in `localStorage` whether two pictures are shown side by side.
     pub fn save_side_by_side(is_side_by_side: bool) {
         storage::save_local(PANELS_KEY, if is_side_by_side { SIDE_BY_SIDE } else { "" });
+    }
+
+    /// Saves in `localStorage` whether the rules stand beside the pictures.
+    pub fn save_rules_column(is_open: bool) {
+        storage::save_local(RULES_KEY, if is_open { "open" } else { "closed" });
     }
 
     /// Returns true in presentation mode, in which the card fills the screen.
@@ -198,13 +210,13 @@ impl LayoutState {
             LayoutAction::Present => (self.maximized, self.is_presenting) = (None, true),
             LayoutAction::Blackout(is_black) => self.is_blacked_out = is_black,
             LayoutAction::DrawPartition(is_on) => self.is_drawing_partition = is_on,
-            LayoutAction::RulesColumn(is_open) => self.rules.is_column_open = is_open,
-            LayoutAction::RulesTab(is_open) => self.rules.is_tab_open = is_open,
+            LayoutAction::RulesColumn(is_open) => self.shows_rules_column = is_open,
+            LayoutAction::RulesTab(is_open) => self.shows_rules_tab = is_open,
         }
     }
 
     pub(super) fn show_panel(&mut self, panel: ViewKind) {
-        self.rules.is_tab_open = false;
+        self.shows_rules_tab = false;
         self.chosen.retain(|other| *other != panel);
         self.chosen.push(panel);
     }

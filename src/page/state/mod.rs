@@ -51,7 +51,6 @@ pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
 pub use self::question::{OpenQuestion, QuestionStart, TaskSearch};
 pub use self::reading::OpenLesson;
-pub use self::rules::RulesLayout;
 pub use self::screen::Screen;
 pub use self::search::{SearchGoal, SearchRequest, SearchState, SearchStatus};
 pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState, direct_action};

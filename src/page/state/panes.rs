@@ -62,36 +62,25 @@ pub struct PaneTabs {
     pub folded: Vec<ViewKind>,
 }
 
-/// The places of the network and the diagram.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Arrangement {
-    /// The two are tabs of the first pane.
-    Tabbed,
-    SideBySide,
-}
-
 impl PageState {
     /// Returns the workbench's panes. A tab that the user chose overrides the view of a stop.
     pub fn panes(&self, view: &RunView, is_narrow: bool) -> (Option<PaneTabs>, Option<PaneTabs>) {
-        let arrangement = match self.layout.is_side_by_side && !is_narrow {
-            true => Arrangement::SideBySide,
-            false => Arrangement::Tabbed,
-        };
-        arrange(view, arrangement, &[&self.suggested_views()[..], &self.layout.chosen].concat())
+        let is_tabbed = !self.layout.is_side_by_side || is_narrow;
+        arrange(view, is_tabbed, &[&self.suggested_views()[..], &self.layout.chosen].concat())
     }
 }
 
-/// Distributes a run's views over the two panes. `chosen` lists the tabs that the user opened,
-/// the latest last. The second pane is `None` if the first needs the whole width.
+/// Distributes a run's views over the two panes. If `is_tabbed`, the network and the diagram are
+/// tabs of the first pane. `chosen` lists the tabs that the user opened, the latest last. The second
+/// pane is `None` if the first needs the whole width.
 fn arrange(
     view: &RunView,
-    arrangement: Arrangement,
+    is_tabbed: bool,
     chosen: &[ViewKind],
 ) -> (Option<PaneTabs>, Option<PaneTabs>) {
     let (first, second) = view.opens;
     let is_empty = second == ViewKind::Route && route_subject(view).is_none();
     let second = if is_empty { ViewKind::Inspector } else { second };
-    let is_tabbed = arrangement == Arrangement::Tabbed;
     let is_first = |panel: ViewKind| match panel {
         _ if is_tabbed && (view.by_hand || view.opens == (ViewKind::Diagram, ViewKind::Events)) => {
             true
@@ -152,14 +141,16 @@ pub fn lesson_tabs(view: &RunView, section: &LessonSection, chosen: &[ViewKind])
 
 #[cfg(test)]
 mod tests {
-    use super::Arrangement::{SideBySide, Tabbed};
     use super::ViewKind::{
         Diagram, Events, Inspector, Log, Matrix, Network, Pending, Processes, Program,
     };
     use super::*;
 
-    fn active(view: &RunView, how: Arrangement, chosen: &[ViewKind]) -> [Option<ViewKind>; 2] {
-        let (first, second) = arrange(view, how, chosen);
+    const TABBED: bool = true;
+    const SIDE_BY_SIDE: bool = false;
+
+    fn active(view: &RunView, is_tabbed: bool, chosen: &[ViewKind]) -> [Option<ViewKind>; 2] {
+        let (first, second) = arrange(view, is_tabbed, chosen);
         [first, second].map(|pane| pane.map(|pane| pane.active))
     }
 
@@ -170,17 +161,17 @@ mod tests {
     #[test]
     fn each_pane_shows_its_latest_choice_or_the_hint() {
         let mut view = opening(ViewKind::Network, ViewKind::Log);
-        assert_eq!(active(&view, Tabbed, &[]), [Some(Network), Some(Processes)]);
+        assert_eq!(active(&view, TABBED, &[]), [Some(Network), Some(Processes)]);
         view.log = Some(Default::default());
-        assert_eq!(active(&view, Tabbed, &[]), [Some(Network), Some(Log)]);
-        assert_eq!(active(&view, Tabbed, &[Log, Events, Diagram]), [Some(Diagram), Some(Events)]);
-        assert_eq!(active(&view, SideBySide, &[]), [Some(Network), Some(Diagram)]);
+        assert_eq!(active(&view, TABBED, &[]), [Some(Network), Some(Log)]);
+        assert_eq!(active(&view, TABBED, &[Log, Events, Diagram]), [Some(Diagram), Some(Events)]);
+        assert_eq!(active(&view, SIDE_BY_SIDE, &[]), [Some(Network), Some(Diagram)]);
     }
 
     #[test]
     fn folded_view_has_a_tab_only_while_it_is_open() {
         let view = RunView { log: Some(Default::default()), ..opening(Network, Log) };
-        let second = |chosen: &[ViewKind]| arrange(&view, Tabbed, chosen).1.expect("a pane");
+        let second = |chosen: &[ViewKind]| arrange(&view, TABBED, chosen).1.expect("a pane");
         assert_eq!(second(&[]).panels, [Log, Inspector, Events]);
         assert_eq!(second(&[]).folded, [Pending, Matrix]);
         assert_eq!(second(&[Matrix]).panels, [Log, Inspector, Events, Matrix]);
@@ -201,14 +192,14 @@ mod tests {
     #[test]
     fn hand_drawn_diagram_takes_the_whole_width() {
         let view = RunView { by_hand: true, ..opening(ViewKind::Diagram, ViewKind::Events) };
-        assert_eq!(active(&view, Tabbed, &[]), [Some(Diagram), None]);
-        assert_eq!(active(&view, Tabbed, &[Events]), [Some(Events), None]);
+        assert_eq!(active(&view, TABBED, &[]), [Some(Diagram), None]);
+        assert_eq!(active(&view, TABBED, &[Events]), [Some(Events), None]);
     }
 
     #[test]
     fn program_opens_beside_the_network() {
         let program = Some(Default::default());
         let view = RunView { program, ..opening(ViewKind::Program, ViewKind::Network) };
-        assert_eq!(active(&view, Tabbed, &[Diagram]), [Some(Program), Some(Diagram)]);
+        assert_eq!(active(&view, TABBED, &[Diagram]), [Some(Program), Some(Diagram)]);
     }
 }

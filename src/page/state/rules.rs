@@ -1,34 +1,8 @@
 //! The rules of the open run's algorithm, and whether the card shows them.
 
 use super::{PageState, Screen};
-use crate::platform::storage;
 use bivalent_wire::navigation::rules::{RuleList, Settings, Switch};
 use bivalent_wire::{ScenarioView, VerdictStatus};
-
-/// The storage key of the visitor's choice to show the rules beside the picture.
-const STORAGE_KEY: &str = "bivalent.rules";
-
-/// The visitor's choices about the rules on the card.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct RulesLayout {
-    /// True if the rules stand beside the pictures in the wide layout.
-    pub is_column_open: bool,
-    /// True if the rules take the picture's place in the narrow layout. This choice
-    /// is not remembered.
-    pub is_tab_open: bool,
-}
-
-impl RulesLayout {
-    /// Reads the choice of the last visit.
-    pub(super) fn load() -> Self {
-        let is_column_open = storage::load_local(STORAGE_KEY).is_some_and(|saved| saved == "open");
-        Self { is_column_open, is_tab_open: false }
-    }
-
-    pub fn save_column(is_open: bool) {
-        storage::save_local(STORAGE_KEY, if is_open { "open" } else { "closed" });
-    }
-}
 
 impl PageState {
     /// Returns the rules of the open run's algorithm, if it has any. An embed has no catalog.
@@ -114,8 +88,8 @@ impl PageState {
 
     /// True if the card shows the rules: beside its pictures or, if `is_narrow`, in their place.
     pub fn card_shows_rules(&self, is_narrow: bool) -> bool {
-        let RulesLayout { is_column_open, is_tab_open } = self.layout.rules;
-        let is_open = if is_narrow { is_tab_open } else { is_column_open };
+        let layout = &self.layout;
+        let is_open = if is_narrow { layout.shows_rules_tab } else { layout.shows_rules_column };
         is_open && self.card_has_rules()
     }
 

@@ -44,7 +44,7 @@ impl PageState {
             return;
         }
         self.screen = screen;
-        self.layout.rules.is_tab_open = false;
+        self.layout.shows_rules_tab = false;
 
         if screen != Screen::Lesson {
             self.course.open_lesson = None;

@@ -7,6 +7,7 @@ use super::fields::{
 };
 use crate::components::{quiet_line, text_button, use_answer};
 use crate::context::{PageContext, use_page_context};
+use crate::course::warning_line;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -143,7 +144,7 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
                 { quiet_line(&say!(language, "Step {step} of the run: {description}", "运行的第 {step} 步：{description}")) }
             }
             { signature_option(language, draft.signed.as_ref(), onsign) }
-            if let Some(doubt) = doubt { <p class="warning" role="status">{ doubt }</p> }
+            if let Some(doubt) = doubt { { warning_line(&doubt) } }
             { render_question_url(given, draft.question(), &given.link, INCOMPLETE, language) }
         </>
     }

@@ -2,6 +2,7 @@
 
 use crate::components::{LinkField, on_text};
 use crate::course::exercises::{AddToWorksheet, local_address_notice};
+use crate::course::status_line;
 use crate::platform::location;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
@@ -92,6 +93,6 @@ pub fn render_question_url(
                 <AddToWorksheet {link} />
             </>
         },
-        None => html! { <p class="quiet" role="status">{ missing.say(language) }</p> },
+        None => status_line(missing.say(language)),
     }
 }

@@ -5,7 +5,7 @@ use super::fields::{checkbox, render_question_url, update_draft_callback};
 use super::task::{TaskDraft, TaskFormProps};
 use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
-use crate::course::line_field;
+use crate::course::{line_field, status_line, warning_line};
 use crate::platform::job::use_worker_result;
 use bivalent_portfolio::tuning::ORDINARY_RUN_STEPS;
 use bivalent_wire::words::{Language, Phrase, property_name};
@@ -139,15 +139,11 @@ pub fn ProgramForm(props: &TaskFormProps) -> Html {
             { match task {
                 _ if program.solution.trim().is_empty() => status_line(INCOMPLETE.say(language)),
                 None => status_line(TRYING.say(language)),
-                Some(Err(why)) => html! { <p class="warning" role="status">{ why }</p> },
+                Some(Err(why)) => warning_line(&why),
                 Some(Ok(task)) => render_question_url(given, task, &given.link, INCOMPLETE, language),
             } }
         </>
     }
-}
-
-fn status_line(text: &'static str) -> Html {
-    html! { <p class="quiet" role="status">{ text }</p> }
 }
 
 /// Runs the author's solution and returns the task's goal condition, or an error if a property does

@@ -8,7 +8,7 @@ use super::fields::{
 use super::program::{self, ProgramDraft, ProgramForm};
 use crate::components::{event_value, quiet_line, select_option, use_answer};
 use crate::context::use_page_context;
-use crate::course::line_field;
+use crate::course::{line_field, warning_line};
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -197,7 +197,7 @@ fn run_fields(
             </label>
             { goal_fields(language, draft, posed, &chosen) }
             { means_fields(language, draft, posed, given.run.is_some()) }
-            if is_idle { <p class="warning" role="status">{ MET_WITHOUT_INTERVENTION.say(language) }</p> }
+            if is_idle { { warning_line(MET_WITHOUT_INTERVENTION.say(language)) } }
             { render_question_url(given, question, &posed.start, missing, language) }
         </>
     }

@@ -10,10 +10,10 @@ pub use footer::section_count;
 pub use task::SectionTask;
 
 use self::footer::footer;
-use crate::components::{answer_choices, correction, text_button};
+use crate::components::{answer_choices, correction, number_at, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::switcher::{ALL_LESSONS, dialog_link};
-use crate::platform::press::intercept_click;
+use crate::platform::press::{closest, intercept_click};
 use crate::platform::scroll;
 use crate::session::course::course_lessons;
 use crate::session::lesson::{self, LessonProgress};
@@ -122,11 +122,10 @@ fn SectionText(props: &SectionProps) -> Html {
     let explanation = use_scroll_to_explanation(is_news.then_some(then.len()));
     let session = page.session.clone();
     let onclick = move |event: MouseEvent| {
-        let Some(clicked) = event.target_dyn_into::<Element>() else { return };
-        if let Some(step) = linked_step(&clicked) {
+        if let Some(step) = number_at(&event, "data-to") {
             session.seek(step);
             session.dispatch(SelectionAction::HoverStep(Some(step)));
-        } else if let Some(challenge) = linked_challenge(&clicked)
+        } else if let Some(challenge) = linked_challenge(&event)
             && intercept_click(&event)
         {
             session.go_to_named_challenge(&challenge);
@@ -248,15 +247,9 @@ pub fn markup(html: &str) -> Html {
     Html::from_html_unchecked(AttrValue::from(html.to_owned()))
 }
 
-/// Returns the step that a clicked element links to.
-fn linked_step(pressed: &Element) -> Option<u32> {
-    let link = pressed.closest("[data-to]").ok().flatten()?;
-    link.get_attribute("data-to")?.parse().ok()
-}
-
 /// Returns the name of the challenge that a clicked element links to.
-fn linked_challenge(pressed: &Element) -> Option<String> {
-    let address = pressed.closest("a").ok().flatten()?.get_attribute("href")?;
+fn linked_challenge(event: &Event) -> Option<String> {
+    let address = closest(event, "a")?.get_attribute("href")?;
     address.strip_prefix("?exercise=").map(str::to_owned)
 }
 

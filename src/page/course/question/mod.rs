@@ -13,7 +13,7 @@ use self::hand_in::HandIn;
 use self::handed_in::RestoreWork;
 use self::task::{HandedInResult, TaskSection};
 use super::worksheet::{render_next_button, worksheet_nav};
-use crate::components::{icon_button, icons, text_button};
+use crate::components::{icon_button, icons, quiet_line, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::{listeners, location, scroll};
@@ -176,5 +176,5 @@ fn value_key(page: &PageContext, question: &Question) -> Option<Html> {
     let pairs = renamed.map(|(value, name): (u32, _)| format!("{name} = {value}"));
     let pairs = list(page.language, pairs);
     let key = say!(page.language, "Values in the picture: {pairs}.", "图中的值：{pairs}。");
-    refers_to_numbers(texts, &page.values).then(|| html! { <p class="quiet">{ key }</p> })
+    refers_to_numbers(texts, &page.values).then(|| quiet_line(&key))
 }

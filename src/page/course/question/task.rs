@@ -3,6 +3,7 @@
 use crate::components::{icons, on_set, quiet_span, render_success_status, text_button};
 use crate::context::use_page_context;
 use crate::course::attempt::use_attempt_result;
+use crate::course::status_line;
 use crate::state::{CourseAction, OpenQuestion};
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::words::{Language, Phrase};
@@ -93,9 +94,7 @@ pub fn HandedInResult(TaskSectionProps { asked, link, is_solved, .. }: &TaskSect
     let why = match graded {
         Some(Ok(_)) => return render_success_status(language, true),
         Some(Err(why)) => Some(why),
-        None if is_program => {
-            return html! { <p class="quiet" role="status">{ GRADING.say(language) }</p> };
-        }
+        None if is_program => return status_line(GRADING.say(language)),
         None if *is_solved => return render_success_status(language, true),
         None if link.is_none() || goals.is_empty() => return Html::default(),
         None => refused,

@@ -3,7 +3,7 @@
 use super::guided::GuidedBar;
 use super::sentence::sentence;
 use crate::components::sentence::{Sentence, SentenceProps};
-use crate::components::{StateProps, session_button};
+use crate::components::{StateProps, text_button};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::screen::lies::send_button;
@@ -47,16 +47,20 @@ pub fn ChallengeBar(StateProps { state }: &StateProps) -> Html {
         return html! { <GuidedBar state={state.clone()} /> };
     }
 
-    let bar = Bar { page, state, ladder, challenge, language: page.language, is_narrow };
+    let (session, language) = (&page.session, page.language);
+    let bar = Bar { page, session, state, ladder, challenge, language, is_narrow };
     let props = SentenceProps { children: bar.buttons(), ..sentence(state, challenge) };
     html! { <Sentence ..props /> }
 }
 
 /// Renders the button of an opening run that starts the first challenge.
 pub fn invitation_button(session: &SessionHandle, language: Language) -> Html {
-    session_button(session, PRIMARY, FIRST_CHALLENGE.say(language).into(), |it| {
-        it.go_to_challenge(0)
-    })
+    text_button(PRIMARY, FIRST_CHALLENGE.say(language), on_challenge(session, 0))
+}
+
+/// Returns an event handler that starts the challenge at `index` of the open ladder.
+pub(super) fn on_challenge(session: &SessionHandle, index: usize) -> Callback<MouseEvent> {
+    session.callback(move |session| session.go_to_challenge(index))
 }
 
 /// Returns the name of the challenge that the visitor's own run has solved by now.
@@ -68,6 +72,7 @@ fn earned_star(state: &PageState) -> Option<String> {
 
 struct Bar<'a> {
     page: &'a PageContext,
+    session: &'a SessionHandle,
     state: &'a PageState,
     ladder: &'a Ladder,
     challenge: &'a ChallengeView,
@@ -85,7 +90,7 @@ impl Bar<'_> {
         } else if verdict.is_some() || state.only_possible_value().is_some() {
             html! { <>{ self.help() }{ self.try_again() }</> }
         } else if state.is_time_stopped() && self.challenge.gestures.contains(&Gesture::Lie) {
-            html! { <>{ self.help() }{ send_button(&self.page.session, self.language) }</> }
+            html! { <>{ self.help() }{ send_button(self.session, self.language) }</> }
         } else if state.is_time_stopped() {
             self.help()
         } else if state.challenge.stage == ChallengeStage::Introduction {
@@ -103,13 +108,15 @@ impl Bar<'_> {
 
     /// Renders the button for the hint, or after the hint that for the solution.
     fn help(&self) -> Html {
-        let language = self.language;
+        let Self { session, language, .. } = *self;
         if self.state.challenge.stage == ChallengeStage::Demonstration {
             self.restart_button(PRIMARY, TRY_IT)
         } else if self.state.challenge.shows_hint() {
-            self.button(SECONDARY, SHOW_ME.say(language), SessionHandle::show_solution)
+            let show = session.callback(SessionHandle::show_solution);
+            text_button(SECONDARY, SHOW_ME.say(language), show)
         } else {
-            self.button(SECONDARY, HINT.say(language), |it| it.dispatch(ChallengeAction::Hint))
+            let hint = session.callback(|it| it.dispatch(ChallengeAction::Hint));
+            text_button(SECONDARY, HINT.say(language), hint)
         }
     }
 
@@ -118,7 +125,7 @@ impl Bar<'_> {
         let is_demonstration = self.state.challenge.stage == ChallengeStage::Demonstration;
         let replay = self.challenge.repair.as_ref().map(|label| {
             let class = if is_demonstration { WAY_ON } else { PRIMARY };
-            self.button(class, label, SessionHandle::replay_with_rule)
+            text_button(class, label, self.session.callback(SessionHandle::replay_with_rule))
         });
         let is_main = replay.is_none();
 
@@ -129,7 +136,7 @@ impl Bar<'_> {
             Html::default()
         } else if let Some(next) = self.state.next_challenge() {
             let (class, label) = (if is_main { PRIMARY } else { WAY_ON }, NEXT_CHALLENGE);
-            self.next_button(class, label.say(self.language), move |it| it.go_to_challenge(next))
+            self.next_button(class, label.say(self.language), on_challenge(self.session, next))
         } else {
             self.final_buttons(is_main)
         };
@@ -162,44 +169,31 @@ impl Bar<'_> {
                 false => session.go_to_first_unsolved(&name),
             };
             let class = if is_main && !leads_to_lesson { PRIMARY } else { WAY_ON };
-            Some(self.next_button(class, &label, open))
+            Some(self.next_button(class, &label, self.session.callback(open)))
         });
 
         let lesson = |class| {
             let name = self.ladder.name.clone();
-            self.button(class, LESSON.say(language), move |it| it.go_to_lesson_of(&name))
+            let open = self.session.callback(move |it| it.go_to_lesson_of(&name));
+            text_button(class, LESSON.say(language), open)
         };
         if leads_to_lesson {
             html! { <>{ next }{ lesson(if is_main { PRIMARY } else { SECONDARY }) }</> }
         } else if has_lesson {
             html! { <>{ lesson(SECONDARY) }{ next }</> }
         } else {
-            let share = texts::SHARE_LABEL.say(language);
-            html! { <>{ self.button(SECONDARY, share, SessionHandle::open_share_dialog) }{ next }</> }
+            let share = self.session.callback(SessionHandle::open_share_dialog);
+            html! { <>{ text_button(SECONDARY, texts::SHARE_LABEL.say(language), share) }{ next }</> }
         }
     }
 
     /// Renders the way on. On a phone, the lesson needs the room of a longer label.
-    fn next_button(
-        &self,
-        class: &'static str,
-        label: &str,
-        open: impl Fn(&SessionHandle) + 'static,
-    ) -> Html {
-        self.button(class, if self.is_narrow { NEXT.say(self.language) } else { label }, open)
+    fn next_button(&self, class: &'static str, label: &str, open: Callback<MouseEvent>) -> Html {
+        text_button(class, if self.is_narrow { NEXT.say(self.language) } else { label }, open)
     }
 
     fn restart_button(&self, class: &'static str, label: Phrase) -> Html {
         let index = self.challenge.index as usize;
-        self.button(class, label.say(self.language), move |it| it.go_to_challenge(index))
-    }
-
-    fn button(
-        &self,
-        class: &'static str,
-        label: &str,
-        act: impl Fn(&SessionHandle) + 'static,
-    ) -> Html {
-        session_button(&self.page.session, class, label.into(), act)
+        text_button(class, label.say(self.language), on_challenge(self.session, index))
     }
 }

@@ -1,10 +1,10 @@
 //! The bar of a guided challenge: the reason for the last click or else the closing sentence,
 //! *Undo* and *Hint*.
 
-use super::bar::{HINT, PRIMARY, SECONDARY, TRY_AGAIN};
+use super::bar::{HINT, PRIMARY, SECONDARY, TRY_AGAIN, on_challenge};
 use super::sentence::{WAITING, with_hint, without_star};
 use crate::components::sentence::{Sentence, SentenceProps, Tone};
-use crate::components::{StateProps, plain_button, session_button};
+use crate::components::{StateProps, plain_button, session_button, text_button};
 use crate::context::use_page_context;
 use crate::platform::focus;
 use crate::run::narration::plain;
@@ -82,8 +82,7 @@ fn buttons(
         let hint = |session: &SessionHandle| session.dispatch(ChallengeAction::Hint);
         session_button(session, SECONDARY, HINT.say(language).into(), hint)
     } else {
-        let restart = move |session: &SessionHandle| session.go_to_challenge(index);
-        session_button(session, SECONDARY, TRY_AGAIN.say(language).into(), restart)
+        text_button(SECONDARY, TRY_AGAIN.say(language), on_challenge(session, index))
     };
     html! { <>{ undo }{ other }</> }
 }

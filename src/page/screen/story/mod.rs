@@ -216,23 +216,20 @@ fn frame_caption(captions: &[StepNote], frame: Option<u32>) -> Html {
 
 /// Returns the title and the sentence: the figure's, else the scenario's.
 fn heading(state: &PageState, figure: &Figure) -> (String, String) {
-    let (title, about) = match &state.document {
-        Some(Document::Run(view)) if Story::has_actions(view) => {
-            (view.title.clone(), String::new())
+    let title = state.document.as_ref().map_or("", Document::title);
+    let about = match &state.document {
+        Some(Document::Run(view)) if !Story::has_actions(view) => view.about.clone(),
+        Some(Document::Overlay(it)) => it.view.about.clone(),
+        Some(Document::History(view)) => {
+            capitalize(view.verdict_in(figure).map_or(&view.about, |it| &it.why))
         }
-        Some(Document::Run(view)) => (view.title.clone(), view.about.clone()),
-        Some(Document::Overlay(it)) => (it.view.title.clone(), it.view.about.clone()),
-        Some(Document::History(view)) => (
-            view.title.clone(),
-            capitalize(view.verdict_in(figure).map_or(&view.about, |it| &it.why)),
-        ),
-        None => Default::default(),
+        Some(Document::Run(_)) | None => String::new(),
     };
     let about = match state.figure.alternative() {
         Some(alternative) => alternative.endings[1].text.clone(),
         None => figure.about.clone().unwrap_or(about),
     };
-    (figure.title.clone().unwrap_or(title), about)
+    (figure.title.as_deref().unwrap_or(title).to_owned(), about)
 }
 
 /// Returns the verdicts of a history or a large overlay.

@@ -7,7 +7,9 @@ mod tools;
 
 pub use self::place::{Place, heading};
 
-use crate::components::{Popover, home_link, icons, labelled, session_button, text_button};
+use crate::components::{
+    Popover, home_link, icons, labelled, plain_button, session_button, text_button,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::stars::ladder_stars;
 use crate::platform::theme::Theme;
@@ -15,7 +17,6 @@ use crate::platform::viewport::{use_has_room_for_tabs, use_is_narrow_layout};
 use crate::platform::{browser, focus};
 use crate::rules::RULES;
 use crate::search::find_counterexample;
-use crate::session::SessionHandle;
 use crate::session::layout::show_menu;
 use crate::state::{Dialog, Document, LayoutAction, Menu, PageState, Screen, Tab};
 use crate::texts;
@@ -90,13 +91,12 @@ pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { place, can_share, .. } = props;
 
     let title = html! { <><span>{ &place.title }</span>{ icons::chevron_down() }</> };
-    let open_switcher =
-        |session: &SessionHandle| session.dispatch(LayoutAction::OpenDialog(Dialog::Gallery));
+    let open_switcher = page.session.on_dispatch(LayoutAction::OpenDialog(Dialog::Gallery));
     html! {
         <header class="top">
             <>{ skip_button(page, props) }</>
             { home_link(&page.session) }
-            { session_button(&page.session, "top-place", title, open_switcher) }
+            { plain_button("top-place", title, true, open_switcher) }
             if has_room {
                 <nav class="top-tabs" aria-label={SECTIONS.say(page.language)}>
                     { for place.tabs.iter().map(|tab| tab_in_row(page, props, *tab)) }
