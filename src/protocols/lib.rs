@@ -41,8 +41,8 @@ use any::{
 };
 use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
-    BuiltInScenario, InputError, InputSpec, LazyTrace, MessageComplexity, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
+    BuiltInScenario, InputError, InputSpec, LazyTrace, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolSettings, ProtocolText, Scenario,
 };
 use bivalent_engine::run::{Cause, IdSpace, OverlayQueries, Step, Transition};
 use bivalent_engine::sim::{
@@ -51,7 +51,8 @@ use bivalent_engine::sim::{
 };
 use bivalent_wire::words::{Clause, Language, Phrase};
 use bivalent_wire::{
-    ArrowLabel, EventLabel, GridView, ProgramView, ReplicatedLogView, SummaryView,
+    ArrowLabel, EventLabel, GridView, MessageComplexityView, ProgramView, ReplicatedLogView,
+    SummaryView,
 };
 pub use shared::part::{Part, SmallEngine};
 use shared::part::{define_parts, linked};

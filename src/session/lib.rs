@@ -9,7 +9,7 @@
 //!
 //! | Module | Contents |
 //! |---|---|
-//! | `recent` | a small cache for pure functions |
+//! | `recent` | small caches for pure functions |
 //! | `rounds` | the count of fair rounds |
 //! | `actions` | the kinds of action, the repairs of faults, and the numbers of commands |
 //! | `link` | the formats of links, run files and saved branches |

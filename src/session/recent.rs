@@ -25,3 +25,16 @@ impl<K: PartialEq, V: Clone> Recent<K, V> {
         value
     }
 }
+
+/// The latest argument of a function with its result.
+#[derive(Default)]
+pub(crate) struct Latest<K, V>(RefCell<Option<(K, V)>>);
+
+impl<K: PartialEq, V: Clone> Latest<K, V> {
+    /// Returns the result for `key`. `compute` must not use this cache.
+    pub fn get_or(&self, key: K, compute: impl FnOnce() -> V) -> V {
+        let mut latest = self.0.borrow_mut();
+        latest.take_if(|(known, _)| *known != key);
+        latest.get_or_insert_with(|| (key, compute())).1.clone()
+    }
+}

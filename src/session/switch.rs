@@ -3,6 +3,7 @@
 
 use crate::actions::TIMELY;
 use crate::describe::{event_view, rules_at_current_step};
+use crate::recent::Latest;
 use crate::run::{Comparison, Failure, FirstDifference, RestoredRule, Run, built_in_of};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, RunError, RunTree, Scenario, TimeMachine};
@@ -19,13 +20,8 @@ const FAILURE_DELAY: u32 = 200;
 
 type Machine = TimeMachine<AnyProtocol>;
 
-/// The result of replaying a branch's failure with the rules restored.
-#[derive(Clone, Copy)]
-pub(crate) struct Blame {
-    branch: u32,
-    failure: Failure,
-    fails_with_rule: bool,
-}
+/// The result of replaying a failure with the rules restored, after its branch and that failure.
+pub(crate) type Blame = Latest<(u32, Failure), Option<bool>>;
 
 /// Restarts a run in one new branch with other settings, which restore a rule if `is_on`.
 pub(crate) fn switch_rule(
@@ -103,7 +99,7 @@ fn restore(
     let difference = align(protocol, &mut scenario, &before)?;
 
     if ends_asynchrony && scenario.interventions.iter().all(|it| it.action != TIMELY) {
-        let last_move = scenario.interventions.last().map_or(0, |last| last.step);
+        let last_move = scenario.last_intervention_step();
         let end = last_move.max(difference.as_ref().map_or(0, |it| it.step));
         scenario.intervene(end + 1, TIMELY);
     }
@@ -128,21 +124,14 @@ fn restore(
 
 /// Returns whether the reported failure also happens with the rules restored. Returns `None` if
 /// no rule is off, or if nothing has failed within the horizon.
-pub(crate) fn fails_with_rule(run: &Run, blame: &mut Option<Blame>) -> Option<bool> {
+pub(crate) fn fails_with_rule(run: &Run, blame: &Blame) -> Option<bool> {
     let violation = run.failure(VerdictStatus::Violated);
     let failure = violation.or_else(|| run.failure(VerdictStatus::Impossible))?;
     if failure.step > HORIZON {
         return None;
     }
 
-    let branch = run.branch_id();
-    if let Some(known) = blame.filter(|it| (it.branch, it.failure) == (branch, failure)) {
-        return Some(known.fails_with_rule);
-    }
-
-    let fails_with_rule = recurs_with_rule(run, failure)?;
-    *blame = Some(Blame { branch, failure, fails_with_rule });
-    Some(fails_with_rule)
+    blame.get_or((run.branch_id(), failure), || recurs_with_rule(run, failure))
 }
 
 /// Replays the moves that led to a failure with the rules restored, and returns whether the

@@ -117,14 +117,9 @@ impl ClockCondition {
         let vector = self.vector(p);
         let events = vector[me].events + 1;
         let this = VectorEntry { events, clock, step };
-        let breach = vector
-            .iter()
-            .enumerate()
-            .find(|(_, known)| known.events > 0 && known.clock >= clock)
-            .map(|(q, &known)| ClockViolation {
-                before: (ProcessId(q as u32), known),
-                after: (p, this),
-            });
+        let known = (0..).map(ProcessId).zip(vector.iter().copied());
+        let not_earlier = known.filter(|(_, it)| it.events > 0).find(|(_, it)| it.clock >= clock);
+        let breach = not_earlier.map(|before| ClockViolation { before, after: (p, this) });
         let pairs = vector.iter().filter(|known| known.events > 0).count() as u64;
         vector[me] = this;
         self.pairs += pairs;
@@ -193,10 +188,8 @@ impl<P: LogicalClock> Monitor<P> for ClockCondition {
             );
             return PropertyVerdict { status, why, witness: Vec::new() };
         };
-        let first = a.step;
-        let second = b.step;
-        let early = a.clock;
-        let late = b.clock;
+        let VectorEntry { step: first, clock: early, .. } = a;
+        let VectorEntry { step: second, clock: late, .. } = b;
         let why = say!(
             language,
             "{p}'s event at step {first} happened before {q}'s at step {second}, but its timestamp {early} is not smaller than {late}.",

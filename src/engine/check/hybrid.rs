@@ -83,10 +83,9 @@ impl HybridClocks {
         let stamp = causes().map(|cause| cause.stamp).max().unwrap_or_default().next(readings[p]);
         let mut same_reading = vec![0; readings.len()];
         for cause in causes().filter(|cause| cause.stamp.reading == stamp.reading) {
-            same_reading
-                .iter_mut()
-                .zip(&cause.same_reading)
-                .for_each(|(own, other)| *own = (*own).max(*other));
+            for (own, other) in same_reading.iter_mut().zip(&cause.same_reading) {
+                *own = (*own).max(*other);
+            }
         }
         same_reading[p] += 1;
         let gaps = causes().map(|cause| slowest.saturating_sub(cause.slowest));

@@ -15,14 +15,6 @@ use std::collections::BTreeMap;
 const BASE_BUDGET: usize = 1_000_000;
 const BUDGET_PER_OPERATION: usize = 100;
 
-/// Returns the name in scripts and the display name of the consistency model that `order` defines.
-pub fn consistency_model_names(order: OrderConstraint) -> (&'static str, Phrase) {
-    match order {
-        OrderConstraint::RealTime => ("linearizable", phrase!("linearizability", "线性一致性")),
-        OrderConstraint::Program => ("sequential", phrase!("sequential consistency", "顺序一致性")),
-    }
-}
-
 /// The invocation or the response of an operation on a register.
 #[derive(Clone, Debug)]
 pub enum RegisterEvent {
@@ -63,8 +55,14 @@ impl RegisterHistory {
         }
     }
 
-    pub fn order(&self) -> OrderConstraint {
-        self.order
+    /// Returns the name in scripts and the display name of the consistency model that is checked.
+    pub fn model_names(&self) -> (&'static str, Phrase) {
+        match self.order {
+            OrderConstraint::RealTime => ("linearizable", phrase!("linearizability", "线性一致性")),
+            OrderConstraint::Program => {
+                ("sequential", phrase!("sequential consistency", "顺序一致性"))
+            }
+        }
     }
 
     /// Returns the record needed to explain the verdict. It includes the operations only if there

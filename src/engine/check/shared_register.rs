@@ -1,9 +1,7 @@
 //! Consistency of shared registers.
 
 use super::consensus::ProgressObstacle;
-use super::register_history::{
-    RegisterEvent, RegisterHistory, consistency_model_names, to_history_value,
-};
+use super::register_history::{RegisterEvent, RegisterHistory, to_history_value};
 use super::store::StoreKey;
 use super::value::Value;
 use super::verdict::{Monitor, PropertyVerdict, VerdictClaim, describe_storage_losses};
@@ -101,12 +99,8 @@ pub fn register_monitors<P: SharedRegister>() -> Vec<Box<dyn Monitor<P>>> {
 /// The monitors of linearizability and sequential consistency.
 pub fn consistency_monitors<P: RegisterProtocol>() -> [Box<dyn Monitor<P>>; 2] {
     [OrderConstraint::RealTime, OrderConstraint::Program].map(|order| -> Box<dyn Monitor<P>> {
-        let history = RegisterHistory::new(order);
-        Box::new(ConsistencyMonitor {
-            history,
-            byzantine: ProcessSet::default(),
-            byzantine_client: None,
-        })
+        let (history, byzantine) = (RegisterHistory::new(order), ProcessSet::default());
+        Box::new(ConsistencyMonitor { history, byzantine, byzantine_client: None })
     })
 }
 
@@ -121,7 +115,7 @@ struct ConsistencyMonitor {
 
 impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
     fn property(&self) -> (&'static str, Phrase) {
-        consistency_model_names(self.history.order())
+        self.history.model_names()
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
@@ -167,10 +161,8 @@ impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
         let verdict = self.history.verdict(language);
         let last = verdict.witness.last().copied().unwrap_or_default();
         let is_violated = verdict.status == VerdictStatus::Violated;
-        match P::inconsistency_cause(engine, last, language).filter(|_| is_violated) {
-            Some(cause) => verdict.with_cause(cause, language),
-            None => verdict,
-        }
+        let cause = P::inconsistency_cause(engine, last, language).filter(|_| is_violated);
+        verdict.with_cause(cause, language)
     }
 
     fn history(&self) -> Vec<OperationView> {
@@ -213,7 +205,8 @@ impl RegisterTermination {
         engine: &dyn GlobalState<P>,
         language: Language,
     ) -> (String, Vec<u32>) {
-        let reasons = obstacles(engine, self.hopeless(engine), language);
+        let obstacle = |p| (p, P::explain_obstacle(engine, p, language));
+        let reasons = group_by_reason(self.hopeless(engine).iter().map(obstacle), language);
         let text = reasons.iter().map(|(who, ProgressObstacle { why, .. })| {
             say!(language, "{who} can never finish: {why}", "{who} 永远无法完成：{why}")
         });
@@ -247,8 +240,9 @@ impl RegisterTermination {
             text.collect::<Vec<_>>().join(&say!(language, ", ", "，"))
         };
         let stuck = self.stuck(engine);
-        let given_up = obstacles(engine, stuck, language).into_iter().map(|(who, obstacle)| {
-            let why = obstacle.why;
+        let obstacles = stuck.iter().map(|p| (p, P::explain_obstacle(engine, p, language)));
+        let reasons = group_by_reason(obstacles, language).into_iter();
+        let given_up = reasons.map(|(who, ProgressObstacle { why, .. })| {
             say!(
                 language,
                 "{who} can finish only by crashing and restarting, which abandons the operation: {why}",
@@ -265,15 +259,6 @@ impl RegisterTermination {
         let text = text.join(&say!(language, "; ", "；"));
         say!(language, "{text}.", "{text}。")
     }
-}
-
-/// Explains why these processes cannot finish, grouped by reason: (processes, reason).
-fn obstacles<P: SharedRegister>(
-    engine: &dyn GlobalState<P>,
-    all: ProcessSet,
-    language: Language,
-) -> Vec<(String, ProgressObstacle)> {
-    group_by_reason(all.iter().map(|p| (p, P::explain_obstacle(engine, p, language))), language)
 }
 
 impl<P: SharedRegister> Monitor<P> for RegisterTermination {

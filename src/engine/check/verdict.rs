@@ -44,8 +44,9 @@ impl PropertyVerdict {
         Self { status, why, witness }
     }
 
-    /// Appends a cause to the explanation, and adds the steps that show it.
-    pub fn with_cause(self, (cause, steps): (String, Vec<u32>), language: Language) -> Self {
+    /// Appends a cause to the explanation, if there is one, and adds the steps that show it.
+    pub fn with_cause(self, cause: Option<(String, Vec<u32>)>, language: Language) -> Self {
+        let Some((cause, steps)) = cause else { return self };
         let Self { status, why, witness } = self;
         let why = say!(language, "{why} {cause}.", "{why}{cause}。");
         Self::new(status, why, &[witness, steps].concat())
@@ -67,10 +68,8 @@ pub fn verdict_with_lost_disks<P: Process>(
         return verdict;
     }
     let step = verdict.witness.last().copied().unwrap_or(engine.step_count());
-    match describe_storage_losses(engine, engine.ids().collect(), step, language) {
-        Some(cause) => verdict.with_cause(cause, language),
-        None => verdict,
-    }
+    let cause = describe_storage_losses(engine, engine.ids().collect(), step, language);
+    verdict.with_cause(cause, language)
 }
 
 /// Describes which processes in `who` had lost their stable storage by step `before`, and returns

@@ -99,21 +99,6 @@ fn is_held<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: Process
         && between.all(|(key, _)| engine.delivery_state(key).held)
 }
 
-/// Appends to `sentence` the faults, such as crashes and cut links, that keep the awaited messages
-/// from reaching `p`.
-pub(super) fn append_blocking_faults<P: Process>(
-    engine: &dyn GlobalState<P>,
-    sentence: String,
-    p: ProcessId,
-    who: (ProcessSet, ProcessSet, ProcessSet, ProcessSet),
-    language: Language,
-) -> String {
-    match describe_blockers(engine, p, who, language) {
-        Some(why) => say!(language, "{sentence} ({why})", "{sentence}（{why}）"),
-        None => sentence,
-    }
-}
-
 /// Appends to `clause` the faults that keep `p` from exchanging messages with the processes in `others`.
 pub fn with_blocking_faults<P: Process>(
     engine: &dyn GlobalState<P>,
@@ -169,15 +154,16 @@ pub fn link_works<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: 
     !network.is_cut(from, to) && network.quality(from, to).loss < PARTS_PER_THOUSAND
 }
 
-/// Describes the faults that block each sender, grouped by reason: `p1 down, nothing gets to p2`.
-/// Messages of `sent` are in transit, those of `idle` have to be requested, and those of `spent`
-/// requested again.
-fn describe_blockers<P: Process>(
+/// Appends to `sentence` the faults that keep each sender's message from reaching `p`, grouped by
+/// reason: `p1 down, nothing gets to p2`. Messages of `sent` are in transit, those of `idle` have to
+/// be requested, and those of `spent` requested again.
+pub(super) fn append_blocking_faults<P: Process>(
     engine: &dyn GlobalState<P>,
+    sentence: String,
     p: ProcessId,
     (from, sent, idle, spent): (ProcessSet, ProcessSet, ProcessSet, ProcessSet),
     language: Language,
-) -> Option<String> {
+) -> String {
     let life = |q: ProcessId| engine.state_of(q).status;
     let others = from.without(ProcessSet::from_iter([p]));
     let coming = others.intersection(sent);
@@ -210,6 +196,10 @@ fn describe_blockers<P: Process>(
     let text = text.into_iter().filter(|(who, _)| !who.is_empty());
     let text =
         text.map(|(who, phrase)| phrase.say(language).replace("{}", &list(language, who.iter())));
-    let text: Vec<String> = text.collect();
-    (!text.is_empty()).then(|| text.join(&say!(language, ", ", "，")))
+    let why = text.collect::<Vec<_>>().join(&say!(language, ", ", "，"));
+    if why.is_empty() {
+        sentence
+    } else {
+        say!(language, "{sentence} ({why})", "{sentence}（{why}）")
+    }
 }

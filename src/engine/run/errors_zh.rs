@@ -121,11 +121,11 @@ impl LocalizedError for RunError {
             RunError::Refused(error) => error.chinese(),
             RunError::Scenario(error) => error.chinese(),
             RunError::NotAMessage(text) => format!("`{text}` 不是消息；应为 2-4 这样的名称"),
-            RunError::BeforeSent { sent, .. } => {
+            RunError::BeforeSent { sent } => {
                 let first = sent + 1;
                 format!("这条消息在第 {sent} 步才发出，最早只能在第 {first} 步到达")
             }
-            RunError::Overtakes { .. } => {
+            RunError::Overtakes => {
                 "这里的链路是 FIFO 的，这样会打乱它与另一条消息的次序".to_owned()
             }
             RunError::TooLong => format!("一次运行最多 {MAX_STEPS} 步；请退回后再干预"),

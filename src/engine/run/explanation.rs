@@ -1,8 +1,8 @@
 //! The reasons for a step, which its protocol reads from the states before and after it.
 
-use super::log::{LogReader, LoggedEffect};
+use super::log::LogReader;
 use super::presentation::ProtocolText;
-use super::step::{Step, Trigger};
+use super::step::Step;
 use crate::sim::{GlobalState, Process};
 use bivalent_wire::words::Language;
 
@@ -49,26 +49,13 @@ impl Explanation {
     }
 }
 
-impl<'a, P: ProtocolText> LogReader<'a, P> {
+impl<P: ProtocolText> LogReader<'_, P> {
     /// Explains a step in which one process reacts. The explanation of any other step is empty.
     pub fn explain(self, number: u32, language: Language) -> Explanation {
         if !self.protocol().explains_steps() {
             return Explanation::default();
         }
-        let Some(step) = self.completed_reaction(number) else { return Explanation::default() };
-
-        self.around_step(number, step.process, |before, all| {
-            self.protocol().explain_step(&Transition::new(&step, before, all, language))
-        })
-    }
-
-    /// Returns the reaction in a step after the start, unless its process crashes in it. The state
-    /// after a crash does not show what the process was doing.
-    pub(super) fn completed_reaction(self, number: u32) -> Option<Step<'a, P::Process>> {
-        let step = self.reactions(number).next().filter(|_| number > 0)?;
-
-        let mut effects = self.effects(number).iter();
-        let is_interrupted = effects.any(|it| matches!(it, LoggedEffect::CrashedMidStep(_)));
-        (!is_interrupted && !matches!(step.trigger, Trigger::Crash)).then_some(step)
+        let explain = |it: &Transition<'_, P::Process>| self.protocol().explain_step(it);
+        self.read_transition(number, language, explain).unwrap_or_default()
     }
 }

@@ -79,11 +79,10 @@ struct Names(Vec<(u32, String)>);
 
 impl Names {
     fn new(settings: &ProtocolSettings, lists: &[Parameter], format: IdFormat) -> Self {
-        let named =
-            lists.iter().flat_map(|list| entries(settings, list)).filter(|it| !it.1.is_empty());
-        Self(
-            named.filter_map(|(id, name)| Some((format.parse(id)?, readable_list(name)))).collect(),
-        )
+        let all = lists.iter().flat_map(|list| entries(settings, list));
+        let named = all.filter(|(_, name)| !name.is_empty());
+        let parse = |(id, name)| Some((format.parse(id)?, readable_list(name)));
+        Self(named.filter_map(parse).collect())
     }
 
     /// Returns the names of an identifier. Keys with the same hash give it several.
@@ -417,11 +416,8 @@ fn check_lists(
 }
 
 fn violation(name: &'static str, explain: impl Fn(Language) -> String) -> SettingError {
-    SettingError::BreaksRule {
-        name,
-        en: explain(Language::English),
-        zh: explain(Language::Chinese),
-    }
+    let [en, zh] = [Language::English, Language::Chinese].map(explain);
+    SettingError::BreaksRule { name, en, zh }
 }
 
 /// The digits of a key in a request such as `lookup.54`. Their base depends on the settings, so a
@@ -446,9 +442,8 @@ impl TypedKey {
     fn parse(text: &str) -> Option<Self> {
         let append = |all: u128, digit: char| Some(all << 4 | u128::from(digit.to_digit(16)?));
         let digits = text.chars().try_fold(0, append)?;
-        (1..=MAX_BITS as usize)
-            .contains(&text.len())
-            .then_some(Self { digits, length: text.len() as u8 })
+        let fits = (1..=MAX_BITS as usize).contains(&text.len());
+        fits.then_some(Self { digits, length: text.len() as u8 })
     }
 }
 

@@ -30,9 +30,7 @@ pub fn describe_crashes(semantics: CrashSemantics, language: Language) -> String
         CrashRetention::Kept => phrase!("kept", "保留").say(language),
     };
     let CrashSemantics { inbound, outbound, timers, .. } = semantics;
-    let inbound = kept(inbound);
-    let outbound = kept(outbound);
-    let timers = kept(timers);
+    let [inbound, outbound, timers] = [inbound, outbound, timers].map(kept);
     say!(
         language,
         "{recovery}; messages to it {inbound}, its messages in flight {outbound}, its timers {timers}",

@@ -8,7 +8,6 @@ use super::time_machine::TimeMachine;
 use super::tree::RunError;
 use crate::sim::{Action, Event, InterventionRefusal, LossReason, MessageId, ProcessId};
 use bivalent_wire::intervention::Intervention;
-use std::collections::BTreeMap;
 
 /// The maximum length of a manual run, since every edit replays it.
 const MAX_STEPS: u32 = 1000;
@@ -117,7 +116,7 @@ impl ManualRun {
                         return None;
                     }
                     LoggedEffect::Lost { id, origin: None, .. } => sent.push(*id),
-                    LoggedEffect::TimerSet { .. } | LoggedEffect::Choosing(..) => return None,
+                    LoggedEffect::TimerSet | LoggedEffect::Choosing(..) => return None,
                     _ => {}
                 }
             }
@@ -152,15 +151,21 @@ impl ManualRun {
         sent: u32,
         arrival: u32,
     ) -> MessageId {
-        // A placeholder number that no message has. `into_actions` renumbers all messages.
+        // A placeholder number that no message has. `actions` renumbers all messages.
         let new = MessageId { from, nth: u32::MAX, copy: 0 };
         let sent = self.insertion_index(sent, 0);
         self.0.insert(sent, ManualEvent::Request(request, vec![new]));
         let arrival = self.insertion_index(arrival, sent + 1);
         self.0.insert(arrival, ManualEvent::Arrival(new));
 
-        let so_far = self.0[..=sent].iter().flat_map(ManualEvent::sent);
-        MessageId { nth: so_far.filter(|id| id.from == from).count() as u32, ..new }
+        self.renumbered(new)
+    }
+
+    /// Returns the name that a message has in the present order of sends.
+    fn renumbered(&self, message: MessageId) -> MessageId {
+        let all = self.0.iter().flat_map(ManualEvent::sent);
+        let index = all.filter(|id| id.from == message.from).position(|id| *id == message);
+        index.map_or(message, |index| MessageId { nth: index as u32 + 1, ..message })
     }
 
     /// Adds a request that sends nothing, as step `step`.
@@ -186,24 +191,13 @@ impl ManualRun {
 
     /// Returns the user actions that produce this run, one per step. Messages are renumbered in
     /// their new send order.
-    fn into_actions(self) -> Vec<Action<String>> {
-        let mut counts: BTreeMap<ProcessId, u32> = BTreeMap::new();
-        let mut names = BTreeMap::new();
-        let mut action = |drawn| match drawn {
-            ManualEvent::Request(action, sent) => {
-                for id in sent {
-                    let count = counts.entry(id.from).or_default();
-                    *count += 1;
-                    names.insert(id, MessageId { nth: *count, ..id });
-                }
-                Some(action)
-            }
-            ManualEvent::Arrival(id) => Some(Action::Deliver(*names.get(&id).unwrap_or(&id))),
-            ManualEvent::Drop(id) => Some(Action::Drop(*names.get(&id).unwrap_or(&id))),
-            ManualEvent::Fault(action) => Some(action),
+    fn actions(&self) -> impl Iterator<Item = Action<String>> {
+        self.0.iter().filter_map(|drawn| match drawn {
+            ManualEvent::Request(action, _) | ManualEvent::Fault(action) => Some(action.clone()),
+            ManualEvent::Arrival(id) => Some(Action::Deliver(self.renumbered(*id))),
+            ManualEvent::Drop(id) => Some(Action::Drop(self.renumbered(*id))),
             ManualEvent::Delay => None,
-        };
-        self.0.into_iter().filter_map(&mut action).collect()
+        })
     }
 
     /// Plays the events with the settings of `scenario`. Returns their scenario, and its run at the
@@ -220,7 +214,7 @@ impl ManualRun {
         let mut scenario = Scenario { interventions: Vec::new(), ..scenario.clone() };
         let mut machine = TimeMachine::new(protocol.clone(), &scenario)?;
 
-        for action in self.into_actions() {
+        for action in self.actions() {
             let typed = action.clone().try_map_input(|input| protocol.parse_input(&input))?;
             match (machine.engine().check_action(&typed), &action) {
                 // A partition or the crash of its sender has lost the message on its way.

@@ -53,8 +53,7 @@ pub use parameter::{
     SettingError, TextError, TextSyntax, localize_options, option_names, seed_parameter_view,
 };
 pub use presentation::{
-    Appearance, MessageComplexity, MessageCount, ProcessSummary, ProtocolText, Sketch, StateEntry,
-    Voice, quorum_progress,
+    Appearance, ProcessSummary, ProtocolText, Sketch, StateEntry, Voice, quorum_progress,
 };
 pub use protocol::{InputError, InputSpec, Milestone, Protocol, ProtocolInfo};
 pub use scenario::{DeclaredDefaults, MAX_INTERVENTIONS, MAX_PROCESSES, Scenario, ScenarioError};

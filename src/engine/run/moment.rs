@@ -109,11 +109,9 @@ impl Moment {
 impl<P: ProtocolText> LogReader<'_, P> {
     /// Returns the moments of a step after the start, in the order in which they happen.
     pub fn moments(self, number: u32, language: Language) -> Vec<Moment> {
-        let Some(step) = self.completed_reaction(number) else { return Vec::new() };
         let earlier = (0..number).rev().flat_map(|number| self.reactions(number));
 
-        self.around_step(number, step.process, |before, all| {
-            self.protocol().moments(&Transition::new(&step, before, all, language), earlier)
-        })
+        let moments = |it: &Transition<'_, P::Process>| self.protocol().moments(it, earlier);
+        self.read_transition(number, language, moments).unwrap_or_default()
     }
 }

@@ -214,16 +214,6 @@ impl Parameter {
         Self::new(name, title, help, ParameterKind::Processes, default)
     }
 
-    /// Creates a parameter whose value is a fraction, in thousandths.
-    pub const fn new_fraction(
-        name: &'static str,
-        title: Phrase,
-        help: Phrase,
-        default: u32,
-    ) -> Self {
-        Self::new(name, title, help, ParameterKind::Fraction, default)
-    }
-
     /// Creates a parameter whose value is one of `options`. The first is the default.
     pub const fn new_choice(
         name: &'static str,
@@ -268,7 +258,8 @@ impl Parameter {
         Self::new(name, title, help, ParameterKind::Flag, 0)
     }
 
-    const fn new(
+    /// Creates a parameter of any type.
+    pub const fn new(
         name: &'static str,
         title: Phrase,
         help: Phrase,
@@ -412,10 +403,8 @@ pub const DEFAULT_SEED: u64 = 1;
 pub fn seed_parameter_view(value: u64, language: Language) -> ParameterView {
     ParameterView {
         name: "seed".to_owned(),
-        title: phrase!("seed", "随机种子").say(language).to_owned(),
-        help: phrase!("Determines all random choices.", "决定所有随机选择。")
-            .say(language)
-            .to_owned(),
+        title: say!(language, "seed", "随机种子"),
+        help: say!(language, "Determines all random choices.", "决定所有随机选择。"),
         group: ParameterGroup::Basics,
         value: value.to_string(),
         usual: DEFAULT_SEED.to_string(),
@@ -610,10 +599,9 @@ impl ProtocolSettings {
 
     /// Removes the values that are no longer valid for any parameter.
     fn remove_invalid(&mut self) {
-        let parameters = self.parameters;
-        let brought = self.program_parameters;
+        let Self { parameters, program_parameters, .. } = *self;
         self.values.retain(|name, value| {
-            let one = parameters.iter().chain(brought).find(|one| one.name == *name);
+            let one = parameters.iter().chain(program_parameters).find(|one| one.name == *name);
             one.is_some_and(|one| one.parse(&one.format(*value)) == Ok(*value))
         });
     }

@@ -15,8 +15,8 @@ use crate::sim::{GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::{Clause, Language, Phrase, or_dash};
 use bivalent_wire::{
-    ArrowLabel, EventLabel, GridView, MessageLabel, ProgramView, QuorumProgress, ReplicatedLogView,
-    RoleView, SummaryView,
+    ArrowLabel, EventLabel, GridView, MessageComplexityView, MessageLabel, ProgramView,
+    QuorumProgress, ReplicatedLogView, RoleView, SummaryView,
 };
 
 /// What a process wants or has done, for a picture that omits the rest of its state.
@@ -100,25 +100,6 @@ pub struct Appearance {
     pub role: Option<RoleView>,
     /// The processes to which links are drawn.
     pub neighbours: Option<ProcessSet>,
-}
-
-/// The expected number of messages of one kind per request.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MessageCount {
-    /// The index of the message kind in the protocol's list of kinds.
-    pub kind: usize,
-    /// The count as a formula in the number of processes: `(n-1)²`.
-    pub formula: &'static str,
-    /// The value of the formula in this run.
-    pub count: u32,
-}
-
-/// Message complexity: the number of messages per request in a run without faults, by kind.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MessageComplexity {
-    pub counts: Vec<MessageCount>,
-    /// The formula of the total.
-    pub formula: &'static str,
 }
 
 /// The place of a process in the clause about its event, which decides how the sentence goes on.
@@ -294,8 +275,11 @@ pub trait ProtocolText: Protocol {
         None
     }
 
-    /// The message complexity, if the protocol's paper gives it.
-    fn message_complexity(&self, _: &dyn GlobalState<Self::Process>) -> Option<MessageComplexity> {
+    /// The message complexity, if the protocol's paper gives it. The session counts the requests.
+    fn message_complexity(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+    ) -> Option<MessageComplexityView> {
         None
     }
 

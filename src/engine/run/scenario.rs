@@ -230,6 +230,11 @@ impl Scenario {
         }
     }
 
+    /// Returns the step of the last intervention, or 0.
+    pub fn last_intervention_step(&self) -> u32 {
+        self.interventions.last().map_or(0, |last| last.step)
+    }
+
     /// Returns the number of requests with one of these verbs.
     pub fn count_requests(&self, verbs: &[&str]) -> u32 {
         let has_verb = |text: &str| text.split('.').next().is_some_and(|it| verbs.contains(&it));

@@ -169,10 +169,8 @@ impl<P: Process> Configuration<P> {
     /// A 128-bit fingerprint, equal for equal configurations. Collisions are negligible.
     pub fn fingerprint(&self) -> u128 {
         // A sum, so that the order in the buffer does not matter.
-        let in_flight = self
-            .buffer
-            .iter()
-            .fold(0u128, |sum, (_, e)| sum.wrapping_add(digest_of(&(e.id.from, e.to, &e.message))));
+        let digests = self.buffer.iter().map(|(_, e)| digest_of(&(e.id.from, e.to, &e.message)));
+        let in_flight = digests.fold(0, u128::wrapping_add);
         let slots: Vec<&ProcessState<P>> = self.states.iter().map(|slot| &**slot).collect();
         digest_of(&(slots, in_flight))
     }

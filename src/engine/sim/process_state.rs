@@ -24,6 +24,13 @@ pub struct PendingTimer<T> {
     pub origin: u32,
 }
 
+impl<T> PendingTimer<T> {
+    /// Creates a timer without the simulator's metadata.
+    fn unscheduled(timer: T) -> Self {
+        Self { timer, nth: 0, due: Time(0), slack: [0; 2], ticket: 0, origin: 0 }
+    }
+}
+
 impl<T: PartialEq> PartialEq for PendingTimer<T> {
     fn eq(&self, other: &Self) -> bool {
         self.timer == other.timer
@@ -114,18 +121,7 @@ impl<P: Process> ProcessState<P> {
     /// choices. Timers get neither numbers nor due times here.
     pub fn apply_effect(&mut self, effect: &Effect<P>) {
         match effect {
-            Effect::SetTimer { timer, .. } => {
-                let timer = *timer;
-                let due = Time(0);
-                self.insert_timer(PendingTimer {
-                    timer,
-                    nth: 0,
-                    due,
-                    slack: [0; 2],
-                    ticket: 0,
-                    origin: 0,
-                });
-            }
+            Effect::SetTimer { timer, .. } => self.insert_timer(PendingTimer::unscheduled(*timer)),
             Effect::CancelTimer(timer) => {
                 self.remove_timer(*timer);
             }

@@ -73,7 +73,7 @@ impl Driver<'_> {
 
     /// True if the run has set a timer or read a clock.
     fn uses_time(&self) -> bool {
-        self.has_read_clock() || self.has_effect(&|it| matches!(it, LoggedEffect::TimerSet { .. }))
+        self.has_read_clock() || self.has_effect(&|it| matches!(it, LoggedEffect::TimerSet))
     }
 }
 

@@ -1,7 +1,7 @@
 //! The parameters of a large Pastry overlay.
 
 pub use crate::open::parameters::{ABSENCE, NODES, RATE, SESSION};
-use bivalent_engine::run::Parameter;
+use bivalent_engine::run::{Parameter, ParameterKind};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 
@@ -157,13 +157,14 @@ pub const HEURISTIC: Parameter = Parameter::new_choice(
 )
 .in_group(ParameterGroup::Lookups);
 
-pub const BEST: Parameter = Parameter::new_fraction(
+pub const BEST: Parameter = Parameter::new(
         "best",
         phrase!("best hop", "取最佳下一跳"),
         phrase!(
             "The fraction of hops that go to the best node. The rest go to any eligible node, so no malicious node can drop every attempt.",
             "选择最佳节点的跳所占的比例；其余任选一个合格节点，使恶意节点无法丢弃每一次尝试。"
         ),
+        ParameterKind::Fraction,
         1000,
     )
 .in_group(ParameterGroup::Lookups);

@@ -347,7 +347,7 @@ macro_rules! define_any_protocol {
                 }
             }
 
-            fn message_complexity(&self, all: &dyn GlobalState<AnyProcess>) -> Option<MessageComplexity> {
+            fn message_complexity(&self, all: &dyn GlobalState<AnyProcess>) -> Option<MessageComplexityView> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).message_complexity(&TypedState(all)),)* }
             }
 

@@ -46,16 +46,15 @@ use bivalent_engine::check::{
 };
 use bivalent_engine::run::{
     Cause, EnumOption, Explanation, Goal, GoalText, Guarantee, InputError, InputSpec, LazyTrace,
-    MessageComplexity, MessageCount, Parameter, ProcessSummary, Protocol, ProtocolInfo,
-    ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec, StateEntry, Step, Transition,
-    option_names,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
+    Scenario, ScenarioSpec, StateEntry, Step, Transition, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Time};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::PROGRESS;
 use bivalent_wire::words::{Language, Phrase, join_or_dash, or_dash};
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{MessageComplexityView, phrase, say};
 use messages::{Message, MessageKind, MutexOutput, Reason, RequestInput, Timer};
 use process::{Bug, Config, MutexProcess, has_no_waiting_request, starved_processes};
 use properties::GrantOrder;
@@ -314,12 +313,15 @@ impl ProtocolText for MutualExclusion {
         if let MutexOutput::Requests(stamp) = notice { Some(stamp.clock) } else { None }
     }
 
-    fn message_complexity(&self, all: &dyn GlobalState<MutexProcess>) -> Option<MessageComplexity> {
+    fn message_complexity(
+        &self,
+        all: &dyn GlobalState<MutexProcess>,
+    ) -> Option<MessageComplexityView> {
         let rules = all.state_of(ProcessId(0)).process.config;
         let is_plain = rules.bug != Bug::CentralScheduler && !rules.omits_acks;
         let count = all.processes() - 1;
-        let counts = (0..3).map(|kind| MessageCount { kind, formula: "n-1", count }).collect();
-        is_plain.then_some(MessageComplexity { counts, formula: "3(n-1)" })
+        let prices = [0, 1, 2].map(|kind| (kind, "n-1", count));
+        is_plain.then(|| MessageComplexityView::new("3(n-1)", &prices))
     }
 
     fn starts_request(&self, notice: &MutexOutput) -> bool {

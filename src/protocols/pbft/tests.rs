@@ -461,7 +461,7 @@ fn tentative_replies_of_different_views_do_not_add_up_and_the_clients_still_fini
 
     let healed = replay(Pbft, &link.replace("&at=70", ";schedule.timed&at=2000"));
     assert_holds(&healed, &["linearizable", "termination"]);
-    assert_eq!(healed.operation_history().iter().filter(|it| it.end.is_some()).count(), 2);
+    assert_eq!(healed.state().operation_history().iter().filter(|it| it.end.is_some()).count(), 2);
 }
 
 #[test]

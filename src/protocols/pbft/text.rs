@@ -20,15 +20,12 @@ use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
 use crate::shared::picture::picture_hooks;
 use bivalent_engine::check::{KEY_COUNT, Value};
-use bivalent_engine::run::{
-    self, LazyTrace, MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry,
-    Transition,
-};
+use bivalent_engine::run::{self, LazyTrace, ProcessSummary, ProtocolText, StateEntry, Transition};
 use bivalent_engine::run::{Cause, Explanation, Moment};
 use bivalent_engine::run::{Goal, GoalText, Purpose, Scenario, Sketch, Step};
 use bivalent_engine::sim::{GlobalState, ProcessId, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
-use bivalent_wire::{QuorumProgress, ReplicatedLogView};
+use bivalent_wire::{MessageComplexityView, QuorumProgress, ReplicatedLogView};
 use bivalent_wire::{phrase, say};
 use std::sync::Arc;
 
@@ -480,19 +477,16 @@ impl ProtocolText for Pbft {
     fn message_complexity(
         &self,
         configuration: &dyn GlobalState<PbftProcess>,
-    ) -> Option<MessageComplexity> {
+    ) -> Option<MessageComplexityView> {
         let n = run_config(configuration).replicas;
-        let price = |kind, formula, count| MessageCount { kind, formula, count };
-        Some(MessageComplexity {
-            counts: vec![
-                price(0, "1", 1),
-                price(1, "n − 1", n - 1),
-                price(2, "(n − 1)²", (n - 1) * (n - 1)),
-                price(3, "n(n − 1)", n * (n - 1)),
-                price(4, "n", n),
-            ],
-            formula: "2n² − n + 1",
-        })
+        let prices = [
+            (0, "1", 1),
+            (1, "n − 1", n - 1),
+            (2, "(n − 1)²", (n - 1) * (n - 1)),
+            (3, "n(n − 1)", n * (n - 1)),
+            (4, "n", n),
+        ];
+        Some(MessageComplexityView::new("2n² − n + 1", &prices))
     }
 
     fn starts_request(&self, output: &Output) -> bool {

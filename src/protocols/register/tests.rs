@@ -62,6 +62,6 @@ fn restarted_writer_without_a_replica_does_not_reuse_its_version() {
     let machine = replay(Register, link);
     assert_holds(&machine, &["linearizable"]);
 
-    let returned = machine.operation_history().into_iter().filter(|it| it.end.is_some());
+    let returned = machine.state().operation_history().into_iter().filter(|it| it.end.is_some());
     assert_eq!(returned.count(), 3, "the second write and both reads");
 }

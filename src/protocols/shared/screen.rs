@@ -2,7 +2,9 @@
 
 use super::challenge::ChallengeSpec;
 use crate::AnyProtocol;
-use bivalent_engine::run::{BuiltInScenario, Caption, Protocol, ProtocolInfo, RunSpec};
+use bivalent_engine::run::{
+    BuiltInScenario, Caption, Protocol, ProtocolInfo, RunSpec, ScenarioSpec,
+};
 use bivalent_wire::ActionKind;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
@@ -68,14 +70,15 @@ impl AnyProtocol {
         let screen = self.screen()?;
         let RunSpec { settings, interventions, until } = screen.opening;
         let ProtocolInfo { title, summary, .. } = *self.info();
-        Some(BuiltInScenario {
+        let spec = ScenarioSpec {
             name: OPENING,
             title,
             about: summary,
             idea: title,
             invites: screen.is_endless,
-            scenario: self.scripted_scenario(settings, interventions, until),
-            expect: Vec::new(),
+            program: None,
+            run: screen.opening,
+            expect: &[],
             control: None,
             compare_from: 0,
             counterpart: None,
@@ -84,6 +87,8 @@ impl AnyProtocol {
             picture: None,
             points: &[],
             what_ifs: &[],
-        })
+        };
+        let scenario = self.scripted_scenario(settings, interventions, until);
+        Some(BuiltInScenario { spec, scenario, control: None })
     }
 }

@@ -32,15 +32,17 @@ use crate::shared::picture::picture_hooks;
 use crate::shared::{content, labels};
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
-    EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec, MessageComplexity, MessageCount,
-    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose,
-    Scenario, ScenarioSpec, StateEntry, Voice, option_names,
+    EnumOption, Goal, GoalText, Guarantee, InputError, InputSpec, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Purpose, Scenario, ScenarioSpec,
+    StateEntry, Voice, option_names,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::property::PROGRESS;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{LogEntryView, LogRowView, ParameterGroup, ReplicaView, ReplicatedLogView};
+use bivalent_wire::{
+    LogEntryView, LogRowView, MessageComplexityView, ParameterGroup, ReplicaView, ReplicatedLogView,
+};
 use bivalent_wire::{phrase, say};
 use messages::{
     Body, ClientInput, Command, Message, NextOperationTimer, PhoneCall, Reason, ReplicaOutput,
@@ -313,11 +315,10 @@ impl ProtocolText for TotalOrder {
         })
     }
 
-    fn message_complexity(&self, all: &dyn GlobalState<Replica>) -> Option<MessageComplexity> {
+    fn message_complexity(&self, all: &dyn GlobalState<Replica>) -> Option<MessageComplexityView> {
         let others = all.processes() - 1;
-        let price = |kind, formula, count| MessageCount { kind, formula, count };
-        let counts = vec![price(0, "n-1", others), price(1, "(n-1)²", others * others)];
-        Some(MessageComplexity { counts, formula: "n(n-1)" })
+        let prices = [(0, "n-1", others), (1, "(n-1)²", others * others)];
+        Some(MessageComplexityView::new("n(n-1)", &prices))
     }
 
     fn starts_request(&self, notice: &ReplicaOutput) -> bool {

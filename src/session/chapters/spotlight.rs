@@ -144,14 +144,10 @@ fn messages_about<'a>(
     let kinds = if is_reached { kind.at } else { kind.before };
     let is_about_ballot = is_reached && view.grid.is_some() && told.attempt.is_some();
 
-    let buffer = &run.engine().configuration().buffer;
-    let of_attempt: BTreeSet<String> = buffer
-        .iter()
-        .filter(|(_, it)| {
-            run.protocol().arrow_label(&it.message, language).instance == told.attempt
-        })
-        .map(|(_, envelope)| envelope.id.to_string())
-        .collect();
+    let instance = |message| run.protocol().arrow_label(message, language).instance;
+    let in_flight = run.engine().configuration().buffer.iter().map(|(_, envelope)| envelope);
+    let in_attempt = in_flight.filter(|it| instance(&it.message) == told.attempt);
+    let of_attempt: BTreeSet<String> = in_attempt.map(|it| it.id.to_string()).collect();
 
     let mut lit = Vec::new();
     for kind in kinds {

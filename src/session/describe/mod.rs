@@ -241,10 +241,8 @@ fn describe_trigger(
             let p = id.process;
             let process = &log.current_state().state_of(p).process;
             let title = log.protocol().timer_title_at(process, *timer).say(language);
-            (
-                EventKind::Timer,
-                say!(language, "{p}'s timer fires ({title})", "{p} 的定时器触发（{title}）"),
-            )
+            let text = say!(language, "{p}'s timer fires ({title})", "{p} 的定时器触发（{title}）");
+            (EventKind::Timer, text)
         }
         Event::Choose { process, .. } if is_late_start(log, view.step, *process) => (
             EventKind::Choose,
@@ -276,14 +274,12 @@ fn describe_trigger(
             let (intervention, why) = &**refused;
             let intervention = describe_intervention(log, intervention, view.step, language);
             let why = why.explain(language);
-            (
-                EventKind::Refused,
-                say!(
-                    language,
-                    "not possible: {intervention} ({why})",
-                    "无法执行：{intervention}（{why}）"
-                ),
-            )
+            let text = say!(
+                language,
+                "not possible: {intervention} ({why})",
+                "无法执行：{intervention}（{why}）"
+            );
+            (EventKind::Refused, text)
         }
     }
 }

@@ -178,11 +178,8 @@ fn join(
 fn enumerate(first: Option<&str>, clauses: &[Clause], language: Language) -> String {
     let mut text = first.unwrap_or_default().to_owned();
     let is_simple = clauses.iter().all(|it| matches!(it, Clause::Action(_) | Clause::Send { .. }));
-    let follows_list = clauses
-        .iter()
-        .rev()
-        .skip(1)
-        .any(|clause| matches!(clause, Clause::Send { has_list: true, .. }));
+    let mut before_last = clauses.iter().rev().skip(1);
+    let follows_list = before_last.any(|it| matches!(it, Clause::Send { has_list: true, .. }));
     for (nth, clause) in clauses.iter().enumerate() {
         let (Clause::Action(words)
         | Clause::Refusal(words)

@@ -53,7 +53,7 @@ impl SavedTree {
     pub fn serialize<P: Protocol>(tree: &RunTree<P>) -> String {
         let current = tree.current_branch().id;
         let step = tree.current_run().step();
-        let authoring = if tree.is_authoring() { AUTHORING } else { "" };
+        let authoring = if tree.is_authoring { AUTHORING } else { "" };
         let mut text = format!("v1\t{current}\t{step}{authoring}\n");
         for branch in tree.branches() {
             let parent = branch.parent.map_or_else(|| "-".to_owned(), |parent| parent.to_string());

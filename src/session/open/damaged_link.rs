@@ -56,13 +56,9 @@ fn with_prefix(link: &Link, count: usize) -> Link {
     let mut link = link.clone();
     if count < link.scenario.interventions.len() {
         link.scenario.interventions.truncate(count);
-        link.scenario.at = link.scenario.at.min(last_intervention_step(&link));
+        link.scenario.at = link.scenario.at.min(link.scenario.last_intervention_step());
     }
     link
-}
-
-fn last_intervention_step(link: &Link) -> u32 {
-    link.scenario.interventions.last().map_or(0, |intervention| intervention.step)
 }
 
 /// Parses the readable fields of a damaged scenario URL, and its user actions up to the first
@@ -86,7 +82,7 @@ fn parse_damaged(text: &str) -> Option<Link> {
     }
     settle(&mut link, &given).ok()?;
     link.checks.clear();
-    let last = last_intervention_step(&link);
+    let last = link.scenario.last_intervention_step();
     let scenario = &mut link.scenario;
     scenario.at = match scenario.at {
         0 => last,

@@ -120,7 +120,7 @@ impl Analysis {
             analysis.interrupted.insert(origin);
         }
         if analysis.is_too_late(&before) {
-            let previous = before.scenario.interventions.last().map_or(0, |last| last.step);
+            let previous = before.scenario.last_intervention_step();
             analysis.kind = OutcomeKind::TooLate;
             analysis.shown = analysis.start.clone();
             analysis.earlier = earlier::find(Cursor::at(run, previous), &analysis.actions);

@@ -9,7 +9,7 @@ use crate::run::{Cursor, Run};
 use crate::script_view::{end_on_violation, known_failure, plan_script};
 use bivalent_engine::run::ProtocolText;
 use bivalent_wire::property::{as_noun, describe_violation};
-use bivalent_wire::words::{Clause, Language, join_chinese};
+use bivalent_wire::words::{Clause, Language};
 use bivalent_wire::{Outcome, OutcomeKind, RunView, ScriptView, StopKind, VerdictStatus, say};
 
 impl Outcomes<'_> {
@@ -88,14 +88,10 @@ impl Outcomes<'_> {
             return failure;
         }
 
-        let Sentence { headline, reason } = self.decisions_so_far(language)?;
-        Some(Outcome {
-            kind: OutcomeKind::Stalled,
-            headline: self.run.with_names(join_chinese(&headline.sentence(language))),
-            reason: self.run.with_names(join_chinese(&reason)),
-            step: view.step,
-            ..Outcome::default()
-        })
+        let decisions = self.decisions_so_far(language)?;
+        let mut outcome = decisions.outcome(OutcomeKind::Stalled, view.step, language);
+        self.run.names().apply(&mut outcome);
+        Some(outcome)
     }
 
     /// Says what is chosen or decided at the current step, without names.
@@ -130,9 +126,7 @@ impl Outcomes<'_> {
     /// the sentence about its violation, which may lie ahead of the current step.
     pub(crate) fn planned_script(self, language: Language) -> ScriptView {
         let key = (self.run.branch_id(), language, known_failure(self.run));
-        let mut cached = self.cache.script.borrow_mut();
-        cached.take_if(|(known, _)| *known != key);
-        cached.get_or_insert_with(|| (key, self.word_script(language))).1.clone()
+        self.cache.script.get_or(key, || self.word_script(language))
     }
 
     fn word_script(self, language: Language) -> ScriptView {
@@ -141,8 +135,7 @@ impl Outcomes<'_> {
             let analysis = Analysis::of_step(Cursor::at(self.run, failure.step));
             let wording = Wording::new(self, &analysis, language);
             let sentence = wording.with_assumption(wording.violation(failure.property, Some(view)));
-            view.headline = join_chinese(&sentence.headline.sentence(language));
-            view.reason = join_chinese(&sentence.reason);
+            (view.headline, view.reason) = sentence.texts(language);
         }
         end_on_violation(&mut script, language);
         script

@@ -29,12 +29,10 @@ pub(super) fn find(mut now: Cursor, actions: &[Action]) -> Option<u32> {
     let mut worst: Option<(Harm, u32)> = None;
     for step in (now.step()..end).step_by(stride as usize) {
         now.seek(step);
-        let Some(after) = now
-            .after(actions)
-            .filter(|after| after.effects.ignored.is_none() && !now.waiting().is_empty())
-        else {
+        let Some(after) = now.after(actions) else { continue };
+        if after.effects.ignored.is_some() || now.waiting().is_empty() {
             continue;
-        };
+        }
         let trial =
             Trial::run(&after, Request::default(), end - step + full_budget / BUDGET_DIVISOR);
         let harm = Harm {

@@ -56,6 +56,7 @@ pub(crate) use variant::{Variant, violating_variant};
 pub(crate) use wording::{Scope, Sentence, Wording, copied_tables, lookup_result, takeover};
 
 use crate::overlay::{Lookup, Maintenance, is_overlay_opening};
+use crate::recent::Latest;
 use crate::run::{Cursor, Failure, RestoredRule, Run};
 use bivalent_engine::run::{Intervention, Scenario};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
@@ -64,7 +65,7 @@ use bivalent_wire::{Outcome, OutcomeKind, RunView, ScriptView, ShownClocks, Verd
 use difference::continuation;
 use obstacle::Obstacle;
 use restored::{analyze_restored, word_restored};
-use std::cell::{Cell, OnceCell, RefCell};
+use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 use survivor::gives_values;
 
@@ -81,12 +82,10 @@ pub(crate) struct OutcomeCache {
     /// The requests that were recognized as added, after their scenario.
     added_requests: RefCell<Option<(Scenario, Vec<Intervention>)>>,
     /// The script that was last planned, after its branch, its language and the known failure.
-    script: RefCell<Option<(ScriptKey, ScriptView)>>,
+    script: Latest<(u32, Language, Option<Failure>), ScriptView>,
     /// The step that shows the outcome without further requests, after the branch of that outcome.
-    result_step: Cell<Option<(u32, u32)>>,
+    result_step: Latest<u32, u32>,
 }
-
-type ScriptKey = (u32, Language, Option<Failure>);
 
 impl OutcomeCache {
     /// Forgets what depends on whether the app adds requests.
@@ -277,15 +276,8 @@ impl<'a> Outcomes<'a> {
     /// Returns the step at which the run shows the outcome of its last action without further
     /// requests, or 0.
     pub(crate) fn result_step(self) -> u32 {
-        let branch = self.run.branch_id();
-        if let Some((_, step)) = self.cache.result_step.get().filter(|(known, _)| *known == branch)
-        {
-            return step;
-        }
-
-        let step = self.analysis_without_requests().map_or(0, |analysis| analysis.first_step());
-        self.cache.result_step.set(Some((branch, step)));
-        step
+        let find = || self.analysis_without_requests().map_or(0, |analysis| analysis.first_step());
+        self.cache.result_step.get_or(self.run.branch_id(), find)
     }
 
     /// Adds the outcome to a view, unless that would slow down the opening of a large run.

@@ -161,11 +161,9 @@ impl Overwrite {
 
     /// Returns what the pictures show. They have the cell, so the name needs no index.
     pub fn entry(&self, language: Language) -> OverwrittenEntry {
-        let command = Value(self.command);
-        let command = self
-            .label
-            .clone()
-            .unwrap_or_else(|| say!(language, "command {command}", "命令 {command}"));
+        let number = Value(self.command);
+        let numbered = || say!(language, "command {number}", "命令 {number}");
+        let command = self.label.clone().unwrap_or_else(numbered);
         OverwrittenEntry { process: self.process.0, index: self.index, command }
     }
 

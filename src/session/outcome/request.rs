@@ -9,7 +9,6 @@ use bivalent_engine::sim::{Action, Process, ProcessId, ProcessSet, ProcessStatus
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::RoleKind;
 use bivalent_wire::overlays::identifiers::{LookupStatus, LookupTrace};
-use std::collections::BTreeSet;
 
 /// The argument of the first request, chosen to differ from those of the workloads.
 const FIRST_ARGUMENT: u32 = 7;
@@ -121,15 +120,15 @@ impl Request {
         }
         let buffer = &before.engine().configuration().buffer;
         let message = action.affected_message().and_then(|id| buffer.get(buffer.find(id)?));
-        let reader = message.map(|envelope| envelope.to).filter(|p| {
+        let addressee = message.map(|envelope| envelope.to);
+        let reader = addressee.filter(|p| {
             after.goal.read.is_some()
                 && after.running().contains(*p)
                 && after.leader().is_none_or(|leader| leader.process != *p)
         });
         // Without retransmission, a missing message may block only its receiver's next request.
         let is_missed = matches!(action, Action::Drop(_) | Action::Hold(_));
-        let receiver = message
-            .map(|envelope| envelope.to)
+        let receiver = addressee
             .filter(|p| is_missed && after.goal.needs_everyone && after.running().contains(*p));
         let due = Self { avoided: affected(action), reader, receiver, ..Self::due() };
         // At the start, the clients' own requests still have all their way to go.
@@ -252,7 +251,10 @@ impl Request {
         if untested.is_empty() {
             return false;
         }
-        self.make(now).is_some_and(|(_, next)| !untested.is_subset(&false_suspicions(next)))
+
+        let Some((_, next)) = self.make(now) else { return false };
+        let tested = false_suspicions(next);
+        untested.iter().any(|suspicion| !tested.contains(suspicion))
     }
 
     /// True if the run has a violation that ends the request's trial.
@@ -283,14 +285,10 @@ impl Request {
         };
         let n = now.scenario.processes;
         let first = self.reader.map_or(self.first_asked, |p| p.0);
-        let in_order = |group: ProcessSet| {
-            (0..n)
-                .map(move |offset| ProcessId((first + offset) % n))
-                .filter(move |p| group.contains(*p))
-        };
-        let mut candidates = in_order(targets.without(self.avoided))
-            .chain(in_order(targets.intersection(self.avoided)));
-        candidates.find_map(|p| {
+        let in_order = (0..n).map(|offset| ProcessId((first + offset) % n));
+        let candidates = in_order.filter(|p| targets.contains(*p));
+        let preferred = candidates.clone().filter(|p| !self.avoided.contains(*p));
+        preferred.chain(candidates.filter(|p| self.avoided.contains(*p))).find_map(|p| {
             let next = now.after(&[self.action(now, p)?])?;
             next.effects.ignored.is_none().then_some((p, next))
         })
@@ -328,9 +326,9 @@ fn beyond_isolated_leader(now: &Cursor) -> Option<ProcessSet> {
 }
 
 /// Returns the requests to running nodes that time out soon, as (sender, receiver).
-fn false_suspicions(mut now: Cursor) -> BTreeSet<(ProcessId, ProcessId)> {
+fn false_suspicions(mut now: Cursor) -> Vec<(ProcessId, ProcessId)> {
     let end = now.step() + MAX_SETTLING_STEPS;
-    let mut found = BTreeSet::new();
+    let mut found = Vec::new();
     while now.step() < end && now.advance() {
         found.extend(now.effects.timeout.filter(|(_, suspect)| now.running().contains(*suspect)));
     }

@@ -29,9 +29,7 @@ pub(super) fn word_restored(
 ) {
     let Some((name, _)) = rule.violation else { return };
     let now = &analysis.shown;
-    let Some(monitor) = now.state.monitors().iter().find(|it| it.name() == name) else {
-        return;
-    };
+    let Some(monitor) = now.state.monitor(name) else { return };
     if analysis.kind == OutcomeKind::Violated || !now.violated().is_empty() {
         return;
     }

@@ -107,8 +107,10 @@ impl SideEffects {
     }
 
     fn compare_copies(&mut self, ours: &Copies, usual: &Copies) {
-        for (p, (copy, time)) in ours {
-            let Some((usual_copy, usual_time)) = usual.get(p) else { continue };
+        for (p, copy, time) in ours {
+            let Some((_, usual_copy, usual_time)) = usual.iter().find(|it| it.0 == *p) else {
+                continue;
+            };
             let delay = time.since(*usual_time);
             if copy != usual_copy {
                 self.changed_copies.insert(*p);
@@ -146,10 +148,8 @@ impl TrialEvents {
     fn of(start: &Cursor, trial: &Trial) -> Self {
         let mut course = Self::default();
         let is_overlay = start.goal.purpose == Purpose::Lookup;
-        let end = trial
-            .served_at
-            .filter(|_| !awaits_only_requesters(start))
-            .unwrap_or(trial.cursor.step());
+        let served_at = trial.served_at.filter(|_| !awaits_only_requesters(start));
+        let end = served_at.unwrap_or(trial.cursor.step());
 
         let mut now = start.following(&trial.cursor);
         let mut waiting = now.waiting();
@@ -218,21 +218,23 @@ fn has_final_copies(now: &Cursor) -> bool {
 }
 
 /// The stable storage of each running replica, with the time of its last change.
-type Copies = BTreeMap<ProcessId, (<AnyProcess as Process>::Stable, Time)>;
+type Copies = Vec<(ProcessId, <AnyProcess as Process>::Stable, Time)>;
 
 fn final_copies(start: &Cursor, end: &Cursor) -> Copies {
-    let (mut now, mut copies) = (start.following(end), Copies::new());
-    loop {
-        for p in end.running().iter() {
-            let copy = &now.engine().configuration().state_of(p).stable;
-            if copies.get(&p).is_none_or(|(known, _)| known != copy) {
-                copies.insert(p, (copy.clone(), now.now()));
+    let all = start.engine().configuration();
+    let first_copy = |p| (p, all.state_of(p).stable.clone(), start.now());
+    let mut copies: Copies = end.running().iter().map(first_copy).collect();
+
+    let mut now = start.following(end);
+    while now.step() < end.step() && now.advance() {
+        for (p, known, time) in &mut copies {
+            let copy = &now.engine().configuration().state_of(*p).stable;
+            if known != copy {
+                (*known, *time) = (copy.clone(), now.now());
             }
         }
-        if now.step() >= end.step() || !now.advance() {
-            return copies;
-        }
     }
+    copies
 }
 
 fn status(now: &Cursor, property: usize) -> VerdictStatus {

@@ -259,10 +259,8 @@ impl Trial {
     fn make_request(&mut self) -> bool {
         let purpose = self.cursor.goal.purpose;
         if self.request.is_passive {
-            let leader = self
-                .cursor
-                .leader()
-                .filter(|leader| self.cursor.running().contains(leader.process));
+            let running = self.cursor.running();
+            let leader = self.cursor.leader().filter(|leader| running.contains(leader.process));
             self.request.status = leader.map_or(RequestStatus::Due, RequestStatus::Made);
             return leader.is_some();
         }

@@ -170,7 +170,7 @@ fn has_just_chosen(run: &Run) -> bool {
 /// True if a quorum has voted for one value. With a rule switched off, that locks no value.
 fn has_quorum_voted(run: &Run) -> bool {
     let state = run.machine().state();
-    let one_chosen = state.monitors().iter().find(|monitor| monitor.name() == ONE_CHOSEN);
+    let one_chosen = state.monitor(ONE_CHOSEN);
     let votes = one_chosen.map(|it| it.verdict(state.engine(), Language::English).witness);
     votes.is_some_and(|steps| !steps.is_empty()) || state.locked_value().is_some()
 }

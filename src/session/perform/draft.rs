@@ -96,8 +96,7 @@ impl Draft {
     pub(super) fn keep(&mut self, later: Vec<Intervention>) -> Result<(), RunError> {
         self.performed.keeps_script = !later.is_empty();
         let now = self.run.current_step();
-        let last = self.run.scenario().interventions.last().map_or(0, |last| last.step);
-        self.run.seek(now.max(last));
+        self.run.seek(now.max(self.run.last_intervention_step()));
         self.run.tree.intervene_and_keep(&[], later)?;
         self.run.seek(now);
         Ok(())

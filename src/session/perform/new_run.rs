@@ -104,7 +104,7 @@ fn standing_actions(run: &Run) -> Vec<Action> {
     let past = run.past_interventions().iter().filter(|done| !run.log().is_refused(done.step));
     let past: Vec<&Action> = past.map(|done| &done.action).collect();
 
-    let mut opening = run.script.opening_requests().iter().peekable();
+    let mut opening = run.script.opening_requests.iter().peekable();
     let mut standing = Vec::new();
     for (index, action) in past.iter().copied().enumerate() {
         let is_opening = opening.next_if_eq(&action).is_some();
@@ -207,8 +207,7 @@ pub(super) fn begin_new_run(
 fn keep_added_nodes(run: &Run, scenario: &mut Scenario) -> Result<(), RunError> {
     let Some(mut space) = run.id_space_in(scenario) else { return Ok(()) };
     let is_visitors = |done: &&Intervention| {
-        !run.script.is_built_in(&done.action)
-            && !run.script.opening_requests().contains(&done.action)
+        !run.script.is_built_in(&done.action) && !run.script.opening_requests.contains(&done.action)
     };
     let requests = run.past_interventions().iter().filter(is_visitors);
     let last = requests.filter_map(|done| asked_to_join(&done.action)).max();
@@ -237,8 +236,7 @@ impl Draft {
         let mut draft = Self::new(*run.protocol(), scenario)?;
         let members = draft.run.id_space().map_or(0, |space| space.members);
         let is_needed = |it: &Action| asked_to_join(it).is_none_or(|p| p.0 >= members);
-        for request in
-            run.script.opening_requests().iter().cloned().chain(request).filter(is_needed)
+        for request in run.script.opening_requests.iter().cloned().chain(request).filter(is_needed)
         {
             draft.try_request(request);
         }

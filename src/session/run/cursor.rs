@@ -15,7 +15,6 @@ use bivalent_protocols::{AnyProcess, AnyProtocol, AnyReason};
 use bivalent_wire::RoleKind;
 use bivalent_wire::property::{CLOCK_CONDITION, NO_FAULT, PROGRESS, TERMINATION, is_assumption};
 use bivalent_wire::words::Language;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The effects of a step that an outcome depends on.
@@ -52,7 +51,7 @@ pub(crate) struct Cursor {
     pub scenario: Arc<Scenario>,
     pub goal: Goal,
     pub effects: Effects,
-    random_faults: Arc<BTreeMap<u32, Action>>,
+    random_faults: Arc<Vec<Intervention>>,
 }
 
 /// True if the monitor checks that a protocol achieves its purpose.
@@ -73,14 +72,13 @@ impl Cursor {
     pub fn at(run: &Run, step: u32) -> Self {
         let mut scenario = run.scenario().clone();
         let Scenario { seed, processes, random_fault_count, crashes, .. } = scenario;
-        let faults =
-            random_faults(seed, processes, random_fault_count, crashes.recovery).into_iter();
+        let faults = random_faults(seed, processes, random_fault_count, crashes.recovery);
         let mut cursor = Self {
             state: run.machine().nearest_state(step).clone(),
             scenario: Arc::new(scenario.clone()),
             goal: run.goal(),
             effects: Effects::default(),
-            random_faults: Arc::new(faults.map(|fault| (fault.step, fault.action)).collect()),
+            random_faults: Arc::new(faults),
         };
         cursor.seek(step);
         scenario.interventions.retain(|intervention| intervention.step <= step);
@@ -109,8 +107,8 @@ impl Cursor {
 
     /// Returns the step of the last intervention or random fault.
     pub fn last_planned_step(&self) -> u32 {
-        let own = self.scenario.interventions.last().map(|last| last.step);
-        own.max(self.random_faults.keys().next_back().copied()).unwrap_or(0)
+        let last_fault = self.random_faults.last().map_or(0, |fault| fault.step);
+        self.scenario.last_intervention_step().max(last_fault)
     }
 
     /// Takes one step. Returns false if there is none.
@@ -119,12 +117,13 @@ impl Cursor {
         if step > MAX_STEPS || self.engine().memory_overrun().is_some() {
             return false;
         }
-        let own = &self.scenario.interventions;
-        let index = own.binary_search_by_key(&step, |intervention| intervention.step).ok();
-        let planned = index.map(|index| &own[index].action).or(self.random_faults.get(&step));
-        let action = planned.and_then(|action| {
-            action.clone().try_map_input(|text| protocol.parse_input(&text)).ok()
-        });
+        let planned_in = |all: &[Intervention]| {
+            let index = all.binary_search_by_key(&step, |it| it.step).ok()?;
+            Some(all[index].action.clone())
+        };
+        let planned = planned_in(&self.scenario.interventions).or(planned_in(&self.random_faults));
+        let action =
+            planned.and_then(|it| it.try_map_input(|text| protocol.parse_input(&text)).ok());
         let is_refused =
             action.as_ref().is_some_and(|action| self.engine().check_action(action).is_err());
         let may_idle = step < self.last_planned_step();
@@ -300,9 +299,7 @@ impl Cursor {
     /// Returns the leader of the latest term or view among the processes that are up.
     pub fn leader(&self) -> Option<Tenure> {
         let up = self.processes(|state| state.status == ProcessStatus::Up);
-        up.iter()
-            .filter(|p| self.leads(*p))
-            .map(|p| self.tenure(p))
-            .max_by_key(|leader| leader.epoch)
+        let leaders = up.iter().filter(|p| self.leads(*p));
+        leaders.map(|p| self.tenure(p)).max_by_key(|leader| leader.epoch)
     }
 }

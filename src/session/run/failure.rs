@@ -7,7 +7,7 @@ use bivalent_protocols::{AnyProtocol, parts, python};
 use bivalent_wire::property::{is_assumption, main_properties};
 
 /// A property that has failed, and the step at which it did.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Failure {
     /// The index of the property's monitor.
     pub property: usize,

@@ -107,11 +107,9 @@ impl Run {
     }
 
     pub(crate) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
-        let current = kept.current;
-        let step = kept.step;
-        let mut tree = RunTree::from_branches(protocol, kept.branches, current)?;
-        tree.set_authoring(kept.is_authoring);
-        tree.current_run_mut().seek(step);
+        let mut tree = RunTree::from_branches(protocol, kept.branches, kept.current)?;
+        tree.is_authoring = kept.is_authoring;
+        tree.current_run_mut().seek(kept.step);
         let link_step = tree.current_branch().scenario.at;
         let first = tree.branches().first().unwrap_or(tree.current_branch());
         let script = Script::new(&protocol, &first.scenario, None);
@@ -188,7 +186,7 @@ impl Run {
     }
 
     pub(crate) fn last_intervention_step(&self) -> u32 {
-        self.scenario().interventions.last().map_or(0, |last| last.step)
+        self.scenario().last_intervention_step()
     }
 
     /// Returns the interventions up to the current step.
@@ -434,7 +432,7 @@ impl Run {
     /// Returns the clients' operations up to the current step, with steps as timestamps. Empty if
     /// there are no clients.
     pub fn history(&self) -> Vec<OperationView> {
-        self.machine().operation_history()
+        self.machine().state().operation_history()
     }
 
     /// Returns the first property to reach `status`, and the step at which it did. `None` if no

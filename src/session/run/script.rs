@@ -2,22 +2,20 @@
 
 use super::Run;
 use crate::actions::is_request;
-use bivalent_engine::run::{BuiltInScenario, Intervention, Protocol, Scenario, WhatIfSpec};
+use bivalent_engine::run::{BuiltInScenario, Intervention, Protocol, Scenario, ScenarioSpec};
 use bivalent_engine::sim::Action;
 use bivalent_protocols::AnyProtocol;
 use bivalent_protocols::shared::screen::OPENING;
-use bivalent_wire::presentation::ViewKind;
 
 /// The planned part of a run, as opposed to the user's own interventions.
 pub(crate) struct Script {
     actions: Vec<Action>,
     /// The built-in scenario that the run started from.
     pub(crate) built_in: Option<Scenario>,
+    /// The description of that scenario.
+    pub(crate) spec: Option<ScenarioSpec>,
     /// The requests with which that scenario, or else the opened link, begins.
-    opening_requests: Vec<Action>,
-    pub(crate) what_ifs: &'static [WhatIfSpec],
-    /// The picture that the built-in scenario names for its figure.
-    pub(crate) picture: Option<ViewKind>,
+    pub(crate) opening_requests: Vec<Action>,
     /// The step up to which the scenario or link plans the run; 0 if it does not.
     pub(crate) length: u32,
     /// The branch that was opened from a link, until the page is reloaded.
@@ -31,8 +29,7 @@ impl Script {
         let built_in = built_in_of(protocol, opened);
         let scripted = built_in.as_ref().filter(|one| !one.invites);
         let length = scripted.map_or(0, |one| one.scenario.at);
-        let what_ifs = built_in.as_ref().map_or(&[][..], |one| one.what_ifs);
-        let picture = built_in.as_ref().and_then(|one| one.picture);
+        let spec = built_in.as_ref().map(|one| one.spec);
         let built_in = built_in.map(|one| with_cures_of(one.scenario, opened, protocol));
         let original = built_in.as_ref().map_or(&[][..], |one| &one.interventions);
         let added = opened.interventions.iter().rfind(|one| !original.contains(one));
@@ -45,15 +42,8 @@ impl Script {
         };
         let later = opened.interventions.iter().filter(|one| one.step > opened.at);
         let actions = original.iter().chain(later).map(|one| one.action.clone()).collect();
-        Self {
-            actions,
-            opening_requests: opening_requests(built_in.as_ref().unwrap_or(opened)),
-            built_in,
-            what_ifs,
-            picture,
-            length,
-            opened_branch: branch,
-        }
+        let opening_requests = opening_requests(built_in.as_ref().unwrap_or(opened));
+        Self { actions, built_in, spec, opening_requests, length, opened_branch: branch }
     }
 
     pub(crate) fn contains(&self, action: &Action) -> bool {
@@ -62,10 +52,6 @@ impl Script {
 
     pub(crate) fn built_in_interventions(&self) -> &[Intervention] {
         self.built_in.as_ref().map_or(&[], |scenario| &scenario.interventions)
-    }
-
-    pub(crate) fn opening_requests(&self) -> &[Action] {
-        &self.opening_requests
     }
 
     /// True if the run began as the built-in scenario of an injected bug.

@@ -37,12 +37,6 @@ impl Texts for u32 {
     }
 }
 
-impl Texts for QuorumProgress {
-    fn rename(&mut self, names: &Names<'_>) {
-        self.mark.rename(names);
-    }
-}
-
 impl<T: Texts> Texts for Option<T> {
     fn rename(&mut self, names: &Names<'_>) {
         self.iter_mut().for_each(|it| it.rename(names));
@@ -134,6 +128,7 @@ texts! {
     ProcessView [name glance caption state stable timers choices seen gathering]
         id status status_title role x y clock clock_offset clock_drift decided doomed
         fails is_byzantine behaviour lag;
+    QuorumProgress [mark] title have need;
     StateField [value was mark] name title changed;
     TimerView [title] id set due is_prominent;
     ReplayableMessage [title text] id from to;

@@ -85,7 +85,7 @@ impl Run {
         step: u32,
     ) -> Result<(), RunError> {
         match self.log().send_step(id) {
-            Some(sent) if step <= sent => return Err(RunError::BeforeSent { message: id, sent }),
+            Some(sent) if step <= sent => return Err(RunError::BeforeSent { sent }),
             _ if trace.step(step).is_some_and(|it| it.action == Action::Deliver(id)) => {
                 return Ok(());
             }

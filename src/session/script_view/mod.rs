@@ -52,13 +52,9 @@ pub(crate) fn complete_script(run: &Run, mut view: ScriptView, language: Languag
     }
     let authors = &run.scenario().figure.points;
     if !authors.is_empty() {
-        let note = |StepNote { step, text }: &StepNote| EventNote {
-            step: *step,
-            text: text.clone(),
-            since: *step,
-            is_authors: true,
-        };
-        view.points = authors.iter().map(note).collect();
+        let note =
+            |StepNote { step, text }| EventNote { step, text, since: step, is_authors: true };
+        view.points = authors.iter().cloned().map(note).collect();
     }
     view.what_ifs = built_in_what_ifs(run, language);
     view.is_changed = run.is_changed();
@@ -107,7 +103,7 @@ pub(crate) fn plan_script(run: &Run, language: Language) -> (ScriptView, Option<
     let original = run.script.built_in.as_ref();
     let changed_from = original.map_or(Some(0), |original| original.parts_from(scenario));
     view.is_built_in = changed_from.is_none();
-    view.picture = run.script.picture.filter(|_| view.is_built_in);
+    view.picture = run.script.spec.and_then(|it| it.picture).filter(|_| view.is_built_in);
     let built_in = built_in_of(run.protocol(), scenario);
     let captions = built_in.as_ref().map_or(&[][..], |one| one.captions);
     for (step, text) in built_in.iter().filter(|_| view.is_built_in).flat_map(|one| one.points) {

@@ -1,5 +1,6 @@
 //! Finds the violation of a run and asks the protocol for its cause.
 
+use crate::describe::process_summaries;
 use crate::run::Failure;
 use bivalent_engine::run::{
     Cause, KeyStep, LoggedEffect, ProtocolText, Restarts, TimeMachine, Trace, Transfer,
@@ -90,13 +91,9 @@ fn find_cause(
 /// Names two correct processes that have decided differently, if the protocol decides one value.
 fn describe_decisions(machine: &TimeMachine<AnyProtocol>, language: Language) -> Option<String> {
     let (protocol, all) = (machine.protocol(), machine.engine().configuration());
-    let correct = all.process_ids().filter(|p| all.state_of(*p).byzantine.is_none());
-    let mut decisions = correct.filter_map(|p| {
-        let state = all.state_of(p);
-        let summary =
-            protocol.process_summary(&state.process, &state.stable, all.process_count(), language);
-        Some((p, summary.decided?))
-    });
+    let summaries = all.process_ids().zip(process_summaries(protocol, all, language));
+    let correct = summaries.filter(|(p, _)| all.state_of(*p).byzantine.is_none());
+    let mut decisions = correct.filter_map(|(p, summary)| Some((p, summary.decided?)));
     let (p, first) = decisions.next()?;
     let (q, second) = decisions.find(|(_, value)| *value != first)?;
     let [x, y] = [first, second].map(|value| match protocol.value_names().get(value.0 as usize) {

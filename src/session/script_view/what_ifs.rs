@@ -8,7 +8,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// Returns the what-ifs of the built-in scenario, unless the run differs from it.
 pub(super) fn built_in_what_ifs(run: &Run, language: Language) -> Vec<WhatIf> {
-    let specs = run.script.what_ifs;
+    let specs = run.script.spec.map_or(&[][..], |it| it.what_ifs);
     let original = run.script.built_in.as_ref().filter(|_| !specs.is_empty());
     if original.is_none_or(|it| it.parts_from(run.scenario()).is_some()) {
         return Vec::new();

@@ -35,6 +35,11 @@ pub(super) struct ToldAction {
 }
 
 impl ToldAction {
+    fn new(done: &Intervention, kind: ActionKind, clause: String) -> Self {
+        let Intervention { step, action } = done.clone();
+        Self { step, action, kind, clause, message: None, is_timeout: false, is_added: false }
+    }
+
     pub fn is_request(&self) -> bool {
         self.kind == ActionKind::Request
     }
@@ -121,15 +126,8 @@ pub(super) fn list(outcomes: Outcomes<'_>, language: Language) -> Vec<ToldAction
             }
             _ => describe_intervention(log, typed, if is_detailed { step } else { 0 }, language),
         };
-        Some(ToldAction {
-            step,
-            action: done.action.clone(),
-            kind,
-            clause,
-            message,
-            is_timeout: false,
-            is_added: added.contains(done) || is_wave(run, done),
-        })
+        let is_added = added.contains(done) || is_wave(run, done);
+        Some(ToldAction { message, is_added, ..ToldAction::new(done, kind, clause) })
     };
     all.iter().enumerate().filter_map(tell).collect()
 }
@@ -154,14 +152,5 @@ fn fired_timer(
         let title = run.protocol().timer_title(timer).say(language);
         say!(language, "{p}'s timer “{title}” fires", "{p} 的定时器“{title}”触发")
     };
-    let action = done.action.clone();
-    Some(ToldAction {
-        step: done.step,
-        action,
-        kind,
-        clause,
-        message: None,
-        is_timeout,
-        is_added: false,
-    })
+    Some(ToldAction { is_timeout, ..ToldAction::new(done, kind, clause) })
 }

@@ -20,11 +20,11 @@ use crate::actions::is_scheduled;
 use crate::chapters::Aftermath;
 use crate::link::{Link, LoadError};
 use crate::open::open_at_link_step;
-use crate::outcome::{Analysis, Disruption, Outcomes, Scope, Sentence, Wording};
+use crate::outcome::{Analysis, Disruption, Outcomes, Scope, Wording};
 use crate::run::{Cursor, Run};
 use crate::view::{default_end, ends_counterexample, result_end};
 use actions::ToldAction;
-use bivalent_engine::run::{Goal, Protocol, Scenario};
+use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_wire::link::figure::FigureViews;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Clause, Language, join_chinese};
@@ -40,7 +40,7 @@ const MAX_LISTED_ACTIONS: usize = 4;
 /// Returns an error if the scenario contains an input that the protocol does not accept.
 pub fn story(scenario: Scenario, end: Option<u32>, language: Language) -> Result<Story, LoadError> {
     let open = |scenario| open_at_link_step(Link { scenario, checks: Vec::new() });
-    let last_action = scenario.interventions.last().map_or(0, |last| last.step);
+    let last_action = scenario.last_intervention_step();
     let at = end.unwrap_or(scenario.at.max(last_action));
     let mut run = open(Scenario { at, ..scenario.clone() })?;
     let mut view = run.view(language);
@@ -101,9 +101,8 @@ fn forecast(outcomes: Outcomes<'_>, view: &RunView, language: Language) -> Optio
 
     let mut outcome = wording.outcome();
     run.names().apply(&mut outcome);
-    let Sentence { headline, reason } = wording.forecast(&Cursor::at(run, view.step));
-    let [headline, reason] =
-        [headline.sentence(language), reason].map(|text| run.with_names(join_chinese(&text)));
+    let (headline, reason) = wording.forecast(&Cursor::at(run, view.step)).texts(language);
+    let (headline, reason) = (run.with_names(headline), run.with_names(reason));
     Some(Outcome { headline, reason, is_forecast: true, ..outcome })
 }
 
@@ -135,17 +134,8 @@ fn scripted_story(
         bugs.retain(|bug| Some(bug) != view.broken_rules.first());
     }
 
-    Story {
-        title,
-        bugs,
-        stops,
-        view: views.first,
-        second_view: views.second,
-        poster: view.step,
-        end: view.step,
-        outcome: outcome.filter(|_| !has_caption),
-        ..Story::default()
-    }
+    let outcome = outcome.filter(|_| !has_caption);
+    Story { title, bugs, stops, outcome, ..Story::new(views, view.step) }
 }
 
 /// Replaces each derived part for which the link has a field.
@@ -185,7 +175,7 @@ struct Narrator<'a> {
     /// The run at the story's last step.
     view: &'a RunView,
     script: ScriptView,
-    goal: Goal,
+
     actions: Vec<ToldAction>,
     turns: Turns,
     /// The outcome, if the story reaches it.
@@ -219,18 +209,8 @@ impl<'a> Narrator<'a> {
             Wording::new(outcomes, analysis, language).is_fact_at(view.step)
                 && !has_ended_stall(run, analysis)
         });
-        let mut narrator = Self {
-            goal: run.goal(),
-            run,
-            outcomes,
-            view,
-            script,
-            actions,
-            turns,
-            analysis,
-            wording: None,
-            language,
-        };
+        let mut narrator =
+            Self { run, outcomes, view, script, actions, turns, analysis, wording: None, language };
 
         let for_title =
             |it| Wording::new(outcomes, it, language).with_scope(narrator.scope()).for_title();
@@ -251,11 +231,9 @@ impl<'a> Narrator<'a> {
         let mut story = Story {
             title: join_chinese(&self.title()),
             about: self.about(),
-            view: views.first,
-            second_view: views.second,
-            end: self.view.step,
+
             outcome: result.as_ref().map(|(outcome, _)| outcome.clone()),
-            ..Story::default()
+            ..Story::new(views, self.view.step)
         };
         self.run.names().apply(&mut story);
 

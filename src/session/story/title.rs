@@ -72,13 +72,8 @@ impl<'a> Group<'a> {
             _ => (Verb::Other, &[]),
         };
         let processes = processes.iter().copied().collect();
-        Some(Self {
-            verb,
-            first: told,
-            count: 1,
-            processes,
-            messages: told.message.iter().collect(),
-        })
+        let messages = told.message.iter().collect();
+        Some(Self { verb, first: told, count: 1, processes, messages })
     }
 
     /// True if `next` restarts the processes that this group crashes, or crashes those that lie.
@@ -326,7 +321,7 @@ impl Narrator<'_> {
     /// True for an ordinary request to a service.
     pub(super) fn is_workload(&self, told: &ToldAction) -> bool {
         let is_ordinary = told.is_request() && !told.is_disturbing_request();
-        is_usual(&told.action, self.goal) || self.view.overlay.is_some() && is_ordinary
+        is_usual(&told.action, self.run.goal()) || self.view.overlay.is_some() && is_ordinary
     }
 
     pub(super) fn has_faults(&self) -> bool {
@@ -408,10 +403,8 @@ impl Narrator<'_> {
 
     /// Names a parameter in which the run differs from the first screen that it began as.
     pub(super) fn changed_setting(&self) -> Option<Clause> {
-        let opening = self
-            .run
-            .original_opening()
-            .filter(|_| self.view.overlay.is_none() && self.view.broken_rules.is_empty())?;
+        let is_plain = self.view.overlay.is_none() && self.view.broken_rules.is_empty();
+        let opening = self.run.original_opening().filter(|_| is_plain)?;
         let (before, after) = (opening.changed(), self.run.scenario().changed());
         let all = after.iter().chain(&before);
         let changed = all.filter(|setting| before.contains(setting) != after.contains(setting));

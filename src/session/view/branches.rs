@@ -15,25 +15,19 @@ const MAX_DESCRIBED_GROUPS: usize = 3;
 pub(super) fn branch_views(run: &Run, language: Language) -> Vec<BranchView> {
     // Only these branches are shown to the user.
     let listed: BTreeSet<u32> = run.tree.distinct_branches().map(|branch| branch.id).collect();
-    run.tree.distinct_branches().map(|branch| branch_view(run, branch, &listed, language)).collect()
-}
-
-fn branch_view(
-    run: &Run,
-    branch: &Branch,
-    listed: &BTreeSet<u32>,
-    language: Language,
-) -> BranchView {
-    let groups = undo_groups(run, branch, listed);
-    let oldest = groups.last().copied().unwrap_or(branch);
-    BranchView {
-        id: branch.id,
-        parent: oldest.parent,
-        at: oldest.at,
-        title: describe_groups(run, &groups, language),
-        steps: run.tree.known_steps(branch),
-        current: branch.id == run.branch_id(),
-    }
+    let view = |branch: &Branch| {
+        let groups = undo_groups(run, branch, &listed);
+        let oldest = groups.last().copied().unwrap_or(branch);
+        BranchView {
+            id: branch.id,
+            parent: oldest.parent,
+            at: oldest.at,
+            title: describe_groups(run, &groups, language),
+            steps: run.tree.known_steps(branch),
+            current: branch.id == run.branch_id(),
+        }
+    };
+    run.tree.distinct_branches().map(view).collect()
 }
 
 /// Returns a branch and the hidden ancestors that exist only as undo points, newest first.

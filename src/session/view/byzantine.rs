@@ -4,7 +4,7 @@
 use crate::run::Run;
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{
-    Action, Engine, Envelope, HONEST_BEHAVIOUR, MessageField, Process, ProcessState,
+    Action, Envelope, HONEST_BEHAVIOUR, MessageField, MessageId, Process, ProcessState,
 };
 use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::words::{Language, Phrase};
@@ -35,9 +35,7 @@ pub fn replayable_messages(
     language: Language,
 ) -> Vec<ReplayableMessage> {
     let Some(byzantine) = &slot.byzantine else { return Vec::new() };
-    let seen = byzantine
-        .recorded_messages()
-        .skip(byzantine.recorded_messages().count().saturating_sub(MAX_REPLAYABLE));
+    let older = byzantine.recorded_messages().count().saturating_sub(MAX_REPLAYABLE);
     let show = |envelope: &Envelope<AnyMessage>| ReplayableMessage {
         id: envelope.id.to_string(),
         from: envelope.id.from.0,
@@ -45,76 +43,60 @@ pub fn replayable_messages(
         title: protocol.kind(&envelope.message).1.say(language).to_owned(),
         text: protocol.describe_message(&envelope.message, language),
     };
-    seen.map(show).collect()
+    byzantine.recorded_messages().skip(older).map(show).collect()
 }
 
 /// Returns the other version of a message, if its sender is Byzantine and can tell one.
-pub fn lie(
-    protocol: &AnyProtocol,
-    engine: &Engine<AnyProcess>,
-    envelope: &Envelope<AnyMessage>,
-    language: Language,
-) -> Option<Lie> {
+pub fn lie(run: &Run, envelope: &Envelope<AnyMessage>, language: Language) -> Option<Lie> {
+    let (protocol, engine) = (run.protocol(), run.engine());
     let sender = engine.configuration().state_of(envelope.id.from);
     sender.behaviour()?;
 
     let (field, value) = protocol.lie(&sender.process, &envelope.message)?;
     let other = engine.forge_message(envelope.id, field, value).ok()?;
+    let claim = protocol.claim(&other, language);
     let forgery: Action = Action::Forge(envelope.id, field.to_owned(), value);
     Some(Lie {
         act: forgery.to_string(),
         text: protocol.describe_message(&other, language),
         mark: protocol.proposed_value(&other).map(|value| value.0),
-        label: MessageLabel {
-            claim: protocol.claim(&other, language),
-            ..protocol.message_label(&other, language)
-        },
+        label: MessageLabel { claim, ..protocol.message_label(&other, language) },
     })
 }
 
 /// Returns the fields of a message that the user can forge. Empty unless its sender is Byzantine.
 pub fn forgeable_fields(
-    protocol: &AnyProtocol,
-    engine: &Engine<AnyProcess>,
+    run: &Run,
     envelope: &Envelope<AnyMessage>,
     language: Language,
 ) -> Vec<ForgeableField> {
-    if engine.configuration().state_of(envelope.id.from).behaviour().is_none() {
+    if run.engine().configuration().state_of(envelope.id.from).behaviour().is_none() {
         return Vec::new();
     }
-    let option = |words: &Phrase| words.say(language).to_owned();
+    let protocol = run.protocol();
+    let localized = |words: &Phrase| words.say(language).to_owned();
     let show = |part: MessageField| ForgeableField {
-        options: protocol.field_options(part.name).iter().map(option).collect(),
+        options: protocol.field_options(part.name).iter().map(localized).collect(),
         name: part.name.to_owned(),
-        title: protocol
-            .field_title(part.name)
-            .map_or(part.name, |field| field.say(language))
-            .to_owned(),
+        title: protocol.field_title(part.name).map_or(part.name, |it| it.say(language)).to_owned(),
         value: part.value,
-        proposed: other_value(protocol, engine, envelope, part),
+        proposed: other_value(run, envelope.id, part),
         sealed: part.signer.map(|signer| signer.0),
     };
-    AnyProcess::forgeable_fields(envelope.id.from, &envelope.message)
-        .into_iter()
-        .map(show)
-        .collect()
+    let fields = AnyProcess::forgeable_fields(envelope.id.from, &envelope.message);
+    fields.into_iter().map(show).collect()
 }
 
 /// Returns a value with which a field can be forged: the next number, or else a process.
-fn other_value(
-    protocol: &AnyProtocol,
-    engine: &Engine<AnyProcess>,
-    envelope: &Envelope<AnyMessage>,
-    field: MessageField,
-) -> Option<u32> {
+fn other_value(run: &Run, id: MessageId, field: MessageField) -> Option<u32> {
     if field.signer.is_some() {
         return None;
     }
 
-    let options = protocol.field_options(field.name);
+    let (options, engine) = (run.protocol().field_options(field.name), run.engine());
     let is_possible = |value: &u32| {
         let is_listed = options.is_empty() || (*value as usize) < options.len();
-        let forgery = Action::Forge(envelope.id, field.name.to_owned(), *value);
+        let forgery = Action::Forge(id, field.name.to_owned(), *value);
         is_listed && field.value != Some(*value) && engine.check_action(&forgery).is_ok()
     };
 

@@ -1,6 +1,7 @@
 //! The lag that a process gets when it is dragged to the edge of the stage.
 
 use crate::actions::TIMELY;
+use crate::recent::Latest;
 use crate::run::Run;
 use bivalent_engine::run::Protocol;
 
@@ -18,28 +19,23 @@ const LAG_UNIT_MS: u64 = 200;
 
 /// Returns the lag of a process at the edge of the stage, in milliseconds: twice the configured
 /// timeout. It is 0 if a lag would have no effect.
-pub(super) fn edge_lag(run: &Run, known: &mut Option<(u32, u32)>) -> u32 {
+pub(super) fn edge_lag(run: &Run, known: &Latest<u32, u32>) -> u32 {
     let is_timed = run.engine().is_timed();
     if !(is_timed || run.is_asynchronous_for_script()) || run.trace().is_some() {
         return 0;
     }
 
-    let branch = run.branch_id();
-    if let Some((_, lag)) = known.filter(|(other, _)| *other == branch) {
-        return lag;
-    }
-
-    let lag = (2 * configured_timeout_ms(run)).next_multiple_of(LAG_UNIT_MS);
-    let lag = lag.clamp(MIN_EDGE_LAG_MS, MAX_EDGE_LAG_MS) as u32;
-    *known = Some((branch, lag));
-    lag
+    known.get_or(run.branch_id(), || {
+        let lag = (2 * configured_timeout_ms(run)).next_multiple_of(LAG_UNIT_MS);
+        lag.clamp(MIN_EDGE_LAG_MS, MAX_EDGE_LAG_MS) as u32
+    })
 }
 
 /// Returns the longest timer with which the run begins if nothing disturbs it. Many protocols and
 /// all programs have no parameter for it, and the timers of the open run grow with every backoff.
 fn configured_timeout_ms(run: &Run) -> u64 {
     let mut state = run.machine().nearest_state(0).with_monitors(Vec::new());
-    for action in [TIMELY].iter().chain(run.script.opening_requests()) {
+    for action in [TIMELY].iter().chain(&run.script.opening_requests) {
         if let Ok(action) = action.clone().try_map_input(|it| run.protocol().parse_input(&it)) {
             state.intervene(action);
         }

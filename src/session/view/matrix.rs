@@ -1,10 +1,8 @@
 //! The message matrix: the number and size of the messages between each pair of processes.
 
 use crate::run::Run;
-use bivalent_engine::run::{
-    LoggedEffect, MessageComplexity, ProtocolText, TimeMachine, localize_options,
-};
-use bivalent_engine::sim::{Action, Event, ProcessId};
+use bivalent_engine::run::{LoggedEffect, ProtocolText, TimeMachine, localize_options};
+use bivalent_engine::sim::{Action, Event, MessageId, ProcessId};
 use bivalent_protocols::{AnyMessage, AnyProtocol};
 use bivalent_wire::words::Language;
 use bivalent_wire::{MessageComplexityView, MessageMatrix, MessageMatrixCell};
@@ -15,7 +13,7 @@ use std::hash::{Hash, Hasher};
 pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
     let (machine, log) = (run.machine(), run.log());
     let step = machine.step();
-    let mut cells = Cells::default();
+    let mut cells = Cells { protocol: *run.protocol(), all: BTreeMap::new() };
     for at in 0..=step {
         // A forgery is logged as a loss and a send, but only changes a message that is counted.
         if let Some(Action::Forge(..)) = log.intervention(at) {
@@ -24,15 +22,15 @@ pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
         if let Some(Event::Deliver { id, to, origin }) = log.event(at)
             && let Some(sent) = log.sent_message(*origin)
         {
-            cells.of(machine.protocol(), id.from, *to, sent.message).delivered += 1;
+            cells.of(*id, *to, sent.message).delivered += 1;
         }
         for done in log.effects(at) {
             match done {
                 LoggedEffect::Sent { id, to, message, .. } if id.copy == 0 => {
-                    count(cells.of(machine.protocol(), id.from, *to, message), message);
+                    count(cells.of(*id, *to, message), message);
                 }
                 LoggedEffect::Lost { id, to, message, origin, .. } => {
-                    let cell = cells.of(machine.protocol(), id.from, *to, message);
+                    let cell = cells.of(*id, *to, message);
                     cell.lost += 1;
                     if origin.is_none() {
                         count(cell, message);
@@ -48,43 +46,30 @@ pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
         }
     }
     let kinds = localize_options(machine.message_kinds(), language);
-    let cells = cells.0.into_values().collect();
+    let cells = cells.all.into_values().collect();
     MessageMatrix { kinds, cells, complexity: message_complexity(machine) }
 }
 
 /// Returns the protocol's message complexity per request without faults, and the number of requests
 /// so far.
 fn message_complexity(machine: &TimeMachine<AnyProtocol>) -> Option<MessageComplexityView> {
-    let MessageComplexity { counts, formula } =
-        machine.protocol().message_complexity(machine.engine())?;
+    let complexity = machine.protocol().message_complexity(machine.engine())?;
     let outputs = (0..=machine.step()).flat_map(|step| machine.log().outputs(step));
     let requests = outputs.filter(|(_, output)| machine.protocol().starts_request(output));
-    Some(MessageComplexityView {
-        prices: counts
-            .into_iter()
-            .map(|price| (price.kind as u32, price.formula.to_owned(), price.count))
-            .collect(),
-        formula: formula.to_owned(),
-        requests: requests.count() as u32,
-    })
+    Some(MessageComplexityView { requests: requests.count() as u32, ..complexity })
 }
 
-#[derive(Default)]
-struct Cells(BTreeMap<(u32, u32, u32), MessageMatrixCell>);
+struct Cells {
+    protocol: AnyProtocol,
+    /// The cells by sender, receiver and kind.
+    all: BTreeMap<(u32, u32, u32), MessageMatrixCell>,
+}
 
 impl Cells {
-    fn of(
-        &mut self,
-        protocol: &AnyProtocol,
-        from: ProcessId,
-        to: ProcessId,
-        message: &AnyMessage,
-    ) -> &mut MessageMatrixCell {
-        let from = from.0;
-        let to = to.0;
-        let kind = protocol.kind_of(message) as u32;
+    fn of(&mut self, id: MessageId, to: ProcessId, message: &AnyMessage) -> &mut MessageMatrixCell {
+        let (from, to, kind) = (id.from.0, to.0, self.protocol.kind_of(message) as u32);
         let empty = MessageMatrixCell { from, to, kind, sent: 0, delivered: 0, lost: 0, bytes: 0 };
-        self.0.entry((from, to, kind)).or_insert(empty)
+        self.all.entry((from, to, kind)).or_insert(empty)
     }
 }
 

@@ -32,18 +32,19 @@ pub use sketch::sketch;
 use crate::describe::{self, rules_at_current_step};
 use crate::outcome::{OutcomeCache, Outcomes, add_progress};
 use crate::overlay::ChoiceCache;
+use crate::recent::Latest;
 use crate::run::{Run, built_in_of};
 use crate::script_view::complete_script;
 use crate::switch::{Blame, fails_with_rule};
 use actions::action_hints;
 use bivalent_engine::run::{
-    Protocol, ProtocolInfo, ProtocolText, Scenario, TimeMachine, changed_title, describe_crashes,
+    Protocol, ProtocolInfo, ProtocolText, Scenario, changed_title, describe_crashes,
     describe_schedule,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_history::lab;
+use bivalent_protocols::python;
 use bivalent_protocols::shared::screen::OPENING;
-use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::property::{MAX_MAIN, NO_ERRORS, RETRIEVABLE, TERMINATION, main_properties};
 use bivalent_wire::words::{Language, verbatim};
@@ -71,9 +72,9 @@ pub(crate) struct ViewCache {
     choices: ChoiceCache,
     bands: BandCache,
     /// The latest failure that was replayed with the rules restored.
-    blame: Option<Blame>,
+    blame: Blame,
     /// The lag at the edge of the stage, after the branch for which it was computed.
-    edge_lag: Option<(u32, u32)>,
+    edge_lag: Latest<u32, u32>,
 }
 
 /// Returns the view of a run without its outcome, its chapters and its ends, which lie ahead.
@@ -87,8 +88,7 @@ pub(crate) fn basic_view(
     let value_bands = value_bands(run, &mut cache.bands, language);
     let outcomes = Outcomes::new(run, outcomes);
     let script = complete_script(run, outcomes.planned_script(language), language);
-    let fails_with_rule = fails_with_rule(run, &mut cache.blame);
-    let edge_lag = edge_lag(run, &mut cache.edge_lag);
+
     let (title, about) = title_and_summary(run, language);
     let machine = run.machine();
     let engine = machine.engine();
@@ -125,13 +125,13 @@ pub(crate) fn basic_view(
         target: run.link_step,
         quiescent: machine.is_over(),
         digest: format!("{:016x}", engine.digest()),
-        properties: property_statuses(machine, language),
+        properties: property_statuses(run, language),
         main_properties,
         failed_property: failed.map(str::to_owned),
-        operations: latest_operations(run.protocol(), machine),
+        operations: latest_operations(run),
         by_hand: run.is_drawn_by_hand(),
         clocks: run.scenario().clocks,
-        edge_lag,
+        edge_lag: edge_lag(run, &cache.edge_lag),
         jitter: run.scenario().jitter,
         fifo: run.scenario().fifo,
         happened: happened.map_or_default(|event| event.text),
@@ -139,7 +139,7 @@ pub(crate) fn basic_view(
         rules_note: run.protocol().rules_note(engine, language),
         off_rule: off_rule(run, language),
         difference: run.switch_difference(language),
-        fails_with_rule,
+        fails_with_rule: fails_with_rule(run, &cache.blame),
         branches: branch_views(run, language),
         can_undo: run.tree.can_undo(),
         can_redo: run.tree.can_redo(),
@@ -200,9 +200,7 @@ fn title_and_summary(run: &Run, language: Language) -> (String, String) {
     if is_like(&original.scenario)
         || python::with_equivalent_program(&original.scenario, now).is_some_and(|it| is_like(&it))
     {
-        let title = original.title.say(language);
-        let about = original.about.say(language);
-        return (title.to_owned(), about.to_owned());
+        return (original.title.say(language).to_owned(), original.about.say(language).to_owned());
     }
     if python::is_user_program(now)
         && python::with_equivalent_program(&original.scenario, now).is_none()
@@ -217,19 +215,16 @@ fn title_and_summary(run: &Run, language: Language) -> (String, String) {
     (changed_title(title, language), summary.say(language).to_owned())
 }
 
-fn latest_operations(protocol: &AnyProtocol, run: &TimeMachine<AnyProtocol>) -> Vec<OperationView> {
-    if !protocol.info().presentation.has_history {
+fn latest_operations(run: &Run) -> Vec<OperationView> {
+    if !run.protocol().info().presentation.has_history {
         return Vec::new();
     }
-    let mut operations = run.operation_history();
+    let mut operations = run.history();
     operations.split_off(operations.len().saturating_sub(MAX_OPERATIONS))
 }
 
 /// Returns the status of each property at the current step of a run.
-pub(super) fn property_statuses(
-    machine: &TimeMachine<AnyProtocol>,
-    language: Language,
-) -> Vec<PropertyStatus> {
+fn property_statuses(run: &Run, language: Language) -> Vec<PropertyStatus> {
     let show = |property: bivalent_engine::run::MonitoredProperty<'_>| PropertyStatus {
         name: property.name.to_owned(),
         title: property.title.say(language).to_owned(),
@@ -243,5 +238,5 @@ pub(super) fn property_statuses(
         history: lab::link_of(property.history),
         ..PropertyStatus::default()
     };
-    machine.properties(language).into_iter().map(show).collect()
+    run.machine().properties(language).into_iter().map(show).collect()
 }

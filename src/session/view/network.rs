@@ -42,15 +42,16 @@ pub(super) fn unnamed_network_view(
     let processes = process_views(run, language);
     let machine = run.machine();
     let engine = machine.engine();
+    let mut messages = message_views(run, language);
+    traffic::mark_late_replies(&mut messages);
+    traffic::mark_repeats(&mut messages, engine.network());
+
     RunView {
         step: machine.step(),
         now: engine.now().0,
         coming: machine.preview_next().map(coming),
         processes,
-        messages: traffic::with_repeats(
-            traffic::with_late_replies(message_views(run, language)),
-            engine.network(),
-        ),
+        messages,
         losses: traffic::losses(machine, latest_overlay_move(run), language),
         in_flight: engine.configuration().buffer.len() as u32,
         topology: topology(run.protocol(), engine.configuration()),
@@ -115,6 +116,7 @@ fn process_view(
         is_prominent: run.protocol().is_timer_prominent(pending.timer),
     });
     let options = slot.choices.first().copied().unwrap_or_default();
+    let choices = (0..options).map(|option| run.protocol().describe_choice(p, option, language));
     ProcessView {
         id: p.0,
         name: p.to_string(),
@@ -132,9 +134,7 @@ fn process_view(
         state: fields(summary.state, before.map(|b| &b.state), language),
         stable: fields(summary.stable, before.map(|b| &b.stable), language),
         timers: timers.collect(),
-        choices: (0..options)
-            .map(|option| run.protocol().describe_choice(p, option, language))
-            .collect(),
+        choices: choices.collect(),
         // A quorum being collected is volatile state, so it is lost in a crash.
         gathering: summary.quorum.filter(|_| !slot.status.is_down()),
         decided: summary.decided.map(|v| v.0),
@@ -170,22 +170,20 @@ fn message_views(run: &Run, language: Language) -> Vec<MessageView> {
             is_delayed: flight.is_delayed,
             sent_step: log.step_of_effect(flight.origin),
             forged: envelope.forged,
-            lie: byzantine::lie(run.protocol(), engine, envelope, language),
-            parts: byzantine::forgeable_fields(run.protocol(), engine, envelope, language),
+            lie: byzantine::lie(run, envelope, language),
+            parts: byzantine::forgeable_fields(run, envelope, language),
         }
     };
     let buffer = &engine.configuration().buffer;
-    let mut listed: Vec<(bool, Time, u32)> = buffer
-        .iter()
-        .map(|(key, _)| (!engine.delivery_state(key).held, engine.delivery_state(key).due, key))
-        .collect();
-    if listed.len() <= MAX_MESSAGES {
-        return buffer.iter().map(show).collect();
+    let mut listed: Vec<_> = buffer.iter().collect();
+    if listed.len() > MAX_MESSAGES {
+        // Held messages come first, and then the next to arrive.
+        let delivery = |key| engine.delivery_state(key);
+        listed.compact_sort_by_key(|&(key, _)| (!delivery(key).held, delivery(key).due));
+        listed.truncate(MAX_MESSAGES);
+        listed.compact_sort_by_key(|&(key, _)| key);
     }
-    listed.compact_sort();
-    listed.truncate(MAX_MESSAGES);
-    let keys: BTreeSet<u32> = listed.into_iter().map(|(_, _, key)| key).collect();
-    buffer.iter().filter(|(key, _)| keys.contains(key)).map(show).collect()
+    listed.into_iter().map(show).collect()
 }
 
 fn fields(
@@ -230,12 +228,11 @@ fn quality(quality: LinkQuality, slow: Time) -> LinkQualityView {
 /// pairs.
 fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -> Vec<(u32, u32)> {
     let n = configuration.process_count();
-    let pairs = configuration
-        .process_ids()
-        .flat_map(|from| configuration.process_ids().map(move |to| (from, to)));
+    let all = || configuration.process_ids();
+    let pairs = all().flat_map(|from| all().map(move |to| (from, to)));
     let neighbours =
         |p| protocol.appearance(&configuration.state_of(p).process, Language::English).neighbours;
-    let chosen: Vec<_> = configuration.process_ids().map(neighbours).collect();
+    let chosen: Vec<_> = all().map(neighbours).collect();
     let is_used = |&(from, to): &(ProcessId, ProcessId)| match chosen[from.0 as usize] {
         Some(neighbours) => neighbours.contains(to),
         None => protocol.sends(from, to, n),

@@ -1,5 +1,6 @@
 //! Adds PBFT's chart to a view, and keeps it on one sequence number while a story plays.
 
+use crate::recent::Latest;
 use crate::run::Run;
 use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_protocols::parts;
@@ -18,7 +19,7 @@ pub(crate) struct PhaseCache {
     /// The steps read so far, after their branch and the digest of the last one.
     record: Option<((u32, u16), Record)>,
     /// The story as it stands at its end, after the branch and the step of that end.
-    story: Option<((u32, u32), Option<ChartStory>)>,
+    story: Latest<(u32, u32), Option<ChartStory>>,
     /// The sequence number that the user has chosen, after the branch in which they did.
     followed: Option<(u32, u32)>,
 }
@@ -72,18 +73,15 @@ impl PhaseCache {
 
     /// Returns the story that the run will have told at its outcome, or at the end of its script or
     /// its link, if the current step is a part of that story.
-    fn story_ahead(&mut self, run: &Run, view: &RunView) -> Option<ChartStory> {
+    fn story_ahead(&self, run: &Run, view: &RunView) -> Option<ChartStory> {
         let written = if view.script.length > 0 { view.script.length } else { run.link_step };
         let end = view.outcome.as_ref().map_or(written, |outcome| outcome.step);
         if view.step >= end || end > MIN_RECORDED_STEPS {
             return None;
         }
 
-        let key = (run.branch_id(), end);
-        if self.story.is_none_or(|(known, _)| known != key) {
-            self.story = Some((key, story_at(run, end)));
-        }
-        self.story?.1.filter(|story| story.since <= view.step)
+        let story = self.story.get_or((run.branch_id(), end), || story_at(run, end));
+        story.filter(|story| story.since <= view.step)
     }
 }
 

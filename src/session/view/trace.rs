@@ -84,15 +84,13 @@ pub(crate) fn describe_trace(run: &Run, trace: &Trace, view: &mut RunView, langu
 }
 
 fn styled_arrows(trace: &Trace) -> Vec<TraceArrow> {
-    let styled =
-        trace.messages.iter().filter(|(_, message)| message.style != ArrowStyle::default());
-    styled
-        .map(|(id, message)| TraceArrow {
-            from: id.from.0,
-            nth: id.nth,
-            style: message.style.clone(),
-        })
-        .collect()
+    let mut arrows = Vec::new();
+    for (id, message) in &trace.messages {
+        if message.style != ArrowStyle::default() {
+            arrows.push(TraceArrow { from: id.from.0, nth: id.nth, style: message.style.clone() });
+        }
+    }
+    arrows
 }
 
 fn about(trace: &Trace, language: Language) -> String {

@@ -5,7 +5,6 @@ use bivalent_engine::sim::{Action, LossReason, Network, ProcessId};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
 use bivalent_wire::{LossView, MessageView};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of recent steps whose losses are counted.
 const LOSS_STEPS: u32 = 2000;
@@ -22,7 +21,7 @@ pub(super) fn losses(
     if machine.engine().intervention_count() == 0 && network.quality.loss == 0 {
         return losses;
     }
-    let mut restarted = BTreeSet::new();
+    let mut restarted = Vec::new();
     for step in (machine.step().saturating_sub(LOSS_STEPS)..=machine.step()).rev() {
         for effect in log.effects(step).iter().rev() {
             let LoggedEffect::Lost { id, to, message, why, .. } = effect else { continue };
@@ -55,44 +54,38 @@ pub(super) fn losses(
             }
         }
         if let Some(&Action::Recover(p, _)) = log.intervention(step) {
-            restarted.insert(p);
+            restarted.push(p);
         }
     }
     losses
 }
 
 /// Marks a positive reply as routine if its receiver has already sent the next request.
-pub(super) fn with_late_replies(mut messages: Vec<MessageView>) -> Vec<MessageView> {
-    let mut latest_requests: BTreeMap<(u32, u32), u32> = BTreeMap::new();
-    for message in &messages {
-        if message.label.accepts.is_none() && !message.label.is_routine {
-            let latest = latest_requests.entry((message.from, message.to)).or_default();
-            *latest = message.sent_step.max(*latest);
+pub(super) fn mark_late_replies(messages: &mut [MessageView]) {
+    for index in 0..messages.len() {
+        let MessageView { from, to, sent_step, ref label, .. } = messages[index];
+        let is_next_request = |it: &MessageView| {
+            let is_request = it.label.accepts.is_none() && !it.label.is_routine;
+            is_request && (it.from, it.to) == (to, from) && it.sent_step > sent_step
+        };
+        if label.accepts == Some(true) && messages.iter().any(is_next_request) {
+            messages[index].label.is_routine = true;
         }
     }
-    for message in messages.iter_mut().filter(|message| message.label.accepts == Some(true)) {
-        let request = latest_requests.get(&(message.to, message.from));
-        message.label.is_routine |= request.is_some_and(|step| *step > message.sent_step);
-    }
-    messages
 }
 
 /// Marks a message to or from a slow process as routine if an earlier one of its kind is still on
 /// the link. Retransmissions would otherwise fill the picture.
-pub(super) fn with_repeats(mut messages: Vec<MessageView>, network: &Network) -> Vec<MessageView> {
+pub(super) fn mark_repeats(messages: &mut [MessageView], network: &Network) {
     let is_slow = |p: u32| network.lags.contains_key(&ProcessId(p));
-    let key = |message: &MessageView| (message.from, message.to, message.kind.clone());
-    let mut first_steps: BTreeMap<(u32, u32, String), u32> = BTreeMap::new();
-    for message in &messages {
-        if !message.label.is_routine && (is_slow(message.from) || is_slow(message.to)) {
-            let first = first_steps.entry(key(message)).or_insert(u32::MAX);
-            *first = message.sent_step.min(*first);
+    for index in 0..messages.len() {
+        let MessageView { from, to, sent_step, ref kind, .. } = messages[index];
+        let is_original = |it: &MessageView| {
+            let is_alike = (it.from, it.to, &it.kind) == (from, to, kind);
+            is_alike && !it.label.is_routine && it.sent_step < sent_step
+        };
+        if (is_slow(from) || is_slow(to)) && messages.iter().any(is_original) {
+            messages[index].label.is_routine = true;
         }
     }
-    for message in &mut messages {
-        if let Some(first) = first_steps.get(&key(message)) {
-            message.label.is_routine |= *first < message.sent_step;
-        }
-    }
-    messages
 }

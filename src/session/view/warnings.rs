@@ -34,15 +34,8 @@ pub(super) fn warnings(run: &Run, language: Language) -> Vec<String> {
         ))
     });
     let left_out = dropped_interventions_warning(run, language);
-    run.memory_limit_warning(language)
-        .into_iter()
-        .chain(damage)
-        .chain(differs)
-        .chain(about_settings)
-        .chain(left_out)
-        .chain(refused)
-        .take(MAX_WARNINGS)
-        .collect()
+    let about_run = [run.memory_limit_warning(language), damage, differs].into_iter().flatten();
+    about_run.chain(about_settings).chain(left_out).chain(refused).take(MAX_WARNINGS).collect()
 }
 
 /// Returns a warning if changing a parameter made earlier user actions impossible, so that they
@@ -80,8 +73,7 @@ fn digest_mismatch_warning(
     mismatch: DigestMismatch,
     language: Language,
 ) -> String {
-    let same = mismatch.same_until;
-    let differs = mismatch.differs_at;
+    let DigestMismatch { same_until: same, differs_at: differs } = mismatch;
     let range = say!(
         language,
         "This link was made by another version of the engine, or changed in transit. The run is the same up to step {same}, and differs by step {differs}.",

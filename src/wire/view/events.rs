@@ -116,6 +116,14 @@ pub struct MessageComplexityView {
     pub requests: u32,
 }
 
+impl MessageComplexityView {
+    /// Creates the view of a run without requests.
+    pub fn new(formula: &str, prices: &[(u32, &str, u32)]) -> Self {
+        let prices = prices.iter().map(|&(kind, formula, count)| (kind, formula.to_owned(), count));
+        Self { prices: prices.collect(), formula: formula.to_owned(), requests: 0 }
+    }
+}
+
 /// Counts of the messages of one kind from one process to another.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -41,6 +41,11 @@ pub struct Story {
 }
 
 impl Story {
+    /// Creates a story without words, whose last step is its poster.
+    pub fn new(views: FigureViews, end: u32) -> Self {
+        Self { view: views.first, second_view: views.second, poster: end, end, ..Self::default() }
+    }
+
     /// True if a user has done something to the run that its story can tell. The events of a trace,
     /// a drawing or FLP's game are the run itself.
     pub fn has_actions(run: &RunView) -> bool {

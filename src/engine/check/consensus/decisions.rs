@@ -4,7 +4,7 @@ use super::{Ballot, Consensus, ConsensusEvent, Value};
 use crate::sim::{LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, list};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// A decision of a process, with its step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,17 +109,17 @@ pub(super) fn explain_decision<P: Consensus>(
     )
 }
 
-/// Returns the steps of the given decisions and of the votes for them.
+/// Returns the steps of the given decisions and of the votes for them, in any order.
 pub(super) fn decision_and_vote_steps<'a>(
     votes: &Votes,
     decisions: impl IntoIterator<Item = &'a Decision>,
 ) -> Vec<u32> {
-    let mut steps = BTreeSet::new();
+    let mut steps = Vec::new();
     for Decision { step, value, quorum, .. } in decisions {
         let cast = quorum.iter().flat_map(|(ballot, voters)| {
             voters.iter().filter_map(|p| votes.get(&(*ballot, *value, p)))
         });
         steps.extend(cast.copied().chain([*step]));
     }
-    steps.into_iter().collect()
+    steps
 }

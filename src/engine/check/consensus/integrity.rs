@@ -54,8 +54,7 @@ impl<P: Consensus> Monitor<P> for Integrity {
             return PropertyVerdict { status, why, witness: Vec::new() };
         };
 
-        let other = again.value;
-        let later = again.step;
+        let Decision { value: other, step: later, .. } = again;
         let why = say!(
             language,
             "{process} decided {value} at step {step} and {other} at step {later}.",
@@ -63,10 +62,7 @@ impl<P: Consensus> Monitor<P> for Integrity {
         );
         let verdict = PropertyVerdict { status, why, witness: vec![step, later] };
         let itself = ProcessSet::from_iter([process]);
-        match describe_storage_losses(engine, itself, later, language) {
-            Some(cause) => verdict.with_cause(cause, language),
-            None => verdict,
-        }
+        verdict.with_cause(describe_storage_losses(engine, itself, later, language), language)
     }
 
     fn fingerprint(&self) -> u128 {

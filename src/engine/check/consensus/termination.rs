@@ -96,10 +96,10 @@ impl Termination {
         engine: &dyn GlobalState<P>,
         language: Language,
     ) -> (String, Vec<u32>) {
-        let owing = self.must_still_decide(engine);
-        let hopeless: Vec<ProcessId> =
-            owing.filter(|p| Self::can_never_decide(engine, *p)).collect();
-        let blocked = blocked(engine, &hopeless, language);
+        let hopeless =
+            self.must_still_decide(engine).filter(|p| Self::can_never_decide(engine, *p));
+        let obstacles = hopeless.map(|p| (p, P::explain_obstacle(engine, p, language)));
+        let blocked = group_by_reason(obstacles, language);
         let text = blocked.iter().map(|(who, ProgressObstacle { why, .. })| {
             say!(language, "{who} can never decide: {why}", "{who} 再也无法做出决定：{why}")
         });
@@ -119,8 +119,9 @@ impl Termination {
         };
         let (blocked_ones, owing): (Vec<ProcessId>, Vec<ProcessId>) =
             self.must_still_decide(engine).partition(is_blocked);
-        let blocked = blocked(engine, &blocked_ones, language).into_iter().map(|(who, obstacle)| {
-            let why = obstacle.why;
+        let obstacles = blocked_ones.iter().map(|&p| (p, P::explain_obstacle(engine, p, language)));
+        let reasons = group_by_reason(obstacles, language).into_iter();
+        let blocked = reasons.map(|(who, ProgressObstacle { why, .. })| {
             say!(
                 language,
                 "{who} can decide only if a process restarts with an empty disk and takes part again: {why}",
@@ -148,15 +149,6 @@ impl Termination {
             false => say!(language, "{waits}.", "{waits}。"),
         }
     }
-}
-
-/// Explains why these processes cannot decide, grouped by reason: (processes, reason).
-fn blocked<P: Consensus>(
-    engine: &dyn GlobalState<P>,
-    all: &[ProcessId],
-    language: Language,
-) -> Vec<(String, ProgressObstacle)> {
-    group_by_reason(all.iter().map(|p| (*p, P::explain_obstacle(engine, *p, language))), language)
 }
 
 /// True if `p` can currently reach a quorum.

@@ -4,14 +4,16 @@ mod event_log;
 mod index;
 mod pages;
 
+use super::explanation::Transition;
 use super::presentation::OutputOf;
 use super::protocol::Protocol;
 use super::standing::StandingChange;
+use super::step::Trigger;
 use super::time_machine::TimeMachine;
 use crate::sim::{
     Action, Event, GlobalState, LossReason, MessageId, ObservedEffect, Process, ProcessId, Time,
-    TimerId,
 };
+use bivalent_wire::words::Language;
 
 pub(super) use event_log::EventLog;
 pub(super) use pages::LogPage;
@@ -38,12 +40,7 @@ pub enum LoggedEffect<P: Process> {
         origin: Option<u32>,
     },
     /// A timer was set.
-    TimerSet {
-        id: TimerId,
-        timer: P::Timer,
-        /// The timer's scheduled firing time.
-        due: Time,
-    },
+    TimerSet,
     /// A timer was cancelled.
     TimerCancelled(ProcessId, P::Timer),
     /// Stable storage was written.
@@ -69,9 +66,7 @@ impl<P: Process> From<&ObservedEffect<'_, P>> for LoggedEffect<P> {
             ObservedEffect::Lost { id, to, message, why, origin } => {
                 LoggedEffect::Lost { id, to, message: message.clone(), why, origin }
             }
-            ObservedEffect::TimerSet { id, timer, due } => {
-                LoggedEffect::TimerSet { id, timer, due }
-            }
+            ObservedEffect::TimerSet { .. } => LoggedEffect::TimerSet,
             ObservedEffect::TimerCancelled(p, timer) => LoggedEffect::TimerCancelled(p, timer),
             ObservedEffect::Persisted(p, _) => LoggedEffect::Persisted(p),
             ObservedEffect::Output(p, output) => LoggedEffect::Output(p, output.clone()),
@@ -131,14 +126,19 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         self.machine.engine()
     }
 
-    /// Shows `read` the process `p` before one of its steps, and all processes after it.
-    pub(super) fn around_step<T>(
+    /// Shows `read` the reaction in a step after the start, with the states around it. Returns `None`
+    /// if its process crashes in it: the state after a crash does not show what the process was doing.
+    pub(super) fn read_transition<T>(
         self,
-        step: u32,
-        p: ProcessId,
-        read: impl FnOnce(&P::Process, &dyn GlobalState<P::Process>) -> T,
-    ) -> T {
-        self.machine.around_step(step, p, read)
+        number: u32,
+        language: Language,
+        read: impl FnOnce(&Transition<'_, P::Process>) -> T,
+    ) -> Option<T> {
+        let step = self.reactions(number).next().filter(|_| number > 0)?;
+        let mut effects = self.effects(number).iter();
+        let is_interrupted = effects.any(|it| matches!(it, LoggedEffect::CrashedMidStep(_)));
+        let is_completed = !is_interrupted && !matches!(step.trigger, Trigger::Crash);
+        is_completed.then(|| self.machine.around_step(&step, language, read))
     }
 
     pub fn process_count(self) -> u32 {

@@ -3,8 +3,11 @@
 use super::TimeMachine;
 use super::observers::MonitorObserver;
 use super::plan::take_step;
+use crate::run::explanation::Transition;
 use crate::run::protocol::Protocol;
-use crate::sim::{Engine, GlobalState, Process, ProcessId};
+use crate::run::step::Step;
+use crate::sim::{Engine, Process};
+use bivalent_wire::words::Language;
 
 /// The number of transitions that are kept. A view and a list of events each read on from one.
 const KEPT_TRANSITIONS: usize = 2;
@@ -17,14 +20,15 @@ pub(super) struct KeptTransition<P: Process> {
 }
 
 impl<P: Protocol> TimeMachine<P> {
-    /// Shows `read` the process `p` before one of its logged steps, and all processes after it.
-    /// Reading steps in ascending order replays each of them once.
+    /// Shows `read` a logged reaction with the states around it. Reading steps in ascending order
+    /// replays each of them once.
     pub(in crate::run) fn around_step<T>(
         &self,
-        step: u32,
-        p: ProcessId,
-        read: impl FnOnce(&P::Process, &dyn GlobalState<P::Process>) -> T,
+        reaction: &Step<'_, P::Process>,
+        language: Language,
+        read: impl FnOnce(&Transition<'_, P::Process>) -> T,
     ) -> T {
+        let (step, p) = (reaction.number, reaction.process);
         let transition = match self.take_transition_up_to(step) {
             Some(known) if known.after.step_count() == step => known,
             earlier => {
@@ -38,7 +42,8 @@ impl<P: Protocol> TimeMachine<P> {
                 KeptTransition { before, after: engine }
             }
         };
-        let result = read(&transition.before, &transition.after);
+        let result =
+            read(&Transition::new(reaction, &transition.before, &transition.after, language));
 
         let mut kept = self.transitions.borrow_mut();
         kept.insert(0, transition);

@@ -201,8 +201,7 @@ impl<P: Protocol> TimeMachine<P> {
 
     /// Returns the engine after a logged step, by replaying from a snapshot.
     pub fn engine_at(&self, step: u32) -> Engine<P::Process> {
-        let snapshot = self.snapshots.range(..=step).next_back().filter(|_| step != self.step());
-        let mut engine = snapshot.map_or(&self.now, |(_, state)| state).engine.clone();
+        let mut engine = self.nearest_state(step).engine.clone();
         self.replay_to(&mut engine, step);
         engine
     }
@@ -245,14 +244,14 @@ impl<P: Protocol> TimeMachine<P> {
 
     /// Returns the clock of a process at a step: the initial one, unless a user action set it.
     pub(super) fn clock(&self, p: ProcessId, step: u32) -> LocalClock {
-        let set =
-            self.plan.interventions.range(..=step).rev().find_map(|(_, action)| match action {
-                // An intervention with a larger drift was refused.
-                Action::SetClock(whose, clock) if *whose == p => {
-                    (clock.drift.abs() <= LocalClock::MAX_DRIFT).then_some(*clock)
-                }
-                _ => None,
-            });
+        let mut earlier = self.plan.interventions.range(..=step).rev();
+        let set = earlier.find_map(|(_, action)| match action {
+            // An intervention with a larger drift was refused.
+            Action::SetClock(whose, clock) if *whose == p => {
+                (clock.drift.abs() <= LocalClock::MAX_DRIFT).then_some(*clock)
+            }
+            _ => None,
+        });
         set.unwrap_or_else(|| self.snapshots[&0].engine.clock(p))
     }
 
@@ -274,23 +273,16 @@ impl<P: Protocol> TimeMachine<P> {
     /// Returns the verdict of each monitor at the current step.
     pub fn verdicts(&self, language: Language) -> Vec<PropertyVerdict> {
         let judge = |monitor: &dyn Monitor<P::Process>| {
-            let verdict = verdict_with_lost_disks(monitor, &self.now.engine, language);
+            let mut verdict = verdict_with_lost_disks(monitor, &self.now.engine, language);
             let is_to_blame =
                 verdict.status == VerdictStatus::Violated && monitor.depends_on_algorithm();
-            let bugs = self.bugs.iter().filter(|_| is_to_blame);
-            bugs.fold(verdict, |PropertyVerdict { status, why, witness }, bug| {
+            for bug in self.bugs.iter().filter(|_| is_to_blame) {
                 let bug = bug.say(language);
-                let why = say!(language, "{why} Injected bug: {bug}.", "{why}注入的缺陷：{bug}。");
-                PropertyVerdict { status, why, witness }
-            })
+                verdict.why += &say!(language, " Injected bug: {bug}.", "注入的缺陷：{bug}。");
+            }
+            verdict
         };
         self.now.monitors.iter().map(|monitor| judge(monitor.as_ref())).collect()
-    }
-
-    /// Returns the history of operations, if a monitor checks one. Times are steps.
-    pub fn operation_history(&self) -> Vec<OperationView> {
-        let histories = self.now.monitors.iter().map(|monitor| monitor.history());
-        histories.into_iter().find(|history| !history.is_empty()).unwrap_or_default()
     }
 
     /// Returns each property's name with the changes of its verdict: (first step, status).
@@ -423,12 +415,9 @@ impl<P: Protocol> TimeMachine<P> {
 
     /// Replays a step that is already logged. Only the monitors observe it.
     fn replay_step(&mut self) -> bool {
-        let step = self.step();
-        let mut listener = MonitorObserver {
-            monitors: &mut self.now.monitors,
-            step: step + 1,
-            next_number: self.events.index.first_effect(step + 1),
-        };
+        let step = self.step() + 1;
+        let next_number = self.events.index.first_effect(step);
+        let mut listener = MonitorObserver { monitors: &mut self.now.monitors, step, next_number };
         take_step(&mut self.now.engine, &self.plan, &mut listener)
     }
 

@@ -5,6 +5,7 @@ use super::observers::{ForwardingObserver, MonitorObserver};
 use crate::check::{Monitor, Value, VerdictClaim, VerdictStatus};
 use crate::run::protocol::Protocol;
 use crate::sim::{Engine, ObservedEffect, Observer, ProcessSet, TimerId};
+use bivalent_wire::OperationView;
 use bivalent_wire::property::{AGREEMENT, NO_ERRORS};
 
 type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
@@ -31,6 +32,17 @@ impl<P: Protocol> RunState<P> {
         &self.monitors
     }
 
+    /// Returns the monitor of the property with this name.
+    pub fn monitor(&self, property: &str) -> Option<&dyn Monitor<P::Process>> {
+        self.monitors.iter().map(Box::as_ref).find(|monitor| monitor.name() == property)
+    }
+
+    /// Returns the history of operations, if a monitor checks one. Times are steps.
+    pub fn operation_history(&self) -> Vec<OperationView> {
+        let mut histories = self.monitors.iter().map(|monitor| monitor.history());
+        histories.find(|history| !history.is_empty()).unwrap_or_default()
+    }
+
     /// True if the processes run a program with `assert` statements.
     pub fn has_assertions(&self) -> bool {
         self.monitors.iter().any(|monitor| monitor.search_traits().has_assertions)
@@ -38,14 +50,13 @@ impl<P: Protocol> RunState<P> {
 
     /// True if a program has stopped with an error other than a failed assertion.
     pub fn has_runtime_error(&self) -> bool {
-        let errors = self.monitors.iter().find(|monitor| monitor.name() == NO_ERRORS);
+        let errors = self.monitor(NO_ERRORS);
         errors.is_some_and(|it| it.is_violated() == Some(true) && it.failed_assertion().is_none())
     }
 
     /// Returns the value that the votes of this run have made the only one that can be decided.
     pub fn locked_value(&self) -> Option<Value> {
-        let agreement = self.monitors().iter().find(|monitor| monitor.name() == AGREEMENT)?;
-        agreement.claims(self.engine()).into_iter().find_map(|claim| match claim {
+        self.monitor(AGREEMENT)?.claims(self.engine()).into_iter().find_map(|claim| match claim {
             VerdictClaim::ValueLocked { value } => Some(value),
             _ => None,
         })

@@ -17,7 +17,7 @@ impl<P: Protocol> RunTree<P> {
         let log = self.machine.log();
         let sent = log.send_step(message).ok_or(InterventionRefusal::NoSuchMessage(message))?;
         if step <= sent {
-            return Err(RunError::BeforeSent { message, sent });
+            return Err(RunError::BeforeSent { sent });
         }
         let arrival = log.arrival_step(message);
         if arrival == Some(step) {
@@ -49,8 +49,7 @@ impl<P: Protocol> RunTree<P> {
     /// Returns the whole run as a manual run, if it is one.
     fn manual_run(&mut self) -> Option<ManualRun> {
         let here = self.machine.step();
-        let scenario = &self.current_branch().scenario;
-        let last = scenario.interventions.last().map_or(0, |last| last.step);
+        let last = self.current_branch().scenario.last_intervention_step();
         self.machine.seek(last.max(self.machine.log().last_step()));
         let last = self.machine.log().last_step();
         let drawing = ManualRun::from_run(&self.machine, &self.current_branch().scenario, last);
@@ -153,7 +152,7 @@ impl<P: Protocol> RunTree<P> {
         for (other, _, arrival) in log.arrivals().filter(|(id, to, _)| same_link(*id, *to)) {
             let is_before = arrival < step;
             if other.nth != message.nth && is_before != (other.nth < message.nth) {
-                return Err(RunError::Overtakes { message, other });
+                return Err(RunError::Overtakes);
             }
         }
         Ok(())

@@ -3,7 +3,7 @@
 use crate::run::protocol::InputError;
 use crate::run::scenario::{MAX_INTERVENTIONS, ScenarioError};
 use crate::run::time_machine::MAX_STEPS;
-use crate::sim::{InterventionRefusal, MessageId};
+use crate::sim::InterventionRefusal;
 use bivalent_wire::intervention::InterventionError;
 
 /// An error from an operation on a run.
@@ -26,18 +26,10 @@ pub enum RunError {
     NotAMessage(String),
     /// A message cannot arrive before it was sent.
     #[error("the message is sent in step {sent} and cannot arrive before step {}", sent + 1)]
-    BeforeSent {
-        message: MessageId,
-        /// The step that sends it.
-        sent: u32,
-    },
+    BeforeSent { sent: u32 },
     /// The delivery would violate the FIFO order of a link.
     #[error("links are FIFO here, and the message would be reordered with another")]
-    Overtakes {
-        message: MessageId,
-        /// The message on the same network link with which it would change order.
-        other: MessageId,
-    },
+    Overtakes,
     /// The run has its maximum length.
     #[error("a run has at most {MAX_STEPS} steps; go back to intervene")]
     TooLong,

@@ -21,7 +21,7 @@ impl<P: Protocol> RunTree<P> {
         }
 
         let mut history = self.undo.iter().chain(&self.redo);
-        assert!(history.all(|it| exists(it.position.branch)), "undo leads to a pruned branch");
+        assert!(history.all(|it| exists(it.branch)), "undo leads to a pruned branch");
 
         // The plan has one intervention per step, in order. A link with any others would not open,
         // or would show another run.

@@ -34,7 +34,7 @@ pub struct RunTree<P: Protocol> {
     redo: Vec<UndoEntry>,
     /// True once the user has written a title, a description or a caption. An author who is still
     /// changing the run keeps them.
-    is_authoring: bool,
+    pub is_authoring: bool,
 }
 
 impl<P: Protocol> RunTree<P> {
@@ -145,6 +145,11 @@ impl<P: Protocol> RunTree<P> {
         shown.expect("the branch that is shown is kept")
     }
 
+    fn current_branch_mut(&mut self) -> &mut Branch {
+        let shown = self.branches.iter_mut().find(|branch| branch.id == self.current);
+        shown.expect("the branch that is shown is kept")
+    }
+
     /// Returns the number of a branch's steps that have been computed.
     pub fn known_steps(&self, branch: &Branch) -> u32 {
         if branch.id == self.current { self.machine.log().last_step() } else { branch.known_steps }
@@ -231,9 +236,8 @@ impl<P: Protocol> RunTree<P> {
         if scenario.interventions.len() + interventions.len() > MAX_INTERVENTIONS {
             return Err(RunError::TooMuch);
         }
-        let cause = interventions
-            .first()
-            .map_or(BranchCause::None, |it| BranchCause::Intervention(it.action.to_string()));
+        let first = interventions.first().map(|it| it.action.to_string());
+        let cause = first.map_or(BranchCause::None, BranchCause::Intervention);
         for Intervention { step, action } in interventions {
             action.clone().try_map_input(|input| self.protocol().parse_input(&input))?;
             if (at + 1..=end).contains(&step) {
@@ -351,11 +355,7 @@ impl<P: Protocol> RunTree<P> {
 
     /// Saves the known length of the current branch before switching to another.
     fn save_known_steps(&mut self) {
-        let current = self.current;
-        let known = self.machine.log().last_step();
-        if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) {
-            branch.known_steps = known;
-        }
+        self.current_branch_mut().known_steps = self.machine.log().last_step();
     }
 
     fn prune(&mut self) {
@@ -364,8 +364,8 @@ impl<P: Protocol> RunTree<P> {
             let leaf = |b: &&Branch| b.id != self.current && !has_child(b.id);
             let Some(oldest) = self.branches.iter().find(leaf).map(|b| b.id) else { return };
             self.branches.retain(|b| b.id != oldest);
-            self.undo.retain(|before| before.position.branch != oldest);
-            self.redo.retain(|before| before.position.branch != oldest);
+            self.undo.retain(|before| before.branch != oldest);
+            self.redo.retain(|before| before.branch != oldest);
         }
     }
 
@@ -406,16 +406,6 @@ impl<P: Protocol> RunTree<P> {
                 branch.scenario.figure.points = old.points;
             }
         }
-    }
-
-    /// True if the user has written a title, a description or a caption, which changes to the run
-    /// then keep.
-    pub fn is_authoring(&self) -> bool {
-        self.is_authoring
-    }
-
-    pub fn set_authoring(&mut self, is_authoring: bool) {
-        self.is_authoring = is_authoring;
     }
 }
 

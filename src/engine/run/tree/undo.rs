@@ -3,17 +3,10 @@
 use super::{Branch, BranchCause, RunError, RunTree};
 use crate::run::protocol::Protocol;
 
-/// A position in the tree.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct TreePosition {
+/// A position in the tree to return to, and the note there if that was changed.
+pub(super) struct UndoEntry {
     pub(super) branch: u32,
     step: u32,
-}
-
-/// An undo entry: a position, and the note there if that was changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct UndoEntry {
-    pub(super) position: TreePosition,
     note: Option<String>,
 }
 
@@ -29,7 +22,7 @@ impl<P: Protocol> RunTree<P> {
         match done {
             Ok(()) => self.push_undo(here),
             Err(_) => {
-                self.go(here);
+                self.go(here.branch, here.step);
                 self.branches.retain(|branch| branch.id < next_id);
             }
         }
@@ -48,7 +41,7 @@ impl<P: Protocol> RunTree<P> {
         };
         let step = branch.known_steps;
         self.push_undo(self.here());
-        self.go(TreePosition { branch: id, step });
+        self.go(id, step);
         Ok(())
     }
 
@@ -80,27 +73,25 @@ impl<P: Protocol> RunTree<P> {
 
     /// Restores an undo entry, and returns the one that reverses it.
     fn return_to(&mut self, before: UndoEntry) -> UndoEntry {
-        let Some(note) = before.note else {
-            let now = UndoEntry { position: self.here(), note: None };
-            self.go(before.position);
-            return now;
-        };
-        self.go(before.position);
-        let note = Some(self.replace_note(&note));
-        UndoEntry { position: before.position, note }
+        let now = self.here();
+        self.go(before.branch, before.step);
+        match &before.note {
+            Some(note) => UndoEntry { note: Some(self.replace_note(note)), ..before },
+            None => now,
+        }
     }
 
-    pub(super) fn here(&self) -> TreePosition {
-        TreePosition { branch: self.current, step: self.machine.step() }
+    /// Returns the undo entry that leads to the current step.
+    pub(super) fn here(&self) -> UndoEntry {
+        UndoEntry { branch: self.current, step: self.machine.step(), note: None }
     }
 
-    /// Adds an undo entry for `position`.
-    pub(super) fn push_undo(&mut self, position: TreePosition) {
-        self.undo.push(UndoEntry { position, note: None });
+    pub(super) fn push_undo(&mut self, entry: UndoEntry) {
+        self.undo.push(entry);
         self.redo.clear();
     }
 
-    fn go(&mut self, TreePosition { branch, step }: TreePosition) {
+    fn go(&mut self, branch: u32, step: u32) {
         if branch != self.current
             && let Some(target) = self.branches.iter().find(|b| b.id == branch)
             && let Ok(machine) = target.replay(self.protocol().clone())
@@ -117,18 +108,13 @@ impl<P: Protocol> RunTree<P> {
     pub fn set_note(&mut self, text: &str) {
         self.is_authoring = true;
         let before = self.replace_note(text);
-        self.undo.push(UndoEntry { position: self.here(), note: Some(before) });
-        self.redo.clear();
+        self.push_undo(UndoEntry { note: Some(before), ..self.here() });
     }
 
     /// Sets the note at the current step, and returns the old one.
     fn replace_note(&mut self, text: &str) -> String {
         let step = self.machine.step();
-        let current = self.current;
-        let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) else {
-            return String::new();
-        };
-        let notes = &mut branch.scenario.notes;
+        let notes = &mut self.current_branch_mut().scenario.notes;
         let before = match text.is_empty() {
             true => notes.remove(&step),
             false => notes.insert(step, text.to_owned()),
@@ -148,7 +134,7 @@ pub(super) fn undo_history(branches: &[Branch], current: u32) -> Vec<UndoEntry> 
             BranchCause::Set { .. } => parent.known_steps,
             _ => branch.at,
         };
-        Some(UndoEntry { position: TreePosition { branch: parent.id, step }, note: None })
+        Some(UndoEntry { branch: parent.id, step, note: None })
     };
     let ancestors = std::iter::successors(find(current), |branch| find(branch.parent?));
     let mut undo: Vec<UndoEntry> = ancestors.filter_map(left).collect();

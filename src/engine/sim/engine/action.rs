@@ -364,16 +364,11 @@ impl<P: Process> Engine<P> {
         let Some(key) = self.configuration.buffer.find(id) else { return };
         let Some(original) = self.configuration.buffer.remove(key) else { return };
         let DeliveryState { due, held, origin, .. } = self.env.deliveries[key as usize];
-        observer.effect(ObservedEffect::Lost {
-            id,
-            to: original.to,
-            message: &original.message,
-            why: LossReason::Forged,
-            origin: Some(origin),
-        });
+        let (to, lost, why) = (original.to, &original.message, LossReason::Forged);
+        observer.effect(ObservedEffect::Lost { id, to, message: lost, why, origin: Some(origin) });
         id.hash(&mut self.env.digest);
         P::digest_message(&message, &mut self.env.digest);
-        self.record_for_replay(id.from, id, original.to, &message);
+        self.record_for_replay(id.from, id, to, &message);
         let forged = Envelope { message, forged: true, ..original };
         self.put_in_transit(forged, due, Some(origin), observer);
         if held {

@@ -218,13 +218,8 @@ impl<P: Process> Engine<P> {
         let distance = self.distance(from, to);
         match self.env.network.transmit((from, to), distance, self.env.now, &mut rng) {
             SendOutcome::Lost(why) => {
-                observer.effect(ObservedEffect::Lost {
-                    id,
-                    to,
-                    message: &message,
-                    why,
-                    origin: None,
-                });
+                let lost = ObservedEffect::Lost { id, to, message: &message, why, origin: None };
+                observer.effect(lost);
             }
             SendOutcome::Arrives(due) => {
                 self.put_in_transit(Envelope { id, to, message, forged }, due, None, observer);
@@ -259,14 +254,8 @@ impl<P: Process> Engine<P> {
             observer.effect(ObservedEffect::Sent { id, to, message, due, forged, original });
         let key = self.configuration.buffer.insert(envelope);
         let ticket = self.enqueue(due, PendingEvent::Message(key));
-        let flight = DeliveryState {
-            sent: self.env.now,
-            due,
-            held: false,
-            is_delayed: false,
-            origin,
-            ticket,
-        };
+        let sent = self.env.now;
+        let flight = DeliveryState { sent, due, held: false, is_delayed: false, origin, ticket };
         match self.env.deliveries.get_mut(key as usize) {
             Some(slot) => *slot = flight,
             None => self.env.deliveries.push(flight),

@@ -59,10 +59,8 @@ impl<P: Process> Engine<P> {
         }
         assert_eq!(choices, env.pending_choosers.len(), "every random choice awaits its turn");
 
-        let queued = env
-            .queue
-            .iter()
-            .filter_map(|&Reverse((_, ticket, event))| self.process_of(event, ticket));
+        let entries = env.queue.iter().map(|Reverse(entry)| *entry);
+        let queued = entries.filter_map(|(_, ticket, event)| self.process_of(event, ticket));
         assert_eq!(queued.count(), scheduled, "every scheduled event is in the queue once");
     }
 }

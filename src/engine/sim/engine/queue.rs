@@ -27,10 +27,8 @@ pub(super) const MIN_COMPACT_SIZE: usize = 256;
 impl<P: Process> Engine<P> {
     /// The first pending random choice of a process that is not paused.
     pub(super) fn next_choice(&self) -> Option<usize> {
-        self.env
-            .pending_choosers
-            .iter()
-            .position(|&p| self.configuration.state_of(p).status == ProcessStatus::Up)
+        let is_up = |p: &ProcessId| self.configuration.state_of(*p).status == ProcessStatus::Up;
+        self.env.pending_choosers.iter().position(is_up)
     }
 
     /// Pops the earliest event of a timed schedule.
@@ -190,10 +188,9 @@ impl<P: Process> Engine<P> {
             PendingEvent::Message(key) => self.env.deliveries[key as usize].ticket = NOT_QUEUED,
             PendingEvent::Timer(p) => {
                 let timers = &mut self.configuration.state_mut(ProcessId(p)).timers;
-                timers
-                    .iter_mut()
-                    .filter(|t| t.ticket == ticket)
-                    .for_each(|t| t.ticket = NOT_QUEUED);
+                for timer in timers.iter_mut().filter(|it| it.ticket == ticket) {
+                    timer.ticket = NOT_QUEUED;
+                }
             }
         }
     }
@@ -209,11 +206,9 @@ impl<P: Process> Engine<P> {
             let may = is_first && !flight.held && !self.must_wait(envelope.to, pending);
             may.then_some((pending, flight.ticket))
         });
-        let timers = self
-            .configuration
-            .process_ids()
-            .filter(|p| self.configuration.state_of(*p).status == ProcessStatus::Up);
-        messages.chain(timers.flat_map(|p| {
+        let is_up = |p: &ProcessId| self.configuration.state_of(*p).status == ProcessStatus::Up;
+        let running = self.configuration.process_ids().filter(is_up);
+        messages.chain(running.flat_map(|p| {
             let timers = &self.configuration.state_of(p).timers;
             timers.iter().map(move |t| (PendingEvent::Timer(p.0), t.ticket))
         }))

@@ -165,10 +165,8 @@ fn with_faulty_replicas(
 ) -> PropertyVerdict {
     let last = verdict.witness.last().copied().unwrap_or_default();
     let is_violated = verdict.status == VerdictStatus::Violated;
-    match describe_faulty_replicas(engine, last, language).filter(|_| is_violated) {
-        Some(cause) => verdict.with_cause(cause, language),
-        None => verdict,
-    }
+    let cause = describe_faulty_replicas(engine, last, language).filter(|_| is_violated);
+    verdict.with_cause(cause, language)
 }
 
 /// Digest of the part of a step that matters for replication, as in [`bivalent_engine::check::Monitor::input_digest`].

@@ -4,6 +4,7 @@ use super::{Scope, Sentence, Wording};
 use crate::actions::submitted_command;
 use crate::outcome::overwrite::logs;
 use crate::overlay::Lookup;
+use crate::run::Cursor;
 use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Answer, Decision, Protocol, ProtocolText, Purpose};
 use bivalent_engine::sim::ProcessSet;
@@ -101,9 +102,13 @@ impl Wording<'_> {
         }
 
         let Value(command) = self.followed_command()?;
-        let mut rows = logs(self.now, self.language)?.rows.into_iter();
-        let row = rows.rfind(|row| row.cells.iter().any(|entry| entry.mark == Some(command)))?;
-        Some(row.index)
+        self.index_of_command(self.now, command)
+    }
+
+    /// Returns the last index at which a replica has a command with this number at `now`.
+    pub(super) fn index_of_command(&self, now: &Cursor, command: u32) -> Option<u32> {
+        let mut rows = logs(now, self.language)?.rows.into_iter();
+        Some(rows.rfind(|row| row.cells.iter().any(|entry| entry.mark == Some(command)))?.index)
     }
 
     /// True for a replicated log in which no server knows of a committed entry.
@@ -202,7 +207,7 @@ impl Wording<'_> {
 
     fn state_of_log(&self) -> Option<Clause> {
         let (language, now) = (self.language, self.now);
-        let log = now.protocol().replicated_log(now.engine(), language)?;
+        let log = logs(now, language)?;
         let count = log.holders.iter().map(|replica| replica.commit_index).max()?;
 
         let entries = agreeing(count, "entry is", "entries are");
@@ -227,8 +232,7 @@ impl Wording<'_> {
     }
 
     fn completed_operations(&self) -> Option<Clause> {
-        let mut histories = self.now.state.monitors().iter().map(|monitor| monitor.history());
-        let history = histories.find(|history| !history.is_empty())?;
+        let history = self.now.state.operation_history();
         let count = history.iter().filter(|operation| operation.end.is_some()).count() as u32;
         let have = agreeing(count, "operation has", "operations have");
         (count > 0).then(|| {

@@ -83,7 +83,7 @@ impl Wording<'_> {
             "The first violation was in step {violated_at}.",
             "第一次违反发生在第 {violated_at} 步。"
         );
-        Some(self.join([Some(reception), Some(first)]))
+        Some(self.join(&[Some(reception), Some(first)]))
     }
 
     /// Returns the step in which a message is received, and a sentence about its timestamp.
@@ -106,7 +106,7 @@ impl Wording<'_> {
             return None;
         }
 
-        let text = self.join([self.effect_on_clocks(), self.readings()]);
+        let text = self.join(&[self.effect_on_clocks(), self.readings()]);
         (!text.is_empty()).then_some(text)
     }
 

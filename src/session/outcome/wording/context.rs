@@ -15,7 +15,7 @@ impl Wording<'_> {
     pub fn with_assumption(&self, Sentence { headline, reason }: Sentence) -> Sentence {
         let assumption = self.broken_assumption().map(|it| it.sentence(self.language));
         let assumption = assumption.or_else(|| self.newly_broken_assumption());
-        Sentence { headline, reason: self.join([assumption, Some(reason)]) }
+        self.explained(headline, &[assumption, Some(reason)])
     }
 
     /// True if the reason begins with an assumption, which leaves a phone no room for details.
@@ -149,10 +149,9 @@ impl Wording<'_> {
         let Sentence { headline, reason } = sentence;
 
         if self.analysis.kind == OutcomeKind::Survived && self.is_test() {
-            let reason = self.join([Some(headline.sentence(self.language)), Some(reason)]);
-            return Sentence { headline: fate, reason };
+            return self.explained(fate, &[Some(headline.sentence(self.language)), Some(reason)]);
         }
-        Sentence { headline, reason: self.join([Some(reason), Some(fate.sentence(self.language))]) }
+        self.explained(headline, &[Some(reason), Some(fate.sentence(self.language))])
     }
 
     /// Says that the action has crashed a process in the middle of a read, a write or a lookup.

@@ -86,7 +86,7 @@ impl Wording<'_> {
             return None;
         }
 
-        let totality = self.now.state.monitors().iter().find(|it| it.name() == TOTALITY)?;
+        let totality = self.now.state.monitor(TOTALITY)?;
         let verdict = totality.verdict(self.now.engine(), self.language);
         (verdict.status != VerdictStatus::Holds).then_some(verdict.why)
     }

@@ -6,7 +6,7 @@ use crate::outcome::analysis::Analysis;
 use crate::outcome::obstacle::Obstacle;
 use crate::run::Cursor;
 use bivalent_engine::run::Purpose;
-use bivalent_wire::words::{Clause, join_chinese};
+use bivalent_wire::words::Clause;
 use bivalent_wire::{OutcomeKind, RepairResult, say};
 
 impl Wording<'_> {
@@ -106,7 +106,7 @@ impl Wording<'_> {
         }
 
         sentences.extend([Some(reason), self.doubt()]);
-        (join_chinese(&headline.sentence(language)), join_chinese(&self.join(sentences)))
+        self.explained(headline, &sentences).texts(language)
     }
 
     /// Says what happens if the run goes on from `now`, and why.
@@ -131,8 +131,7 @@ impl Wording<'_> {
         let has_acted = self.analysis.start.step() <= now.step();
         match self.interrupted_request().filter(|_| has_acted) {
             Some(headline) => {
-                let reason = self.join([Some(forecast.sentence(language)), Some(reason)]);
-                Sentence { headline, reason }
+                self.explained(headline, &[Some(forecast.sentence(language)), Some(reason)])
             }
             None => Sentence { headline: forecast, reason },
         }

@@ -38,10 +38,7 @@ impl Wording<'_> {
                 "Every other node was tried as the contact.",
                 "其他节点都已试过，没有一个能引导加入。"
             );
-            return Sentence {
-                headline,
-                reason: self.join([Some(cause), self.unfinished_repair()]),
-            };
+            return self.explained(headline, &[Some(cause), self.unfinished_repair()]);
         }
 
         let (who, is) = (some_nodes(outsiders, language), agreeing(outsiders.len(), "is", "are"));
@@ -53,7 +50,7 @@ impl Wording<'_> {
             );
             Clause::new(text).sentence(language)
         });
-        Sentence { headline, reason: self.join([Some(reason), self.repeated_joins(), failure]) }
+        self.explained(headline, &[Some(reason), self.repeated_joins(), failure])
     }
 
     fn repeated_joins(&self) -> Option<String> {

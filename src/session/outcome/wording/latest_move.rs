@@ -4,7 +4,6 @@ use super::{Scope, Sentence, Wording};
 use crate::actions::submitted_command;
 use crate::outcome::overwrite::logs;
 use crate::outcome::request::affected;
-use crate::run::Cursor;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::Purpose;
 use bivalent_engine::sim::Action;
@@ -22,13 +21,9 @@ impl Wording<'_> {
         match self.analysis.kind {
             // The headline of a failure is the request's result too.
             OutcomeKind::Blocked | OutcomeKind::Stalled if !self.is_partly_served() => {
-                let reason = self.join([Some(fate.sentence(language)), Some(reason)]);
-                Sentence { headline, reason }
+                self.explained(headline, &[Some(fate.sentence(language)), Some(reason)])
             }
-            _ => {
-                let reason = self.join([Some(headline.sentence(language)), Some(reason)]);
-                Sentence { headline: fate, reason }
-            }
+            _ => self.explained(fate, &[Some(headline.sentence(language)), Some(reason)]),
         }
     }
 
@@ -45,11 +40,8 @@ impl Wording<'_> {
 
         // An older entry may have the same number, so the command is known by its index.
         let is_copy = |entry: &LogEntryView| entry.mark == Some(command);
-        let index = |now: &Cursor| {
-            let mut rows = logs(now, language)?.rows.into_iter();
-            Some(rows.rfind(|row| row.cells.iter().any(is_copy))?.index)
-        };
-        let (index, logs) = (index(&self.analysis.start)?, logs(self.now, language)?);
+        let index = self.index_of_command(&self.analysis.start, command)?;
+        let logs = logs(self.now, language)?;
         let row = logs.rows.iter().find(|row| row.index == index)?;
 
         let is_final = |entry: &LogEntryView| entry.stage as usize == logs.stages.len();

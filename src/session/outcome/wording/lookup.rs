@@ -229,7 +229,7 @@ impl Wording<'_> {
         let way = self.way(lookup).filter(|_| new_owner.is_none() && !self.states_assumption());
         let detours = self.unanswered_hops().filter(|_| !self.states_assumption_at_length());
 
-        let text = self.join([way, detours, new_owner]);
+        let text = self.join(&[way, detours, new_owner]);
         (!text.is_empty()).then_some(text)
     }
 
@@ -283,7 +283,7 @@ impl Wording<'_> {
                     "超时之后，{from} 再联系 {to}。"
                 )
             });
-        Some(self.join([(!silent.is_empty()).then_some(silence), retry]))
+        Some(self.join(&[(!silent.is_empty()).then_some(silence), retry]))
     }
 
     /// Describes a lookup that has found the right node.

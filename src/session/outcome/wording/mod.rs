@@ -47,6 +47,19 @@ pub(crate) struct Sentence {
     pub reason: String,
 }
 
+impl Sentence {
+    /// Returns the headline and the reason as they are shown, but without names.
+    pub fn texts(&self, language: Language) -> (String, String) {
+        (join_chinese(&self.headline.sentence(language)), join_chinese(&self.reason))
+    }
+
+    /// Returns an outcome that has this sentence, and offers nothing.
+    pub fn outcome(&self, kind: OutcomeKind, step: u32, language: Language) -> Outcome {
+        let (headline, reason) = self.texts(language);
+        Outcome { kind, headline, reason, step, ..Outcome::default() }
+    }
+}
+
 /// What a sentence is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Scope {
@@ -122,8 +135,7 @@ impl<'a> Wording<'a> {
     pub fn outcome(&self) -> Outcome {
         let Analysis { kind, assumed, .. } = self.analysis;
         let sentence = self.with_interrupted_request(self.with_assumption(self.sentence()));
-        let Sentence { headline, reason } = sentence;
-        let mut headline = headline.sentence(self.language);
+        let mut headline = sentence.headline.sentence(self.language);
         // With reduced motion, the result is the first thing that is said about a new run.
         if self.new_run.is_some() {
             let label = run_label(self.run.run_number(), self.language);
@@ -132,7 +144,7 @@ impl<'a> Wording<'a> {
 
         let reason = [
             self.earlier_misdelivery(),
-            Some(reason),
+            Some(sentence.reason),
             self.other_failures(),
             self.added_request(),
             self.doubt(),
@@ -143,7 +155,7 @@ impl<'a> Wording<'a> {
         Outcome {
             kind: *kind,
             headline: join_chinese(&headline),
-            reason: join_chinese(&self.join(reason)),
+            reason: join_chinese(&self.join(&reason)),
             step: self.analysis.step(),
             remedy: self.remedy(),
             earlier: self.earlier(),
@@ -191,18 +203,12 @@ impl<'a> Wording<'a> {
         let Analysis { start, obstacle, kind, .. } = self.analysis;
         let is_stuck =
             obstacle.is_some() && (self.now.step() == start.step() || self.is_obstructed(start));
-        let (kind, Sentence { headline, reason }) = match is_stuck {
+        let (kind, sentence) = match is_stuck {
             true => (*kind, self.with_assumption(self.sentence())),
             false => self.at(start).achieved_so_far()?,
         };
-        Some(Outcome {
-            kind,
-            headline: join_chinese(&headline.sentence(self.language)),
-            reason: join_chinese(&reason),
-            step: start.step(),
-            is_unproved: self.run.is_unproved() || self.is_value_lost(),
-            ..Outcome::default()
-        })
+        let is_unproved = self.run.is_unproved() || self.is_value_lost();
+        Some(Outcome { is_unproved, ..sentence.outcome(kind, start.step(), self.language) })
     }
 
     pub fn sentence(&self) -> Sentence {
@@ -249,9 +255,14 @@ impl<'a> Wording<'a> {
         self.overwrite.get_or_init(find).as_ref()
     }
 
-    fn join(&self, sentences: impl IntoIterator<Item = Option<String>>) -> String {
-        let present = sentences.into_iter().flatten().filter(|text| !text.is_empty());
+    fn join(&self, sentences: &[Option<String>]) -> String {
+        let present = sentences.iter().flatten().map(String::as_str).filter(|it| !it.is_empty());
         present.collect::<Vec<_>>().join(self.language.gap())
+    }
+
+    /// Returns a headline with those of the `reasons` that apply.
+    fn explained(&self, headline: Clause, reasons: &[Option<String>]) -> Sentence {
+        Sentence { headline, reason: self.join(reasons) }
     }
 
     fn names(&self, group: ProcessSet) -> String {

@@ -14,10 +14,7 @@ impl Wording<'_> {
     /// Adds the result of maintenance to the sentence about a lookup.
     pub(super) fn with_repair(&self, Sentence { headline, reason }: Sentence) -> Sentence {
         let Some((repair, upkeep)) = self.analysis.repair.as_ref().zip(self.now.goal.upkeep) else {
-            return Sentence {
-                headline,
-                reason: self.join([Some(reason), self.dropped_contact()]),
-            };
+            return self.explained(headline, &[Some(reason), self.dropped_contact()]);
         };
 
         if let Some(headline) = self.failed_healing() {
@@ -41,9 +38,9 @@ impl Wording<'_> {
                 let key = (self.join_of_newcomer())
                     .or_else(|| self.change_of_owner())
                     .or_else(|| self.detour());
-                Sentence { headline, reason: self.join([key, Some(news)]) }
+                self.explained(headline, &[key, Some(news)])
             }
-            _ => Sentence { headline, reason: self.join([Some(reason), Some(news)]) },
+            _ => self.explained(headline, &[Some(reason), Some(news)]),
         }
     }
 
@@ -125,7 +122,7 @@ impl Wording<'_> {
                 "如果分区期间照常维护，就可能{risk}。"
             )
         });
-        self.join([Some(sentence), caveat])
+        self.join(&[Some(sentence), caveat])
     }
 
     fn cause_of_repair(&self, repair: &Repair, upkeep: Upkeep) -> Option<String> {
@@ -184,7 +181,7 @@ impl Wording<'_> {
         let language = self.language;
         let failure =
             say!(language, "Maintenance has not repaired the tables.", "维护没能修复这些表。");
-        self.join([Some(failure), self.wrong_table()])
+        self.join(&[Some(failure), self.wrong_table()])
     }
 
     fn wrong_table(&self) -> Option<String> {

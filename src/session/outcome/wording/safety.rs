@@ -36,7 +36,7 @@ impl Wording<'_> {
         let earlier = is_old.then(|| {
             say!(language, "That happened before step {step}.", "这发生在第 {step} 步之前。")
         });
-        Sentence { headline, reason: self.join([Some(reason), earlier]) }
+        self.explained(headline, &[Some(reason), earlier])
     }
 
     /// Words the violation of the property with this index. `explained` may have its cause.
@@ -49,9 +49,8 @@ impl Wording<'_> {
             monitor.name() == AGREEMENT && self.purpose.decides_once() && self.deciders().len() > 1;
         let decisions = is_disagreement.then(|| {
             let explained = now.protocol().explain_decision(now.engine(), language);
-            explained
-                .map(|(_, reason)| reason)
-                .or_else(|| Some(self.decisions()?.sentence(language)))
+            let reason = explained.map(|(_, reason)| reason);
+            reason.or_else(|| Some(self.decisions()?.sentence(language)))
         });
 
         // A program's cause has the same values as its verdict. That of an overlay is the broken
@@ -63,22 +62,20 @@ impl Wording<'_> {
 
         let reason = match (decisions.flatten(), cause) {
             (None, None) => monitor.verdict(now.engine(), language).why,
-            (decisions, cause) => self.join([decisions, cause]),
+            (decisions, cause) => self.join(&[decisions, cause]),
         };
         let agreement = self.lasting_agreement().filter(|_| monitor.name() == ONE_CHOSEN);
-        let reason = self.join([Some(reason), agreement]);
-        Sentence { headline: Clause::new(verbatim(headline)), reason }
+        self.explained(Clause::new(verbatim(headline)), &[Some(reason), agreement])
     }
 
     /// Says why agreement holds, if processes have decided and it does. Beside two chosen values,
     /// its tick would look like a mistake.
     fn lasting_agreement(&self) -> Option<String> {
-        let monitors = self.now.state.monitors();
-        let agreement = monitors.iter().find(|monitor| monitor.name() == AGREEMENT)?;
+        let agreement = self.now.state.monitor(AGREEMENT)?;
         let holds = agreement.status(self.now.engine()) == VerdictStatus::Holds;
         let [(value, _)] = self.deciders()[..] else { return None };
 
-        let property = capitalize(&self.noun(agreement.as_ref()));
+        let property = capitalize(&self.noun(agreement));
         (holds && self.purpose.decides_once()).then(|| {
             say!(
                 self.language,

@@ -34,19 +34,18 @@ impl Wording<'_> {
 
         if let Some(lie) = self.equivocation().filter(|_| is_safe) {
             if let Some(alone) = self.lone_correct_replica() {
-                let reason = self.join([Some(lie), Some(alone), self.served_later()]);
+                let reason = self.join(&[Some(lie), Some(alone), self.served_later()]);
                 return Sentence { headline: self.achievement(false), reason };
             }
 
             let result = self.takeover().map(|it| it.sentence(language)).or(achieved);
-            return Sentence {
-                headline: Clause::new(say!(language, "the lie fails", "欺骗没有得逞")),
-                reason: self.join([Some(lie), result, self.served_later(), self.left_behind()]),
-            };
+            let headline = Clause::new(say!(language, "the lie fails", "欺骗没有得逞"));
+            let reasons = [Some(lie), result, self.served_later(), self.left_behind()];
+            return self.explained(headline, &reasons);
         }
         if let Some(headline) = self.disrupted() {
             let reason = [self.disruption(), self.overwriting(), self.commit_despite_disruption()];
-            return Sentence { headline, reason: self.join(reason) };
+            return self.explained(headline, &reason);
         }
         if let Some(headline) = self.takeover() {
             let reason = (self.mistaken_for_crashed())
@@ -66,15 +65,14 @@ impl Wording<'_> {
                 self.grown_timeouts(),
                 self.overwriting(),
             ];
-            return Sentence { headline, reason: self.join(reason) };
+            return self.explained(headline, &reason);
         }
         if let Some(overwrite) = self.overwrite() {
             let fate = if is_forecast { self.overwriting() } else { overwrite.excuse(language) };
-            let reason = self.join([fate, achieved]);
-            return Sentence { headline: overwrite.clause(language), reason };
+            return self.explained(overwrite.clause(language), &[fate, achieved]);
         }
         if let Some(headline) = self.achievement_with_suspicion() {
-            let reason = self.join([self.cause_of_suspicion(), Some(self.side_effects())]);
+            let reason = self.join(&[self.cause_of_suspicion(), Some(self.side_effects())]);
             return Sentence { headline, reason };
         }
 
@@ -100,7 +98,7 @@ impl Wording<'_> {
             .or_else(|| self.route())
             .or_else(|| self.grown_timeouts())
             .or_else(|| self.rival_proposal())
-            .or_else(|| Some(self.join([self.other_round(), Some(self.own_value()?)])))
+            .or_else(|| Some(self.join(&[self.other_round(), Some(self.own_value()?)])))
             .or_else(|| self.explained_decision())
             .or_else(|| self.later_term())
             .or_else(|| self.repaired())
@@ -111,7 +109,7 @@ impl Wording<'_> {
             .or_else(|| self.running_quorum())
             .or_else(|| has_usual_reason.then(|| self.usual_reason()));
         let reason = [cause, Some(self.side_effects()), self.overwriting(), self.served_later()];
-        Sentence { headline, reason: self.join(reason) }
+        self.explained(headline, &reason)
     }
 
     /// Returns the protocol's reason for its decision, and mentions a repair that it leaves out.
@@ -122,7 +120,7 @@ impl Wording<'_> {
         // The reason covers the decider's own restart.
         let is_covered =
             matches!(self.analysis.action(), Some(Action::Recover(p, _)) if *p == decider);
-        Some(self.join([Some(reason), self.repaired().filter(|_| !is_covered)]))
+        Some(self.join(&[Some(reason), self.repaired().filter(|_| !is_covered)]))
     }
 
     /// True unless a bug or a setting switches a clause off, which may void any guarantee.
@@ -167,8 +165,7 @@ impl Wording<'_> {
     fn kept_entries(&self) -> Option<String> {
         // The headline of a forecast ends with a command, which "it" would seem to mean.
         let leader = if self.scope == Scope::Forecast { "The new leader" } else { "It" };
-        let mut monitors = self.now.state.monitors().iter();
-        let completeness = monitors.find(|monitor| monitor.name() == LEADER_COMPLETENESS)?;
+        let completeness = self.now.state.monitor(LEADER_COMPLETENESS)?;
         (completeness.status(self.now.engine()) == VerdictStatus::Holds).then(|| {
             say!(self.language, "{leader} has every committed entry.", "已提交的条目都没有丢失。")
         })
@@ -177,10 +174,8 @@ impl Wording<'_> {
     /// Mentions an overwritten command beside another headline.
     pub(super) fn overwriting(&self) -> Option<String> {
         let (language, overwrite) = (self.language, self.overwrite()?);
-        Some(self.join([
-            Some(overwrite.clause(language).sentence(language)),
-            overwrite.excuse(language),
-        ]))
+        let fate = overwrite.clause(language).sentence(language);
+        Some(self.join(&[Some(fate), overwrite.excuse(language)]))
     }
 
     /// Names the slow processes that have not decided by the step of the outcome.
@@ -198,10 +193,8 @@ impl Wording<'_> {
             return self.slow_learners();
         }
 
-        if self.analysis.is_sequel()
-            && self.scope != Scope::Forecast
-            && self.now.waiting().is_empty()
-        {
+        let tells_sequel = self.analysis.is_sequel() && self.scope != Scope::Forecast;
+        if tells_sequel && self.now.waiting().is_empty() {
             return Some(say!(
                 self.language,
                 "Every client has its answer.",
@@ -250,7 +243,7 @@ impl Wording<'_> {
         } else {
             None
         };
-        Some(self.join([Some(mistake), sequel]))
+        Some(self.join(&[Some(mistake), sequel]))
     }
 
     /// Returns the headline for a decision that differs from the one without the action.
@@ -406,13 +399,8 @@ impl Wording<'_> {
                 "{p} 想提议 {theirs}，但这次运行中胜出的是 {winner}。"
             ));
         }
-        self.text.rival(
-            *p,
-            &self.decision(wanted),
-            &self.decision(decided),
-            was_final,
-            self.language,
-        )
+        let (wanted, decided) = (self.decision(wanted), self.decision(decided));
+        self.text.rival(*p, &wanted, &decided, was_final, self.language)
     }
 
     pub(super) fn repaired(&self) -> Option<String> {

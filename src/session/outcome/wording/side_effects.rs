@@ -14,17 +14,14 @@ impl Wording<'_> {
     pub(super) fn unchanged(&self) -> Sentence {
         let (language, achievement) = (self.language, self.achievement(false));
         if !self.makes_no_difference() {
-            let reason = self.join([self.not_awaited(), self.delay()]);
-            return Sentence { headline: achievement, reason };
+            return self.explained(achievement, &[self.not_awaited(), self.delay()]);
         }
 
         let action = self.action_noun();
         let headline = say!(language, "the {action} made no difference", "这次{action}没有影响");
         let on_time = say!(language, " with no extra delay", "，时间也和原来一样");
-        Sentence {
-            headline: Clause::new(headline),
-            reason: achievement.followed_by(&on_time).sentence(language),
-        }
+        let reason = achievement.followed_by(&on_time).sentence(language);
+        Sentence { headline: Clause::new(headline), reason }
     }
 
     /// True if the run is unchanged, and not even a process that has moved is served later.
@@ -72,7 +69,7 @@ impl Wording<'_> {
         let is_clear = self.scope != Scope::WholeRun;
         // The times of two different decisions are not comparable.
         let delay = self.delay().filter(|_| is_clear && self.other_value().is_none());
-        self.join([
+        self.join(&[
             delay,
             self.missed_execution(),
             self.changed_copies(),

@@ -108,7 +108,7 @@ impl Wording<'_> {
                 "如果继续运行，它会在 {horizon}内 {count} 次迫使领导者退位。"
             )
         });
-        Some(self.join([Some(cause), forecast]))
+        Some(self.join(&[Some(cause), forecast]))
     }
 
     /// Says that a request is committed, without naming a leader that may since have been deposed.

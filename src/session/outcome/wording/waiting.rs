@@ -30,7 +30,7 @@ impl Wording<'_> {
             _ => say!(language, "blocked", "陷入阻塞"),
         };
         let knowledge = self.settled_value().or_else(|| self.uncertainty());
-        let reason = self.join([self.obstacle(), knowledge, self.earlier_wait()]);
+        let reason = self.join(&[self.obstacle(), knowledge, self.earlier_wait()]);
         Sentence { headline: Clause::new(headline), reason }
     }
 
@@ -118,14 +118,12 @@ impl Wording<'_> {
         let belief = self.mistaken_leader().filter(|_| latest.is_none());
 
         let cause = latest.or_else(|| self.own_value());
-        let reason = self.join([cause, self.disruption(), obstacle, belief, self.overwriting()]);
+        let reason = self.join(&[cause, self.disruption(), obstacle, belief, self.overwriting()]);
         if let Some(headline) = self.disrupted() {
-            let reason = self.join([Some(reason), self.commit_despite_disruption()]);
-            return Sentence { headline, reason };
+            return self.explained(headline, &[Some(reason), self.commit_despite_disruption()]);
         }
         if let Some(headline) = self.takeover() {
-            let reason = self.join([Some(achievement.sentence(language)), Some(reason)]);
-            return Sentence { headline, reason };
+            return self.explained(headline, &[Some(achievement.sentence(language)), Some(reason)]);
         }
 
         Sentence { headline: self.partial_achievement(), reason }
@@ -243,7 +241,7 @@ impl Wording<'_> {
             false => self.slowness(),
         };
         let cuts = self.cut_off_among_waiting().or_else(|| self.cut_links());
-        let cut_off = self.join([cuts, self.needed_byzantine()]);
+        let cut_off = self.join(&[cuts, self.needed_byzantine()]);
         let proof = self.impossibility().or_else(|| self.split_votes());
         let has_hint = slowness.is_some() || !cut_off.is_empty() || proof.is_some();
         let lacks_reason = !has_hint && self.broken_assumption().is_none();
@@ -268,7 +266,7 @@ impl Wording<'_> {
             proof,
             self.overwriting(),
         ];
-        Sentence { headline, reason: self.join(reason) }
+        self.explained(headline, &reason)
     }
 
     /// Returns the protocol's known flaw, if the run has the faulty server that it needs.
@@ -454,7 +452,7 @@ impl Wording<'_> {
         };
         let doubt =
             is_open.then(|| say!(language, "The run may only be slow.", "也可能只是运行得慢。"));
-        self.join([Some(self.foreseen(wait)), doubt])
+        self.join(&[Some(self.foreseen(wait)), doubt])
     }
 
     /// Says why the waiting processes cannot be served, if there is a reason.
