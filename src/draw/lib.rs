@@ -34,7 +34,7 @@ pub use scene::element::{
     value_class,
 };
 pub use scene::geometry::{Point, Rect, Size, extend_line, side_of_line};
-pub use scene::id_spaces::id_space_of;
+pub use scene::id_spaces::{id_space_of, slice_and_unit};
 pub use scene::key::{KeyEntry, draw_key};
 pub use scene::labels;
 pub use scene::look::{Look, Surface};

@@ -272,7 +272,7 @@ fn arrow_drag_preview_matches_the_engine() {
     let delivery = MovableDelivery::from_message_id(fixture.run(), &second.id).expect("it arrives");
     assert_matches!(
         delivery.find_obstacle(fixture.run(), second.sent_step + 1),
-        Some(DeliveryObstacle::Overtakes(_)) | None
+        Some(DeliveryObstacle::Overtakes) | None
     );
 }
 

@@ -3,7 +3,7 @@
 use bivalent::draw::{
     Camera, CausalCone, CausalRelation, DiagramHighlights, DiagramInput, EventCache, LayoutCache,
     PlanOptions, Point, Primitive, Rect, RunExtent, ShapeRole, ShapeTone, Size, Timestamps,
-    draw_diagram, word_areas,
+    draw_diagram, paint,
 };
 use bivalent::session::open;
 use bivalent::wire::link::figure::TimeDirection;
@@ -89,7 +89,7 @@ fn every_label_is_whole_and_none_overlaps_another() {
             let diagram = Diagram::new(link, DiagramAxis::Causal, width, language);
             let Camera { size, margins, .. } = diagram.camera;
             let plot = Rect { min: Point::new(margins.names, 0.0), ..Rect::from_size(size) };
-            let areas = word_areas(diagram.input(), &diagram.camera, &diagram.highlights());
+            let areas = paint(diagram.input(), &diagram.camera, &diagram.highlights()).word_areas;
             for (nth, area) in areas.iter().enumerate() {
                 assert!(plot.contains(area), "{link}: {area:?} is cut");
                 assert!(!areas[..nth].iter().any(|it| it.intersects(area)), "{link}: {area:?}");

@@ -45,7 +45,8 @@ fn assert_clickable(picture: &StageLayout, playhead: Playhead, context: &str) {
         if picture.is_crowded() {
             continue;
         }
-        assert_eq!(picture.message_at(&positions, at), Some(index), "{context}: {id}");
+        let hit = picture.message_within(HIT_RADIUS, &positions, at);
+        assert_eq!(hit, Some(index), "{context}: {id}");
         for &other in drawn.iter().filter(|other| **other != index) {
             let distance = (at.x - positions[other].x).hypot(at.y - positions[other].y);
             assert!(distance > HIT_RADIUS, "{context}: {id} is {distance} from another message");

@@ -155,16 +155,14 @@ impl<'a> Annotations<'a> {
     ) {
         let mut areas = centres.into_iter().map(|centre| words.area(centre));
         if let Some(area) = areas.find_map(|area| self.reserve(&mut std::iter::once(area))) {
-            self.clear(area, tone);
-            self.write(words, area.centre(), role, tone);
+            self.write_on_background(words, area, role, tone);
         }
     }
 
     /// Writes the name of a mark around the clearest of `centres`, if any has room.
     pub fn beside(&mut self, words: &Words, centres: [Point; 6], tone: ShapeTone) {
         if let Some(area) = self.reserve(&mut centres.into_iter().map(|it| words.area(it))) {
-            self.clear(area, tone);
-            self.write(words, area.centre(), ShapeRole::Note, tone);
+            self.write_on_background(words, area, ShapeRole::Note, tone);
         }
     }
 
@@ -185,10 +183,11 @@ impl<'a> Annotations<'a> {
         words.centred(at).for_each(|line| self.add(2, role, tone, line));
     }
 
-    /// Adds a background, which keeps lines from striking words through.
-    fn clear(&mut self, area: Rect, tone: ShapeTone) {
+    /// Writes words on a background, which keeps lines from striking them through.
+    fn write_on_background(&mut self, words: &Words, area: Rect, role: ShapeRole, tone: ShapeTone) {
         let opaque = if matches!(tone, ShapeTone::OfStep(_)) { tone } else { ShapeTone::Plain };
         self.add(0, ShapeRole::Margin, opaque, rounded_box(area.grown_by(-1.0), 3.0));
+        self.write(words, area.centre(), role, tone);
     }
 
     /// Adds a box with a text. The background keeps lines from showing through a dimmed box.
@@ -257,16 +256,12 @@ impl<'a> Annotations<'a> {
         let is_cut =
             (self.layout.plan().is_none() || camera.scale < 1.0) && !self.plot().contains(&area);
         let is_compressed = self.layout.plan().is_some() && camera.scale < 1.0;
-        if text.is_empty()
-            || is_cut
-            || is_compressed && self.covers_cross(&area)
-            || !self.is_free(&area)
-        {
+        let is_blocked = is_compressed && self.covers_cross(&area) || !self.is_free(&area);
+        if text.is_empty() || is_cut || is_blocked {
             self.dropped.extend((!text.is_empty()).then(|| text.to_owned()));
             let value = look?;
-            let radius = (self.layout.detail.spacing * 0.45)
-                .min(self.layout.camera.row_height * 0.26)
-                .clamp(3.2, 7.0);
+            let room = (self.layout.detail.spacing * 0.45).min(camera.row_height * 0.26);
+            let radius = room.clamp(3.2, 7.0);
             if label.tone == LabelTone::Final {
                 self.add(1, ShapeRole::Ring, tone, value_shape(value, at, radius * 1.45));
             }
@@ -275,18 +270,15 @@ impl<'a> Annotations<'a> {
         }
         self.taken.push(area.grown_by(1.0));
         let size = words.size;
-        let (form, centre) =
-            match look.filter(|_| text.chars().count() == 1 && half.width <= half.height) {
-                Some(value) => {
-                    let down = baseline_offset(value, 10.0) - size * 0.35;
-                    (value_shape(value, at, 9.5), Point::new(at.x, at.y + down))
-                }
-                None => {
-                    let corner =
-                        if label.tone == LabelTone::Plain { 5.0 } else { half.height.min(16.0) };
-                    (rounded_box(area, corner), at)
-                }
-            };
+        let is_letter = text.chars().count() == 1 && half.width <= half.height;
+        let (form, centre) = match look.filter(|_| is_letter) {
+            Some(value) => {
+                let down = baseline_offset(value, 10.0) - size * 0.35;
+                (value_shape(value, at, 9.5), Point::new(at.x, at.y + down))
+            }
+            None if label.tone == LabelTone::Plain => (rounded_box(area, 5.0), at),
+            None => (rounded_box(area, half.height.min(16.0)), at),
+        };
         if label.tone == LabelTone::Final && label.mark.is_some() {
             let ring = rounded_box(area.grown_by(0.8), half.height.min(16.0) + 0.8);
             self.add(1, ShapeRole::Ring, tone, ring);
@@ -297,7 +289,7 @@ impl<'a> Annotations<'a> {
 
     /// Keeps words off an event that has no words of its own.
     pub fn keep_clear(&mut self, at: Point, radius: f64) {
-        self.taken.push(Rect::from_centre(at, radius, radius));
+        self.taken.push(Rect::square(at, radius));
     }
 
     /// Draws a remark above, below or beside an event, `clearance` away from its centre.
@@ -340,12 +332,10 @@ impl<'a> Annotations<'a> {
         for further in REMARK_DETOURS {
             let straight = around(&line, further);
             let others = around(&wrapped, further).into_iter().filter(|_| may_wrap);
-            if let Some(area) =
-                self.reserve_aside(text, &mut straight.iter().copied().chain(others))
-            {
-                self.clear(area, tone);
+            let mut areas = straight.iter().copied().chain(others);
+            if let Some(area) = self.reserve_aside(text, &mut areas) {
                 let words = if straight.contains(&area) { &line } else { &wrapped };
-                return self.write(words, area.centre(), role, tone);
+                return self.write_on_background(words, area, role, tone);
             }
         }
     }
@@ -374,23 +364,18 @@ impl<'a> Annotations<'a> {
         let mut areas = spots.into_iter().map(|centre| words.area(centre));
         let Some(area) = self.reserve_aside(text, &mut areas) else { return };
 
-        let (tip, Point { x: dx, y: dy }) = match area.centre() {
-            centre if centre.y > event.max.y => {
-                (Point::new(at.x, event.max.y), Point::new(0.0, 1.0))
-            }
-            centre if centre.y < event.min.y => {
-                (Point::new(at.x, event.min.y), Point::new(0.0, -1.0))
-            }
-            centre if centre.x > at.x => (Point::new(event.max.x, at.y), Point::new(1.0, 0.0)),
-            _ => (Point::new(event.min.x, at.y), Point::new(-1.0, 0.0)),
+        let (tip, (dx, dy)) = match area.centre() {
+            centre if centre.y > event.max.y => (Point::new(at.x, event.max.y), (0.0, 1.0)),
+            centre if centre.y < event.min.y => (Point::new(at.x, event.min.y), (0.0, -1.0)),
+            centre if centre.x > at.x => (Point::new(event.max.x, at.y), (1.0, 0.0)),
+            _ => (Point::new(event.min.x, at.y), (-1.0, 0.0)),
         };
         let corner = |away: f64, aside: f64| {
             Point::new(tip.x + away * dx + aside * dy, tip.y + away * dy + aside * dx)
         };
         let corners = vec![corner(1.5, 0.0), corner(NOTE_GAP, 4.5), corner(NOTE_GAP, -4.5)];
-        self.clear(area, tone);
         self.add(2, role, tone, Primitive::Polygon(corners));
-        self.write(&words, area.centre(), role, tone);
+        self.write_on_background(&words, area, role, tone);
     }
 
     /// Draws the letter of a stop beside its event. Returns its position.
@@ -398,14 +383,12 @@ impl<'a> Annotations<'a> {
         &mut self,
         letter: char,
         stop: &Stop,
-        Point { x, y }: Point,
+        event: Point,
         tone: ShapeTone,
     ) -> Option<Point> {
         let time = self.layout.camera.time;
-        let around = |by: f64| {
-            Rect::from_centre(Point::new(x, y), STOP_RADIUS, STOP_RADIUS)
-                .translated_by(Point::new(0.0, by).turned(time))
-        };
+        let disc = Rect::square(event, STOP_RADIUS);
+        let around = |by: f64| disc.translated_by(Point::new(0.0, by).turned(time));
         let mut distances =
             [22.0, 29.0, 38.0, 50.0].into_iter().take(if time.is_down() { 4 } else { 2 });
         let at =
@@ -460,9 +443,8 @@ impl<'a> Annotations<'a> {
     /// Labels one arrow of each broadcast.
     pub fn arrow_labels(&mut self, arrows: &[(MessageArrow<'a>, ShapeTone)], is_hidden: bool) {
         let labelled = arrows.iter().filter(|(arrow, tone)| {
-            arrow.text.is_some_and(|text| {
-                *tone != ShapeTone::Dimmed || arrow.is_timestamp || is_token(text)
-            })
+            let is_data = arrow.is_timestamp || arrow.text.is_some_and(is_token);
+            arrow.text.is_some() && (*tone != ShapeTone::Dimmed || is_data)
         });
         let mut broadcasts: Vec<Vec<&(MessageArrow<'a>, ShapeTone)>> = Vec::new();
         for one in labelled {
@@ -497,8 +479,7 @@ impl<'a> Annotations<'a> {
             });
             let Some((area, tone)) = found else { continue };
             if is_long {
-                self.clear(area, tone);
-                self.write(&words, area.centre(), ShapeRole::Label, tone);
+                self.write_on_background(&words, area, ShapeRole::Label, tone);
                 continue;
             }
             let roles = match self.layout.look(broadcast[0].0.mark) {

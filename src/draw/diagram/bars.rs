@@ -3,7 +3,7 @@
 use super::camera::Camera;
 use super::layout::DiagramLayout;
 use super::words::Words;
-use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::geometry::{Rect, Size};
 use crate::scene::shape::{Primitive, rounded_box};
 use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
 use bivalent_wire::link::figure::TimeDirection;
@@ -76,10 +76,8 @@ impl Bar {
         // An operation that takes no time is still visible.
         let more =
             if self.tone == BarTone::Operation { (3.0 - (to - from) / 2.0).max(0.0) } else { 0.0 };
-        Rect {
-            min: Point::new((from - more).max(camera.margins.names - 8.0), y - half),
-            max: Point::new((to + more).min(camera.size.width + 8.0), y + half),
-        }
+        let left = (from - more).max(camera.margins.names - 8.0);
+        Rect::from_edges(left, y - half, (to + more).min(camera.size.width + 8.0), y + half)
     }
 
     /// Returns the roles in which the bar is painted, before or after its operation has returned.
@@ -125,14 +123,9 @@ pub fn visible_bars(layout: DiagramLayout<'_>, end: f64) -> Vec<(Bar, Rect)> {
 fn bars_of_events(layout: DiagramLayout<'_>, end: f64) -> Vec<Bar> {
     let camera = layout.camera;
     let steps = || layout.visible_events().map(|event| event.step);
-    let Some(first) = steps().min() else {
-        return Vec::new();
-    };
-    let last = if layout.plan().is_some() {
-        layout.run.view.steps
-    } else {
-        steps().max().unwrap_or(first)
-    };
+    let Some(first) = steps().min() else { return Vec::new() };
+    let last_visible = || steps().max().unwrap_or(first);
+    let last = if layout.plan().is_some() { layout.run.view.steps } else { last_visible() };
     let (mut bars, mut open) = (Vec::<Bar>::new(), BTreeMap::<_, usize>::new());
     // For each crashed process, the index of the bar of its value.
     let mut interrupted: BTreeMap<u32, usize> = BTreeMap::new();
@@ -177,9 +170,8 @@ fn bars_of_events(layout: DiagramLayout<'_>, end: f64) -> Vec<Bar> {
         }
     }
     if layout.plan().is_some() {
-        bars.retain(|bar| {
-            bar.result.as_ref().is_none_or(|it| it.step >= layout.run.cache.plan.first)
-        });
+        let planned_from = layout.run.cache.plan.first;
+        bars.retain(|bar| bar.result.as_ref().is_none_or(|it| it.step >= planned_from));
         for bar in bars.iter_mut().filter(|bar| bar.tone == BarTone::Operation) {
             bar.span = (bar.span.0 - OVERHANG, (bar.span.1 + OVERHANG).min(end));
         }

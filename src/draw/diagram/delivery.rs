@@ -4,7 +4,7 @@
 
 use super::event_cache::EventCache;
 use super::layout::DiagramInput;
-use bivalent_wire::{DiagramAxis, RunView, StatusChange};
+use bivalent_wire::{DiagramAxis, EventView, RunView, StatusChange};
 
 /// A message whose arrival the user is moving.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,9 +27,8 @@ pub enum DeliveryObstacle {
     BeforeSent(u32),
     /// The receiver is paused at the requested arrival step.
     Paused,
-    /// Network links are FIFO, and the move would reorder the message with another one. Holds the
-    /// other message's ID.
-    Overtakes(String),
+    /// Network links are FIFO, and the move would reorder the message with another one.
+    Overtakes,
 }
 
 impl MovableDelivery {
@@ -40,28 +39,17 @@ impl MovableDelivery {
 
     /// Does the same for a picture other than the diagram.
     pub fn find(view: &RunView, events: &EventCache, message: &str) -> Option<Self> {
-        let arrived = events.values().rev().find_map(|event| {
-            let received = event.received.as_ref().filter(|received| received.id == message)?;
-            Some(Self {
-                message: message.to_owned(),
-                sent: received.sent_step,
-                from: received.from,
-                to: received.to,
-                text: received.text.clone(),
-                arrival: Some(event.step),
-            })
-        });
-        arrived.or_else(|| {
-            let open = view.messages.iter().find(|open| open.id == message)?;
-            Some(Self {
-                message: message.to_owned(),
-                sent: open.sent_step,
-                from: open.from,
-                to: open.to,
-                text: open.text.clone(),
-                arrival: None,
-            })
-        })
+        let receives =
+            |event: &EventView| event.received.as_ref().is_some_and(|it| it.id == message);
+        let arrival = events.values().rfind(|event| receives(event));
+        let (sent, from, to, text) = match arrival.and_then(|event| event.received.as_ref()) {
+            Some(it) => (it.sent_step, it.from, it.to, it.text.clone()),
+            None => {
+                view.message(message).map(|it| (it.sent_step, it.from, it.to, it.text.clone()))?
+            }
+        };
+        let arrival = arrival.map(|event| event.step);
+        Some(Self { message: message.to_owned(), sent, from, to, text, arrival })
     }
 
     /// Returns the step at which the message would arrive if its arrow were dropped at `position`
@@ -91,8 +79,7 @@ impl MovableDelivery {
         if self.receiver_is_paused(run, step) {
             return Some(DeliveryObstacle::Paused);
         }
-        let overtaken = run.view.fifo.then(|| self.overtakes(run, step)).flatten();
-        overtaken.map(DeliveryObstacle::Overtakes)
+        (run.view.fifo && self.overtakes(run, step)).then_some(DeliveryObstacle::Overtakes)
     }
 
     /// True if the receiver is paused at `step`. Only steps before both the old and the new arrival
@@ -104,16 +91,13 @@ impl MovableDelivery {
         own.last().is_some_and(|event| event.turn == Some(StatusChange::Pause))
     }
 
-    fn overtakes(&self, run: DiagramInput<'_>, step: u32) -> Option<String> {
-        let own = send_number(&self.message)?;
-        let arrivals =
-            run.events.values().filter_map(|event| Some((event.step, event.received.as_ref()?)));
-        let same_link =
-            arrivals.filter(|(_, other)| (other.from, other.to) == (self.from, self.to));
-        let mut crossed = same_link.filter(|(arrival, other)| {
-            send_number(&other.id).is_some_and(|nth| nth != own && (*arrival < step) != (nth < own))
-        });
-        crossed.next().map(|(_, other)| other.id.clone())
+    fn overtakes(&self, run: DiagramInput<'_>, step: u32) -> bool {
+        let Some(own) = send_number(&self.message) else { return false };
+        let arrivals = run.events.values().filter_map(|it| Some((it.step, it.received.as_ref()?)));
+        let mut same_link = arrivals.filter(|(_, it)| (it.from, it.to) == (self.from, self.to));
+        same_link.any(|(arrival, other)| {
+            send_number(&other.id).is_some_and(|nth| nth != own && (arrival < step) != (nth < own))
+        })
     }
 }
 

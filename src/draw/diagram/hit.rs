@@ -68,30 +68,26 @@ fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
 }
 
 fn nearest_arrow(layout: &DiagramLayout<'_>, at: Point, reach: f64) -> Option<(DiagramHit, f64)> {
-    let mut nearest: Option<(DiagramHit, f64)> = None;
+    let mut hits = Vec::new();
     for way in layout.visible_arrows() {
         let tip = point_before_end(way.via.last().copied().unwrap_or(way.from), way.to, TIP_LENGTH);
         let at_tip = distance_to_segment(at, tip, way.to);
         let at_way =
             way.pieces().map(|(a, b)| distance_to_segment(at, a, b)).fold(f64::MAX, f64::min);
         let can_move = way.end != ArrowEnd::LostInTransit;
-        let found = if can_move && at_tip <= reach.max(8.0) * 0.75 {
-            (DiagramHit::Tip(way.id.to_owned()), at_tip)
+        if can_move && at_tip <= reach.max(8.0) * 0.75 {
+            hits.push((DiagramHit::Tip(way.id.to_owned()), at_tip));
         } else if at_way <= ARROW_TOLERANCE {
-            (DiagramHit::Arrow(way.id.to_owned()), at_way)
-        } else {
-            continue;
-        };
-        // Prefer the head of an arrow to the shaft of another.
-        let rank = |hit: &DiagramHit, off: f64| {
-            if matches!(hit, DiagramHit::Tip(_)) { off - 20.0 } else { off }
-        };
-        let is_nearer = |(hit, off): &(DiagramHit, f64)| rank(&found.0, found.1) < rank(hit, *off);
-        if nearest.as_ref().is_none_or(is_nearer) {
-            nearest = Some(found);
+            hits.push((DiagramHit::Arrow(way.id.to_owned()), at_way));
         }
     }
-    nearest
+
+    // Prefer the head of an arrow to the shaft of another.
+    let rank = |(hit, off): &(DiagramHit, f64)| match hit {
+        DiagramHit::Tip(_) => off - 20.0,
+        _ => *off,
+    };
+    hits.into_iter().min_by(|a, b| rank(a).total_cmp(&rank(b)))
 }
 
 /// The direction of an arrow key.
@@ -113,27 +109,20 @@ pub fn find_neighbour_event(
     step: u32,
     direction: NavigationDirection,
 ) -> Option<u32> {
+    use NavigationDirection::{Back, Down, Forward, Up};
+
     let event = run.events.get(&step);
     let row = event.and_then(|event| event.process).and_then(|process| run.row(process));
     let is_in = |row: usize| move |it: &(u32, &Rc<EventView>)| is_drawn_in(run, camera, it.1, row);
+    let loaded = |step: u32| run.events.contains_step(&step).then_some(step);
     match (direction, row) {
-        (NavigationDirection::Back, Some(row)) => {
-            run.events.range(..step).rfind(is_in(row)).map(|(step, _)| step)
-        }
-        (NavigationDirection::Forward, Some(row)) => {
-            run.events.range(step + 1..).find(is_in(row)).map(|(step, _)| step)
-        }
+        (Back, Some(row)) => run.events.range(..step).rfind(is_in(row)).map(|(step, _)| step),
+        (Forward, Some(row)) => run.events.range(step + 1..).find(is_in(row)).map(|(step, _)| step),
         // From an event of no process, move to the adjacent step of any process.
-        (NavigationDirection::Back, None) => {
-            step.checked_sub(1).filter(|step| run.events.contains_step(step))
-        }
-        (NavigationDirection::Forward, None) => {
-            Some(step + 1).filter(|step| run.events.contains_step(step))
-        }
-        (NavigationDirection::Up, row) => {
-            row?.checked_sub(1).and_then(|row| nearest_at(run, camera, step, row))
-        }
-        (NavigationDirection::Down, row) => {
+        (Back, None) => loaded(step.checked_sub(1)?),
+        (Forward, None) => loaded(step + 1),
+        (Up, row) => nearest_at(run, camera, step, row?.checked_sub(1)?),
+        (Down, row) => {
             let row = row.map_or(0, |row| row + 1);
             (row < camera.rows).then(|| nearest_at(run, camera, step, row))?
         }

@@ -132,15 +132,11 @@ impl LayoutCache {
             return self;
         }
         // Papers draw the clients above the servers.
-        let is_client = |p: &u32| {
-            view.process(*p)
-                .and_then(|it| it.role.as_ref())
-                .is_some_and(|it| it.kind == RoleKind::Client)
-        };
+        let role_of = |p: &u32| Some(view.process(*p)?.role.as_ref()?.kind);
         let initial = events.get(&0).map_or(&[][..], |start| &start.labels);
         let replicas = || initial.iter().filter(|it| it.bar.is_some()).map(|it| it.process);
-        let is_client =
-            |p: &u32| is_client(p) || replicas().count() > 0 && replicas().all(|it| it != *p);
+        let lacks_replica = |p: &u32| replicas().count() > 0 && replicas().all(|it| it != *p);
+        let is_client = |p: &u32| role_of(p) == Some(RoleKind::Client) || lacks_replica(p);
         if ViewKind::Phases.is_available(view) {
             let (clients, servers): (Vec<u32>, Vec<u32>) =
                 self.order.iter().partition(|p| is_client(p));
@@ -385,7 +381,7 @@ impl MessageArrow<'_> {
 
     /// Returns the area of the cross, if the message is lost.
     pub fn cross(&self) -> Option<Rect> {
-        self.end.is_lost().then(|| Rect::from_centre(self.to, CROSS_RADIUS, CROSS_RADIUS))
+        self.end.is_lost().then(|| Rect::square(self.to, CROSS_RADIUS))
     }
 
     /// True if the message is a duplicate, made by the network or by the user.
@@ -481,10 +477,8 @@ impl<'a> DiagramLayout<'a> {
         let from = self.node_point(tail);
         let to = head.map(|head| self.node_point(head)).unwrap_or_else(|| {
             let line = self.process_y(arrow.target()).unwrap_or_default();
-            Point::new(
-                from.x + arrow.stub_length * self.camera.scale,
-                arrow.end.y(from.y, line, self.camera.row_height),
-            )
+            let y = arrow.end.y(from.y, line, self.camera.row_height);
+            Point::new(from.x + arrow.stub_length * self.camera.scale, y)
         });
         // An arrow meets the bar of an operation at its side.
         let side = |node: &PlanNode| {
@@ -607,9 +601,8 @@ impl<'a> DiagramLayout<'a> {
                 let end = arrow.to.map_or(start + arrow.stub_length, |to| plan.nodes[to].position);
                 start <= to && end >= from
             };
-            return Box::new(
-                plan.arrows.iter().filter(is_visible).map(move |it| layout.planned_arrow(plan, it)),
-            );
+            let arrows = plan.arrows.iter().filter(is_visible);
+            return Box::new(arrows.map(move |arrow| layout.planned_arrow(plan, arrow)));
         }
         let chunks = layout.run.events.chunks().filter(move |(number, chunk)| {
             let (_, most) = layout.units(*number, chunk);

@@ -32,7 +32,7 @@ pub use event_cache::{CausalCone, CausalCounts, CausalRelation, EventCache, STEP
 pub use figure::{MAX_PLANNED_STEPS, render_history_svg, render_run_svg};
 pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
 pub use layout::{ArrowEnd, CutReordering, DiagramInput, DiagramLayout, LayoutCache};
-pub use paint::{DiagramHighlights, DragPreview, draw_diagram, word_areas};
+pub use paint::{DiagramHighlights, DragPreview, Painting, draw_diagram, paint};
 pub use picture::{
     DiagramPicture, HistoryBoard, HistoryOutline, PictureOptions, directions, draw_history,
     draw_history_board, draw_run, outline_history,

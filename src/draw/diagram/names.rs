@@ -3,6 +3,7 @@
 use super::camera::Camera;
 use super::words::{Words, longest_word, parts};
 use crate::scene::geometry::{Point, Rect, Size};
+use crate::scene::text::MIN_FONT_SIZE;
 use bivalent_wire::ProcessView;
 use bivalent_wire::link::figure::MAX_NAME_CHARS;
 use bivalent_wire::view::trace::{ParticipantGroup, TraceOutline};
@@ -12,7 +13,6 @@ const SIDE_WIDTH: f64 = 130.0;
 const SIDE_TITLE_WIDTH: f64 = 70.0;
 /// The font sizes of names, the preferred first.
 const FONT_SIZES: [f64; 4] = [13.0, 12.0, USUAL_FONT_SIZE, MIN_FONT_SIZE];
-const MIN_FONT_SIZE: f64 = 10.0;
 const USUAL_FONT_SIZE: f64 = 11.0;
 /// The distance between two boxes, and between a box and its text.
 const GAP: f64 = 4.0;
@@ -99,9 +99,8 @@ impl<'a> NameBoxes<'a> {
             FONT_SIZES.into_iter().find(|size| *size <= USUAL_FONT_SIZE && part * size <= room);
         if let Some(font_size) = whole.or(in_parts) {
             let names = Self { font_size, ..self };
-            if room > USUAL_WIDTH
-                || names.all().all(|name| 2.0 * name.words.half.height <= MAX_HEIGHT)
-            {
+            let is_low = |name: NameBox| 2.0 * name.words.half.height <= MAX_HEIGHT;
+            if room > USUAL_WIDTH || names.all().all(is_low) {
                 return names;
             }
         }

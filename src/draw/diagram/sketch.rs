@@ -4,7 +4,6 @@ use super::event_cache::EventCache;
 use super::picture::{PictureOptions, draw_run};
 use crate::scene::geometry::{Point, Size};
 use crate::scene::shape::{Primitive, Shape};
-use crate::scene::styles::shapes::ShapeTone;
 use crate::scene::svg::{SvgDocument, render_svg};
 use bivalent_wire::link::figure::{Figure, TimeDirection};
 use bivalent_wire::words::Language;
@@ -70,13 +69,8 @@ fn points(form: &Primitive) -> Vec<Point> {
 
 /// Returns a shape as it is at the last step, relative to `origin`, unless it is a text.
 fn without_words(shape: &Shape, origin: Point) -> Option<Shape> {
-    let tone = match shape.tone {
-        _ if matches!(shape.form, Primitive::Text { .. }) => return None,
-        ShapeTone::During(..) => return None,
-        ShapeTone::OfStep(_) => ShapeTone::Plain,
-        tone => tone,
-    };
-    let mut form = shape.form.clone();
-    form.translate(Point::ZERO - origin);
-    Some(Shape { role: shape.role, tone, form })
+    let is_text = matches!(shape.form, Primitive::Text { .. });
+    let mut shape = shape.at_step(u32::MAX).filter(|_| !is_text)?;
+    shape.form.translate(Point::ZERO - origin);
+    Some(shape)
 }

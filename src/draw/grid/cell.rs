@@ -19,11 +19,8 @@ impl GridPainter<'_> {
         };
         let name = cell.mark.map(|value| value_name(self.options.values, value));
         let text = if cell.text.is_empty() { name.unwrap_or_default() } else { cell.text.clone() };
-        let about = if cell.about.is_empty() {
-            format!("{text} {}", cell.note)
-        } else {
-            cell.about.clone()
-        };
+        let summary = format!("{text} {}", cell.note);
+        let about = if cell.about.is_empty() { summary } else { cell.about.clone() };
         let is_coloured = matches!(cell.form, CellForm::Tentative | CellForm::Final);
         let is_focused = cell.step.is_some_and(|step| self.options.focus.contains(&step));
         let ring = |class| rect_element(class, area.grown_by(2.0), corner + 2.0);

@@ -215,6 +215,7 @@ impl<'a> GridPainter<'a> {
             false if has_roles => 56.0,
             false => 48.0,
         };
+        let gap_across = if across < 34.0 { 3.0 } else { 8.0 };
         Self {
             grid,
             options,
@@ -222,10 +223,7 @@ impl<'a> GridPainter<'a> {
             left,
             top: 3.0 + LINE_HEIGHT * lines.max(1) as f64,
             pitch: Size::new(across, down),
-            gap: Size::new(
-                if across < 34.0 { 3.0 } else { 8.0 },
-                if is_compact { 6.0 } else { 8.0 },
-            ),
+            gap: Size::new(gap_across, if is_compact { 6.0 } else { 8.0 }),
             is_compact,
             overwritten: None,
         }
@@ -263,11 +261,9 @@ impl<'a> GridPainter<'a> {
     /// Returns the area of a cell in the row with index `row`.
     fn area(&self, placed: &Placed<'_>, column: u32, row: usize) -> Rect {
         let x = placed.left + placed.across * (f64::from(column) + 0.5) - self.gap.width / 2.0;
-        let half = Size::new(
-            (placed.across - self.gap.width) / 2.0,
-            (self.pitch.height - self.gap.height) / 2.0,
-        );
-        Rect::around(Point::new(x, self.top + self.pitch.height * row as f64 + half.height), half)
+        let (width, height) = (placed.across, self.pitch.height);
+        let half = Size::new(width - self.gap.width, height - self.gap.height).scaled_by(0.5);
+        Rect::around(Point::new(x, self.top + height * row as f64 + half.height), half)
     }
 
     /// Returns the centre and the width of a group.
@@ -312,9 +308,8 @@ impl<'a> GridPainter<'a> {
                 free_from = x + half + 3.0;
                 above.push(text_element("index", Point::new(x, 12.0), title.as_str()));
             }
-            above.extend(
-                subtitle.iter().map(|it| self.remark(it, Point::new(x, 28.0), width + 6.0)),
-            );
+            let second_line = Point::new(x, 28.0);
+            above.extend(subtitle.iter().map(|it| self.remark(it, second_line, width + 6.0)));
             if placed.folded > 0 {
                 above.push(self.fold_mark(placed));
             }
@@ -362,13 +357,12 @@ impl<'a> GridPainter<'a> {
         let baseline = Point::new(x - badge / 2.0, y + size * 0.35);
         let text = text_element("remark-text", baseline, &remark.text);
         let at = Point::new(x + (width + badge) / 2.0 - 8.0, y);
+        let mark = remark.mark.map(|it| draw_value_badge(self.options.values, it, at, 8.0, false));
         group_element("remark")
             .with_class(tone_class(remark.tone))
             .with_children(is_boxed.then(|| rect_element("remark-box", frame, 6.0)))
             .with_children([text.with_attribute("font-size", size)])
-            .with_children(
-                remark.mark.map(|it| draw_value_badge(self.options.values, it, at, 8.0, false)),
-            )
+            .with_children(mark)
     }
 
     /// Draws the remarks below the groups from `top` downwards. Also returns their lower edge.

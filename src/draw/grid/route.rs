@@ -3,6 +3,7 @@
 
 use super::GridPicture;
 use super::routing_table::{TablePainter, draw_routing_table};
+use crate::scene::id_spaces::slice_and_unit;
 use bivalent_wire::overlays::identifiers::{IdSpaceView, PeerCell};
 use bivalent_wire::overlays::routing::{RoutedHop, SpreadView, TableChange, Transit};
 use bivalent_wire::words::Language;
@@ -100,10 +101,7 @@ fn unit_rows(
     (slices, units): (u32, u32),
     language: Language,
 ) -> Vec<Vec<PeerCell>> {
-    let unit_of = |p: &u32| {
-        let id = u64::from(space.nodes[*p as usize].id);
-        ((id * u64::from(slices * units)) >> space.format.bits) as u32
-    };
+    let unit_of = |p: &u32| slice_and_unit(space, (slices, units), *p);
     let cell = |&p: &u32| PeerCell {
         text: run.name(p),
         node: Some(p),
@@ -111,7 +109,7 @@ fn unit_rows(
         ..PeerCell::default()
     };
     let row = |nodes: &[u32]| {
-        let (slice, unit) = (unit_of(&nodes[0]) / units + 1, unit_of(&nodes[0]) % units + 1);
+        let (slice, unit) = unit_of(&nodes[0]);
         let heading = match units {
             1 => say!(language, "Slice {slice}", "切片 {slice}"),
             _ => say!(language, "Slice {slice} unit {unit}", "切片 {slice} 单元 {unit}"),

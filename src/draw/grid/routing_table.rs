@@ -6,7 +6,7 @@ use crate::scene::geometry::{Point, Rect, Size};
 use crate::scene::path::line_path;
 use crate::scene::text::bold_width;
 use crate::scene::wrap::wrap_text;
-use bivalent_wire::overlays::identifiers::{IdSpaceView, LookupStatus, PeerCell, PeerTable};
+use bivalent_wire::overlays::identifiers::{LookupStatus, PeerCell, PeerTable};
 use bivalent_wire::words::{Language, capitalize};
 use bivalent_wire::{RunView, say};
 
@@ -22,26 +22,25 @@ const MAX_ROWS: usize = 12;
 /// Returns the node whose table a figure shows: one that evicts a contact or joins, or else the
 /// sender of a lookup's latest hop, or its origin once it has ended.
 pub fn routing_node(run: &RunView) -> u32 {
-    let space = run.overlay.as_ref();
-    if let Some(eviction) = space.and_then(IdSpaceView::eviction) {
+    let running = run.processes.iter().find(|node| !node.status.is_down());
+    let fallback = running.map_or(0, |node| node.id);
+    let Some(space) = &run.overlay else { return fallback };
+
+    if let Some(eviction) = space.eviction() {
         return eviction.node;
     }
-    if let Some(join) = space.and_then(|space| space.join.as_ref()) {
+    if let Some(join) = &space.join {
         return join.node;
     }
-    if let Some(node) = space.filter(|it| it.is_lookup_aside).and_then(IdSpaceView::main_node) {
+    if let Some(node) = space.main_node().filter(|_| space.is_lookup_aside) {
         return node;
     }
     // A lookup of the new node's own identifier shows how the others route to it.
-    if let Some(space) = space
-        && let Some(newcomer) = space.newcomer
-        && space.destination() != Some(space.nodes[newcomer as usize].id)
-    {
+    let is_sought = |p: &u32| space.destination() == Some(space.nodes[*p as usize].id);
+    if let Some(newcomer) = space.newcomer.filter(|p| !is_sought(p)) {
         return newcomer;
     }
-    let Some(lookup) = space.and_then(|space| space.lookup.as_ref()) else {
-        return run.processes.iter().find(|node| !node.status.is_down()).map_or(0, |node| node.id);
-    };
+    let Some(lookup) = &space.lookup else { return fallback };
     let latest = lookup.hops.last().filter(|_| lookup.status == LookupStatus::Running);
     latest.map_or(lookup.origin, |(sender, _)| *sender)
 }

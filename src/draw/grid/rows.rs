@@ -84,17 +84,14 @@ impl GridPainter<'_> {
         let about = [row.name.as_str()].into_iter().chain(byzantine);
         let about = about.chain(row.about.iter().map(String::as_str)).filter(|it| !it.is_empty());
         let about = about.collect::<Vec<_>>().join(", ");
+        let name = name_element(&row.name, &names, radius, 0.0);
         with_role(group_element("replica"), "rowheader", &about)
             .with_class(&format!("status-{}", row.status))
             .with_class_if(row.leads && role.is_some(), "leader")
             .with_class_if(role.is_some_and(|role| role.is_replaced(roles)), "replaced")
             .with_attribute("data-replica", row.process)
             .translated_to(Point::new(radius + 2.0, y))
-            .with_children([
-                tooltip_element(about),
-                body,
-                name_element(&row.name, &names, radius, 0.0),
-            ])
+            .with_children([tooltip_element(about), body, name])
             .with_children(shown.iter().enumerate().filter_map(line))
     }
 }

@@ -24,15 +24,12 @@ pub fn draw_message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElem
         append_polyline(&[track.from, track.to], &mut tracks);
     }
     let colour = |nth: usize| if nth == 0 { String::new() } else { value_class(nth as u32 - 1) };
-    let points = batch_paths(picture, positions).into_iter().enumerate();
+    let ways = path_element("ways", tracks).with_attribute("opacity", track_opacity(picture));
+    let paths = batch_paths(picture, positions).into_iter().enumerate();
     group_element("crowd-of")
         .with_class_if(picture.emphasis.is_some(), "faded")
-        .with_children([
-            path_element("ways", tracks).with_attribute("opacity", track_opacity(picture))
-        ])
-        .with_children(
-            points.map(|(nth, points)| path_element("points", points).with_class(&colour(nth))),
-        )
+        .with_children([ways])
+        .with_children(paths.map(|(nth, it)| path_element("points", it).with_class(&colour(nth))))
 }
 
 /// Draws one channel's line in the simplified style of [`draw_message_batch`], so that it can

@@ -127,7 +127,7 @@ impl<'a> Disc<'a> {
             return shape_element(&jagged_outline(Point::ZERO, radius * spikes), class);
         }
         if role_kind(self.process) == RoleKind::Client {
-            let square = Rect::from_centre(Point::ZERO, radius * 0.8, radius * 0.8);
+            let square = Rect::square(Point::ZERO, radius * 0.8);
             return rect_element(class, square, radius * 0.2);
         }
         circle_element(class, radius)

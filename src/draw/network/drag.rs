@@ -231,10 +231,9 @@ impl StageLayout {
             let beyond =
                 Point::new(at.x + f64::from(side.x) * width, at.y + f64::from(side.y) * height);
             let edge = self.viewport.keep_inside(beyond);
-            let area = Rect::from_centre(edge, radius, radius);
-            if self.points.iter().all(|other| *other == at || distance(*other, edge) > 2.0 * radius)
-                && !area.intersects_any(&self.taken)
-            {
+            let area = Rect::square(edge, radius);
+            let is_apart = |other: &Point| *other == at || distance(*other, edge) > 2.0 * radius;
+            if self.points.iter().all(is_apart) && !area.intersects_any(&self.taken) {
                 self.points[index] = edge;
             }
         }

@@ -31,9 +31,8 @@ pub fn draw_drag_marks(picture: &StageLayout) -> Option<SvgElement> {
     if let Some(radius) = picture.near_line() {
         let line = circle_element("", radius).translated_to(start);
         let is_reached = !picture.drag_actions(drag).is_empty();
-        marks.push(
-            group_element("slow-line").with_class_if(is_reached, "reached").with_children([line]),
-        );
+        let group = group_element("slow-line").with_class_if(is_reached, "reached");
+        marks.push(group.with_children([line]));
     } else if picture.view.edge_lag > 0 {
         marks.push(slow_line(picture, drag));
     }

@@ -22,7 +22,7 @@ use crate::scene::look::Surface;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Emphasis, IdentityRc, MessageView, RunView};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Up to this many messages are separate, focusable elements. More are merged into a few SVG paths,
 /// unless they can be bundled.
@@ -116,7 +116,8 @@ pub struct StageLayout {
     /// True at a violation, where a count towards some later quorum would seem to deny the result.
     pub(super) hides_quorums: bool,
     is_crowded: bool,
-    glides: bool,
+    /// True if the messages should glide from the previous frame, as after a pause or a single step.
+    pub glides: bool,
     /// The playback state; `None` if the user prefers reduced motion.
     pub(super) motion: Option<StageMotion>,
 }
@@ -230,7 +231,7 @@ impl StageLayout {
                 let at = token.rest.on(track);
                 // A name may reach into the corners of the square around a round token.
                 let half = 0.85 * self.token_radius(&self.view.messages[token.message_index]);
-                areas.push(Rect::from_centre(at, half, half));
+                areas.push(Rect::square(at, half));
                 areas.extend(token.name.as_ref().map(|name| words_of(name.area).translated_by(at)));
             }
         }
@@ -245,11 +246,6 @@ impl StageLayout {
     /// Returns the playback position at which this layout starts.
     pub fn start_playhead(&self) -> Playhead {
         self.motion.map_or_else(|| Playhead::within(&self.view, 0.0), |motion| motion.playhead)
-    }
-
-    /// True if the messages should glide from the previous frame, as after a pause or a single step.
-    pub fn glides(&self) -> bool {
-        self.glides
     }
 
     /// True if there are too many messages to draw each as a separate element.
@@ -470,11 +466,8 @@ impl StageLayout {
         let mut start = 0;
         while start < channel.tokens.len() {
             let lead = &channel.tokens[start];
-            let alike = |token: &&MessageToken| {
-                together(lead, token)
-                    && self.view.messages[lead.message_index].held
-                        == self.view.messages[token.message_index].held
-            };
+            let is_held = |token: &MessageToken| self.view.messages[token.message_index].held;
+            let alike = |it: &&MessageToken| together(lead, it) && is_held(lead) == is_held(it);
             let count = channel.tokens[start..].iter().take_while(alike).count().max(1);
             if count >= MIN_STACK_SIZE {
                 for token in &mut channel.tokens[start..start + count] {
@@ -498,14 +491,11 @@ pub fn partition_groups(view: &RunView) -> Vec<Vec<u32>> {
     let cut = |a: u32, b: u32| cuts.contains(&(a, b)) || cuts.contains(&(b, a));
     let mut apart: Vec<u32> = view.processes.iter().map(|process| process.id).collect();
     let mut groups = Vec::new();
-    while let Some(first) = apart.first().copied() {
-        let mut group = vec![first];
+    while !apart.is_empty() {
+        let mut group = vec![apart.remove(0)];
         let mut next = 0;
-        apart.retain(|&id| id != first);
         while let Some(&a) = group.get(next) {
-            let (near, far) = apart.iter().partition(|&&b| !cut(a, b));
-            group.extend::<Vec<u32>>(near);
-            apart = far;
+            group.extend(apart.extract_if(.., |b| !cut(a, *b)));
             next += 1;
         }
         group.compact_sort();
@@ -516,19 +506,13 @@ pub fn partition_groups(view: &RunView) -> Vec<Vec<u32>> {
 
 /// Returns the indexes of the shown messages on each link, in order of arrival.
 fn messages_by_link(view: &RunView, omissions: &Omissions) -> Vec<Vec<usize>> {
-    let mut links: BTreeMap<(u32, u32), Vec<usize>> = BTreeMap::new();
-    for (index, message) in view.messages.iter().enumerate() {
-        if !omissions.hides_message(message) {
-            links.entry((message.from, message.to)).or_default().push(index);
-        }
-    }
-    let sorted = |mut link: Vec<usize>| {
-        link.compact_sort_by_key(|&index| {
-            (view.messages[index].held, view.messages[index].due, index)
-        });
-        link
-    };
-    links.into_values().map(sorted).collect()
+    let messages = &view.messages;
+    let is_shown = |index: &usize| !omissions.hides_message(&messages[*index]);
+    let mut shown: Vec<usize> = (0..messages.len()).filter(is_shown).collect();
+
+    let link = |index: &usize| (messages[*index].from, messages[*index].to);
+    shown.compact_sort_by_key(|index| (link(index), messages[*index].held, messages[*index].due));
+    shown.chunk_by(|a, b| link(a) == link(b)).map(<[usize]>::to_vec).collect()
 }
 
 /// Returns the slow links that carry several messages. `links` lists the messages of each link.

@@ -52,6 +52,12 @@ struct DirectedLink {
     has_own_quality: bool,
 }
 
+impl DirectedLink {
+    fn is_plain(self) -> bool {
+        !self.cut && !self.has_own_quality
+    }
+}
+
 /// The data from which the links are drawn.
 struct LinkPainter<'a> {
     scene: &'a StageScene<'a>,
@@ -98,7 +104,7 @@ pub fn draw_links(scene: &StageScene<'_>) -> LinkLayers {
         .chain(draw_band_captions(picture))
         .chain(draw_traffic_count(picture))
         .chain(ring_labels)
-        .chain(labels.iter().map(LinkLabel::draw))
+        .chain(labels)
         .chain(picture.losses.iter().map(|mark| mark.draw(picture)));
     LinkLayers {
         lines: group_element("").with_key("links").with_children(lines),
@@ -116,11 +122,7 @@ impl LinkPainter<'_> {
         let parted = there.cut && back.cut && is_partitioned(&self.groups, there.from, there.to);
         let thing = Selection::Link(there.from, there.to);
         let is_one_way = there.used != back.used;
-        let plain = !is_one_way
-            && !there.cut
-            && !back.cut
-            && !there.has_own_quality
-            && !back.has_own_quality;
+        let plain = !is_one_way && there.is_plain() && back.is_plain();
         let ways = [there, back].into_iter().filter(|way| way.used || !is_one_way);
         let ways = ways.map(|direction| {
             let ends = if direction.from == there.from { (from, to) } else { (to, from) };
@@ -183,7 +185,7 @@ fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
     let cut = direction.cut.then(|| {
         path_element("cut", primitive_path(&end_bar_shape(from, way.point_at(0.46), 5.5)))
     });
-    let is_plain = !direction.cut && !direction.has_own_quality;
+    let is_plain = direction.is_plain();
     let line = path_element("link", shape)
         .with_class(style(&direction.quality))
         .with_class_if(!is_plain, "one-way");
@@ -203,10 +205,8 @@ pub fn visible_links(view: &RunView, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u3
     };
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
     let own = view.links.iter().map(|link| (link.from, link.to));
-    let torn = cuts
-        .iter()
-        .copied()
-        .filter(|&(a, b)| !(cuts.contains(&(b, a)) && is_partitioned(groups, a, b)));
+    let is_parted = |&(a, b): &(u32, u32)| cuts.contains(&(b, a)) && is_partitioned(groups, a, b);
+    let torn = cuts.iter().copied().filter(|link| !is_parted(link));
     let pairs = used.into_iter().chain(own).chain(torn);
     let pairs: BTreeSet<(u32, u32)> = pairs.map(|(a, b)| (a.min(b), a.max(b))).collect();
     pairs.into_iter().collect()
@@ -232,29 +232,20 @@ fn style(quality: &LinkQualityView) -> &'static str {
     }
 }
 
-/// A label that shows the quality of one direction of a link.
-struct LinkLabel {
-    text: String,
-    at: Point,
-}
-
-impl LinkLabel {
-    fn draw(&self) -> SvgElement {
-        text_element("link-label", self.at, &self.text).with_attribute("dy", "0.36em").aria_hidden()
-    }
-}
-
-/// Lays out labels for the network links with non-default loss or delay, if there are few. Each
+/// Draws labels for the network links with non-default loss or delay, if there are few. Each
 /// goes near its sender, clear of `taken`, to which its area is added. A label without room is omitted.
 fn place_labels(
     picture: &StageLayout,
     language: Language,
     taken: &mut Vec<Rect>,
-) -> Vec<LinkLabel> {
+) -> Vec<SvgElement> {
     let StageLayout { view, viewport, .. } = picture;
+    if view.links.len() > MAX_LABELLED_LINKS {
+        return Vec::new();
+    }
+
     let own = view.links.iter().filter(|link| link.quality != view.quality);
-    let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
-    let open = own.filter(|link| !cuts.contains(&(link.from, link.to)));
+    let open = own.filter(|link| !view.cuts.contains(&(link.from, link.to)));
     let panel = viewport.content_area();
     let label = |link: &NetworkLinkView| {
         let at = |id: u32| picture.position_of_process(id);
@@ -269,13 +260,10 @@ fn place_labels(
         };
         let bounds = [aside, 0.0, -aside].into_iter().flat_map(areas).find(is_free)?;
         taken.push(bounds);
-        Some(LinkLabel { text, at: bounds.centre() })
+        let label = text_element("link-label", bounds.centre(), text);
+        Some(label.with_attribute("dy", "0.36em").aria_hidden())
     };
-    if view.links.len() > MAX_LABELLED_LINKS {
-        Vec::new()
-    } else {
-        open.filter_map(label).collect()
-    }
+    open.filter_map(label).collect()
 }
 
 /// Describes a network link's loss, duplication, reordering and delay: `10% lost, +20 ms`.
@@ -303,7 +291,7 @@ pub fn describe_link_quality(language: Language, quality: &LinkQualityView) -> S
 /// Returns the areas of the processes and their labels.
 pub fn process_areas(picture: &StageLayout) -> Vec<Rect> {
     let radius = picture.viewport.radius + 6.0;
-    let processes = picture.points.iter().map(|at| Rect::from_centre(*at, radius, radius));
+    let processes = picture.points.iter().map(|at| Rect::square(*at, radius));
     processes.chain(picture.taken.iter().copied()).collect()
 }
 

@@ -72,15 +72,10 @@ pub(super) struct LossMark {
     part: f64,
     /// The value that is drawn faded before the cross.
     value: Option<u32>,
-    label: Option<LossLabel>,
+    /// The area and the text of its label.
+    label: Option<(Rect, String)>,
     /// True if the label says that the cross stands for messages.
     pub(super) explains_itself: bool,
-}
-
-#[derive(Clone, PartialEq)]
-struct LossLabel {
-    area: Rect,
-    text: String,
 }
 
 impl LossMark {
@@ -95,13 +90,12 @@ impl LossMark {
 
     /// Returns the area of the cross.
     pub(super) fn area(&self) -> Rect {
-        Rect::from_centre(self.cross(), MARK_RADIUS, MARK_RADIUS)
+        Rect::square(self.cross(), MARK_RADIUS)
     }
 
     /// Returns the areas of the cross, and of the value or the trail before it.
     fn areas(&self) -> [Rect; 2] {
-        [self.cross(), self.point_before(VALUE_DISTANCE)]
-            .map(|at| Rect::from_centre(at, MARK_RADIUS, MARK_RADIUS))
+        [self.cross(), self.point_before(VALUE_DISTANCE)].map(|at| Rect::square(at, MARK_RADIUS))
     }
 
     fn verb(&self, language: Language) -> String {
@@ -157,7 +151,7 @@ impl LossMark {
         let trail = line_path(self.point_before(TRAIL_LENGTH), self.point_before(MARK_RADIUS));
         let at = self.point_before(VALUE_DISTANCE);
         let value = self.value.map(|it| draw_value_badge(&view.values, it, at, MARK_RADIUS, false));
-        let label = self.label.as_ref().map(|LossLabel { area, text }| {
+        let label = self.label.as_ref().map(|(area, text)| {
             text_element("loss-label", Point::new(area.centre().x, area.centre().y + 4.2), text)
         });
         // A partition stops messages in many directions.
@@ -262,17 +256,15 @@ impl StageLayout {
             has_room && !self.omissions.fades_loss(&mark.loss)
         };
         for mark in marks.iter_mut().filter(is_labelled).take(MAX_LABELS) {
+            let place = |text: String| Some((self.label_area(mark, &text, &crosses)?, text));
             // The name of a dropped message says more.
-            if self.shows_result() && !mark.loss.is_dropped {
-                mark.label = self.loss_label(mark, mark.long_text(&view, self.language), &crosses);
-                mark.explains_itself = mark.label.is_some();
-            }
-            if mark.label.is_none() {
-                let texts = [mark.text(&view, self.language), mark.verb(self.language)];
-                mark.label =
-                    texts.into_iter().find_map(|text| self.loss_label(mark, text, &crosses));
-            }
-            self.taken.extend(mark.label.as_ref().map(|label| label.area));
+            let is_long = self.shows_result() && !mark.loss.is_dropped;
+            let long = is_long.then(|| mark.long_text(&view, self.language)).and_then(place);
+            let short = [mark.text(&view, self.language), mark.verb(self.language)];
+            let explains_itself = long.is_some();
+            mark.label = long.or_else(|| short.into_iter().find_map(place));
+            mark.explains_itself = explains_itself;
+            self.taken.extend(mark.label.as_ref().map(|(area, _)| *area));
         }
         self.losses = marks;
     }
@@ -304,9 +296,8 @@ impl StageLayout {
 
         // With a replicated log, the numbers of values mean nothing.
         let shows_value = loss.count == 1 && view.log.is_none() && part * length >= VALUE_DISTANCE;
-        let value = loss
-            .mark
-            .filter(|value| shows_value && !is_named_after_value(view, &loss.title, *value));
+        let is_named = |value: &u32| is_named_after_value(view, &loss.title, *value);
+        let value = loss.mark.filter(|value| shows_value && !is_named(value));
         let loss = loss.clone();
         Some(LossMark { cause, loss, track, part, value, label: None, explains_itself: false })
     }
@@ -317,7 +308,7 @@ impl StageLayout {
         let parts =
             [1.0, 2.0, 3.0, 4.0, 5.0, 6.0].map(|it| (1.0 - it * MARK_RADIUS / length).max(0.5));
         let is_free = |part: &f64| {
-            let area = Rect::from_centre(track.point_at(*part), MARK_RADIUS, MARK_RADIUS);
+            let area = Rect::square(track.point_at(*part), MARK_RADIUS);
             !area.intersects_any(&self.taken)
         };
         parts.into_iter().find(is_free).unwrap_or(parts[0])
@@ -325,8 +316,8 @@ impl StageLayout {
 
     /// Places a text beside a cross, if there is room that is clear of all `crosses`. It avoids links
     /// and outlines if it can.
-    fn loss_label(&self, mark: &LossMark, text: String, crosses: &[Rect]) -> Option<LossLabel> {
-        let half_width = bold_width(&text, FONT_SIZE) / 2.0;
+    fn label_area(&self, mark: &LossMark, text: &str, crosses: &[Rect]) -> Option<Rect> {
+        let half_width = bold_width(text, FONT_SIZE) / 2.0;
         let beside = |turn: f64| {
             let (cross, direction) = (mark.cross(), point_at_turn(turn));
             let x = cross.x + direction.x * (half_width + MARK_RADIUS + 3.0);
@@ -336,7 +327,6 @@ impl StageLayout {
 
         let lines = Lines::new(self);
         let free = LABEL_TURNS.map(beside).into_iter().filter(|area| self.is_free(area, crosses));
-        let area = free.min_by_key(|area| lines.interference(area))?;
-        Some(LossLabel { area, text })
+        free.min_by_key(|area| lines.interference(area))
     }
 }

@@ -95,7 +95,7 @@ impl StageLayout {
 
     pub(super) fn token_area(&self, message: &MessageView, at: Point) -> Rect {
         let reach = self.token_reach(message);
-        Rect::from_centre(at, reach, reach)
+        Rect::square(at, reach)
     }
 
     /// Returns the unit vector in which a message travels.

@@ -158,6 +158,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
             && a.status_title == b.status_title
             && a.behaviour == b.behaviour
     };
+    let both = a.picture.view.process(id).zip(b.picture.view.process(id));
     a.highlights_of(id) == b.highlights_of(id)
         && a.picture.is_dragged(id) == b.picture.is_dragged(id)
         && a.picture.view.values == b.picture.view.values
@@ -168,10 +169,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
         && label_of(a, id) == label_of(b, id)
         && a.picture.executed_by(id) == b.picture.executed_by(id)
         && look_of(a, id) == look_of(b, id)
-        && match (a.picture.view.process(id), b.picture.view.process(id)) {
-            (Some(a), Some(b)) => alike(a, b),
-            _ => false,
-        }
+        && both.is_some_and(|(a, b)| alike(a, b))
 }
 
 fn aria_label(scene: &StageScene<'_>, process: &ProcessView, keys: &str) -> String {

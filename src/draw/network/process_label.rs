@@ -135,11 +135,10 @@ impl Line {
         let gap = if name.is_empty() || value.is_empty() { "" } else { "\u{a0}" };
         let spans = [("quiet", format!("{name}{gap}")), (*class, value.clone())];
         let spans = spans.into_iter().filter(|(_, text)| !text.is_empty());
+        let spans = spans.map(|(class, text)| SvgElement::new("tspan", class).with_text(text));
         let text = text_element("words", Point::new(x, y + 4.3), "")
             .with_attribute("text-anchor", anchor)
-            .with_children(
-                spans.map(|(class, text)| SvgElement::new("tspan", class).with_text(text)),
-            );
+            .with_children(spans);
         let badge = badge.as_ref().map(|(value, letters)| {
             badge_with_text(*value, letters, Point::new(area.max.x - 9.0, y), 7.5, false)
         });
@@ -245,12 +244,7 @@ impl StageLayout {
     }
 
     /// Positions a label in a direction from its process, and shifts it into the panel.
-    fn label_towards(
-        &self,
-        lines: Vec<Line>,
-        at: Point,
-        Point { x: dx, y: dy }: Point,
-    ) -> ProcessLabel {
+    fn label_towards(&self, lines: Vec<Line>, at: Point, direction: Point) -> ProcessLabel {
         let sizes = lines.iter().map(Line::size);
         let Size { width, height } = sizes
             .fold(Size::ZERO, |all, it| Size::new(all.width.max(it.width), all.height + it.height));
@@ -260,10 +254,10 @@ impl StageLayout {
             let wanted = at + direction * reach + side(direction) * size / 2.0;
             wanted.min(limit - size / 2.0 - 3.0).max(size / 2.0 + 3.0) - at
         };
-        let x = centre(at.x, dx, width, self.viewport.width);
-        let y = centre(at.y, dy, height, self.viewport.content_height());
+        let x = centre(at.x, direction.x, width, self.viewport.width);
+        let y = centre(at.y, direction.y, height, self.viewport.content_height());
         let bounds = Rect::from_centre(Point::new(x, y), width / 2.0, height / 2.0);
-        ProcessLabel { lines, bounds, align: 0.5 - side(dx) / 2.0 }
+        ProcessLabel { lines, bounds, align: 0.5 - side(direction.x) / 2.0 }
     }
 
     fn label_lines(&self, process: &ProcessView, detail: Detail) -> Vec<Line> {

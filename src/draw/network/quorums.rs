@@ -79,11 +79,8 @@ impl Row {
             let at = Point::new(self.edge(position) + self.pitch / 2.0, top + self.height() / 2.0);
             group_element("replica").translated_to(at).with_children([body])
         };
-        group_element("")
-            .with_children(
-                [(0, 0.0, VALUES[0].0), (system.faults(), OFFSET, VALUES[1].0)].map(outline),
-            )
-            .with_children((0..system.replicas()).map(replica))
+        let quorums = [(0, 0.0, VALUES[0].0), (system.faults(), OFFSET, VALUES[1].0)].map(outline);
+        group_element("").with_children(quorums).with_children((0..system.replicas()).map(replica))
     }
 
     /// Names the two quorums above their outer ends.
@@ -137,22 +134,14 @@ impl Row {
 
 /// Returns the three sizes as (meaning, formula, value).
 fn sizes(system: QuorumSystem, language: Language) -> [(String, &'static str, String); 3] {
+    let quorum = say!(language, "A quorum, as f may stay silent", "法定人数（f 个可能沉默）");
+    let shared = say!(language, "Shared by any two quorums", "任意两个法定人数的交集");
+    let correct =
+        say!(language, "Shared and correct, as f may lie", "交集中的正确副本（f 个可能撒谎）");
     [
-        (
-            say!(language, "A quorum, as f may stay silent", "法定人数（f 个可能沉默）"),
-            "n − f =",
-            system.quorum().to_string(),
-        ),
-        (
-            say!(language, "Shared by any two quorums", "任意两个法定人数的交集"),
-            "n − 2f =",
-            system.shared().to_string(),
-        ),
-        (
-            say!(language, "Shared and correct, as f may lie", "交集中的正确副本（f 个可能撒谎）"),
-            "n − 3f =",
-            shared_and_correct(system),
-        ),
+        (quorum, "n − f =", system.quorum().to_string()),
+        (shared, "n − 2f =", system.shared().to_string()),
+        (correct, "n − 3f =", shared_and_correct(system)),
     ]
 }
 
@@ -182,10 +171,8 @@ pub fn quorum_conclusion(system: QuorumSystem, language: Language) -> String {
 pub fn draw_quorum_sets(system: QuorumSystem, max_width: f64) -> QuorumPicture {
     let width = max_width.min(56.0 * f64::from(system.replicas()));
     let row = Row::new(system, width, 16.0);
-    QuorumPicture {
-        element: row.draw(1.0).aria_hidden(),
-        size: Size::new(width, row.height() + 2.0),
-    }
+    let size = Size::new(width, row.height() + 2.0);
+    QuorumPicture { element: row.draw(1.0).aria_hidden(), size }
 }
 
 /// Draws the two quorums with their labels, the three sizes and the conclusion.

@@ -146,8 +146,7 @@ fn name_position(
     let high = points.iter().copied().min_by(|a, b| a.y.total_cmp(&b.y))?;
     let middle = centroid(points) + Point::new(0.0, 4.0);
     let around = [0.0, -20.0, 20.0, -40.0, 40.0].map(|by| Point::new(middle.x, middle.y + by));
-    let between =
-        pairs(points).map(|(a, b)| Point::new(f64::midpoint(a.x, b.x), f64::midpoint(a.y, b.y)));
+    let between = pairs(points).map(|(a, b)| a.midpoint(b));
     let below = Point::new(low.x, low.y + reach + 15.0);
     let above = Point::new(high.x, high.y - reach - 7.0);
     let positions = [below].into_iter().chain(around).chain([above]).chain(between);

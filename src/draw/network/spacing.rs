@@ -24,7 +24,7 @@ impl StageLayout {
     /// Moves each message that could not be clicked to the nearest free point.
     ///
     /// Older messages keep their position. With too many messages there is no space for that, so
-    /// [`Self::message_at`] picks the message nearest to the pointer.
+    /// [`Self::message_within`] picks the message nearest to the pointer.
     pub(super) fn separate_messages(&self, positions: &mut [Point]) {
         let mut tokens: Vec<(&Track, &MessageToken)> = Vec::with_capacity(positions.len());
         for channel in &self.channels {
@@ -45,7 +45,7 @@ impl StageLayout {
         for (track, token) in tokens {
             let reach = self.token_reach(&self.view.messages[token.message_index]);
             let is_free = |at: &Point| {
-                let core = Rect::from_centre(*at, BUTTON_MARGIN, BUTTON_MARGIN);
+                let core = Rect::square(*at, BUTTON_MARGIN);
                 panel.contains(&Rect { min: *at, max: *at })
                     && !core.intersects_any(&self.buttons)
                     && discs.iter().all(|disc| distance(*at, *disc) > self.viewport.radius + 1.0)
@@ -58,11 +58,6 @@ impl StageLayout {
                 taken.push((at, reach));
             }
         }
-    }
-
-    /// Returns the index of the drawn message nearest to `at`, if `at` is within its click target.
-    pub fn message_at(&self, positions: &[Point], at: Point) -> Option<usize> {
-        self.message_within(HIT_RADIUS, positions, at)
     }
 
     /// Returns the index of the drawn message nearest to `at`, if it is at most `reach` away.

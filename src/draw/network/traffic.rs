@@ -52,12 +52,10 @@ impl StageLayout {
                 (self.viewport.width - 2.0 * left, self.viewport.height - 2.0 * top);
 
             let fractions = || (0..=parts).map(|nth| f64::from(nth) / f64::from(parts));
-            let row = |down| {
-                fractions()
-                    .map(move |across| Point::new(left + across * width, top + down * height))
-            };
-            let mut areas =
-                fractions().flat_map(row).map(|at| Rect::from_centre(at, half, HALF_HEIGHT));
+            let at =
+                |across: f64, down: f64| Point::new(left + across * width, top + down * height);
+            let centres = fractions().flat_map(|down| fractions().map(move |it| at(it, down)));
+            let mut areas = centres.map(|centre| Rect::from_centre(centre, half, HALF_HEIGHT));
             areas.find(|area| self.is_free(area, &[])).map(|area| (area, text.clone()))
         };
         [(&long, 1), (&short, 1), (&short, SEARCH_PARTS)].into_iter().find_map(place)

@@ -2,7 +2,7 @@
 
 use super::disc::MIN_RADIUS_FOR_VALUE;
 use super::drag::slow_side;
-use crate::scene::geometry::{Point, Rect, Size, distance, point_at_turn};
+use crate::scene::geometry::{Point, Rect, Size, distance, ring_offsets};
 use crate::scene::look::{Look, Surface};
 use bivalent_wire::ProcessView;
 
@@ -15,7 +15,7 @@ const MIN_SEPARATION: f64 = 3.6;
 
 /// The extent of the search for a free position for a process: (number of rings around the point,
 /// points per ring).
-const RINGS: (u32, u32) = (60, 24);
+const RINGS: (u32, u32) = (59, 24);
 
 /// The height of the strip at the bottom that holds the legend and the scale bar.
 const LEGEND_HEIGHT: f64 = 24.0;
@@ -87,12 +87,9 @@ impl StageViewport {
         let labels = if has_side_space { 42.0 } else { 38.0 };
         let legend = if is_on_card { 6.0 } else { LEGEND_HEIGHT };
         let below = most + 12.0 + legend + if has_labels_below { labels } else { 0.0 };
-        let (west, east) = visible_range(
-            processes.iter().map(|process| process.x + slow_side(process).x * SLOW_GAP),
-        );
-        let (north, south) = visible_range(
-            processes.iter().map(|process| process.y + slow_side(process).y * SLOW_GAP),
-        );
+        let all = processes.iter();
+        let (west, east) = visible_range(all.clone().map(|it| it.x + slow_side(it).x * SLOW_GAP));
+        let (north, south) = visible_range(all.map(|it| it.y + slow_side(it).y * SLOW_GAP));
         let across = ((width - 2.0 * beside) / (east - west)).max(0.05);
         let down = height - above - below;
         let vertical = across.min(down / (south - north)).max(0.05);
@@ -149,17 +146,14 @@ impl StageViewport {
     /// Returns the position nearest to `at` at which a process overlaps no other, if there is one.
     pub fn free_position(&self, others: &[Point], at: Point) -> Option<(i32, i32)> {
         let (rings, points) = RINGS;
-        let on_ring = |ring: u32| {
-            let far = self.radius * 0.25 * f64::from(ring);
-            let count = if ring == 0 { 1 } else { points };
-            (0..count).map(move |nth| at + point_at_turn(f64::from(nth) / f64::from(points)) * far)
-        };
-        let positions = (0..rings).flat_map(on_ring).map(|point| self.to_world(point));
+        let offsets =
+            [Point::ZERO].into_iter().chain(ring_offsets(rings, self.radius * 0.25, points));
+        let mut positions = offsets.map(|offset| self.to_world(at + offset));
         let is_free = |&(x, y): &(i32, i32)| {
             let here = self.world_to_pixels(x, y);
             others.iter().all(|other| distance(here, *other) >= self.radius * MIN_SEPARATION)
         };
-        positions.into_iter().find(is_free)
+        positions.find(is_free)
     }
 
     /// Converts a horizontal distance in process coordinates to pixels.

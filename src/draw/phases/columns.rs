@@ -164,10 +164,10 @@ impl<'a> Columns<'a> {
             // A primary that has proposed nothing still needs room for its label.
             add(ChartPhase::PrePrepare, tile * 2.0 - 10.0, tile);
             let tally = self.tally_width(view, quorum);
-            for phase in
-                [ChartPhase::Prepare, ChartPhase::Commit].into_iter().filter(|it| reaches(*it))
-            {
-                add(phase, tile, tally);
+            for phase in [ChartPhase::Prepare, ChartPhase::Commit] {
+                if reaches(phase) {
+                    add(phase, tile, tally);
+                }
             }
             if reaches(ChartPhase::Execute) {
                 add(ChartPhase::Execute, 0.0, RESULT_GAP + tile);

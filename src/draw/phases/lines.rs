@@ -106,10 +106,8 @@ impl Painter<'_> {
         let behaviour = self.run.process(p).and_then(|process| process.behaviour.as_ref());
         let mut messages = self.columns.views.iter().flat_map(|view| &view.messages);
         let is_primary = self.columns.views.iter().any(|view| self.primary(view) == p);
-        if behaviour.is_some_and(|(name, _)| name == "silent")
-            && !is_primary
-            && messages.all(|it| it.from != p)
-        {
+        let is_silent = behaviour.is_some_and(|(name, _)| name == "silent");
+        if is_silent && !is_primary && messages.all(|it| it.from != p) {
             let Span { left, right } = self.columns.lines;
             let spots = [0.35, 0.5, 0.2, 0.65]
                 .map(|part| Spot::middle(left + (right - left) * part, y - 6.0));
@@ -141,13 +139,10 @@ impl Painter<'_> {
         }
 
         let own = || self.placed.iter().filter(|mark| mark.process == outage.process);
-        left = own()
-            .filter(|mark| mark.step <= outage.start)
-            .fold(left, |x, mark| x.max(mark.area.max.x + 6.0));
-        let later = own().filter(|mark| {
-            outage.end.is_some_and(|end| mark.step >= end) && mark.area.min.x > left
-        });
-        right = later.fold(right, |x, mark| x.min(mark.area.min.x));
+        let before = own().filter(|mark| mark.step <= outage.start);
+        left = before.fold(left, |x, mark| x.max(mark.area.max.x + 6.0));
+        let after = own().filter(|mark| outage.end.is_some_and(|end| mark.step >= end));
+        right = after.map(|mark| mark.area.min.x).filter(|x| *x > left).fold(right, f64::min);
 
         // A crash after the last column still needs its symbol.
         if outage.kind == OutageKind::Crash {
@@ -179,9 +174,8 @@ impl Painter<'_> {
             OutageKind::Pause => say!(language, "paused", "已暂停"),
             _ => say!(language, "cut off", "被隔离"),
         };
-        let starts = (0..6)
-            .map(|nth| span.left + 4.0 + 20.0 * f64::from(nth))
-            .filter(|x| x + 10.0 < span.right);
+        let starts = (0..6).map(|nth| span.left + 4.0 + 20.0 * f64::from(nth));
+        let starts = starts.filter(|x| x + 10.0 < span.right);
         self.sheet.label(Tone::Title, vec![wording], starts.flat_map(beside_line).collect());
     }
 

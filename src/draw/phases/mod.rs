@@ -310,7 +310,7 @@ impl<'a> Painter<'a> {
     /// Draws a mark as the tile of its request, and returns its area.
     fn draw_tile(&mut self, mark: &ChartMark, x: f64, class: &str) -> Rect {
         let centre = Point::new(x, self.y(mark.process));
-        let area = Rect::from_centre(centre, self.tile / 2.0, self.tile / 2.0);
+        let area = Rect::square(centre, self.tile / 2.0);
         let letter = mark.request.map(|request| {
             let text = match request {
                 NULL_REQUEST => "–".to_owned(),
@@ -333,7 +333,7 @@ impl<'a> Painter<'a> {
     /// Draws a dot for a send whose sender's state is not shown, unless there is one.
     fn draw_dot(&mut self, process: u32, step: u32, x: f64) -> Rect {
         let centre = Point::new(x, self.y(process));
-        let area = Rect::from_centre(centre, 4.0, 4.0);
+        let area = Rect::square(centre, 4.0);
         if !self.placed.iter().any(|known| known.area.contains(&area)) {
             let dot = circle_element("phases-dot", 4.0).translated_to(centre);
             self.place(process, step, area, group_element("").with_children([dot]));

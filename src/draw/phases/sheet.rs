@@ -178,7 +178,7 @@ impl Sheet {
         let end = lerp(from, to, fraction);
 
         let (neck, tip) = if fate == Fate::Lost {
-            self.reserve(Rect::from_centre(end, 3.5, 3.5));
+            self.reserve(Rect::square(end, 3.5));
             (end, path_element("phases-cross", "M-3 -3l6 6m0 -6l-6 6").translated_to(end))
         } else {
             let head = path_element("phases-head", arrowhead(from, end, HEAD_SIZE));
@@ -264,8 +264,7 @@ impl Sheet {
     pub fn letter(&mut self, letter: char, mark: Rect) {
         let Rect { min, max } = mark.grown_by(LETTER_RADIUS + 0.5);
         let corners = [(min.x, min.y), (max.x, min.y), (min.x, max.y), (max.x, max.y)];
-        let disc =
-            |(x, y)| Rect::from_centre(Point::new(x, y), LETTER_RADIUS - 1.0, LETTER_RADIUS - 1.0);
+        let disc = |(x, y)| Rect::square(Point::new(x, y), LETTER_RADIUS - 1.0);
         let Some(area) = corners.map(disc).into_iter().find(|area| self.is_free(*area)) else {
             return;
         };

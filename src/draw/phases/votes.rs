@@ -137,7 +137,7 @@ impl<'a> Painter<'a> {
                 }
                 Fate::Uncounted => {
                     let wording = vec![say!(self.language, "ignored", "被忽略")];
-                    let spots = Spot::around(&[Rect::from_centre(end, 4.0, 4.0)]);
+                    let spots = Spot::around(&[Rect::square(end, 4.0)]);
                     self.sheet.label(Tone::Quiet, wording, spots);
                 }
                 _ => {}
@@ -167,7 +167,7 @@ impl<'a> Painter<'a> {
                 let centre = Point::new(x, self.y(primary));
                 self.sheet
                     .add(Layer::Marks, circle_element("phases-dot", 4.0).translated_to(centre));
-                Rect::from_centre(centre, 4.0, 4.0)
+                Rect::square(centre, 4.0)
             }
         };
         let base = Point::new(x, area.min.y - 2.5);
@@ -196,7 +196,7 @@ impl<'a> Painter<'a> {
             _ => (Tone::Quiet, vec![say!(language, "primary", "主节点")]),
         };
         let above = Spot::above(Rect::from_centre(Point::new(x, base.y - 3.0), 7.0, 5.0));
-        let beside = Spot::above(Rect::from_centre(Point::new(x + 11.0, area.min.y), 0.0, 0.0));
+        let beside = Spot::above(Rect::square(Point::new(x + 11.0, area.min.y), 0.0));
         self.sheet.label(tone, wordings, vec![beside[1], above[1], above[0]]);
     }
 
@@ -324,7 +324,7 @@ impl<'a> Painter<'a> {
             .with_class_if(is_full, "is-full");
         let centre = Point::new(left + width / 2.0, y);
         let Some(slot) = self.columns.slot_width(view) else {
-            let area = Rect::from_centre(centre, width / 2.0, width / 2.0);
+            let area = Rect::square(centre, width / 2.0);
             let dot = circle_element("phases-tally-dot", width / 2.0 - 0.5).translated_to(centre);
             self.place(tally.process, tally.step, area, group.with_children([dot]));
             return area;
@@ -457,7 +457,7 @@ impl<'a> Painter<'a> {
         let parts = [circle_element("", 6.0), path_element("", "M-2.7 0l2 2.1l3.4 -4")];
         let check = group_element("phases-check").translated_to(centre).with_children(parts);
         self.sheet.add(Layer::Marks, check);
-        self.sheet.reserve(Rect::from_centre(centre, 5.0, 5.0));
+        self.sheet.reserve(Rect::square(centre, 5.0));
     }
 
     fn result_label(&self, view: &ChartView, result: &ChartMark) -> (Tone, Vec<String>) {

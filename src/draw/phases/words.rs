@@ -51,11 +51,10 @@ impl Painter<'_> {
                 self.write_line(Tone::Quiet, &wordings, y);
                 return;
             }
-            1 => self.write_line(
-                Tone::Quiet,
-                &[both(&subject, &threshold), both(&number, &short)],
-                y,
-            ),
+            1 => {
+                let wordings = [both(&subject, &threshold), both(&number, &short)];
+                self.write_line(Tone::Quiet, &wordings, y);
+            }
             _ => {
                 self.write_line(Tone::Quiet, &[subject, number], y);
                 self.write_line(Tone::Quiet, &[threshold, short], y + LINE_HEIGHT);
@@ -66,10 +65,9 @@ impl Painter<'_> {
         if let Some((tone, wordings)) = self.conclusion() {
             self.write_line(tone, &wordings, y);
         }
-        let spots =
-            [Spot::start(self.margin(), y), Spot::end(self.options.width - self.margin(), y)];
-        let below =
-            (self.frame.sentence_lines > 1).then(|| Spot::start(self.margin(), y + LINE_HEIGHT));
+        let margin = self.margin();
+        let spots = [Spot::start(margin, y), Spot::end(self.options.width - margin, y)];
+        let below = (self.frame.sentence_lines > 1).then(|| Spot::start(margin, y + LINE_HEIGHT));
         if !omission.is_empty() {
             let spots = Vec::from_iter(spots.into_iter().chain(below));
             self.sheet.write_best(Tone::Quiet, &[omission], &spots, f64::MAX);
@@ -84,9 +82,8 @@ impl Painter<'_> {
     fn write_line(&mut self, tone: Tone, wordings: &[String], y: f64) {
         let (margin, font) = (self.margin(), self.sheet.font);
         for text in wordings.iter().map(|text| join_chinese(text)) {
-            let size = ((self.options.width - 2.0 * margin) / tone.width(&text, 1.0))
-                .floor()
-                .min(font + 1.0);
+            let fitting = (self.options.width - 2.0 * margin) / tone.width(&text, 1.0);
+            let size = fitting.floor().min(font + 1.0);
             if size >= MIN_FONT_SIZE {
                 let size = if tone == Tone::Quiet { size.min(font) } else { size };
                 return self.sheet.write(tone, &text, size, Spot::start(margin, y));

@@ -18,6 +18,11 @@ impl Point {
         Self { x, y }
     }
 
+    /// Returns the point halfway to `other`.
+    pub fn midpoint(self, other: Self) -> Self {
+        Self::new(f64::midpoint(self.x, other.x), f64::midpoint(self.y, other.y))
+    }
+
     /// Exchanges the axes if time runs down.
     pub fn turned(self, time: TimeDirection) -> Self {
         if time.is_down() { Self::new(self.y, self.x) } else { self }
@@ -171,6 +176,11 @@ impl Rect {
         Self { min: Point::new(x - across, y - down), max: Point::new(x + across, y + down) }
     }
 
+    /// Creates a square from its centre and half its side.
+    pub fn square(centre: Point, half: f64) -> Self {
+        Self::from_centre(centre, half, half)
+    }
+
     /// Creates a rectangle from its centre and half its size.
     pub fn around(centre: Point, half: Size) -> Self {
         Self::from_centre(centre, half.width, half.height)
@@ -194,7 +204,7 @@ impl Rect {
     }
 
     pub fn centre(&self) -> Point {
-        Point::new(f64::midpoint(self.min.x, self.max.x), f64::midpoint(self.min.y, self.max.y))
+        self.min.midpoint(self.max)
     }
 
     /// Returns the width and height.

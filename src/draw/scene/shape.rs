@@ -71,6 +71,17 @@ impl Shape {
     pub(crate) fn plain(role: ShapeRole, form: Primitive) -> Self {
         Self { role, tone: ShapeTone::Plain, form }
     }
+
+    /// Returns a recorded shape as a still picture of `step` shows it. It is faint if it appears later.
+    pub(crate) fn at_step(&self, step: u32) -> Option<Self> {
+        let tone = match self.tone {
+            ShapeTone::During(..) => return None,
+            ShapeTone::OfStep(first) if first > step => ShapeTone::Concurrent,
+            ShapeTone::OfStep(_) => ShapeTone::Plain,
+            tone => tone,
+        };
+        Some(Self { tone, ..self.clone() })
+    }
 }
 
 /// The badge shapes of proposed values, as corners around a unit circle in thousandths. A circle

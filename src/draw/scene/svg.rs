@@ -2,6 +2,7 @@
 //! bytes on every platform.
 
 use super::geometry::{Point, Size};
+use super::path::round_to_tenths;
 use super::shape::{Primitive, Shape, TextAnchor};
 use super::styles::shapes::{PaletteColour, ShapeStyle, shape_style};
 use bivalent_wire::ColourTheme;
@@ -140,11 +141,7 @@ fn point(Point { x, y }: Point) -> String {
 
 /// Formats a number with at most one decimal place.
 pub fn format_number(value: f64) -> String {
-    let tenths = (value * 10.0).round() as i64;
-    let sign = if tenths < 0 { "-" } else { "" };
-    let whole = tenths.abs() / 10;
-    let tenth = tenths.abs() % 10;
-    if tenth == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{tenth}") }
+    round_to_tenths(value).to_string().trim_suffix(".0").to_owned()
 }
 
 /// Formats a number between 0 and 1 with two decimal places.

@@ -2,7 +2,7 @@
 
 use super::menu::identifiers::running_nodes;
 use crate::components::{quiet_line, quiet_span, subheading};
-use bivalent_draw::term_class;
+use bivalent_draw::{slice_and_unit, term_class};
 use bivalent_wire::overlays::identifiers::IdSpaceView;
 use bivalent_wire::overlays::routing::{SpreadView, TrailStage, Transit};
 use bivalent_wire::words::{Language, Phrase, capitalize};
@@ -28,17 +28,14 @@ const KEY: [(&str, Phrase); 3] = [
 pub fn spread_by_unit(view: &RunView, space: &IdSpaceView, language: Language) -> Html {
     // A challenge has its own gestures, and none of the buttons.
     let advises = view.challenge.is_none();
-    let (Some(spread), Some((slices, units))) = (&space.spread, space.hierarchy) else {
+    let (Some(spread), Some(hierarchy)) = (&space.spread, space.hierarchy) else {
         let text = if advises { NO_EVENT } else { NO_NEWS };
         return quiet_line(text.say(language));
     };
     let (order, members) = (space.order(), running_nodes(view, space, true));
-    let unit_of = |p: &u32| {
-        ((u64::from(space.nodes[*p as usize].id) * u64::from(slices * units)) >> space.format.bits)
-            as u32
-    };
+    let unit_of = |p: &u32| slice_and_unit(space, hierarchy, *p);
     let row = |nodes: &[u32]| {
-        let (slice, unit) = (unit_of(&nodes[0]) / units + 1, unit_of(&nodes[0]) % units + 1);
+        let (slice, unit) = unit_of(&nodes[0]);
         html! {
             <div class={classes!("spread-unit", term_class(slice))}>
                 <span><b>{ say!(language, "Slice {slice}", "切片 {slice}") }</b>{ say!(language, " unit {unit}", " 单元 {unit}") }</span>
@@ -89,11 +86,8 @@ fn cell(
 /// Counts the delivered messages of each stage, unless the trail lacks the early ones.
 fn cost(spread: &SpreadView, language: Language) -> Html {
     let row = |stage: TrailStage| {
-        let count = spread
-            .trail
-            .iter()
-            .filter(|it| (it.stage, it.transit) == (stage, Transit::Delivered))
-            .count();
+        let delivered = spread.trail.iter().filter(|it| it.transit == Transit::Delivered);
+        let count = delivered.filter(|it| it.stage == stage).count();
         html! { <><dt>{ capitalize(stage.title().say(language)) }</dt><dd>{ count }</dd></> }
     };
     html! {

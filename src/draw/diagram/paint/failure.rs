@@ -8,7 +8,7 @@ use crate::diagram::words::Words;
 use crate::scene::geometry::Point;
 use crate::scene::shape::{Primitive, Shape, cross, zigzag};
 use crate::scene::styles::shapes::{ShapeRole, ShapeTone};
-use bivalent_wire::{BandFailure, say};
+use bivalent_wire::{BandFailure, EventView, say};
 
 /// The amplitude of a wall's zigzag.
 const WALL_SIZE: f64 = 3.0;
@@ -37,21 +37,23 @@ impl<'a> DiagramPainter<'a> {
     pub(super) fn placed_walls(&self) -> Vec<PlacedWall> {
         let (layout, camera) = (self.layout, self.camera());
         let place = |Wall { row, begins, ends }: Wall<'_>| {
-            let healed = ends.map_or(self.end(), |healing| {
-                let stopped = layout.plan().into_iter().flat_map(|plan| {
-                    let arrows = plan.arrows.iter();
-                    let arrows =
-                        arrows.filter(|it| it.barrier.is_some() && it.ended < healing.step);
-                    arrows.map(|it| plan.nodes[it.from].position + it.stub_length + WALL_OVERHANG)
-                });
-                stopped.map(|it| camera.axis_to_x(it)).fold(layout.event_x(healing), f64::max)
-            });
+            let healed = ends.map_or(self.end(), |healing| self.end_of_wall(healing));
             let y = camera.row_to_y(row) + camera.row_height / 2.0;
             let from = Point::new(layout.event_x(begins).max(self.left()), y);
             let to = Point::new(healed.min(self.right()), y);
             (to.x > from.x).then(|| PlacedWall { from, to, tone: self.lasting_tone(begins.step) })
         };
         walls(layout.run, layout.run.events.status_events()).into_iter().filter_map(place).collect()
+    }
+
+    /// Returns the x coordinate at which a wall ends: after `healing` and the messages that it stops.
+    fn end_of_wall(&self, healing: &EventView) -> f64 {
+        let healed = self.layout.event_x(healing);
+        let Some(plan) = self.layout.plan() else { return healed };
+        let stopped =
+            plan.arrows.iter().filter(|it| it.barrier.is_some() && it.ended < healing.step);
+        let ends = stopped.map(|it| plan.nodes[it.from].position + it.stub_length + WALL_OVERHANG);
+        ends.map(|end| self.camera().axis_to_x(end)).fold(healed, f64::max)
     }
 
     pub(super) fn walls(&mut self, walls: &[PlacedWall]) {

@@ -95,9 +95,8 @@ impl DiagramPainter<'_> {
                     false => (Point::new(self.left() - NAME_RADIUS - 6.0, y), 0.0),
                 };
                 self.circled_name(process, at);
-                if let Some(role) =
-                    process.role.as_ref().filter(|_| has_roles && camera.row_height > 46.0)
-                {
+                let shows_role = has_roles && camera.row_height > 46.0;
+                if let Some(role) = process.role.as_ref().filter(|_| shows_role) {
                     let title = capitalize(&role.title);
                     let size = ((room - 2.0) / text_width(&title, 1.0)).min(SMALL_FONT_SIZE);
                     let title = Words::line(&title, size, false);
@@ -109,11 +108,8 @@ impl DiagramPainter<'_> {
             if camera.time.is_down() {
                 // Names that do not fit side by side alternate between two rows.
                 let is_staggered = fitting < 10.0;
-                let size = if is_staggered {
-                    (2.0 * fitting).min(SMALL_FONT_SIZE)
-                } else {
-                    fitting.min(size)
-                };
+                let staggered_size = (2.0 * fitting).min(SMALL_FONT_SIZE);
+                let size = if is_staggered { staggered_size } else { fitting.min(size) };
                 let words = Words::line(&process.name, size, true);
                 let x = y.min(camera.size.height - words.half.width).max(words.half.width);
                 let up = if is_staggered && row % 2 == 0 { 28.0 } else { 13.0 };

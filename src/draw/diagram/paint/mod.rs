@@ -86,29 +86,18 @@ pub fn draw_diagram(
     paint(run, camera, marks).shapes
 }
 
-/// Returns the areas of the words that [`draw_diagram`] draws between the margins.
-pub fn word_areas(
-    run: DiagramInput<'_>,
-    camera: &Camera,
-    marks: &DiagramHighlights<'_>,
-) -> Vec<Rect> {
-    paint(run, camera, marks).word_areas
-}
-
 /// A drawn diagram, in the coordinates of the screen.
-pub(crate) struct Painting {
+pub struct Painting {
     pub shapes: Vec<Shape>,
     /// The indexes of the shapes at which the bars, the arrows and the words begin.
     pub layers: [usize; 3],
+    /// The areas of the words between the margins.
     pub word_areas: Vec<Rect>,
     pub dropped_words: Vec<String>,
 }
 
-pub(crate) fn paint(
-    run: DiagramInput<'_>,
-    camera: &Camera,
-    marks: &DiagramHighlights<'_>,
-) -> Painting {
+/// Draws the diagram like [`draw_diagram`], and also tells where its layers and words are.
+pub fn paint(run: DiagramInput<'_>, camera: &Camera, marks: &DiagramHighlights<'_>) -> Painting {
     let layout = DiagramLayout::new(run, camera);
     let mut drawing = DiagramPainter { layout, marks, shapes: Vec::new() };
     drawing.blocked_area();
@@ -142,14 +131,6 @@ struct DiagramPainter<'a> {
     layout: DiagramLayout<'a>,
     marks: &'a DiagramHighlights<'a>,
     shapes: Vec<Shape>,
-}
-
-/// The process state that a segment of its line shows.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum LineState {
-    Up,
-    Down,
-    Paused,
 }
 
 impl<'a> DiagramPainter<'a> {
@@ -278,11 +259,8 @@ impl<'a> DiagramPainter<'a> {
             let Some(y) = layout.process_y(point.process) else { continue };
             let at = Point::new(camera.axis_to_x(point.position), y + half(BarTone::Operation));
             if let Some(y) = point.object.and_then(|line| layout.process_y(line)) {
-                let (role, side) = if point.sets {
-                    (ShapeRole::Cursor, 1.0)
-                } else {
-                    (ShapeRole::Observation, -1.0)
-                };
+                let role = if point.sets { ShapeRole::Cursor } else { ShapeRole::Observation };
+                let side = if point.sets { 1.0 } else { -1.0 };
                 let end = Point::new(at.x, y + side * half(BarTone::Value));
                 self.extend([Shape { role, tone, form: Primitive::Line(at, end) }]);
                 lines.push((at.turned(camera.time), end.turned(camera.time)));
@@ -297,8 +275,7 @@ impl<'a> DiagramPainter<'a> {
 
     fn process_lines(&mut self) {
         let rows = self.camera().rows;
-        let turns = self.status_changes();
-        let byzantine_since = self.byzantine_onsets();
+        let changes: Vec<&EventView> = self.layout.run.events.status_events().collect();
         let start =
             if self.layout.plan().is_some() { self.left() } else { self.camera().axis_to_x(0.0) };
         let end = self.end();
@@ -307,15 +284,18 @@ impl<'a> DiagramPainter<'a> {
             let Some(process) = self.layout.run.process_at(row) else { continue };
             let y = self.camera().row_to_y(row);
             let (mut from, destroyed) = self.lifetime(process, start, end, y);
-            let mut state = LineState::Up;
-            for (x, next) in turns.get(&process).into_iter().flatten() {
-                self.line_segment(state, from, *x, y);
-                (from, state) = (*x, *next);
+            let mut last_turn = None;
+            for event in
+                changes.iter().filter(|it| it.process == Some(process) && it.turn.is_some())
+            {
+                let x = self.layout.event_x(event);
+                self.line_segment(last_turn, from, x, y);
+                (from, last_turn) = (x, event.turn);
             }
-            self.line_segment(state, from, destroyed, y);
-            let crashed_at = matches!(state, LineState::Down).then_some(from);
-            if let Some(since) = byzantine_since.get(&process) {
-                let from = since.max(self.left());
+            self.line_segment(last_turn, from, destroyed, y);
+            let crashed_at = (last_turn == Some(StatusChange::Crash)).then_some(from);
+            if let Some(onset) = changes.iter().find(|event| event.turned.contains(&process)) {
+                let from = self.layout.event_x(onset).max(self.left());
                 let to = end.min(self.right()).min(crashed_at.unwrap_or(end));
                 if to > from {
                     let teeth = zigzag(Point::new(from, y), Point::new(to, y), ZIGZAG_SIZE);
@@ -330,42 +310,13 @@ impl<'a> DiagramPainter<'a> {
         self.shapes[first..].compact_sort_by_key(|shape| shape.role);
     }
 
-    /// Returns the x coordinates at which each process crashed, recovered, paused or resumed.
-    fn status_changes(&self) -> BTreeMap<u32, Vec<(f64, LineState)>> {
-        let mut turns: BTreeMap<u32, Vec<(f64, LineState)>> = BTreeMap::new();
-        for event in self.layout.run.events.status_events() {
-            let state = match event.turn {
-                Some(StatusChange::Crash) => LineState::Down,
-                Some(StatusChange::Pause) => LineState::Paused,
-                Some(_) => LineState::Up,
-                None => continue,
-            };
-            if let Some(process) = event.process {
-                turns.entry(process).or_default().push((self.layout.event_x(event), state));
-            }
-        }
-        turns
-    }
-
-    /// Returns the x coordinate at which each Byzantine process became Byzantine.
-    fn byzantine_onsets(&self) -> BTreeMap<u32, f64> {
-        let mut since = BTreeMap::new();
-        for event in self.layout.run.events.status_events() {
-            for process in &event.turned {
-                since.entry(*process).or_insert(self.layout.event_x(event));
-            }
-        }
-        since
-    }
-
-    fn line_segment(&mut self, state: LineState, from: f64, to: f64, y: f64) {
-        match state {
-            LineState::Up => self.horizontal_line(ShapeRole::ProcessUp, from, to, y),
-            LineState::Down => self.horizontal_line(ShapeRole::ProcessDown, from, to, y),
-            LineState::Paused => {
-                self.horizontal_line(ShapeRole::ProcessUp, from, to, y);
-                self.horizontal_line(ShapeRole::Pause, from, to, y);
-            }
+    /// Draws a part of a process's line, in the style of the status that its last `turn` has given it.
+    fn line_segment(&mut self, turn: Option<StatusChange>, from: f64, to: f64, y: f64) {
+        let is_down = turn == Some(StatusChange::Crash);
+        let role = if is_down { ShapeRole::ProcessDown } else { ShapeRole::ProcessUp };
+        self.horizontal_line(role, from, to, y);
+        if turn == Some(StatusChange::Pause) {
+            self.horizontal_line(ShapeRole::Pause, from, to, y);
         }
     }
 
@@ -436,10 +387,7 @@ impl<'a> DiagramPainter<'a> {
         let mut add = |role, form| to.push(Shape { role, tone, form });
         let from = arrow.via.last().copied().unwrap_or(arrow.from);
         let lost = arrow.end.is_lost();
-        let gap = match arrow.end {
-            ArrowEnd::Arrives => detail.dot + 1.0,
-            _ => 0.0,
-        };
+        let gap = if arrow.end == ArrowEnd::Arrives { detail.dot + 1.0 } else { 0.0 };
         let end = point_before_end(from, arrow.to, gap);
         if is_chosen {
             arrow.pieces().for_each(|(a, b)| add(ShapeRole::Selected, Primitive::Line(a, b)));

@@ -27,7 +27,7 @@ impl<'a> DiagramPainter<'a> {
     fn area_of(&self, step: u32) -> Option<Rect> {
         let area = self.layout.area_of_step(step).or_else(|| {
             let arrow = self.layout.visible_arrows().find(|it| it.ended == step)?;
-            Some(Rect::from_centre(arrow.to, 5.0, 5.0))
+            Some(Rect::square(arrow.to, 5.0))
         })?;
         Some(turned_area(self.camera().time, area))
     }

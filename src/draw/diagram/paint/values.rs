@@ -67,10 +67,9 @@ impl<'a> DiagramPainter<'a> {
             let at = layout.node_point(node);
             let (end, text_limit) = next.entry(node.process).or_insert((self.end(), self.end()));
             if let Some(segment) = &node.values.segment {
-                let area = Rect {
-                    min: Point::new(at.x.max(self.left() - OVERHANG), at.y - half),
-                    max: Point::new(end.min(self.right() + OVERHANG), at.y + half),
-                };
+                let (from, to) =
+                    (at.x.max(self.left() - OVERHANG), end.min(self.right() + OVERHANG));
+                let area = Rect::from_edges(from, at.y - half, to, at.y + half);
                 if area.size().width > 0.0 && !segment.tokens.is_empty() {
                     all.push(PlacedSegment { node, segment, at, area, text_limit: *text_limit });
                 }
@@ -142,19 +141,15 @@ impl<'a> DiagramPainter<'a> {
     /// Draws each arrow's label at its best place that nothing else needs.
     fn arrow_texts(&self, words: &mut Annotations<'a>, arrows: &[(MessageArrow<'a>, ShapeTone)]) {
         let time = self.camera().time;
-        let labelled: Vec<_> = arrows
-            .iter()
-            .filter_map(|(arrow, tone)| Some((arrow, arrow.value_label?, *tone)))
-            .collect();
+        let labelled = arrows.iter().filter_map(|(it, tone)| Some((it, it.value_label?, *tone)));
         let planned = labelled
-            .iter()
+            .clone()
             .map(|(it, label, _)| label.spot.area(&label.text, it.from, it.to, time));
-        let notes = self
-            .layout
-            .visible_nodes()
-            .filter_map(|(node, at)| Some(node.values.note.as_ref()?.area.translated_by(at)));
+        let nodes = self.layout.visible_nodes();
+        let notes =
+            nodes.filter_map(|(it, at)| Some(it.values.note.as_ref()?.area.translated_by(at)));
         let needed: Vec<Rect> = planned.chain(notes).collect();
-        for (nth, (arrow, label, tone)) in labelled.into_iter().enumerate() {
+        for (nth, (arrow, label, tone)) in labelled.enumerate() {
             let area = |spot: &ArrowSpot| spot.area(&label.text, arrow.from, arrow.to, time);
             let better = label.better.iter().map(area);
             let better = better.filter(|it| has_room(it, arrow.to, &needed[nth + 1..]));

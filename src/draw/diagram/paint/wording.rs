@@ -126,10 +126,8 @@ impl<'a> DiagramPainter<'a> {
         let stops = script.stops.iter().filter(|_| marks.show_current_step);
         let mut titles = Vec::new();
         for (letter, stop) in stops.filter_map(|stop| Some((script.letter_at(stop.step)?, stop))) {
-            let (Some(at), tone) = (self.point_of(stop.step), self.tone(stop.step, stop.step))
-            else {
-                continue;
-            };
+            let Some(at) = self.point_of(stop.step) else { continue };
+            let tone = self.tone(stop.step, stop.step);
             // Bands say what a title would, and a title would cover them.
             let is_evident = !segments.is_empty();
             let is_titled = marks.focus.contains(&stop.step) && !is_evident
@@ -143,33 +141,25 @@ impl<'a> DiagramPainter<'a> {
         // The note of the event in question comes first, in case there is no room for all.
         let asked = pointed.unwrap_or(told_step);
         for is_asked in [true, false] {
-            for placed in
-                labels.iter().filter(|it| (it.step == asked) == is_asked && !is_hidden(it))
-            {
-                let is_drawn = !has_timestamps
-                    && (placed.tone != ShapeTone::Dimmed
-                        || placed.label.text.is_empty()
-                        || placed.label.tone == LabelTone::Clock);
-                let role = if placed.label.text.is_empty() && placed.label.tone == LabelTone::Fault
-                {
+            let noted = labels.iter().filter(|it| (it.step == asked) == is_asked && !is_hidden(it));
+            for &PlacedLabel { step, at, label, tone, .. } in noted.filter(|_| !has_timestamps) {
+                let (is_bare, is_clock) = (label.text.is_empty(), label.tone == LabelTone::Clock);
+                let is_drawn = tone != ShapeTone::Dimmed || is_bare || is_clock;
+                let Some(note) = label.note.as_ref().filter(|_| is_drawn) else { continue };
+
+                let role = if is_bare && label.tone == LabelTone::Fault {
                     ShapeRole::Warning
                 } else if is_asked && marks.show_current_step {
                     ShapeRole::Label
                 } else {
                     ShapeRole::Note
                 };
-                if let Some(note) = placed.label.note.as_ref().filter(|_| is_drawn) {
-                    let remark = match placed.label.tone {
-                        LabelTone::Clock => Remark::Formula(note),
-                        _ => Remark::Words(note),
-                    };
-                    words.remark(placed.at, size(placed.step), remark, role, placed.tone);
-                }
+                let remark = if is_clock { Remark::Formula(note) } else { Remark::Words(note) };
+                words.remark(at, size(step), remark, role, tone);
             }
         }
-        if layout.plan().is_none()
-            && (!has_timestamps || self.camera().row_height >= ROOMY_ROW_HEIGHT)
-        {
+        let has_room = !has_timestamps || self.camera().row_height >= ROOMY_ROW_HEIGHT;
+        if layout.plan().is_none() && has_room {
             words.arrow_labels(arrows, marks.hide_timestamps);
         }
         self.name_marks(&mut words, arrows);
@@ -215,11 +205,8 @@ impl<'a> DiagramPainter<'a> {
         let mut processes = Vec::new();
         let mut steps = self.marks.witness_steps.to_vec();
         let is_recorded = self.marks.is_recorded;
-        let tone = if is_recorded {
-            ShapeTone::OfStep(self.layout.run.view.step)
-        } else {
-            ShapeTone::Plain
-        };
+        let now = self.layout.run.view.step;
+        let tone = if is_recorded { ShapeTone::OfStep(now) } else { ShapeTone::Plain };
         let is_citable = |bar: &Bar| match bar.tone {
             BarTone::Operation => true,
             BarTone::Value => false,
@@ -235,9 +222,8 @@ impl<'a> DiagramPainter<'a> {
             holders().filter(|bar| is_in_conflict(bar)).map(|bar| bar.step).collect();
         for (bar, area) in bars.iter().filter(|it| is_citable(&it.0)) {
             let ends = [bar.step, bar.result.as_ref().map_or(bar.step, |it| it.step)];
-            if ends.iter().any(|step| self.marks.witness_steps.contains(step))
-                || conflicting.contains(&bar.step)
-            {
+            let is_cited = ends.iter().any(|step| self.marks.witness_steps.contains(step));
+            if is_cited || conflicting.contains(&bar.step) {
                 steps.retain(|step| !is_recorded && !ends.contains(step));
                 self.extend([Shape { role: ShapeRole::Witness, tone, form: bar.outline(*area) }]);
                 self.shapes[layers[1]..].rotate_right(1);
@@ -279,10 +265,8 @@ impl<'a> DiagramPainter<'a> {
     /// the line away from its arrow.
     pub(super) fn timestamps(&mut self) {
         let (layout, dot) = (self.layout, self.layout.detail.dot);
-        if layout.plan().is_some()
-            || layout.detail.is_zoomed_out
-            || self.camera().row_height < MIN_TIMESTAMP_ROW_HEIGHT
-        {
+        let is_tight = self.camera().row_height < MIN_TIMESTAMP_ROW_HEIGHT;
+        if layout.plan().is_some() || layout.detail.is_zoomed_out || is_tight {
             return;
         }
         // Stay within half a row, and clear the ring of the current event if possible.
@@ -299,9 +283,8 @@ impl<'a> DiagramPainter<'a> {
             let is_hidden = self.marks.hide_timestamps && pointed != Some(event.step);
             let number = if is_hidden { HIDDEN.to_owned() } else { clock };
             let Point { x, y } = layout.event_point(event);
-            let Size { width: half, height: aside } =
-                Size::new(max_text_width(&number, SMALL_FONT_SIZE) * 0.5, 5.0)
-                    .turned(layout.camera.time);
+            let extent = Size::new(max_text_width(&number, SMALL_FONT_SIZE) * 0.5, 5.0);
+            let Size { width: half, height: aside } = extent.turned(layout.camera.time);
             let other = event.received.as_ref().map(|message| message.from);
             let other = other.or_else(|| event.sends.first().map(|message| message.to));
             let is_arrow_above =

@@ -82,25 +82,18 @@ impl<'a> Bands<'a> {
     }
 
     /// Adds a band's letter and caption at their top left corner, and makes room for them.
-    fn write(
-        &self,
-        picture: &mut DiagramPicture,
-        nth: usize,
-        words: Option<Words>,
-        Point { x, y }: Point,
-    ) {
+    fn write(&self, picture: &mut DiagramPicture, nth: usize, words: Option<Words>, at: Point) {
+        let Point { x, y } = at;
         let first = nth.checked_sub(1).map_or(0, |before| self.options.bands[before].step + 1);
         let shape = |role, form| Shape { role, tone: ShapeTone::OfStep(first), form };
         let centre = Point::new(x + LETTER / 2.0, y + 8.0);
         let letter = Words::line(&Stop::letter(nth).to_string(), SMALL_FONT_SIZE, true);
         picture.shapes.push(shape(ShapeRole::Cursor, Primitive::Circle(centre, 8.5)));
-        picture
-            .shapes
-            .extend(letter.centred(centre).map(|form| shape(ShapeRole::CursorLabel, form)));
+        let letter = letter.centred(centre).map(|form| shape(ShapeRole::CursorLabel, form));
+        picture.shapes.extend(letter);
         let half = words.as_ref().map_or(8.0, |words| words.half.height);
-        let lines = words
-            .iter()
-            .flat_map(|it| it.anchored(Point::new(x + LETTER, y + half), TextAnchor::Start));
+        let start = Point::new(x + LETTER, y + half);
+        let lines = words.iter().flat_map(|it| it.anchored(start, TextAnchor::Start));
         picture.shapes.extend(lines.map(|form| shape(ShapeRole::Name, form)));
         picture.size.height = picture.size.height.max(y + 2.0 * half + 10.0).ceil();
     }

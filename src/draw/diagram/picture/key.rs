@@ -26,7 +26,7 @@ pub type Entry = (Symbol, String);
 pub fn of_run(run: DiagramInput<'_>, language: Language) -> Vec<Entry> {
     let plan = &run.cache.plan;
     let mut key = Vec::new();
-    for (_, text, meaning) in plan.explained() {
+    for (text, meaning) in plan.explained() {
         key.push((Symbol::Text(text.to_owned()), meaning.to_owned()));
     }
     let mut labels = plan.nodes.iter().filter_map(|node| node.label.as_ref());
@@ -69,21 +69,20 @@ pub fn append(picture: &mut DiagramPicture, entries: Vec<Entry>, padding: f64) {
         if x > padding && x + width > right {
             (x, top) = (padding, picture.size.height);
         }
-        let mut forms = match symbol {
+        match symbol {
             Symbol::Shape(role) => {
-                vec![(role, sample(role, Point::new(x + SYMBOL_WIDTH / 2.0, top + 7.5)))]
+                let centre = Point::new(x + SYMBOL_WIDTH / 2.0, top + 7.5);
+                picture.shapes.push(Shape::plain(role, sample(role, centre)));
             }
             Symbol::Text(text) => {
                 let text = Words::line(&text, FONT_SIZE, true);
-                text.anchored(Point::new(x, top + 7.5), TextAnchor::Start)
-                    .map(|it| (ShapeRole::Name, it))
-                    .collect()
+                let lines = text.anchored(Point::new(x, top + 7.5), TextAnchor::Start);
+                picture.shapes.extend(lines.map(|line| Shape::plain(ShapeRole::Name, line)));
             }
-        };
-        let lines =
-            words.anchored(Point::new(x + indent, top + words.half.height), TextAnchor::Start);
-        forms.extend(lines.map(|line| (ShapeRole::AxisLabel, line)));
-        picture.shapes.extend(forms.into_iter().map(|(role, form)| Shape::plain(role, form)));
+        }
+        let at = Point::new(x + indent, top + words.half.height);
+        let lines = words.anchored(at, TextAnchor::Start);
+        picture.shapes.extend(lines.map(|line| Shape::plain(ShapeRole::AxisLabel, line)));
         picture.size.height = picture.size.height.max(top + 2.0 * words.half.height + 5.0).ceil();
         x += width * 1.04 + 14.0;
     }

@@ -20,7 +20,6 @@ use super::paint::{DiagramHighlights, Painting, paint};
 use super::plan::{DiagramPlan, PlanOptions};
 use crate::scene::geometry::{Rect, Size};
 use crate::scene::shape::Shape;
-use crate::scene::styles::shapes::ShapeTone;
 use crate::scene::target::ClickTarget;
 use bands::Bands;
 use bivalent_wire::link::figure::{Figure, TimeDirection};
@@ -83,11 +82,9 @@ impl<'a> PictureOptions<'a> {
         processes: &[ProcessView],
     ) -> Camera {
         let Margins { above, below, .. } = Margins::of(DiagramAxis::Causal, time);
+        let height_across = above + below + rows as f64 * row_height + 8.0;
         let size = match time {
-            TimeDirection::Across => Size::new(
-                self.width - self.padding() + 8.0,
-                above + below + rows as f64 * row_height + 8.0,
-            ),
+            TimeDirection::Across => Size::new(self.width - self.padding() + 8.0, height_across),
             TimeDirection::Down => Size::new(self.width, USUAL_HEIGHT),
         };
         let mut camera =
@@ -152,11 +149,8 @@ pub struct DiagramPicture {
 }
 
 impl DiagramPicture {
-    fn new(
-        Painting { shapes, layers, word_areas, dropped_words }: Painting,
-        camera: &Camera,
-        width: f64,
-    ) -> Self {
+    fn new(painting: Painting, camera: &Camera, width: f64) -> Self {
+        let Painting { shapes, layers, word_areas, dropped_words } = painting;
         let size = Size::new(width, camera.size.turned(camera.time).height);
         let names_height = if camera.time.is_down() { camera.margins.names } else { 0.0 };
         Self {
@@ -199,17 +193,7 @@ impl DiagramPicture {
 
     /// Returns the shapes at a step. Those of later steps are faint.
     pub fn at_step(&self, step: u32) -> Vec<Shape> {
-        let mut shapes = Vec::new();
-        for shape in &self.shapes {
-            let tone = match shape.tone {
-                ShapeTone::During(..) => continue,
-                ShapeTone::OfStep(first) if first > step => ShapeTone::Concurrent,
-                ShapeTone::OfStep(_) => ShapeTone::Plain,
-                tone => tone,
-            };
-            shapes.push(Shape { tone, ..shape.clone() });
-        }
-        shapes
+        self.shapes.iter().filter_map(|shape| shape.at_step(step)).collect()
     }
 }
 

@@ -232,13 +232,11 @@ impl Placer<'_> {
             node.measure_values((y, self.run.cache.rows()), heading, self.brevity, self.options);
         }
         let (mut claim, mut lead) = (node.area(Point::new(0.0, y)), 0.0_f64);
-        if self.options.time.is_down() {
-            let boxes = node.value_claims(self.options.time);
-            claim =
-                boxes.fold(claim, |all, it| all.joined_with(&it.translated_by(Point::new(0.0, y))));
-        }
         let label = node.label.as_ref().filter(|it| it.tone == LabelTone::Clock);
         if self.options.time.is_down() {
+            for area in node.value_claims(self.options.time) {
+                claim = claim.joined_with(&area.translated_by(Point::new(0.0, y)));
+            }
             // Arrows and formulas need a gap between two timestamps.
             claim.max.x += if label.is_some() { GAPS.1 } else { 0.0 };
             for arrow in outgoing {
@@ -440,7 +438,7 @@ impl Placer<'_> {
     fn add_cross(&mut self, arrow: &mut PlanArrow) {
         let tail = &self.plan.nodes[self.indexes[arrow.from]];
         let y = arrow.end.y(self.y(tail.process), self.y(arrow.target()), self.options.row_height);
-        let claim = Rect::from_centre(Point::new(0.0, y), CROSS_RADIUS, CROSS_RADIUS);
+        let claim = Rect::square(Point::new(0.0, y), CROSS_RADIUS);
         let latest = self.plan.nodes.last().map_or(0.0, |node| node.position);
         // The words of the arrow need room beside the cross.
         let is_down = self.options.time.is_down();

@@ -159,11 +159,8 @@ impl PlanNode {
     }
 
     /// Sets `half` and `shift`.
-    fn measure(
-        &mut self,
-        run: DiagramInput<'_>,
-        PlanOptions { time, row_height, .. }: PlanOptions<'_>,
-    ) {
+    fn measure(&mut self, run: DiagramInput<'_>, options: PlanOptions<'_>) {
+        let PlanOptions { time, row_height, .. } = options;
         self.half = match &self.label {
             _ if self.is_loss => Size::new(CROSS_RADIUS, CROSS_RADIUS),
             _ if self.is_in_bar => {
@@ -280,16 +277,14 @@ impl DiagramPlan {
 
     /// Returns the position of a step. Steps outside the window lie at its ends.
     pub fn position(&self, step: u32) -> f64 {
-        let index = step.checked_sub(self.first);
-        index
-            .map_or(0.0, |index| self.positions.get(index as usize).copied().unwrap_or(self.length))
+        let Some(index) = step.checked_sub(self.first) else { return 0.0 };
+        self.positions.get(index as usize).copied().unwrap_or(self.length)
     }
 
     /// Returns the deliveries, losses and timeouts among `events` that are not drawn.
     pub fn left_out(&self, events: &EventCache) -> BTreeSet<u32> {
-        let routine = events
-            .values()
-            .filter(|event| event.received.is_some() || event.kind == EventKind::Timer);
+        let routine =
+            events.values().filter(|it| it.received.is_some() || it.kind == EventKind::Timer);
         let mut steps: BTreeSet<u32> = routine.map(|event| event.step).collect();
         let arrivals = self.arrows.iter().map(|arrow| arrow.ended);
         for step in self.nodes.iter().map(|node| node.step).chain(arrivals) {
@@ -298,19 +293,14 @@ impl DiagramPlan {
         steps
     }
 
-    /// Returns the last node of each kind of label that has an explanation.
-    pub fn explained(&self) -> Vec<(&PlanNode, &str, &str)> {
-        let mut entries = Vec::new();
-        let mut indexes = BTreeMap::new();
-        for node in &self.nodes {
-            let Some(EventLabel { text, meaning: Some(meaning), .. }) = &node.label else {
-                continue;
-            };
-            let entry = (node, text.as_str(), meaning.as_str());
-            let index = *indexes.entry(meaning).or_insert(entries.len());
-            match entries.get_mut(index) {
-                Some(known) => *known = entry,
-                None => entries.push(entry),
+    /// Returns the text and the meaning of the last label of each kind that has an explanation.
+    pub fn explained(&self) -> Vec<(&str, &str)> {
+        let mut entries: Vec<(&str, &str)> = Vec::new();
+        for label in self.nodes.iter().filter_map(|node| node.label.as_ref()) {
+            let Some(meaning) = label.meaning.as_deref() else { continue };
+            match entries.iter_mut().find(|(_, known)| *known == meaning) {
+                Some((text, _)) => *text = &label.text,
+                None => entries.push((&label.text, meaning)),
             }
         }
         entries
@@ -381,13 +371,10 @@ fn by_causality(
     let (first, last) = (positions().fold(plan.length, f64::min), positions().fold(0.0, f64::max));
     let spare = options.width - plan.length;
     let fits = |by: &f64| (last - first) * (by - 1.0) <= spare;
-    let most = match options.time.is_down() {
-        true if run.view.value_bands.is_some() && options.is_figure => {
-            (MIN_LENGTH_DOWN / plan.length.max(1.0)).clamp(1.0, STRETCHES[0])
-        }
-        true => (MIN_LENGTH_DOWN / plan.length.max(1.0)).clamp(MAX_STRETCH_DOWN, STRETCHES[0]),
-        false => STRETCHES[0],
-    };
+    let is_programs_figure = run.view.value_bands.is_some() && options.is_figure;
+    let least_down = if is_programs_figure { 1.0 } else { MAX_STRETCH_DOWN };
+    let most_down = (MIN_LENGTH_DOWN / plan.length.max(1.0)).clamp(least_down, STRETCHES[0]);
+    let most = if options.time.is_down() { most_down } else { STRETCHES[0] };
     let by = match options.is_figure {
         true => (1.0 + (spare - 1.0) / (last - first).max(1.0)).clamp(1.0, most),
         false => STRETCHES.into_iter().find(fits).unwrap_or(1.0),

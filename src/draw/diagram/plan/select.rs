@@ -137,12 +137,8 @@ pub fn main_label(event: &EventView, process: u32) -> Option<&EventLabel> {
 
 /// Returns the labels of a process in a step that have words, and are worth their room.
 fn worded_labels(event: &EventView, process: u32) -> impl Iterator<Item = &EventLabel> {
-    event.labels.iter().filter(move |label| {
-        label.process == process
-            && !label.text.is_empty()
-            && !label.is_minor
-            && !label.is_operation()
-    })
+    let own = event.labels.iter().filter(move |label| label.process == process);
+    own.filter(|label| !label.text.is_empty() && !label.is_minor && !label.is_operation())
 }
 
 /// Notes beside a label what it would hide: a timeout, a proposal or another value.
@@ -215,15 +211,13 @@ impl<'a> EventGraph<'a> {
             let is_stop = run.view.script.stops.iter().any(|stop| stop.step == event.step);
             let is_local =
                 event.received.as_ref().is_some_and(|message| message.from == message.to);
+            let is_current = event.step == run.view.step;
+            let is_narrated = options.narrated.contains(&event.step);
             let is_marked = match options.is_figure {
                 // A run ends at some step, which need not matter.
-                true if is_plain_figure && event.step == run.view.step && is_routine(event) => {
-                    false
-                }
-                true => {
-                    options.narrated.contains(&event.step) && !is_local && !run.hides_event(event)
-                }
-                false => is_stop || event.step == run.view.step,
+                true if is_plain_figure && is_current && is_routine(event) => false,
+                true => is_narrated && !is_local && !run.hides_event(event),
+                false => is_stop || is_current,
             };
             let is_cited = is_focused || options.cited.contains(&event.step);
             let has_note = options.notes(run).any(|note| note.step == event.step);
@@ -238,10 +232,9 @@ impl<'a> EventGraph<'a> {
                 processes.iter().partition(|it| event.process == Some(**it));
             for process in acting.into_iter().chain(others) {
                 let is_loss = is_loss && event.process == Some(process);
-                let cited = event
-                    .labels
-                    .iter()
-                    .find(|label| is_cited && label.is_minor && label.tone == LabelTone::Final);
+                let mut results =
+                    event.labels.iter().filter(|label| label.tone == LabelTone::Final);
+                let cited = results.find(|label| is_cited && label.is_minor);
                 let (done, crash) =
                     interrupted(event, process).filter(|_| graph.values.is_none()).unzip();
                 let own = done.or(cited).or(main_label(event, process)).filter(|label| {
@@ -272,9 +265,8 @@ impl<'a> EventGraph<'a> {
                     graph.add(event, node, is_required);
                 }
             }
-            let received = event.received.as_ref();
-            if let Some((message, (from, _))) =
-                received.and_then(|it| Some((it, senders.get(it.id.as_str())?)))
+            if let Some(message) = &event.received
+                && let Some((from, _)) = senders.get(message.id.as_str())
             {
                 match message.lost {
                     Some(_) if !is_loss => graph.add_loss(message, *from, event.step, is_required),
@@ -325,9 +317,8 @@ impl<'a> EventGraph<'a> {
         for arrow in &mut graph.arrows {
             // An initial value has a colour on its line, but none in messages.
             let mut initial = steps.iter().take(1).flat_map(|event| &event.labels);
-            arrow.mark = arrow
-                .mark
-                .or_else(|| initial.find(|it| Some(&it.text) == arrow.text.as_ref())?.mark);
+            let same_text = initial.find(|label| Some(&label.text) == arrow.text.as_ref());
+            arrow.mark = arrow.mark.or(same_text.and_then(|label| label.mark));
             let label = graph.events[arrow.from].node.label.as_ref();
             let stamp = label.filter(|it| it.tone == LabelTone::Clock);
             if let Some(stamp) = stamp.filter(|_| options.clocks.is_any_shown()) {
@@ -346,9 +337,8 @@ impl<'a> EventGraph<'a> {
             event.is_hidden = run.row(event.node.process).is_none();
         }
         let is_hidden = |it: &PlanArrow| {
-            run.hides_kind(&it.kind)
-                || self.events[it.from].is_hidden
-                || run.row(it.receiver).is_none()
+            let lacks_end = self.events[it.from].is_hidden || run.row(it.receiver).is_none();
+            lacks_end || run.hides_kind(&it.kind)
         };
         self.hidden = self.arrows.iter().map(is_hidden).collect();
     }
@@ -510,12 +500,8 @@ impl<'a> EventGraph<'a> {
         let mut arrows = vec![false; self.arrows.len()];
         for (index, event) in self.events.iter().enumerate().rev().filter(|(_, it)| !it.is_gathered)
         {
-            let incoming = || {
-                self.incoming[index]
-                    .iter()
-                    .filter(|it| !self.hidden[**it])
-                    .map(|it| (*it, &self.arrows[*it]))
-            };
+            let shown = self.incoming[index].iter().filter(|it| !self.hidden[**it]);
+            let incoming = || shown.clone().map(|it| (*it, &self.arrows[*it]));
             let is_unused = |(_, arrow): (usize, &PlanArrow)| {
                 !arrow.is_minor && is_crossing(arrow) && self.events[arrow.from].node.is_labelled()
             };

@@ -5,6 +5,7 @@ use super::{PlanArrow, PlanOptions};
 use crate::diagram::tokens::TokenText;
 use crate::scene::geometry::{Point, Rect};
 use bivalent_wire::BandToken;
+use bivalent_wire::compact::CompactSort;
 
 /// The least distance between a label and other words.
 const CLEARANCE: f64 = 2.5;
@@ -124,12 +125,8 @@ fn fractions_in_gaps(from: f64, to: f64) -> Vec<f64> {
     let (first, last) = (from.min(to).round() as usize, from.max(to).round() as usize);
     let middle = f64::midpoint(from, to);
     let mut gaps: Vec<f64> = (first..last).map(|row| row as f64 + 0.5).collect();
-    let mut nearest = Vec::new();
-    while nearest.len() < MAX_GAPS {
-        let distance = |index: &usize| ((gaps[*index] - middle).abs() * 4.0).round() as u32;
-        let Some(index) = (0..gaps.len()).min_by_key(distance) else { break };
-        nearest.push(gaps.remove(index));
-    }
-    let rows = OFFSETS.into_iter().flat_map(|offset| nearest.iter().map(move |gap| gap + offset));
+    gaps.compact_sort_by_key(|gap| ((gap - middle).abs() * 4.0).round() as u32);
+    gaps.truncate(MAX_GAPS);
+    let rows = OFFSETS.into_iter().flat_map(|offset| gaps.iter().map(move |gap| gap + offset));
     rows.map(|row| (row - from) / (to - from)).filter(|it| (0.05..0.95).contains(it)).collect()
 }

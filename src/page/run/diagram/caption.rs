@@ -81,7 +81,7 @@ pub fn render_caption(page: &PageContext, caption: &Caption<'_>) -> Html {
         let key = caption.run.cache.plan.explained().into_iter();
         return html! {
             <div class="diagram-caption">
-                { for key.map(|(_, text, meaning)| html! { <p class="diagram-key"><b>{ text }</b>{ " " }{ meaning }</p> }) }
+                { for key.map(|(text, meaning)| html! { <p class="diagram-key"><b>{ text }</b>{ " " }{ meaning }</p> }) }
                 <p id="diagram-caption" class="quiet" title={hint}>{ hint }</p>
             </div>
         };
@@ -161,10 +161,8 @@ fn clock_comparisons(language: Language, caption: &Caption<'_>, cone: &CausalCon
         return Vec::new();
     }
     let both = caption.run.events.get(&cone.step).zip(caption.run.events.get(&now));
-    let both = both.map(|(one, other)| [&**one, &**other]);
-    let description =
-        both.map(|both| caption.timestamps.explain_order(both, cone.relation(now), language));
-    description.unwrap_or_default()
+    let Some((hovered, current)) = both else { return Vec::new() };
+    caption.timestamps.explain_order([hovered, current], cone.relation(now), language)
 }
 
 /// Describes the happened-before relation between the hovered event and the current event.

@@ -1,13 +1,14 @@
 //! Keyboard input in the network view.
 
 use super::offer::Click;
+use super::parts::reachable_tokens;
 use super::pointer::{Attention, PointerController, selection_from_event};
 use crate::components::arrow_direction;
 use crate::platform::focus;
 use crate::run::legend::refuse_click;
 use crate::run::shortcuts::{actions_for_shortcut, is_direct_key};
 use crate::state::{Selection, SelectionAction};
-use bivalent_draw::{StageLayout, id_space_of, visible_links};
+use bivalent_draw::{StageLayout, id_space_of, partition_groups, visible_links};
 use bivalent_wire::intervention::CanvasPosition;
 use web_sys::Element;
 use yew::prelude::*;
@@ -109,15 +110,15 @@ impl PointerController {
     }
 
     fn next_link(&self, link: (u32, u32), by: i32) -> (u32, u32) {
-        let all = visible_links(&self.picture.view, self.picture.shows_all_links(), &self.groups);
+        let view = &self.picture.view;
+        let all = visible_links(view, self.picture.shows_all_links(), &partition_groups(view));
         cyclic_neighbour(&all, |other| *other == link, by).copied().unwrap_or(link)
     }
 }
 
 /// Returns the next or previous message in drawing order.
 fn adjacent_message(picture: &StageLayout, id: &str, by: i32) -> Option<String> {
-    let tokens = picture.channels.iter().flat_map(|property| &property.tokens);
-    let drawn = tokens.filter(|token| token.count > 0 || picture.is_crowded());
+    let drawn = reachable_tokens(picture);
     let all: Vec<&String> =
         drawn.map(|token| &picture.view.messages[token.message_index].id).collect();
     cyclic_neighbour(&all, |other| *other == id, by).map(|id| (*id).clone())

@@ -44,7 +44,7 @@ use bivalent_draw::{
     StageLayout, StageScene, StageViewport, SvgElement, draw_arrows, draw_callout,
     draw_drag_callout, draw_drag_marks, draw_invitation, draw_link_legend, draw_links,
     draw_message_batch, draw_scale_bar, draw_tail, extend_line, hatch_pattern, invited_process,
-    line_path, partition_groups, round_to_tenths,
+    line_path, round_to_tenths,
 };
 use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
@@ -138,8 +138,6 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let attention = use_state_eq(|| None);
     let frame = fit_viewport(&state, size, props);
     let picture = use_network_layout(props, &panel, frame, *pull, &drawn);
-    let count = props.view.processes.len();
-    let groups = use_memo((props.view.cuts.clone(), count), |_| partition_groups(&props.view));
 
     let (held, touched) = (drag.clone(), panel.clone());
     use_touch_drag(&panel, move || pointer::keeps_finger(&held, &touched));
@@ -158,7 +156,6 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         session: page.session.clone(),
         picture: picture.clone(),
         drawn: drawn.clone(),
-        groups: groups.clone(),
         is_cut_mode: armed,
         drawing: drawing_ref.clone(),
         drag,
@@ -200,7 +197,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         aimed.is_some().then_some("aiming"),
         if armed { "armed" } else { "is-interactive" },
         pull.dragged_process().is_some().then_some("dragging"),
-        picture.glides().then_some("glides")
+        picture.glides.then_some("glides")
     );
     html! {
         <section class={classes!("panel", "stage", frame.is_on_card.then_some("fitted"))} aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)}>
@@ -214,7 +211,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                     <svg ref={drawing_ref} {class} role="group"
                         aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)} viewBox={view_box}
                         onpointerdown={controller.on(PointerController::handle_pointer_down)} onpointermove={controller.on_pointer_move()}
-                        onpointerup={up} onpointercancel={controller.on(PointerController::handle_pointer_cancel)}
+                        onpointerup={up} onpointercancel={controller.on(|it, _| _ = it.cancel_drag())}
                         onpointerleave={controller.on(|it, _| it.let_go())} oncontextmenu={frame.is_on_card.then(|| controller.on(PointerController::handle_context_menu))}
                         onclick={controller.on(PointerController::handle_click)} onkeydown={controller.on(PointerController::handle_keydown)} {onfocusin}
                         onfocusout={controller.on(PointerController::handle_focus_out)}>
@@ -238,7 +235,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         { renderer.callout().as_ref().map_or_default(render_svg_element) }
                     </svg>
                 }
-                { renderer.drag_status(armed) }
+                { renderer.drag_status() }
                 if !frame.is_on_card { { tools(page, props) } }
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
@@ -448,7 +445,7 @@ impl StageRenderer<'_> {
     }
 
     /// A status line that describes the partition line or message being drawn.
-    fn drag_status(&self, armed: bool) -> Html {
+    fn drag_status(&self) -> Html {
         let language = self.page.language;
         let view = &self.props.view;
         let words = match self.sides() {
@@ -462,7 +459,7 @@ impl StageRenderer<'_> {
                 say!(language, "Partitions {off} from {rest}", "将 {off} 与 {rest} 隔离")
             }
             Some(_) => ONE_SIDE.say(language).to_owned(),
-            None if armed => DRAW_HINT.say(language).to_owned(),
+            None if self.props.armed => DRAW_HINT.say(language).to_owned(),
             None => return html! {},
         };
         html! { <p class="cut-words" role="status">{ words }</p> }
@@ -473,7 +470,7 @@ impl StageRenderer<'_> {
         let Some(at) = self.menu_anchor(&thing, places) else { return html! {} };
         let key = thing.css_selector();
         let StageViewport { width, height, zoom, .. } = self.picture.viewport;
-        let at = Point::new(at.x * zoom, at.y * zoom);
+        let at = at * zoom;
         let room = Size::new(width * zoom, height * zoom);
         html! {
             <ContextMenu {key} view={self.props.view.clone()} refusals={self.props.refusals.clone()}
@@ -486,17 +483,14 @@ impl StageRenderer<'_> {
         let view = &self.props.view;
         let corner = Point::new(0.0, self.picture.viewport.height);
         match thing {
-            Selection::Process(id) => {
-                view.process(*id).and_then(|_| self.picture.position_of_process(*id))
-            }
+            Selection::Process(id) => self.picture.position_of_process(*id),
             Selection::Message(id) => {
                 let place = view.messages.iter().position(|message| message.id == *id)?;
                 Some(places.get(place).copied().unwrap_or(corner))
             }
             Selection::Link(a, b) => {
-                let (a, b) =
-                    (self.picture.position_of_process(*a)?, self.picture.position_of_process(*b)?);
-                Some(Point::new(f64::midpoint(a.x, b.x), f64::midpoint(a.y, b.y)))
+                let [a, b] = [a, b].map(|id| self.picture.position_of_process(*id));
+                Some(a?.midpoint(b?))
             }
             Selection::Key(key) => Some(self.picture.id_layout()?.point_of_key(*key)),
             Selection::Network => Some(corner),

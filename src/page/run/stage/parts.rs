@@ -45,6 +45,12 @@ pub fn ProcessNode(props: &ProcessNodeProps) -> Html {
     html! { <g>{ for parts.iter().flatten().map(render_svg_element) }</g> }
 }
 
+/// Returns the tokens that the keyboard reaches, in drawing order. In a crowd, it reaches them all.
+pub fn reachable_tokens(picture: &StageLayout) -> impl Iterator<Item = &MessageToken> {
+    let tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
+    tokens.filter(|token| token.count > 0 || picture.is_crowded())
+}
+
 #[derive(PartialEq, Properties)]
 pub struct InFlightMessagesProps {
     pub picture: Rc<StageLayout>,
@@ -64,13 +70,12 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let InFlightMessagesProps { picture, marks: highlights, roving, aimed } = props;
     let scene = StageScene { picture, language, highlights };
     let messages = &picture.view.messages;
-    let all = || picture.channels.iter().flat_map(|property| &property.tokens);
+    let all = || reachable_tokens(picture);
     // One message is in the tab order, and the arrow keys reach the others.
     let is_next = |token: &&MessageToken| {
         roving.as_ref().is_some_and(|id| messages[token.message_index].id == *id)
     };
-    let is_drawn = |token: &&MessageToken| token.count > 0 || picture.is_crowded();
-    let entry = all().filter(is_drawn).find(is_next).or_else(|| all().find(is_drawn));
+    let entry = all().find(is_next).or_else(|| all().next());
     // The initial positions, since a frame may be shown before playback moves them.
     let places = picture.message_positions(picture.start_playhead());
     let delivers = picture.view.challenge.as_ref().is_some_and(ChallengeView::is_stepped)
@@ -119,9 +124,5 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
         true => "takes-clicks",
         false => "has-buttons",
     });
-    html! {
-        <g class={classes!("messages", class)}>
-            { for all().filter(is_drawn).map(draw) }
-        </g>
-    }
+    html! { <g class={classes!("messages", class)}>{ for all().map(draw) }</g> }
 }

@@ -50,20 +50,14 @@ impl DiagramPainter<'_> {
         self.group_backgrounds(GROUP_INSET, self.left());
         for group in &self.layout.run.view.outline.groups {
             let Some([first, last]) = self.group_edges(group) else { continue };
-            let bracket = [
-                (self.left(), first),
-                (GROUP_INSET, first),
-                (GROUP_INSET, last),
-                (self.left(), last),
-            ];
+            let (open, back) = (self.left(), GROUP_INSET);
+            let bracket = [(open, first), (back, first), (back, last), (open, last)];
             for &[from, to] in bracket.map(|(x, y)| Point::new(x, y)).array_windows() {
                 self.add_line(ShapeRole::ThinArrow, from, to);
             }
             let title = boxes.title(group);
-            let centre = Point::new(
-                3.0 * GROUP_INSET + title.half.turned(time).width,
-                f64::midpoint(first, last),
-            );
+            let along = 3.0 * GROUP_INSET + title.half.turned(time).width;
+            let centre = Point::new(along, f64::midpoint(first, last));
             self.write(ShapeRole::Name, &title, centre.turned(time));
         }
     }

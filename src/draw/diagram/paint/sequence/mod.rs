@@ -113,11 +113,8 @@ impl<'a> DiagramPainter<'a> {
     fn trace_text(&mut self, text: &PlanText, area: Rect) {
         let tone = self.legible_tone(text.step);
         let on_screen = turned_area(self.camera().time, area);
-        let radius = if text.kind == TextKind::Number {
-            on_screen.size().height / 2.0
-        } else {
-            CORNER_RADIUS
-        };
+        let is_number = text.kind == TextKind::Number;
+        let radius = if is_number { on_screen.size().height / 2.0 } else { CORNER_RADIUS };
         let (body, ink): (&[ShapeRole], _) = match text.kind {
             TextKind::Message => (&[], ShapeRole::Name),
             TextKind::Loss => (&[], ShapeRole::Warning),
@@ -144,8 +141,7 @@ impl<'a> DiagramPainter<'a> {
             self.shapes[first..].iter_mut().for_each(|shape| shape.tone = tone);
         }
         // A number stands for its event, and so shows its causal relation.
-        let tone =
-            if text.kind == TextKind::Number { self.tone(text.step, text.step) } else { tone };
+        let tone = if is_number { self.tone(text.step, text.step) } else { tone };
         self.shapes.extend(body.iter().map(|&role| Shape { role, tone, form: outline.clone() }));
         let (at, anchor) = match text.kind {
             TextKind::Heading => {

@@ -46,11 +46,7 @@ impl Arranger<'_> {
         self.begin_branch(mark, heading, step);
     }
 
-    pub(super) fn next_branch(&mut self, heading: &str, step: u32) {
-        self.begin_branch(Mark::Divider, heading, step);
-    }
-
-    fn begin_branch(&mut self, mark: Mark, heading: &str, step: u32) {
+    pub(super) fn begin_branch(&mut self, mark: Mark, heading: &str, step: u32) {
         let Some(innermost) = self.blocks.len().checked_sub(1) else { return };
         self.plan.length += GAP;
         let start = Point::new(self.take(0.0), 0.0);

@@ -53,7 +53,7 @@ impl Arranger<'_> {
             self.deactivate(process);
         }
         let centre = Point::new(self.take(CROSS_RADIUS), line);
-        let area = Rect::from_centre(centre, CROSS_RADIUS, CROSS_RADIUS);
+        let area = Rect::square(centre, CROSS_RADIUS);
         self.mark(Mark::Destruction(process), area, step);
     }
 }

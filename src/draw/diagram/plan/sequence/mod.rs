@@ -233,7 +233,7 @@ impl<'a> Arranger<'a> {
             SectionKind::Note(first, last) => self.spanning_note(first..=last, text, step),
             SectionKind::Open => self.open_block(Mark::Frame, text, step),
             SectionKind::Shade(tint) => self.open_block(Mark::Shade(tint), text, step),
-            SectionKind::Branch => self.next_branch(text, step),
+            SectionKind::Branch => self.begin_branch(Mark::Divider, text, step),
             SectionKind::Close => _ = self.close_block(),
         }
         self.latest_arrow = self.plan.nodes.len();
@@ -291,11 +291,9 @@ impl<'a> Arranger<'a> {
         if texts_lead && !sends.is_empty() {
             self.message_texts(&sends, line, arriving, has_badge);
             // Beside its sender, a text can come closer to the arrow.
-            let is_beside =
-                self.plan.texts.last().is_some_and(|PlanText { area, step, .. }| {
-                    *step == event.step
-                        && area.distance_to(Point::new(area.max.x, line)) > node.half.height
-                });
+            let own = self.plan.texts.last().filter(|text| text.step == event.step);
+            let offset = own.map(|it| it.area.distance_to(Point::new(it.area.max.x, line)));
+            let is_beside = offset.is_some_and(|offset| offset > node.half.height);
             self.plan.length -= match node.label {
                 Some(_) => 2.0,
                 None if is_beside => GAP + node.half.width - 2.0,
@@ -303,30 +301,27 @@ impl<'a> Arranger<'a> {
             };
         }
         let index = self.plan.nodes.len();
-        if incoming.is_some_and(|it| self.plan.arrows[it].from + 1 < index) {
+        let is_late = incoming.is_some_and(|it| self.plan.arrows[it].from + 1 < index);
+        let is_bare = note.is_none() && node.label.is_none();
+        if is_late {
             // A late arrow is steep, and must clear the arrowhead before it.
             self.plan.length += 4.0 * GAP;
             self.label_late_copy(event, line);
-        } else if incoming.is_some()
-            && self.options.time.is_down()
-            && note.is_none()
-            && node.label.is_none()
-        {
+        } else if incoming.is_some() && self.options.time.is_down() && is_bare {
             self.flatten_arrow(&node);
         }
-        if incoming.is_none_or(|arrow| self.plan.arrows[arrow].from + 1 < index) {
+        if incoming.is_none() || is_late {
             self.latest_arrow = index;
         }
         // A note goes on the side that no arrow uses.
         let other = event.received.as_ref().map(|it| it.from).or(sends.first().map(|it| it.to));
+        let other_line = other.and_then(|other| self.line(other));
         node.position = match form {
             Some(NoteForm::Arrow(style)) => {
                 let text = numbered(number.filter(|_| !has_badge), note.unwrap_or_default());
                 self.returning_arrow(&node, line, style, &text)
             }
-            _ => {
-                self.noted_event(&node, line, note, form, other.and_then(|other| self.line(other)))
-            }
+            _ => self.noted_event(&node, line, note, form, other_line),
         };
         if form.is_some() {
             self.latest_arrow = index + 1;

@@ -70,13 +70,10 @@ impl Arranger<'_> {
         }
         let position = self.take(node.half.width);
         // A note that reached the next line would seem to be about both.
-        let width = if form.is_some() {
-            (1.5 * self.options.row_height).max(MIN_SIDE_WIDTH)
-        } else {
-            MAX_NOTE_WIDTH
-        };
+        let own_width = (1.5 * self.options.row_height).clamp(MIN_SIDE_WIDTH, MAX_NOTE_WIDTH);
+        let width = if form.is_some() { own_width } else { MAX_NOTE_WIDTH };
         self.plan.length -= if form.is_some() && !node.has_box() { GAP } else { 0.0 };
-        let text = self.measure(note, TextKind::Note, node.step, width.min(MAX_NOTE_WIDTH));
+        let text = self.measure(note, TextKind::Note, node.step, width);
         self.put_next(text, line);
         position
     }

@@ -47,7 +47,7 @@ impl Drag {
 
     /// Returns the distance by which the drag pans.
     fn pan(&self) -> Point {
-        Point::new(self.grip.start.x - self.end.x, self.grip.start.y - self.end.y)
+        self.grip.start - self.end
     }
 }
 
@@ -239,12 +239,11 @@ impl CanvasState {
     /// Returns the preview of a new message. It leaves now, unless it can leave where it is drawn.
     fn send_preview(&self, message: &DrawnMessage) -> Option<DragPreview> {
         let DrawnMessage { from, to, tail, head, .. } = *message;
-        let (data, camera) = self.data.as_ref().zip(self.camera.as_ref())?;
-        let present = camera.axis_to_x(data.run().current_position(camera.axis));
+        let (data, layout) = self.data.as_ref().zip(self.layout())?;
         let is_blocked = self.refuse_past_send(tail).is_some();
         let keeps_tail =
             is_blocked || self.draws_anywhere() || self.receive_after(from, tail).is_some();
-        let tail = if keeps_tail { tail } else { present };
+        let tail = if keeps_tail { tail } else { layout.current_x() };
 
         let (sender, receiver) = (data.view.name(from), data.view.name(to));
         let label = match is_blocked {
@@ -257,13 +256,10 @@ impl CanvasState {
 
     /// Returns the preview of an arrival at `step`, whose arrowhead is at `x`.
     fn move_preview(&self, delivery: &MovableDelivery, step: u32, x: f64) -> Option<DragPreview> {
-        let (data, camera) = self.data.as_ref().zip(self.camera.as_ref())?;
-        let run = data.run();
-        let x = x.clamp(camera.margins.names, camera.size.width);
-        let refusal = delivery.find_obstacle(run, step);
-        let tail = run
-            .step_axis_position(camera.axis, delivery.sent)
-            .map_or(x, |unit| camera.axis_to_x(unit));
+        let (data, layout) = self.data.as_ref().zip(self.layout())?;
+        let x = x.clamp(layout.camera.margins.names, layout.camera.size.width);
+        let refusal = delivery.find_obstacle(layout.run, step);
+        let tail = layout.step_x(delivery.sent).unwrap_or(x);
         let label = match &refusal {
             Some(refusal) => refusal_text(refusal, data.language),
             None if delivery.arrival == Some(step) => {
@@ -284,7 +280,7 @@ fn refusal_text(refusal: &DeliveryObstacle, language: Language) -> String {
         DeliveryObstacle::Paused => {
             say!(language, "not while the receiver is paused", "接收者暂停时不能到达")
         }
-        DeliveryObstacle::Overtakes(_) => say!(
+        DeliveryObstacle::Overtakes => say!(
             language,
             "links are FIFO: it would overtake another message",
             "链路是 FIFO（先进先出）的：不能越过另一条消息"

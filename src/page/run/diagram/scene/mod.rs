@@ -417,15 +417,15 @@ impl CanvasState {
 
     /// Positions the menu at the selected arrowhead.
     fn place_menu(&self) {
-        let (Some(data), Some(camera)) = (&self.data, &self.camera) else { return };
+        let Some((data, layout)) = self.data.as_ref().zip(self.layout()) else { return };
         let Some(menu) = self.menu.cast::<HtmlElement>() else { return };
-        let (run, chosen) = (data.run(), data.selected_message.as_ref());
+        let DiagramLayout { run, camera, .. } = layout;
+        let chosen = data.selected_message.as_ref();
         let delivery = chosen.and_then(|chosen| MovableDelivery::from_message_id(run, chosen));
         let Some(delivery) = delivery else { return };
-        let unit = delivery.arrival.and_then(|step| run.step_axis_position(camera.axis, step));
-        let x = camera.axis_to_x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
-        let y = run.row(delivery.to).map_or(0.0, |row| camera.row_to_y(row));
-        let Point { x, y } = Point::new(x * data.zoom, y * data.zoom).turned(camera.time);
+        let x = delivery.arrival.and_then(|step| layout.step_x(step)).unwrap_or(layout.current_x());
+        let y = layout.process_y(delivery.to).unwrap_or(0.0);
+        let Point { x, y } = Point::new(x, y).turned(camera.time) * data.zoom;
         let room = data.size.scaled_by(data.zoom);
         let width = f64::from(menu.offset_width());
         let height = f64::from(menu.offset_height());

@@ -247,7 +247,7 @@ impl CanvasState {
         self.hold_clock(true);
         self.pointers.push((event.pointer_id(), at));
         self.gesture = match self.pointers[..] {
-            [(_, a), (_, b), ..] => PointerMode::Pinch(distance(a, b), midpoint(a, b)),
+            [(_, a), (_, b), ..] => PointerMode::Pinch(distance(a, b), a.midpoint(b)),
             _ if self.is_axis(at) => PointerMode::Scrub(self.run().map_or(0, |run| run.view.step)),
             _ => {
                 let hit = self.hit(at, hit_radius(is_touch));
@@ -280,8 +280,7 @@ impl CanvasState {
         self.gesture = match gesture {
             PointerMode::Drag(drag) => PointerMode::Drag(self.drag_to(drag, at)),
             PointerMode::Pan(last) => {
-                let by = Point::new(last.x - at.x, last.y - at.y);
-                self.update_camera(|camera, extent| camera.pan(by, extent));
+                self.update_camera(|camera, extent| camera.pan(last - at, extent));
                 PointerMode::Pan(at)
             }
             PointerMode::Pinch(was, from) => self.pinch(was, from),
@@ -351,10 +350,10 @@ impl CanvasState {
     fn pinch(&mut self, was: f64, from: Point) -> PointerMode {
         let [(_, a), (_, b), ..] = self.pointers[..] else { return PointerMode::Pinch(was, from) };
         let now = distance(a, b).max(1.0);
-        let to = midpoint(a, b);
+        let to = a.midpoint(b);
         self.update_camera(|camera, extent| {
             camera.zoom(now / was.max(1.0), to.x, extent);
-            camera.pan(Point::new(from.x - to.x, from.y - to.y), extent);
+            camera.pan(from - to, extent);
         });
         PointerMode::Pinch(now, to)
     }
@@ -369,10 +368,6 @@ impl CanvasState {
         };
         std::mem::replace(&mut self.gesture, next)
     }
-}
-
-fn midpoint(a: Point, b: Point) -> Point {
-    Point::new((a.x + b.x) * 0.5, (a.y + b.y) * 0.5)
 }
 
 fn hit_radius(is_touch: bool) -> f64 {

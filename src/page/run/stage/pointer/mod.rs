@@ -126,8 +126,6 @@ pub struct PointerController {
     pub picture: Rc<StageLayout>,
     /// The current positions of the messages.
     pub drawn: Rc<RefCell<PreviousFrame>>,
-    /// The groups of processes that partitions have separated.
-    pub groups: Rc<Vec<Vec<u32>>>,
     /// True if every drag draws a partition line, wherever it starts.
     pub is_cut_mode: bool,
     pub drawing: NodeRef,
@@ -260,11 +258,6 @@ impl PointerController {
         }
     }
 
-    /// Ends a drag when the browser takes the pointer over, as it does to scroll.
-    pub fn handle_pointer_cancel(&self, _: &PointerEvent) {
-        self.cancel_drag();
-    }
-
     /// Completes a click or a drag. A browser's own `click` would come too late for a moving
     /// message, and not at all after a finger has slipped.
     pub fn handle_pointer_up(&self, event: &PointerEvent) {
@@ -393,9 +386,7 @@ pub fn split_processes_by_line(
     from: Point,
     to: Point,
 ) -> (Vec<u32>, Vec<u32>) {
-    let all = (0..).zip(&picture.points);
-    let (right, left): (Vec<_>, Vec<_>) =
-        all.partition(|(_, at)| side_of_line(from, to, **at) > 0.0);
-    let ids = |half: Vec<(u32, &Point)>| half.into_iter().map(|(id, _)| id).collect();
-    if left.len() < right.len() { (ids(left), ids(right)) } else { (ids(right), ids(left)) }
+    let is_right = |id: &u32| side_of_line(from, to, picture.points[*id as usize]) > 0.0;
+    let (right, left): (Vec<u32>, Vec<u32>) = (0..picture.points.len() as u32).partition(is_right);
+    if left.len() < right.len() { (left, right) } else { (right, left) }
 }
