@@ -30,31 +30,20 @@ impl LineNotes {
                 "{line}:{letter}:第 {step} 步：{text}"
             )
         };
-        let check = flow
-            .check
-            .iter()
-            .filter(|it| it.step <= step)
-            .map(|it| format!("{}::{}", it.line, it.text));
+        let check = flow.check.iter().filter(|it| it.step <= step);
+        let check = check.map(|it| format!("{}::{}", it.line, it.text));
         let notes = flow.lines.iter().filter(|it| it.step <= step).map(note).chain(check);
-        Self {
-            encoded: notes.map(|it| it.replace('\n', " ") + "\n").collect(),
-            current: flow
-                .check
-                .iter()
-                .chain(&flow.lines)
-                .rfind(|it| it.step == step)
-                .map(|it| it.line),
-        }
+        let encoded = notes.map(|it| it.replace('\n', " ") + "\n").collect();
+
+        let current = flow.check.iter().chain(&flow.lines).rfind(|it| it.step == step);
+        Self { encoded, current: current.map(|it| it.line) }
     }
 }
 
 /// Quotes the key lines of a step.
 pub fn quoted_lines(script: &ScriptView, step: u32, language: Language) -> Html {
-    let mut lines: Vec<_> = data_flow(script)
-        .into_iter()
-        .flat_map(|it| &it.lines)
-        .filter(|it| it.step == step)
-        .collect();
+    let all = data_flow(script).into_iter().flat_map(|flow| &flow.lines);
+    let mut lines: Vec<_> = all.filter(|it| it.step == step).collect();
     lines.dedup_by_key(|it| it.line);
     let quote = |KeyLine { line, code, .. }: &KeyLine| {
         let number = say!(language, "line {line}", "第 {line} 行");

@@ -1,6 +1,9 @@
 //! A draggable divider between two panes.
 
+use super::Controller;
 use crate::platform::{browser, storage};
+use std::cell::RefCell;
+use std::rc::Rc;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -19,7 +22,7 @@ pub struct DividerProps {
     pub label: AttrValue,
     /// The default position, in percent of the container.
     pub usual: i32,
-
+    /// The element that contains the panes.
     pub room: NodeRef,
 }
 
@@ -34,77 +37,80 @@ pub fn Divider(props: &DividerProps) -> Html {
             browser::set_style(&room, "--split-places", &position.to_string());
         }
     });
-    let put = {
-        let position = position.setter();
-        move |at: i32, should_save: bool| {
-            let at = at.clamp(LOW, HIGH);
-            position.set(at);
-            if should_save {
-                storage::save_local(STORAGE_KEY, &at.to_string());
-            }
-        }
-    };
-    let onpointerdown = {
-        let is_dragging = is_dragging.clone();
-        Callback::from(move |event: PointerEvent| {
-            if let Some(line) = event.target_dyn_into::<Element>() {
-                // If the capture fails, dragging only stops when the pointer outruns the divider.
-                let _ = line.set_pointer_capture(event.pointer_id());
-                *is_dragging.borrow_mut() = true;
-            }
-        })
-    };
-    let onpointermove = {
-        let is_dragging = is_dragging.clone();
-        let room = props.room.clone();
-        let put = put.clone();
-        Callback::from(move |event: PointerEvent| {
-            if let (true, Some(at)) = (*is_dragging.borrow(), pointer_percent(&room, &event)) {
-                put(at, false);
-            }
-        })
-    };
-    let onpointercancel = {
-        let is_dragging = is_dragging.clone();
-        let put = put.clone();
-        Callback::from(move |_: PointerEvent| {
-            if is_dragging.replace(false) {
-                put(saved_position().unwrap_or(usual), false);
-            }
-        })
-    };
-    let onpointerup = {
-        let room = props.room.clone();
-        let put = put.clone();
-        Callback::from(move |event: PointerEvent| {
-            if let (true, Some(at)) = (is_dragging.replace(false), pointer_percent(&room, &event)) {
-                put(at, true);
-            }
-        })
-    };
-    let reset = put.clone();
-    let ondblclick = move |_: MouseEvent| reset(usual, true);
     let at = *position;
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        let distance = if event.shift_key() { 10 * KEY_STEP_PERCENT } else { KEY_STEP_PERCENT };
-        let to = match event.key().as_str() {
-            "ArrowLeft" => at - distance,
-            "ArrowRight" => at + distance,
-            "Home" => LOW,
-            "End" => HIGH,
-            "Enter" => usual,
-            _ => return,
-        };
-        event.prevent_default();
-        put(to, true);
-    });
+    let handle = Handle { room: props.room.clone(), usual, position, is_dragging };
     html! {
         <div class="divider" role="separator"
             tabindex="0" aria-label={props.label.clone()}
             aria-orientation="vertical"
             aria-valuenow={at.to_string()} aria-valuemin={LOW.to_string()}
             aria-valuemax={HIGH.to_string()} title={props.label.clone()}
-            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {ondblclick} {onkeydown} />
+            onpointerdown={handle.on(Handle::grab)} onpointermove={handle.on(Handle::follow)}
+            onpointerup={handle.on(Handle::release)} onpointercancel={handle.on(Handle::cancel)}
+            ondblclick={handle.on(|handle, _| handle.save(handle.usual))} onkeydown={handle.on(Handle::handle_key)} />
+    }
+}
+
+/// The handlers of pointer and keyboard input.
+#[derive(Clone)]
+struct Handle {
+    room: NodeRef,
+    usual: i32,
+    position: UseStateHandle<i32>,
+    is_dragging: Rc<RefCell<bool>>,
+}
+
+impl Controller for Handle {}
+
+impl Handle {
+    fn put(&self, at: i32) {
+        self.position.set(at.clamp(LOW, HIGH));
+    }
+
+    /// Moves the divider, and keeps its position for the next visit.
+    fn save(&self, at: i32) {
+        self.put(at);
+        storage::save_local(STORAGE_KEY, &at.clamp(LOW, HIGH).to_string());
+    }
+
+    fn grab(&self, event: &PointerEvent) {
+        if let Some(line) = event.target_dyn_into::<Element>() {
+            // If the capture fails, dragging only stops when the pointer outruns the divider.
+            let _ = line.set_pointer_capture(event.pointer_id());
+            *self.is_dragging.borrow_mut() = true;
+        }
+    }
+
+    fn follow(&self, event: &PointerEvent) {
+        if let (true, Some(at)) = (*self.is_dragging.borrow(), pointer_percent(&self.room, event)) {
+            self.put(at);
+        }
+    }
+
+    fn release(&self, event: &PointerEvent) {
+        if let (true, Some(at)) = (self.is_dragging.take(), pointer_percent(&self.room, event)) {
+            self.save(at);
+        }
+    }
+
+    fn cancel(&self, _: &PointerEvent) {
+        if self.is_dragging.take() {
+            self.put(saved_position().unwrap_or(self.usual));
+        }
+    }
+
+    fn handle_key(&self, event: &KeyboardEvent) {
+        let distance = if event.shift_key() { 10 * KEY_STEP_PERCENT } else { KEY_STEP_PERCENT };
+        let to = match event.key().as_str() {
+            "ArrowLeft" => *self.position - distance,
+            "ArrowRight" => *self.position + distance,
+            "Home" => LOW,
+            "End" => HIGH,
+            "Enter" => self.usual,
+            _ => return,
+        };
+        event.prevent_default();
+        self.save(to);
     }
 }
 

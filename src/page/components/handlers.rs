@@ -1,11 +1,12 @@
 //! Event handlers that many components need, and the functions that read their events.
 
 use crate::platform::press;
+use crate::session::SessionHandle;
 use bivalent_draw::Point;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A handle whose methods handle the events of a picture.
+/// A shared handle to the state that the handlers of some events need.
 pub trait Controller: Clone + 'static {
     /// Returns a callback that passes its event to `handler`.
     fn on<E: 'static>(&self, handler: fn(&Self, &E)) -> Callback<E> {
@@ -13,6 +14,8 @@ pub trait Controller: Clone + 'static {
         Callback::from(move |event| handler(&controller, &event))
     }
 }
+
+impl Controller for SessionHandle {}
 
 /// Returns a state that can be set at once, and that takes on `value` whenever that changes.
 #[hook]

@@ -1,5 +1,6 @@
 //! The link to the start page.
 
+use super::Controller;
 use crate::platform::location;
 use crate::platform::press::intercept_click;
 use crate::session::SessionHandle;
@@ -7,10 +8,9 @@ use yew::prelude::*;
 
 /// The product name, as a link to the home page.
 pub fn home_link(session: &SessionHandle) -> Html {
-    let session = session.clone();
-    let onclick = Callback::from(move |event: MouseEvent| {
+    let onclick = session.on(|session, event: &MouseEvent| {
         // With a modifier key, let the browser open the link in a new tab or window.
-        if intercept_click(&event) {
+        if intercept_click(event) {
             session.go_home();
         }
     });

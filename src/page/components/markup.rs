@@ -23,6 +23,11 @@ pub fn alert_line(text: &str) -> Html {
     html! { <p class="warning" role="alert">{ text }</p> }
 }
 
+/// Renders a list without bullets.
+pub fn plain_list(items: Html) -> Html {
+    html! { <ul class="plain">{ items }</ul> }
+}
+
 pub fn subheading(text: &str) -> Html {
     html! { <h3>{ text }</h3> }
 }

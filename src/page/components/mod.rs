@@ -56,8 +56,8 @@ pub use home::home_link;
 pub use link_field::{LinkField, system_share_button};
 pub use mark::{ValueBadge, optional_badge};
 pub use markup::{
-    alert_line, column_heading, hidden_span, inline_field, labelled_field, quiet_line, quiet_span,
-    subheading, table_row,
+    alert_line, column_heading, hidden_span, inline_field, labelled_field, plain_list, quiet_line,
+    quiet_span, subheading, table_row,
 };
 pub use more_views::MoreViews;
 pub use moves::{labelled, named_buttons, outcome_button, outcome_sentence};

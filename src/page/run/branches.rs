@@ -1,6 +1,6 @@
 //! The run's branches (alternative continuations from earlier steps) as a tree.
 
-use crate::components::ViewProps;
+use crate::components::{ViewProps, plain_list, quiet_line};
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use crate::state::LayoutAction;
@@ -29,6 +29,8 @@ const ONLY_ONE: Phrase = phrase!(
 pub fn Branches(ViewProps { view }: &ViewProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
+    let room = use_node_ref();
+    let Size { width, .. } = use_element_size(&room);
     let rows = sort_in_tree_order(&view.branches);
     let row = |branch: &&BranchView| {
         let id = branch.id;
@@ -48,12 +50,15 @@ pub fn Branches(ViewProps { view }: &ViewProps) -> Html {
             </li>
         }
     };
+    let about = if rows.len() > 1 { texts::BRANCHES_HELP_TEXT } else { ONLY_ONE };
     html! {
         <div class="branches">
-            <p class="quiet">{ if rows.len() > 1 { texts::BRANCHES_HELP_TEXT } else { ONLY_ONE }.say(language) }</p>
+            { quiet_line(about.say(language)) }
             <div class="tree">
-                <Tree view={view.clone()} />
-                <ul class="plain">{ for rows.iter().map(row) }</ul>
+                <div class="tree-room" ref={room} aria-hidden="true">
+                    if width > 0.0 { { tree(&rows, view.step, width) } }
+                </div>
+                { plain_list(rows.iter().map(row).collect()) }
             </div>
         </div>
     }
@@ -85,12 +90,7 @@ fn add_with_children<'a>(
 }
 
 /// Draws each branch as a line along the steps that forks from its parent.
-#[component]
-fn Tree(props: &ViewProps) -> Html {
-    let room = use_node_ref();
-    let Size { width, .. } = use_element_size(&room);
-    let view = &props.view;
-    let rows = sort_in_tree_order(&view.branches);
+fn tree(rows: &[&BranchView], current_step: u32, width: f64) -> Html {
     let longest = rows.iter().map(|branch| branch.steps).max().unwrap_or_default().max(1);
     let scale = (width - 2.0 * MARGIN).max(1.0) / f64::from(longest);
     let across = |step: u32| MARGIN + f64::from(step) * scale;
@@ -103,13 +103,9 @@ fn Tree(props: &ViewProps) -> Html {
         let (at, end, y) = (across(branch.at), across(branch.steps.max(branch.at)), down(row));
         let path = match above {
             Some(above) => {
-                let top = down(above);
-                format!(
-                    "M{at:.1} {top:.1}V{:.1}Q{at:.1} {y:.1} {:.1} {y:.1}H{:.1}",
-                    y - 10.0,
-                    at + 10.0,
-                    end.max(at + 10.0)
-                )
+                let (top, bend, run) = (down(above), y - 10.0, at + 10.0);
+                let end = end.max(run);
+                format!("M{at:.1} {top:.1}V{bend:.1}Q{at:.1} {y:.1} {run:.1} {y:.1}H{end:.1}")
             }
             None => format!("M{:.1} {y:.1}H{end:.1}", across(0)),
         };
@@ -122,7 +118,7 @@ fn Tree(props: &ViewProps) -> Html {
                         cy={format!("{:.1}", above.map_or(y, down))} />
                 }
                 if branch.current {
-                    <circle class="present" r="6" cx={format!("{:.1}", across(view.step))}
+                    <circle class="present" r="6" cx={format!("{:.1}", across(current_step))}
                         cy={format!("{y:.1}")} />
                 }
             </g>
@@ -130,14 +126,10 @@ fn Tree(props: &ViewProps) -> Html {
     };
     let height = rows.len() as f64 * ROW_HEIGHT;
     html! {
-        <div class="tree-room" ref={room} aria-hidden="true">
-            if width > 0.0 {
-                <svg viewBox={format!("0 0 {width:.0} {height:.0}")} width={format!("{width:.0}")}
-                    height={format!("{height:.0}")}>
-                    { for rows.iter().enumerate().map(line) }
-                </svg>
-            }
-        </div>
+        <svg viewBox={format!("0 0 {width:.0} {height:.0}")} width={format!("{width:.0}")}
+            height={format!("{height:.0}")}>
+            { for rows.iter().enumerate().map(line) }
+        </svg>
     }
 }
 

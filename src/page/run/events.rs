@@ -1,21 +1,20 @@
 //! The event list. It is virtualized: only rows near the viewport are in the DOM.
 
 use crate::components::{
-    ValueBadge, hidden_span, icons, number_at, on_text, quiet_span, select_option,
+    Controller, ValueBadge, hidden_span, icons, number_at, on_text, quiet_span, select_option,
 };
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_after_layout;
 use crate::platform::{browser, media};
 use crate::session::SessionHandle;
-use crate::state::event_log::{EventConsumer, MAX_REQUESTED_STEPS, causal_cone};
+use crate::state::event_log::{EventConsumer, MAX_REQUESTED_STEPS};
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
-use bivalent_draw::EventCache;
+use bivalent_draw::{CausalCone, CausalRelation, EventCache};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EventKind, EventView, RunView};
 use bivalent_wire::{phrase, say};
 use std::cell::RefCell;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -166,11 +165,8 @@ impl ListViewport {
             return self;
         }
         let is_last = row + 1 >= count;
-        let top = if is_last {
-            at + self.row_height - self.height
-        } else {
-            at - (self.height - self.row_height) / 2.0
-        };
+        let centred = at - (self.height - self.row_height) / 2.0;
+        let top = if is_last { at + self.row_height - self.height } else { centred };
         Self { top: top.max(0.0).floor(), ..self }
     }
 
@@ -270,8 +266,8 @@ pub fn EventList(props: &EventListProps) -> Html {
     });
 
     let tinted = (props.log.clone(), props.hovered_step);
-    let tints = use_memo(tinted, |(log, pointed)| pointed.map(|pointed| causal_cone(log, pointed)));
-    let scene = EventRows { page, props, rows: &rows, tints: &tints };
+    let cone = use_memo(tinted, |(log, pointed)| pointed.map(|step| CausalCone::new(log, step)));
+    let scene = EventRows { page, props, rows: &rows, cone: &cone };
     let onscroll = Callback::from(move |event: Event| {
         if let Some(list) = event.target_dyn_into::<HtmlElement>() {
             look(&list);
@@ -295,7 +291,7 @@ pub fn EventList(props: &EventListProps) -> Html {
             <div ref={&list} class="event-list" role="listbox" tabindex="0" {onscroll}
                 aria-label={texts::EVENTS_TITLE.say(page.language)} aria-activedescendant={described}
                 onkeydown={scene.keys(roving, reveal)}
-                onclick={on_row_click(&page.session)} onpointerover={on_row_hover(&page.session)}
+                onclick={page.session.on(click_row)} onpointerover={page.session.on(hover_row)}
                 onpointerleave={page.session.on_dispatch(end_hover.clone())} onfocusout={page.session.on_dispatch(end_hover)}>
                 <div ref={space} class="event-space" role="presentation">
                     <div ref={rows_node} class="event-rows" role="presentation">
@@ -323,13 +319,12 @@ fn show_row(list: &HtmlElement, row: u32, count: u32, height: f64) {
     }
 }
 
-type CausalSteps = Option<(BTreeSet<u32>, BTreeSet<u32>)>;
-
 struct EventRows<'a> {
     page: &'a PageContext,
     props: &'a EventListProps,
     rows: &'a Rc<ListedSteps>,
-    tints: &'a CausalSteps,
+    /// The causal past and future of the hovered event.
+    cone: &'a Option<CausalCone>,
 }
 
 impl EventRows<'_> {
@@ -342,7 +337,7 @@ impl EventRows<'_> {
         let has_note = props.view.notes.iter().any(|note| note.step == step);
         let class = classes!(
             "event",
-            self.tint(step),
+            event.and(self.tint(step)),
             (step > props.view.step).then_some("later"),
             (props.hovered_step == Some(step)).then_some("pointed"),
             is_current.then_some("current"),
@@ -373,8 +368,11 @@ impl EventRows<'_> {
     }
 
     fn tint(&self, step: u32) -> Option<&'static str> {
-        let (past, future) = self.tints.as_ref()?;
-        if past.contains(&step) { Some("past") } else { future.contains(&step).then_some("future") }
+        match self.cone.as_ref()?.relation(step) {
+            CausalRelation::Past => Some("past"),
+            CausalRelation::Future => Some("future"),
+            CausalRelation::Concurrent | CausalRelation::Same => None,
+        }
     }
 
     /// The list's key handler: the arrow keys highlight an event, and Enter seeks to it.
@@ -451,23 +449,17 @@ fn filters(language: Language, view: &RunView, filter: &UseStateHandle<EventFilt
     }
 }
 
-fn on_row_click(session: &SessionHandle) -> Callback<MouseEvent> {
-    let session = session.clone();
-    Callback::from(move |event: MouseEvent| {
-        if let Some(step) = number_at(&event, "data-step") {
-            session.go_to_event(step);
-        }
-    })
+fn click_row(session: &SessionHandle, event: &MouseEvent) {
+    if let Some(step) = number_at(event, "data-step") {
+        session.go_to_event(step);
+    }
 }
 
-fn on_row_hover(session: &SessionHandle) -> Callback<PointerEvent> {
-    let session = session.clone();
-    Callback::from(move |event: PointerEvent| {
-        // Touch has no hover: a tap seeks directly.
-        if event.pointer_type() == "mouse" {
-            session.dispatch(SelectionAction::HoverStep(number_at(&event, "data-step")));
-        }
-    })
+fn hover_row(session: &SessionHandle, event: &PointerEvent) {
+    // Touch has no hover: a tap seeks directly.
+    if event.pointer_type() == "mouse" {
+        session.dispatch(SelectionAction::HoverStep(number_at(event, "data-step")));
+    }
 }
 
 #[cfg(test)]

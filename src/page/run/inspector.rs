@@ -4,8 +4,8 @@ use super::menu::identifiers::current_node;
 use super::node_tables::{node_select, node_tables};
 use super::note::{step_notes, step_row};
 use crate::components::{
-    ValueBadge, hidden_span, icons, on_form_submit, optional_badge, quiet_line, quiet_span,
-    state_fields, subheading, text_button, use_field_value,
+    ValueBadge, hidden_span, icons, on_form_submit, optional_badge, plain_list, quiet_line,
+    quiet_span, state_fields, subheading, text_button, use_field_value,
 };
 use crate::context::use_page_context;
 use crate::session::SessionHandle;
@@ -146,9 +146,7 @@ impl InspectorSections<'_> {
             <>
                 { quiet_line(self.say(texts::NO_SELECTION_HINT)) }
                 { subheading(self.say(PROCESSES)) }
-                <ul class="plain">
-                    { for self.view.processes.iter().map(|process| self.process_row(process)) }
-                </ul>
+                { plain_list(self.view.processes.iter().map(|process| self.process_row(process)).collect()) }
                 { subheading(self.say(texts::MESSAGES_IN_FLIGHT_TITLE)) }
                 { self.message_list(self.view.messages.iter(), texts::NO_MESSAGES_IN_FLIGHT_TEXT) }
             </>
@@ -200,7 +198,7 @@ impl InspectorSections<'_> {
         let none = rows.is_empty().then(|| self.say(none).to_owned());
         html! {
             <>
-                if !rows.is_empty() { <ul class="plain">{ rows }</ul> }
+                if !rows.is_empty() { { plain_list(rows.into_iter().collect()) } }
                 if let Some(description) = unlisted.or(none) { { quiet_line(&description) } }
             </>
         }
@@ -238,7 +236,7 @@ impl InspectorSections<'_> {
                 { self.message_list(inbox, EMPTY_INBOX) }
                 if !process.timers.is_empty() {
                     { subheading(self.say(texts::TIMERS_TITLE)) }
-                    <ul class="plain">{ for process.timers.iter().map(|timer| self.timer(timer)) }</ul>
+                    { plain_list(process.timers.iter().map(|timer| self.timer(timer)).collect()) }
                 }
             </>
         }
@@ -272,7 +270,7 @@ impl InspectorSections<'_> {
                 { self.pending_events(process) }
                 if let Some(step) = self.last_step_of(id) {
                     { subheading(self.say(RECENT_ACTIVITY)) }
-                    <ul class="plain">{ self.step_row(step) }</ul>
+                    { plain_list(self.step_row(step)) }
                 }
                 <ClockForm key={id} {id} clock={process.clock} offset={process.clock_offset}
                     drift={process.clock_drift} />
@@ -347,24 +345,36 @@ impl InspectorSections<'_> {
 
     fn message_details(&self, id: &str) -> (String, Html) {
         let lifecycle = self.lifecycle(id);
-        let transmission = lifecycle.transmission();
-        if lifecycle.in_flight.is_none() && transmission.is_none() {
-            return self.overview();
-        }
-        let kind = transmission.map(|transmission| self.kind_title(&transmission.kind));
-        let title = lifecycle.in_flight.map(|message| message.title.clone()).or(kind);
-        let sent = transmission.map(|transmission| transmission.sent_step);
-        let sent = lifecycle.in_flight.map(|message| message.sent_step).or(sent);
+        let (title, sent_step, ends, text, mark) =
+            match (lifecycle.in_flight, lifecycle.transmission()) {
+                (Some(it), _) => {
+                    (it.title.clone(), it.sent_step, [it.from, it.to], &it.text, it.mark)
+                }
+                (None, Some(it)) => {
+                    (self.kind_title(&it.kind), it.sent_step, [it.from, it.to], &it.text, it.mark)
+                }
+                (None, None) => return self.overview(),
+            };
+        let [from, to] = ends.map(|id| self.view.name(id));
+        let route = texts::describe_sender_and_receiver(self.language, &from, &to);
         let body = html! {
             <>
-                { self.message_fields(&lifecycle) }
+                <dl class="fields">
+                    { self.field(texts::MESSAGE_ROUTE_LABEL, route.into()) }
+                    { self.field(texts::MESSAGE_CONTENT_LABEL, text.as_str().into()) }
+                    { self.value_field(texts::MESSAGE_VALUE_LABEL, mark, false) }
+                    if let Some(message) = lifecycle.in_flight {
+                        { self.field(texts::SEND_TIME_LABEL, texts::format_virtual_time(self.language, message.sent).into()) }
+                        { self.field(texts::ARRIVAL_TIME_LABEL, self.arrival_time(message).into()) }
+                    }
+                </dl>
                 { subheading(self.say(CAUSE)) }
-                <ul class="plain">{ for sent.map(|step| self.step_row(step)) }</ul>
+                { plain_list(self.step_row(sent_step)) }
                 { subheading(self.say(EFFECT)) }
                 { self.effect(&lifecycle) }
             </>
         };
-        (title.unwrap_or_default(), body)
+        (title, body)
     }
 
     /// Returns the display name of a message kind.
@@ -373,30 +383,13 @@ impl InspectorSections<'_> {
         found.map_or_else(|| kind.to_owned(), |(_, title)| title.clone())
     }
 
-    fn message_fields(&self, lifecycle: &MessageLifecycle<'_>) -> Html {
-        let language = self.language;
-        let (from, to, text, mark) = match (lifecycle.in_flight, lifecycle.transmission()) {
-            (Some(message), _) => (message.from, message.to, &message.text, message.mark),
-            (None, Some(sent)) => (sent.from, sent.to, &sent.text, sent.mark),
-            (None, None) => return html! {},
-        };
-        html! {
-            <dl class="fields">
-                { self.field(texts::MESSAGE_ROUTE_LABEL,
-                    html! { texts::describe_sender_and_receiver(language, &self.view.name(from), &self.view.name(to)) }) }
-                { self.field(texts::MESSAGE_CONTENT_LABEL, html! { text.clone() }) }
-                { self.value_field(texts::MESSAGE_VALUE_LABEL, mark, false) }
-                if let Some(message) = lifecycle.in_flight {
-                    { self.field(texts::SEND_TIME_LABEL, html! { texts::format_virtual_time(language, message.sent) }) }
-                    { self.field(texts::ARRIVAL_TIME_LABEL, if message.held {
-                        html! { self.say(texts::MESSAGE_HELD_LABEL) }
-                    } else if !self.view.timed {
-                        html! { self.say(texts::ARRIVES_ANY_TIME_LABEL) }
-                    } else {
-                        html! { texts::format_virtual_time(language, message.due) }
-                    }) }
-                }
-            </dl>
+    fn arrival_time(&self, message: &MessageView) -> String {
+        if message.held {
+            self.say(texts::MESSAGE_HELD_LABEL).to_owned()
+        } else if !self.view.timed {
+            self.say(texts::ARRIVES_ANY_TIME_LABEL).to_owned()
+        } else {
+            texts::format_virtual_time(self.language, message.due)
         }
     }
 
@@ -415,7 +408,7 @@ impl InspectorSections<'_> {
             return html! {
                 <>
                     { self.ignored(event) }
-                    <ul class="plain">{ self.step_row(event.step) }</ul>
+                    { plain_list(self.step_row(event.step)) }
                     if lifecycle.in_flight.is_none() && event.step > self.view.step {
                         { quiet_line(self.say(NOT_YET)) }
                     }
@@ -464,11 +457,11 @@ impl InspectorSections<'_> {
                 if event.causes.is_empty() {
                     { quiet_line(self.say(NO_CAUSE)) }
                 } else {
-                    <ul class="plain">{ for event.causes.iter().map(|cause| self.step_row(*cause)) }</ul>
+                    { plain_list(event.causes.iter().map(|cause| self.step_row(*cause)).collect()) }
                 }
                 if !event.sends.is_empty() {
                     { subheading(self.say(SENT_HERE)) }
-                    <ul class="plain">{ for event.sends.iter().map(|sent| self.sent(sent)) }</ul>
+                    { plain_list(event.sends.iter().map(|sent| self.sent(sent)).collect()) }
                 }
             </>
         }

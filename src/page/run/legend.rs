@@ -111,11 +111,17 @@ pub fn legend(challenge: &ChallengeView, is_overlay: bool, language: Language) -
     let left = budget - challenge.spent;
     let label = say!(language, "{left} left", "还剩 {left} 步");
     let dot = |index| html! { <i class={classes!((index >= left).then_some("is-spent"))} /> };
+    let dots = html! { <span class="moves-left" role="img" aria-label={label}>{ for (0..budget).map(dot) }</span> };
+    allowed(text, brief, dots)
+}
+
+/// Renders the words of a legend. A narrow screen shows the `brief` ones instead.
+fn allowed(text: String, brief: String, dots: Html) -> Html {
     html! {
         <p class="allowed">
             <span class="allowed-full">{ text }</span>
             <span class="allowed-brief">{ brief }</span>
-            <span class="moves-left" role="img" aria-label={label}>{ for (0..budget).map(dot) }</span>
+            { dots }
         </p>
     }
 }
@@ -146,12 +152,7 @@ fn guided_legend(challenge: &ChallengeView, language: Language) -> Html {
         (text, say!(language, "{click} to time out", "{click}即超时"))
     };
 
-    html! {
-        <p class="allowed">
-            <span class="allowed-full">{ text }</span>
-            <span class="allowed-brief">{ brief }</span>
-        </p>
-    }
+    allowed(text, brief, Html::default())
 }
 
 /// Returns the answer to a gesture that the open challenge has no use for: the moves that it waits

@@ -1,6 +1,8 @@
 //! The dialog for the user's notes on steps. Notes are stored in the scenario URL.
 
-use crate::components::{ViewProps, on_form_submit, subheading, text_button, use_field_value};
+use crate::components::{
+    ViewProps, on_form_submit, plain_list, subheading, text_button, use_field_value,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::state::LayoutAction;
 use crate::texts;
@@ -49,7 +51,7 @@ pub fn NoteForm(props: &ViewProps) -> Html {
             </div>
             if !view.notes.is_empty() {
                 { subheading(OTHERS.say(language)) }
-                <ul class="plain">{ for view.notes.iter().map(|note| row(page, note)) }</ul>
+                { plain_list(view.notes.iter().map(|note| row(page, note)).collect()) }
             }
         </form>
     }

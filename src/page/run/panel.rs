@@ -100,10 +100,8 @@ impl PanelRenderer<'_> {
             None => self.page.session.opened_count().to_string(),
         };
         let restarts = self.page.session.worker_restart_count();
-        let notes = self
-            .state
-            .script()
-            .map_or_default(|script| LineNotes::new(script, self.view.step, self.page.language));
+        let (step, language) = (self.view.step, self.page.language);
+        let notes = self.state.script().map_or_default(|it| LineNotes::new(it, step, language));
         let has_lesson = self.state.tab_of_document() == Some(Tab::Lesson);
         // An embed cannot lead to the editor.
         if task.is_none() && !has_lesson && !location::is_embedded() {

@@ -1,5 +1,6 @@
 //! The simple screen's button that partitions the network, and then heals it.
 
+use super::menu::MenuContext;
 use super::menu::action_forms::partition_form;
 use crate::components::{Popover, ViewProps, icons, on_set};
 use crate::context::use_page_context;
@@ -40,7 +41,7 @@ pub fn PartitionButton(ViewProps { view }: &ViewProps) -> Html {
     };
     html! {
         <Popover class="button move" {icon} label={label.say(page.language)} {is_open} is_direct={heals} {ontoggle}>
-            { is_open.then(|| partition_form(page, view, &ondone)) }
+            { is_open.then(|| partition_form(&MenuContext::new(page, view, &ondone))) }
         </Popover>
     }
 }

@@ -1,6 +1,8 @@
 //! The list of properties with their verdicts and explanations.
 
-use crate::components::{IconButton, hidden_span, icons, on_escape, text_button, verdict_strip};
+use crate::components::{
+    IconButton, hidden_span, icons, on_escape, plain_list, text_button, verdict_strip,
+};
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{BreakingRun, breaking_run_offer};
 use crate::glossary;
@@ -66,7 +68,7 @@ pub fn MainProperties(props: &MainPropertiesProps) -> Html {
     let onkeydown = on_escape(reason.is_some(), page.session.callback(close_explanation));
     html! {
         <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(page.language)} {onkeydown}>
-            <ul class="plain">{ for shown.iter().map(row) }</ul>
+            { plain_list(shown.iter().map(row).collect()) }
             <div>{ reason }</div>
         </section>
     }
@@ -109,7 +111,6 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
     };
     let groups = [(&violated, Some("named")), (&main, Some("named main")), (&counted, None)];
     let rows = groups.iter().flat_map(|(group, class)| group.iter().map(|it| row(it, *class)));
-    let rows: Vec<Html> = rows.collect();
     let counts = counts(&counted, page.language);
     let set_open = {
         let session = page.session.clone();
@@ -131,7 +132,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
     let title = texts::PROPERTIES_TITLE.say(page.language);
     html! {
         <section class={classes!("verdicts", "summary", is_open.then_some("open"))} aria-label={title} {onkeydown}>
-            <ul class="plain">{ for rows }</ul>
+            { plain_list(rows.collect()) }
             if !props.view.properties.is_empty() {
                 <button type="button" class="tool verdict-counts" aria-expanded={is_open.to_string()}
                     {title} onclick={set_open.reform(move |_: MouseEvent| opens)}>

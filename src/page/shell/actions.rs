@@ -2,6 +2,7 @@
 
 use crate::components::{Popover, action_button, action_row, icons, on_set, plain_button};
 use crate::context::{PageContext, use_page_context};
+use crate::run::menu::MenuContext;
 use crate::run::menu::action_forms::{RequestForm, crash_form, next_command, partition_form};
 use crate::run::menu::byzantine::MakeByzantine;
 use crate::run::menu::identifiers::{JOIN, JoinForm, LookupForm, running_nodes};
@@ -73,15 +74,16 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
                 open.set(opens.then_some(form));
             }
         });
+        let menu = MenuContext::new(page, view, &ondone);
         let content = is_open.then(|| match form {
-            Form::Request => html! { <RequestForm view={view.clone()} ondone={ondone.clone()} /> },
-            Form::Lookup => html! { <LookupForm view={view.clone()} ondone={ondone.clone()} /> },
-            Form::Join => html! { <JoinForm view={view.clone()} ondone={ondone.clone()} /> },
-            Form::Byzantine => html! {
-                <MakeByzantine view={view.clone()} refusals={props.refusals.clone()} ondone={ondone.clone()} />
-            },
-            Form::Crash => crash_form(page, view, &ondone),
-            Form::Partition => partition_form(page, view, &ondone),
+            Form::Request => html! { <RequestForm {menu} /> },
+            Form::Lookup => html! { <LookupForm {menu} /> },
+            Form::Join => html! { <JoinForm {menu} /> },
+            Form::Byzantine => {
+                html! { <MakeByzantine menu={menu.with_refusals(&props.refusals)} /> }
+            }
+            Form::Crash => crash_form(&menu),
+            Form::Partition => partition_form(&menu),
         });
         let class =
             if form == Form::Byzantine { "button action byzantine" } else { "button action" };

@@ -3,9 +3,9 @@
 //! The response to a command that moves the run includes the events around the current step. Other
 //! events that a view needs are fetched in chunks.
 
-use bivalent_draw::{CausalCone, CausalRelation, EventCache, MAX_VISIBLE_STEPS, STEPS_PER_CHUNK};
+use bivalent_draw::{EventCache, MAX_VISIBLE_STEPS, STEPS_PER_CHUNK};
 use bivalent_wire::EventBatch;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The maximum number of steps whose events one panel may request.
 pub const MAX_REQUESTED_STEPS: u32 = 2 * MAX_VISIBLE_STEPS;
@@ -80,19 +80,10 @@ pub fn add_to_cache(known: &mut EventCache, events: EventBatch) {
     }
 }
 
-/// Returns the steps in the causal past and in the causal future of `step`.
-pub fn causal_cone(known: &EventCache, step: u32) -> (BTreeSet<u32>, BTreeSet<u32>) {
-    let cone = CausalCone::new(known, step);
-    let of = |relation| {
-        let steps = known.range(..).map(|(step, _)| step);
-        steps.filter(|step| cone.relation(*step) == relation).collect()
-    };
-    (of(CausalRelation::Past), of(CausalRelation::Future))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_draw::{CausalCone, CausalRelation};
     use bivalent_wire::EventView;
 
     fn events(from: u32, to: u32) -> EventBatch {
@@ -152,6 +143,8 @@ mod tests {
             let process = Some(0);
             known.insert(EventView { step, causes, process, ..EventView::default() });
         }
-        assert_eq!(causal_cone(&known, 1), (BTreeSet::from([0]), BTreeSet::from([3, 4])));
+        let cone = CausalCone::new(&known, 1);
+        let of = |relation| Vec::from_iter((0..5).filter(|step| cone.relation(*step) == relation));
+        assert_eq!((of(CausalRelation::Past), of(CausalRelation::Future)), (vec![0], vec![3, 4]));
     }
 }

@@ -158,16 +158,10 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let shade = use_resolved_theme(props.theme);
     let axis = use_state_eq(DiagramAxis::default);
     let cut = use_state_eq(|| None::<Cut>);
-    let shown_axis = match *axis {
-        // Drawing by hand and moving a cut need a place for every step.
-        DiagramAxis::Causal
-            if props.view.by_hand && !props.keeps_frame
-                || cut.is_some() && props.view.trace.is_none() =>
-        {
-            DiagramAxis::Order
-        }
-        axis => axis,
-    };
+    // Drawing by hand and moving a cut need a place for every step.
+    let is_drawn = props.view.by_hand && !props.keeps_frame;
+    let needs_every_step = is_drawn || cut.is_some() && props.view.trace.is_none();
+    let shown_axis = if needs_every_step && !axis.shows_all() { DiagramAxis::Order } else { *axis };
     let chosen = use_state_eq(|| None::<String>);
     let events = props.log.clone();
     let (figure, set_figure) = use_figure(&props.view);
@@ -262,17 +256,14 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let straight = use_memo(deps, |(_, _, cut, is_bent)| {
         cut.as_ref().filter(|_| *is_bent).map(|cut| cut.reorder(run))
     });
-    let bend = {
-        let axis = axis.setter();
-        let straighten = is_straight.setter();
-        let next = !is_bent;
+    let bend = can_bend.then(|| {
+        let (axis, straighten) = (axis.setter(), is_straight.setter());
         let onclick = Callback::from(move |_: MouseEvent| {
             axis.set(DiagramAxis::Order);
-            straighten.set(next);
+            straighten.set(!is_bent);
         });
-        let word = if is_bent { BACK } else { STRAIGHTEN };
-        can_bend.then_some((word, onclick))
-    };
+        (if is_bent { BACK } else { STRAIGHTEN }, onclick)
+    });
     // The workbench has a panel that lists the events.
     let listed = state.shows_card().then(|| event_list(run, shown_axis, props.is_figure, language));
     let acts_at_once = state.shows_card() && !state.is_exercise();
@@ -424,7 +415,7 @@ fn event_list(
 ) -> Html {
     let mut steps = run.drawn_steps(axis);
     steps.retain(|step| is_figure || *step <= run.view.step);
-    steps.compact_sort_by_key(|step| *step);
+    steps.compact_sort();
     steps.dedup();
 
     let latest = &steps[steps.len().saturating_sub(MAX_LISTED)..];

@@ -1,12 +1,11 @@
 //! The forms that the row of actions opens: a request, a process to crash, a partition.
 
-use super::MenuContext;
 use super::forms::{FormProps, process_choice};
 use super::network::{PartitionForm, heal};
 use super::process::{accepted_inputs, inputs};
+use super::{MenuContext, about_line};
 use crate::components::{name_chip, text_button};
-use crate::context::{PageContext, use_page_context};
-use crate::state::{IdentityRc, LayoutAction};
+use crate::state::LayoutAction;
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
@@ -44,61 +43,53 @@ pub fn next_command(view: &RunView) -> Option<Action> {
 
 /// A form that sends any of the protocol's requests to a process.
 #[component]
-pub fn RequestForm(props: &FormProps) -> Html {
-    let page = &use_page_context();
-    let view = &props.view;
+pub fn RequestForm(FormProps { menu }: &FormProps) -> Html {
+    let (view, language) = (&menu.view, menu.language);
     let chosen = use_state_eq(|| usual_target(view));
     let Some(id) = chosen.or_else(|| Some(request_targets(view).next()?.id)) else {
-        return html! { <p class="menu-about">{ ALL_DOWN.say(page.language) }</p> };
+        return about_line(ALL_DOWN.say(language));
     };
-    let menu = MenuContext::new(page, view, &props.ondone);
     let targets: Vec<u32> = request_targets(view).map(|process| process.id).collect();
     html! {
         <>
-            { process_choice(AT_PROCESS.say(page.language), view, (None, &targets), Some(id), chosen.setter()) }
-            { inputs(&menu, id, &view.inputs) }
+            { process_choice(AT_PROCESS.say(language), view, (None, &targets), Some(id), chosen.setter()) }
+            { inputs(menu, id, &view.inputs) }
         </>
     }
 }
 
 /// Renders a button for each running process, which crashes it.
-pub fn crash_form(page: &PageContext, view: &IdentityRc<RunView>, ondone: &Callback<()>) -> Html {
-    let language = page.language;
-    let apply = MenuContext::new(page, view, ondone).on_action();
+pub fn crash_form(menu: &MenuContext) -> Html {
+    let apply = menu.on_action();
     let button = |process: &ProcessView| {
         let id = ProcessId(process.id);
         name_chip(&process.name, apply.reform(move |_| Action::Crash(id)))
     };
-    let running = || view.processes.iter().filter(|process| !process.status.is_down());
+    let running = || menu.view.processes.iter().filter(|process| !process.status.is_down());
     let about = if running().next().is_some() { WHICH_CRASHES } else { ALL_DOWN };
     html! {
         <>
-            <p class="menu-about">{ about.say(language) }</p>
+            { about_line(about.say(menu.language)) }
             <div class="chips">{ for running().map(button) }</div>
         </>
     }
 }
 
 /// Renders the two ways to partition the network, and the button that heals it.
-pub fn partition_form(
-    page: &PageContext,
-    view: &IdentityRc<RunView>,
-    ondone: &Callback<()>,
-) -> Html {
-    let menu = MenuContext::new(page, view, ondone);
-    let session = page.session.clone();
-    let ondraw = ondone.reform(move |_: MouseEvent| {
+pub fn partition_form(menu: &MenuContext) -> Html {
+    let session = menu.session.clone();
+    let ondraw = menu.ondone.reform(move |_: MouseEvent| {
         session.dispatch(LayoutAction::ShowPanel(ViewKind::Network));
         session.dispatch(LayoutAction::DrawPartition(true));
     });
     html! {
         <>
-            <p class="menu-about">{ WHICH_SIDE.say(page.language) }</p>
-            <PartitionForm view={view.clone()} doing={menu.on_action()} />
+            { about_line(WHICH_SIDE.say(menu.language)) }
+            <PartitionForm menu={menu.clone()} />
             <div class="buttons rest">
-                { text_button("button", DRAW.say(page.language), ondraw) }
+                { text_button("button", DRAW.say(menu.language), ondraw) }
             </div>
-            { heal(&menu) }
+            { heal(menu) }
         </>
     }
 }

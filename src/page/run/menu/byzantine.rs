@@ -1,21 +1,19 @@
 //! The menu sections for Byzantine faults: making a process Byzantine, forging its messages and
 //! replaying old ones.
 
-use super::forms::{ChoiceForm, NumberForm, select_field};
-use super::{MenuContext, group};
+use super::forms::{ChoiceForm, FormProps, NumberForm, select_field};
+use super::{MenuContext, button_row, group};
 use crate::components::{
     CheckedProcesses, choice_chip, field_value, hidden_span, icons, optional_badge,
     process_checkbox, quiet_line, quiet_span, select_option, text_button,
 };
-use crate::context::use_page_context;
-use crate::state::{ActionRejectionReasons, IdentityRc};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{ForgeableField, MessageView, ProcessView, ReplayableMessage, RunView};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use yew::prelude::*;
 
 const MAKE_BYZANTINE: Phrase = phrase!("Make it Byzantine", "设为拜占庭节点");
@@ -43,10 +41,8 @@ const MAX_FIELD_VALUE: i64 = u32::MAX as i64;
 /// Returns one action per Byzantine behaviour of `process`, so that the engine can check which are
 /// possible.
 pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action> {
-    view.behaviours
-        .iter()
-        .map(|(behaviour, _)| byzantine_intervention(&[process.id], behaviour))
-        .collect()
+    let names = view.behaviours.iter().map(|(name, _)| name);
+    names.map(|name| byzantine_intervention(&[process.id], name)).collect()
 }
 
 fn byzantine_intervention(group: &[u32], behaviour: &str) -> Action {
@@ -77,21 +73,13 @@ struct BehaviourFormProps {
     folds: bool,
 }
 
-#[derive(PartialEq, Properties)]
-pub struct MakeByzantineProps {
-    pub view: IdentityRc<RunView>,
-    pub refusals: ActionRejectionReasons,
-    pub ondone: Callback<()>,
-}
-
 /// The form in the row of actions, which selects a process and its Byzantine behaviour.
 #[component]
-pub fn MakeByzantine(MakeByzantineProps { view, refusals, ondone }: &MakeByzantineProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
+pub fn MakeByzantine(FormProps { menu }: &FormProps) -> Html {
+    let (view, language) = (&menu.view, menu.language);
     let leader = view.leader().map(|leader| leader.id);
     let chosen = use_state_eq(|| leader.unwrap_or(0));
-    let session = page.session.clone();
+    let session = menu.session.clone();
     use_effect_with((view.clone(), *chosen), move |(view, id)| {
         if let Some(process) = view.process(*id) {
             session.validate_actions(&actions_to_validate(view, process));
@@ -103,14 +91,13 @@ pub fn MakeByzantine(MakeByzantineProps { view, refusals, ondone }: &MakeByzanti
         let label = role.map(|role| say!(language, "{name}, {role}", "{name}（{role}）"));
         choice_chip(label.as_ref().unwrap_or(name), &chosen, id)
     };
-    let menu = MenuContext { refusals: refusals.clone(), ..MenuContext::new(page, view, ondone) };
     let count = view.processes.iter().filter(|process| is_replica(view, process.id)).count();
     html! {
         <>
             <div class="chips" role="group" aria-label={PROCESS.say(language)}>
                 { for view.processes.iter().map(chip) }
             </div>
-            <div><BehaviourForm key={*chosen} {menu} id={*chosen} folds=true /></div>
+            <div><BehaviourForm key={*chosen} menu={menu.clone()} id={*chosen} folds=true /></div>
             if let Some(f) = view.tolerated {
                 <p class="count-of quiet">
                     { say!(language, "This run assumes at most {f} Byzantine among {count} replicas.", "本次运行假设 {count} 个副本中至多有 {f} 个拜占庭节点。") }
@@ -156,9 +143,8 @@ fn BehaviourForm(props: &BehaviourFormProps) -> Html {
     listed.compact_sort_by_key(|(name, _)| rank(name).or(now.is_none().then_some(usize::MAX)));
     let shown = if props.folds { MAIN_BEHAVIOURS } else { listed.len() };
     let (main, rest) = listed.split_at(shown.min(listed.len()));
-    let list = |part: &[&(String, String)]| {
-        html! { <div class="buttons">{ for part.iter().copied().map(behaviour) }</div> }
-    };
+    let list =
+        |part: &[&(String, String)]| button_row(part.iter().copied().map(behaviour).collect());
     let ticks = html! {
         <div class="ticks" role="group" aria-label={ACCOMPLICES.say(language)}>
             { quiet_span(ACCOMPLICES.say(language)) }
@@ -186,10 +172,7 @@ fn BehaviourForm(props: &BehaviourFormProps) -> Html {
 /// Returns true if the process counts towards the fault bound: a replica, or any process if the
 /// protocol has no log.
 fn is_replica(view: &RunView, id: u32) -> bool {
-    match &view.log {
-        Some(log) => log.holders.iter().any(|holder| holder.process == id),
-        None => true,
-    }
+    view.log.as_ref().is_none_or(|log| log.holders.iter().any(|holder| holder.process == id))
 }
 
 /// Returns a warning if making `group` Byzantine would exceed the number that the protocol
@@ -202,10 +185,7 @@ fn warning(view: &RunView, group: &[u32], language: Language) -> Option<String> 
         now.chain(group.iter().copied()).filter(|id| is_replica(view, *id)).collect();
     let count = all.len() as u32;
     (count > most).then(|| {
-        let who = list(
-            language,
-            all.iter().filter_map(|id| view.processes.get(*id as usize)).map(|p| &p.name),
-        );
+        let who = list(language, all.iter().filter_map(|id| view.process(*id)).map(|it| &it.name));
         say!(
             language,
             "{who}: {count} Byzantine processes, but f = {most}. The guarantees will no longer apply.",
@@ -253,7 +233,7 @@ pub fn render_forgery_section(menu: &MenuContext, message: &MessageView) -> Html
     }
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
     let (view, language) = (&menu.view, menu.language);
-    let (sealed, free): (Vec<&ForgeableField>, Vec<&ForgeableField>) =
+    let (mut sealed, free): (Vec<_>, Vec<_>) =
         message.parts.iter().partition(|part| part.sealed.is_some());
     let sender = view.name(message.from);
     let part = |part: &&ForgeableField| {
@@ -272,17 +252,15 @@ pub fn render_forgery_section(menu: &MenuContext, message: &MessageView) -> Html
         }
     };
     // Group the protected fields by signer.
-    let mut seals: BTreeMap<u32, Vec<&str>> = BTreeMap::new();
-    for part in &sealed {
-        seals.entry(part.sealed.unwrap_or_default()).or_default().push(&part.title);
-    }
-    let seal = |(signer, parts): (&u32, &Vec<&str>)| {
+    sealed.compact_sort_by_key(|part| part.sealed);
+    let seal = |parts: &[&ForgeableField]| {
+        let signer = view.name(parts[0].sealed.unwrap_or_default());
         html! {
             <li>
                 { icons::padlock() }
                 <span>
-                    <b>{ list(language, parts) }</b>{ " " }
-                    { signed(&view.name(*signer), &sender, language) }
+                    <b>{ list(language, parts.iter().map(|part| &part.title)) }</b>{ " " }
+                    { signed(&signer, &sender, language) }
                 </span>
             </li>
         }
@@ -297,7 +275,7 @@ pub fn render_forgery_section(menu: &MenuContext, message: &MessageView) -> Html
             { quiet_line(EACH.say(language)) }
             if !sealed.is_empty() {
                 <h4>{ CANNOT.say(language) }</h4>
-                <ul class="plain seals">{ for seals.iter().map(seal) }</ul>
+                <ul class="plain seals">{ for sealed.chunk_by(|a, b| a.sealed == b.sealed).map(seal) }</ul>
             }
         </div>
     }

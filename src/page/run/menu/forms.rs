@@ -1,10 +1,10 @@
 //! The forms in which a menu asks for the argument of an action.
 
+use super::MenuContext;
 use crate::components::{
     labelled_field, name_option, on_form_submit, on_submit, on_text, select_option, text_button,
     use_field_value,
 };
-use crate::state::IdentityRc;
 use bivalent_wire::RunView;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -109,10 +109,8 @@ pub fn process_choice(
     html! { <div class="ask">{ labelled_field(label, select) }</div> }
 }
 
-/// The properties of a form that the row of actions opens.
+/// The properties of a form that needs only its menu or popover.
 #[derive(PartialEq, Properties)]
 pub struct FormProps {
-    pub view: IdentityRc<RunView>,
-    /// Called after the form has applied an action.
-    pub ondone: Callback<()>,
+    pub menu: MenuContext,
 }

@@ -1,13 +1,13 @@
 //! The forms of a small overlay: requests with a key, joins, and the menu of an identifier.
 
-use super::MenuContext;
 use super::forms::{FormProps, process_choice};
+use super::{MenuContext, about_line};
 use crate::components::{
     alert_line, field_value, name_chip, select_option, text_button, use_field_value,
 };
 use crate::context::use_page_context;
 use crate::platform::timers;
-use crate::state::{IdentityRc, Selection};
+use crate::state::Selection;
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::overlays::identifiers::{ADD_NODE, IdFormat, IdSpaceView, PeerView, StoredKey};
 use bivalent_wire::words::capitalize;
@@ -119,35 +119,31 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 pub struct LookupFormProps {
-    pub view: IdentityRc<RunView>,
+    pub menu: MenuContext,
     /// The initial key.
     #[prop_or_default]
     pub sought: Option<u32>,
-    pub ondone: Callback<()>,
 }
 
 /// A form for the requests that take a key, with a choice of the node that starts them.
 #[component]
-pub fn LookupForm(props: &LookupFormProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
+pub fn LookupForm(LookupFormProps { menu, sought }: &LookupFormProps) -> Html {
+    let (view, language) = (&menu.view, menu.language);
     let chosen = use_state_eq(|| None::<u32>);
-    let view = &props.view;
     let Some(space) = &view.overlay else { return Html::default() };
     let members = running_nodes(view, space, true);
-    let current = current_node(view, space, page.session.state().selection.selected.as_ref());
+    let current = current_node(view, space, menu.session.state().selection.selected.as_ref());
     let origin = Some(chosen.unwrap_or(current)).filter(|p| members.contains(p));
     let Some(origin) = origin.or(members.first().copied()) else {
-        return html! { <p class="menu-about">{ say!(language, "No member is running.", "没有正在运行的成员。") }</p> };
+        return about_line(&say!(language, "No member is running.", "没有正在运行的成员。"));
     };
-    let menu = &MenuContext::new(page, view, &props.ondone);
     let inputs = view.inputs.iter().filter(|input| input.is_key);
     let buttons: Vec<_> =
         inputs.map(|input| key_request(menu, space.format, origin, input)).collect();
     html! {
         <>
             { process_choice(&say!(language, "From node", "发起节点"), view, (None, &members), Some(origin), chosen.setter()) }
-            <KeyForm label={say!(language, "Key", "键")} format={space.format} keys={space.keys.clone()} value={props.sought} {buttons} />
+            <KeyForm label={say!(language, "Key", "键")} format={space.format} keys={space.keys.clone()} value={*sought} {buttons} />
         </>
     }
 }
@@ -185,9 +181,8 @@ fn on_join(menu: &MenuContext, space: &IdSpaceView, contact: Option<u32>) -> Cal
 
 /// A choice of the contact, a button for each node that waits to join, and a field for a new node.
 #[component]
-pub fn JoinForm(FormProps { view, ondone }: &FormProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
+pub fn JoinForm(FormProps { menu }: &FormProps) -> Html {
+    let (view, language) = (&menu.view, menu.language);
     let chosen = use_state_eq(|| None::<u32>);
     let Some(space) = &view.overlay else { return Html::default() };
     let contact = *chosen;
@@ -198,7 +193,7 @@ pub fn JoinForm(FormProps { view, ondone }: &FormProps) -> Html {
     let usual = select_option("", &usual, contact.is_none());
     let members = running_nodes(view, space, true);
 
-    let onjoin = on_join(&MenuContext::new(page, view, ondone), space, contact);
+    let onjoin = on_join(menu, space, contact);
     let waiting = running_nodes(view, space, false);
     let button = |p: &u32| {
         let id = space.nodes[*p as usize].id;
@@ -233,7 +228,7 @@ pub(super) fn key_menu(menu: &MenuContext, space: &IdSpaceView, key: u32) -> (St
     );
     let content = html! {
         <>
-            <LookupForm view={view.clone()} sought={Some(key)} ondone={menu.ondone.clone()} />
+            <LookupForm menu={menu.clone()} sought={Some(key)} />
             if can_join { <div class="buttons rest">{ text_button("button", &join, onclick) }</div> }
         </>
     };

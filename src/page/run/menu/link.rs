@@ -1,7 +1,7 @@
 //! The context menu of the network link between two processes, for both directions.
 
 use super::forms::number_field;
-use super::{MenuContext, refusable_button, settings_group};
+use super::{MenuContext, button_row, refusable_button, settings_group};
 use crate::components::{labelled_field, on_submit, use_field_value};
 use bivalent_draw::describe_link_quality;
 use bivalent_wire::intervention::{Action, LinkQuality, ProcessId, Time};
@@ -57,32 +57,30 @@ pub fn render_link_menu(menu: &MenuContext, a: u32, b: u32) -> Html {
 
 fn one_way(menu: &MenuContext, from: u32, to: u32) -> Html {
     let language = menu.language;
-    let quality = quality(&menu.view, from, to);
     let cut = menu.view.cuts.contains(&(from, to));
     let (word, act) = match cut {
         true => (HEAL, Action::Heal(ProcessId(from), ProcessId(to))),
         false => (CUT, Action::Cut(ProcessId(from), ProcessId(to))),
     };
     let title = format!("{} → {}", menu.view.name(from), menu.view.name(to));
-    let state = describe_link_quality(language, &quality);
+    let state = describe_link_quality(language, &quality_of(&menu.view, Some((from, to))));
     let content = html! {
         <>
-            <div class="buttons">{ refusable_button(word.say(language), Some(menu.on_apply(vec![act])), "") }</div>
-            <LinkQualityForm menu={menu.clone()} {quality} link={Some((from, to))} />
+            { button_row(refusable_button(word.say(language), Some(menu.on_apply(vec![act])), "")) }
+            <LinkQualityForm menu={menu.clone()} link={Some((from, to))} />
         </>
     };
     settings_group(&title, Some(&state), content)
 }
 
-fn quality(view: &RunView, from: u32, to: u32) -> LinkQualityView {
-    let own = view.links.iter().find(|link| (link.from, link.to) == (from, to));
+/// Returns the settings of one link, or those of the whole network.
+fn quality_of(view: &RunView, link: Option<(u32, u32)>) -> LinkQualityView {
+    let own = view.links.iter().find(|own| Some((own.from, own.to)) == link);
     own.map_or(view.quality, |link| link.quality)
 }
 
 #[derive(PartialEq, Properties)]
 pub struct LinkQualityFormProps {
-    /// The current loss, duplication, reordering and delay settings.
-    pub quality: LinkQualityView,
     /// The sender and receiver of the network link, or `None` for all network links.
     pub link: Option<(u32, u32)>,
     pub menu: MenuContext,
@@ -92,8 +90,9 @@ pub struct LinkQualityFormProps {
 /// link or all of them.
 #[component]
 pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
-    let menu = &props.menu;
-    let LinkQualityView { loss, duplicate, reorder, slow } = props.quality;
+    let (menu, link) = (&props.menu, props.link);
+    let quality = quality_of(&menu.view, link);
+    let LinkQualityView { loss, duplicate, reorder, slow } = quality;
     let fields = [
         use_field_value(percent(loss)),
         use_field_value(percent(duplicate)),
@@ -101,7 +100,6 @@ pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
         use_field_value(slow.to_string()),
     ];
     let (session, ondone, typed) = (menu.session.clone(), menu.ondone.clone(), fields.clone());
-    let LinkQualityFormProps { link, quality, .. } = *props;
     let onsubmit = on_submit(move || {
         let acts = quality_interventions(link, quality, read(&typed));
         if !acts.is_empty() {
@@ -116,7 +114,7 @@ pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
         labelled_field(word.say(language), input)
     };
     html! {
-        <form class="quality" {onsubmit} aria-label={form_name(menu, props.link)}>
+        <form class="quality" {onsubmit} aria-label={form_name(menu, link)}>
             { chance(loss, LOSS) }
             { chance(duplicate, DUPLICATE) }
             { chance(reorder, REORDER) }

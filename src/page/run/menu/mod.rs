@@ -69,6 +69,11 @@ impl MenuContext {
         Self { session, language: page.language, view, refusals: BTreeMap::new(), ondone }
     }
 
+    /// Adds the reasons why actions are impossible.
+    pub fn with_refusals(self, refusals: &ActionRejectionReasons) -> Self {
+        Self { refusals: refusals.clone(), ..self }
+    }
+
     /// Returns the reason why an action is currently impossible, if one is known.
     fn refusal(&self, act: &Action) -> Option<&str> {
         self.refusals.get(&act.to_string())?.as_deref()
@@ -152,8 +157,7 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
     });
     let thing = props.thing.clone();
     let close = page.session.callback(move |session| close_menu(session, &thing));
-    let refusals = props.refusals.clone();
-    let menu = MenuContext { refusals, ..MenuContext::new(page, &props.view, &close) };
+    let menu = MenuContext::new(page, &props.view, &close).with_refusals(&props.refusals);
     let Some((title, items)) = content(&menu, &props.thing) else { return html! {} };
     let thing = props.thing.clone();
     let onkeydown = move |event: KeyboardEvent| handle_key(&menu, &thing, &event);
@@ -323,6 +327,15 @@ fn settings_group(title: &str, state: Option<&str>, content: Html) -> Html {
             { content }
         </details>
     }
+}
+
+/// Renders a line that introduces a form, or says why there is none.
+fn about_line(text: &str) -> Html {
+    html! { <p class="menu-about">{ text }</p> }
+}
+
+fn button_row(buttons: Html) -> Html {
+    html! { <div class="buttons">{ buttons }</div> }
 }
 
 /// Renders the buttons of menu items.

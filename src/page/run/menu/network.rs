@@ -1,17 +1,16 @@
 //! The network menu: partitions, link quality, scheduling, crash semantics and the number of
 //! processes.
 
-use super::forms::{number_field, select_field};
+use super::forms::{FormProps, number_field, select_field};
 use super::link::LinkQualityForm;
-use super::{MenuContext, refusable_button, settings_group};
+use super::{MenuContext, button_row, refusable_button, settings_group};
 use crate::components::{
     CheckedProcesses, on_form_submit, on_submit, on_text, plain_button, process_checkbox,
     quiet_line, select_option, subheading, use_field_value, use_following_state,
 };
-use crate::context::use_page_context;
 use crate::platform::focus;
 use crate::run::shortcuts::partition_action;
-use crate::state::{IdentityRc, Selection};
+use crate::state::Selection;
 use bivalent_draw::describe_link_quality;
 use bivalent_wire::intervention::{Action, Schedule as Timing, Time, parse_crash_semantics};
 use bivalent_wire::phrase;
@@ -75,13 +74,13 @@ pub fn summarize_network_settings(view: &RunView, language: Language) -> String 
 /// Renders the menu for system-wide changes: partitions, network quality, scheduling, crash semantics
 /// and the number of processes.
 pub(super) fn network_menu(menu: &MenuContext) -> Html {
-    let (view, language, doing) = (&menu.view, menu.language, menu.on_action());
-    let partition = html! { <PartitionForm view={view.clone()} doing={&doing} /> };
+    let (view, language) = (&menu.view, menu.language);
+    let partition = html! { <PartitionForm menu={menu.clone()} /> };
     let quality = describe_link_quality(language, &view.quality);
-    let links =
-        html! { <LinkQualityForm menu={menu.clone()} quality={view.quality} link={None} /> };
-    let schedule = html! { <ScheduleForm now={view.schedule.clone()} doing={&doing} /> };
-    let crashes = html! { <>{ quiet_line(&view.crashes_title) }<CrashModelForm now={view.crashes.clone()} {doing} /></> };
+    let links = html! { <LinkQualityForm menu={menu.clone()} link={None} /> };
+    let schedule = html! { <ScheduleForm menu={menu.clone()} /> };
+    let crashes =
+        html! { <>{ quiet_line(&view.crashes_title) }<CrashModelForm menu={menu.clone()} /></> };
     html! {
         <>
             { heal(menu) }
@@ -97,54 +96,40 @@ pub(super) fn network_menu(menu: &MenuContext) -> Html {
 pub(super) fn heal(menu: &MenuContext) -> Html {
     let language = menu.language;
     let onclick = (!menu.view.cuts.is_empty()).then(|| menu.on_apply(vec![Action::HealAll]));
-    let button = refusable_button(HEAL_ALL.say(language), onclick, NOTHING_CUT.say(language));
-    html! { <div class="buttons">{ button }</div> }
-}
-
-#[derive(PartialEq, Properties)]
-pub(super) struct PartitionProps {
-    pub view: IdentityRc<RunView>,
-    pub doing: Callback<Action>,
+    button_row(refusable_button(HEAL_ALL.say(language), onclick, NOTHING_CUT.say(language)))
 }
 
 /// A form that partitions the network, as an alternative to drawing a line between the processes.
 #[component]
-pub(super) fn PartitionForm(props: &PartitionProps) -> Html {
-    let page = &use_page_context();
+pub(super) fn PartitionForm(FormProps { menu }: &FormProps) -> Html {
     let picked = use_state_eq(CheckedProcesses::default);
-    let processes = &props.view.processes;
+    let processes = &menu.view.processes;
     let all = processes.len();
     let whole = picked.is_empty() || picked.len() == all;
     let group: Vec<u32> = picked.iter().copied().collect();
-    let onclick = props.doing.reform(move |_| partition_action(&group));
+    let onclick = menu.on_action().reform(move |_| partition_action(&group));
     html! {
         <>
             <div class="ticks">
                 { for processes.iter().map(|process| process_checkbox(&picked, process.id, &process.name)) }
             </div>
-            { plain_button("button boxed", CUT_OFF.say(page.language).into(), !whole, onclick) }
+            { plain_button("button boxed", CUT_OFF.say(menu.language).into(), !whole, onclick) }
         </>
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct ChoiceProps {
-    now: AttrValue,
-    doing: Callback<Action>,
-}
-
 /// A form that selects the scheduler: timed, asynchronous or partially synchronous.
 #[component]
-fn ScheduleForm(props: &ChoiceProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    let now = props.now.split('.').next().unwrap_or_default();
+fn ScheduleForm(FormProps { menu }: &FormProps) -> Html {
+    let language = menu.language;
+    let now = menu.view.schedule.split('.').next().unwrap_or_default();
     // The run may go back to another schedule while the menu is open.
     let kind = use_following_state(now.to_owned());
-    let moment = use_field_value(props.now.strip_prefix("gst.").unwrap_or("300").to_owned());
+    let moment =
+        use_field_value(menu.view.schedule.strip_prefix("gst.").unwrap_or("300").to_owned());
     let set_kind = kind.setter();
     let onchange = on_text(move |value| set_kind.set(value));
-    let (doing, field, chosen) = (props.doing.clone(), moment.clone(), (*kind).clone());
+    let (doing, field, chosen) = (menu.on_action(), moment.clone(), (*kind).clone());
     let onsubmit = on_submit(move || {
         let moment = field.cast::<HtmlInputElement>().map(|field| field.value_as_number());
         doing.emit(Action::SetSchedule(match (chosen.as_str(), moment) {
@@ -170,17 +155,16 @@ fn ScheduleForm(props: &ChoiceProps) -> Html {
 
 /// A form that sets what survives a crash.
 #[component]
-fn CrashModelForm(props: &ChoiceProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    let part = |nth: usize| props.now.split('.').nth(nth).unwrap_or_default().to_owned();
+fn CrashModelForm(FormProps { menu }: &FormProps) -> Html {
+    let language = menu.language;
+    let part = |nth: usize| menu.view.crashes.split('.').nth(nth).unwrap_or_default().to_owned();
     let fields = [
         use_field_value(part(0)),
         use_field_value(part(1)),
         use_field_value(part(2)),
         use_field_value(part(3)),
     ];
-    let doing = props.doing.clone();
+    let doing = menu.on_action();
     let onsubmit = on_form_submit(fields.each_ref(), move |values| {
         if let Some(semantics) = parse_crash_semantics(&values.join(".")) {
             doing.emit(Action::SetCrashSemantics(semantics));

@@ -2,7 +2,7 @@
 
 use super::forms::{ChoiceForm, NumberForm, select_field};
 use super::identifiers::{JOIN, KeyForm, key_request};
-use super::{MORE, MenuContext, MenuItem, byzantine, close_menu, group, menu_buttons};
+use super::{MORE, MenuContext, MenuItem, button_row, byzantine, close_menu, group, menu_buttons};
 use crate::components::{field_value, quiet_span, select_option, text_button, toggle_button};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
@@ -88,11 +88,8 @@ pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action>
     let items = first.into_iter().chain(rest).map(|item| item.intervention);
     let inputs = view.inputs.first().map(|input| input_intervention(process.id, input));
     let fails = Action::SetFailures(ProcessId(process.id), FailureModel::Any);
-    items
-        .chain(inputs)
-        .chain([fails])
-        .chain(byzantine::actions_to_validate(view, process))
-        .collect()
+    let behaviours = byzantine::actions_to_validate(view, process);
+    items.chain(inputs).chain([fails]).chain(behaviours).collect()
 }
 
 /// Renders the menu of a process: the main faults, timers and requests, and all others under "More".
@@ -145,7 +142,7 @@ fn choices(menu: &MenuContext, process: &ProcessView) -> Html {
         let onclick = menu.on_apply(vec![Action::Choose(ProcessId(process.id), option)]);
         text_button("button", words, onclick)
     };
-    html! { <div class="buttons">{ for (0..).zip(&process.choices).map(choice) }</div> }
+    button_row((0..).zip(&process.choices).map(choice).collect())
 }
 
 /// Renders `content` if the action `act` is possible, and otherwise the reason why it is not.
@@ -237,7 +234,7 @@ fn timer_buttons(menu: &MenuContext, timers: &[TimerView]) -> Html {
             </button>
         }
     };
-    html! { <div class="buttons">{ for timers.iter().map(button) }</div> }
+    button_row(timers.iter().map(button).collect())
 }
 
 fn clock(menu: &MenuContext, process: &ProcessView) -> Html {
@@ -294,7 +291,7 @@ fn failures(menu: &MenuContext, process: &ProcessView) -> Html {
         let onclick = menu.on_apply(vec![act(model)]);
         toggle_button("button", model.title().say(menu.language), model == process.fails, onclick)
     };
-    let all = || html! { <div class="buttons">{ for FailureModel::ALL.map(model) }</div> };
+    let all = || button_row(FailureModel::ALL.into_iter().map(model).collect());
     let content = unless_refused(menu, &act(FailureModel::Any), all);
     group(FAILS.say(menu.language), content)
 }

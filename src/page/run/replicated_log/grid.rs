@@ -1,7 +1,7 @@
 //! A grid, drawn to the width of its container, or scaled into it on the simple screen.
 
 use crate::components::fitted::{legible_zoom, max_zoom, slide_zoom};
-use crate::components::{format_tenths, number_at, render_svg_element};
+use crate::components::{Controller, format_tenths, number_at, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::use_element_size;
 use crate::platform::{focus, media, press};
@@ -73,6 +73,14 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> Option<()> {
     Some(())
 }
 
+/// Opens the menu of the process whose name an event targets, if any.
+fn open_row_menu(session: &SessionHandle, event: &MouseEvent) {
+    if let Some(id) = number_at(event, "data-replica") {
+        event.prevent_default();
+        open_menu_at(session, Selection::Process(id), event);
+    }
+}
+
 impl GridContent {
     fn draw(&self, width: f64, look: Look, page: &PageContext) -> GridPicture {
         let (values, language) = (&page.values, page.language);
@@ -129,15 +137,8 @@ pub fn Grid(props: &GridProps) -> Html {
             refuse_drag(&session);
         }
     };
-    let session = page.session.clone();
-    let onkeydown = move |event: KeyboardEvent| _ = handle_key(&session, &event);
-    let session = page.session.clone();
-    let oncontextmenu = props.has_menus.then_some(move |event: MouseEvent| {
-        if let Some(id) = number_at(&event, "data-replica") {
-            event.prevent_default();
-            open_menu_at(&session, Selection::Process(id), &event);
-        }
-    });
+    let onkeydown = page.session.on(|session, event| _ = handle_key(session, event));
+    let oncontextmenu = has_menus.then(|| page.session.on(open_row_menu));
     let mut scrolls = false;
     let picture = if size.width == 0.0 {
         Html::default()
