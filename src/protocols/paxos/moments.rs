@@ -108,8 +108,8 @@ fn failure(&Transition { before, language, .. }: &Transition<'_, PaxosProcess>) 
         ProposerState::Preparing { ballot, count, .. } => {
             (ballot, count, quorums.promises, say!(language, "promises", "个承诺"))
         }
-        ProposerState::Proposing { ballot, count, .. } => {
-            (ballot, count, quorums.votes, say!(language, "votes", "票"))
+        ProposerState::Proposing { ballot, votes, .. } => {
+            (ballot, votes.len(), quorums.votes, say!(language, "votes", "票"))
         }
         ProposerState::Idle => {
             return say!(language, "It has still heard no result.", "它仍然没有收到结果。");
