@@ -41,6 +41,18 @@ fn sorting_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) 
     order
 }
 
+/// Collecting into a `BTreeMap` or a `BTreeSet` by insertion. Their own `collect` sorts first, with a
+/// copy of the standard library's sort for each type.
+pub trait CompactCollect: Iterator + Sized {
+    fn compact_collect<C: Default + Extend<Self::Item>>(self) -> C {
+        let mut collection = C::default();
+        collection.extend(self);
+        collection
+    }
+}
+
+impl<I: Iterator> CompactCollect for I {}
+
 /// Parses a decimal number without an exponent, such as `-12.5`. The standard parser needs a table
 /// of 10 kB to round the last bit correctly.
 pub fn parse_decimal(text: &str) -> Option<f64> {

@@ -6,6 +6,7 @@ use super::plan::{ArrowText, DiagramPlan, PlanArrow, PlanNode, PlanOptions};
 use crate::scene::geometry::{Point, Rect, lerp, unit_direction};
 use crate::scene::id_spaces::id_space_of;
 use crate::scene::labels::value_look;
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{
     BandFailure, BandToken, DiagramAxis, EventKind, EventLabel, EventMessage, EventView,
@@ -156,7 +157,8 @@ impl LayoutCache {
 
 /// Returns the indexes of the messages in transit that no later loaded event delivers or loses.
 fn undelivered_messages(view: &RunView, events: &EventCache) -> Vec<usize> {
-    let mut open: BTreeSet<&str> = view.messages.iter().map(|message| &*message.id).collect();
+    let mut open: BTreeSet<&str> =
+        view.messages.iter().map(|message| &*message.id).compact_collect();
     for (_, event) in events.range(view.step.saturating_add(1)..) {
         let lost = event.sends.iter().filter(|message| message.lost.is_some());
         for message in event.received.iter().chain(lost) {

@@ -10,6 +10,7 @@ use crate::scene::labels::value_name;
 use crate::scene::path::{arrowhead, line_path, round_to_tenths};
 use crate::scene::text::{bold_width, text_width};
 use crate::scene::wrap::wrap_text;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{GraphMove, GraphNode, GraphView, Valency, say};
 
@@ -105,7 +106,7 @@ pub fn draw_graph(graph: &GraphView, options: GraphOptions<'_>) -> GraphPicture 
         }
     }
     // The keyboard reaches the moves in the order of their age, whichever side they are on.
-    moves.sort_by_key(|(index, _)| *index);
+    moves.compact_sort_by_key(|(index, _)| *index);
     children.push(group_element("graph-path").with_children(nodes));
     children.push(group_element("graph-moves").with_children(moves.into_iter().map(|it| it.1)));
     for (line, text) in caption.into_iter().enumerate() {

@@ -5,6 +5,7 @@ use super::envelope::Envelope;
 use super::process::{Process, ProcessSet};
 use super::process_state::ProcessState;
 use super::{ProcessId, Recovery, Time};
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::{FailureModel, ProcessStatus};
 use std::collections::BTreeSet;
 use std::ops::Deref;
@@ -106,10 +107,13 @@ pub trait GlobalState<P: Process> {
                     || network.max_latency(from, to, distance) > span)
         };
         let mut late: BTreeSet<_> = match network.delivers_within(span) {
-            true => network.customized_links().filter(is_late).collect(),
+            true => network.customized_links().filter(is_late).compact_collect(),
             false => {
                 let all = || (0..self.processes()).map(ProcessId);
-                all().flat_map(|from| all().map(move |to| (from, to))).filter(is_late).collect()
+                all()
+                    .flat_map(|from| all().map(move |to| (from, to)))
+                    .filter(is_late)
+                    .compact_collect()
             }
         };
         let in_flight = (0..self.key_bound()).filter(|_| around.has_rescheduled());

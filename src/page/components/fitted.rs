@@ -5,6 +5,7 @@ use crate::platform::viewport::use_element_size;
 use crate::platform::{browser, media};
 use crate::state::PageState;
 use bivalent_draw::{Look, MIN_FONT_SIZE, Size, Surface, SvgElement};
+use bivalent_wire::compact::parse_decimal;
 use bivalent_wire::presentation::ViewKind;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -24,7 +25,7 @@ pub fn min_zoom(usual: f64) -> f64 {
 /// Returns the scale at which the smallest text of a drawing is just legible.
 pub fn legible_zoom(element: &SvgElement) -> f64 {
     let size = element.attributes.iter().find(|(name, _)| *name == "font-size");
-    let size = size.and_then(|(_, size)| size.parse().ok()).unwrap_or(LABEL_SIZE);
+    let size = size.and_then(|(_, size)| parse_decimal(size)).unwrap_or(LABEL_SIZE);
     element.children.iter().map(legible_zoom).fold(MIN_FONT_SIZE / size, f64::max)
 }
 

@@ -8,6 +8,7 @@ use crate::session::SessionHandle;
 use crate::session::search::{SearchOptions, search_with};
 use crate::state::{PageAction, PageState, SearchGoal, SearchRequest, SearchState, SearchStatus};
 use bivalent_portfolio::SearchPortfolio;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{FaultRow, PropertyRow, ResultTable, phrase, say};
 use yew::prelude::*;
@@ -64,7 +65,7 @@ pub fn Details(DetailsProps { search, children }: &DetailsProps) -> Html {
 fn reach(search: &SearchPortfolio, language: Language) -> Html {
     let Some(table) = search.table(language) else { return Html::default() };
     let mut rows: Vec<_> = table.asked_properties().collect();
-    rows.sort_by_key(|row| std::cmp::Reverse(row.result));
+    rows.compact_sort_by_key(|row| std::cmp::Reverse(row.result));
     let group = |rows: &[&PropertyRow]| {
         let sentence = |same: &[&PropertyRow]| {
             let (titles, note) = (list(language, same.iter().map(|row| &row.title)), &same[0].note);

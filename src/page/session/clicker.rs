@@ -3,6 +3,7 @@
 use super::{SessionHandle, lesson};
 use crate::state::{CourseAction, OpenLesson, PageState};
 use bivalent_wire::Command;
+use bivalent_wire::compact::CompactSort;
 
 /// Returns the steps at which the remote halts, in ascending order.
 fn stops(state: &PageState) -> Vec<u32> {
@@ -18,7 +19,7 @@ fn stops(state: &PageState) -> Vec<u32> {
     let Some(script) = state.script() else { return Vec::new() };
     let end = view.outcome.as_ref().map_or(script.length, |outcome| outcome.step);
     let mut steps: Vec<u32> = script.stops.iter().map(|stop| stop.step).chain([0, end]).collect();
-    steps.sort_unstable();
+    steps.compact_sort();
     steps
 }
 

@@ -10,6 +10,7 @@ use crate::state::{
     CourseAction, IdentityRc, OpenLesson, Screen, Selection, SelectionAction, progress,
 };
 use crate::texts;
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::navigation::catalog::Algorithm;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -52,7 +53,11 @@ impl LessonProgress {
             Some((section.to_owned(), answer.parse().ok()?))
         };
         let answers = answers.split(',').filter_map(answer);
-        Self { position: position.to_owned(), done: done.collect(), answers: answers.collect() }
+        Self {
+            position: position.to_owned(),
+            done: done.collect(),
+            answers: answers.compact_collect(),
+        }
     }
 
     fn encode(&self) -> String {
@@ -97,7 +102,7 @@ impl LessonProgress {
         let sections = lesson.sections.iter().enumerate();
         sections
             .filter_map(|(index, section)| Some((index, *self.answers.get(&section.id)?)))
-            .collect()
+            .compact_collect()
     }
 }
 

@@ -3,6 +3,7 @@
 
 use super::{PageState, Screen};
 use bivalent_draw::LieChoice;
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::intervention::{Action, MessageId};
 use bivalent_wire::{Gesture, MessageView, RunView};
 use std::collections::BTreeMap;
@@ -25,7 +26,7 @@ impl PageState {
     /// Returns [`Self::lie_choice`] for each message that has one, by ID.
     pub fn lie_choices(&self) -> BTreeMap<String, LieChoice> {
         let messages = self.run_view().into_iter().flat_map(|view| &view.messages);
-        messages.filter_map(|it| Some((it.id.clone(), self.lie_choice(it)?))).collect()
+        messages.filter_map(|it| Some((it.id.clone(), self.lie_choice(it)?))).compact_collect()
     }
 
     /// Returns the messages that the user has changed or withheld, each with the action that does so.

@@ -2,6 +2,7 @@
 
 use super::progress::{self, TaskSolution, fnv1a_hex};
 use crate::platform::storage;
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::{Question, Worksheet};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -26,8 +27,9 @@ impl OpenWorksheet {
     /// the stored ones.
     pub fn open(sheet: Worksheet, link: &str) -> Self {
         let tasks = sheet.tasks.iter().enumerate();
-        let solutions =
-            tasks.filter_map(|(index, it)| Some((index, TaskSolution::in_link(it)?))).collect();
+        let solutions = tasks
+            .filter_map(|(index, it)| Some((index, TaskSolution::in_link(it)?)))
+            .compact_collect();
         let signature = |task: &String| Some(Question::of_link(task).ok()??.solution?.by);
         let submitted_by = sheet.tasks.iter().find_map(signature);
         if submitted_by.is_none() {
@@ -147,7 +149,7 @@ fn parse_sheet_entry(saved: &str) -> BTreeMap<usize, TaskSolution> {
         let (index, done) = line.split_once('\t')?;
         Some((index.parse().ok()?, TaskSolution::parse(done)?))
     };
-    saved.lines().filter_map(done).collect()
+    saved.lines().filter_map(done).compact_collect()
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use bivalent_engine::check::{
     senders_in_transit,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 use std::collections::{BTreeMap, BTreeSet};
@@ -50,7 +51,7 @@ impl<'a> TerminationAnalysis<'a> {
             Message::Value(value) | Message::Accepted(value) | Message::Decision(value) => value,
         });
         // One placeholder stands for all values that have not been proposed yet.
-        known.chain(sent).chain([Value(u32::MAX)]).collect()
+        known.chain(sent).chain([Value(u32::MAX)]).compact_collect()
     }
 
     /// True if a surviving process can still propose `value` to the others.

@@ -6,6 +6,7 @@ use crate::shared::rounds::value_cell;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, agreeing};
 use bivalent_wire::{
     CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone, say,
@@ -111,7 +112,7 @@ fn attempts(steps: &[Step<'_, PaxosProcess>], all: &dyn GlobalState<PaxosProcess
             _ => {}
         }
     }
-    attempts.sort_by_key(|attempt| attempt.ballot);
+    attempts.compact_sort_by_key(|attempt| attempt.ballot);
     attempts
 }
 

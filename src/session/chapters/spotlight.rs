@@ -6,7 +6,7 @@ use crate::outcome::{Answer, Overwrite, logs};
 use crate::run::{Cursor, Run};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Protocol, ProtocolText, Purpose};
-use bivalent_wire::compact::CompactSort;
+use bivalent_wire::compact::{CompactCollect, CompactSort};
 use bivalent_wire::words::Language;
 use bivalent_wire::{LogEntryView, LogRowView, MessageView, ReplicatedLogView, RunEnds, RunView};
 use std::cmp::Reverse;
@@ -119,7 +119,7 @@ pub(super) fn add_spotlight(
     }
 
     // A message that the user has held or delayed is part of the move.
-    let lit: BTreeSet<&str> = lit.iter().map(|message| message.id.as_str()).collect();
+    let lit: BTreeSet<&str> = lit.iter().map(|message| message.id.as_str()).compact_collect();
     let faded =
         view.messages.iter().filter(|it| !lit.contains(&*it.id) && !it.held && !it.is_delayed);
     view.script.faded = Some(faded.map(|message| message.id.clone()).collect());
@@ -147,7 +147,7 @@ fn messages_about<'a>(
     let instance = |message| run.protocol().arrow_label(message, language).instance;
     let in_flight = run.engine().configuration().buffer.iter().map(|(_, envelope)| envelope);
     let in_attempt = in_flight.filter(|it| instance(&it.message) == told.attempt);
-    let of_attempt: BTreeSet<String> = in_attempt.map(|it| it.id.to_string()).collect();
+    let of_attempt: BTreeSet<String> = in_attempt.map(|it| it.id.to_string()).compact_collect();
 
     let mut lit = Vec::new();
     for kind in kinds {

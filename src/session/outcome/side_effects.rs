@@ -7,6 +7,7 @@ use bivalent_engine::check::{Value, VerdictStatus};
 use bivalent_engine::run::{Goal, Purpose};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, Time};
 use bivalent_protocols::AnyProcess;
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::overlays::identifiers::{PeerCell, PeerView};
 use std::collections::BTreeMap;
 
@@ -201,7 +202,7 @@ impl TrialEvents {
             let delays = [last.since(*usual_last), first.since(*usual_first)];
             Some((*p, delays.into_iter().find(|delay| *delay >= TOLERANCE)?))
         };
-        self.services.iter().filter_map(delay).collect()
+        self.services.iter().filter_map(delay).compact_collect()
     }
 }
 

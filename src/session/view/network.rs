@@ -12,7 +12,7 @@ use bivalent_engine::sim::{
     Configuration, Envelope, LinkQuality, Network, Process, ProcessId, Time,
 };
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_wire::compact::CompactSort;
+use bivalent_wire::compact::{CompactCollect, CompactSort};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     LinkQualityView, MessageView, NetworkLinkView, NextStep, ProcessView, RunView, StateField,
@@ -243,7 +243,8 @@ fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -
 
 /// Returns the network links that have their own fault rates or delay.
 fn links(network: &Network) -> Vec<NetworkLinkView> {
-    let own: BTreeSet<_> = network.links.keys().chain(network.link_extra_latency.keys()).collect();
+    let own: BTreeSet<_> =
+        network.links.keys().chain(network.link_extra_latency.keys()).compact_collect();
     let show = |&(from, to): &(ProcessId, ProcessId)| NetworkLinkView {
         from: from.0,
         to: to.0,

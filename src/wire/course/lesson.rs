@@ -2,6 +2,7 @@
 //! are HTML, rendered from Markdown in which raw HTML is rejected.
 
 use crate::Focus;
+use crate::compact::CompactSort;
 use crate::presentation::ViewKind;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -131,7 +132,7 @@ impl LessonSection {
     pub fn linked_steps(&self) -> Vec<u32> {
         let texts = [Some(&self.text), self.then.as_ref(), self.yours.as_ref()];
         let mut steps: Vec<u32> = texts.into_iter().flatten().flat_map(|it| steps_in(it)).collect();
-        steps.sort_unstable();
+        steps.compact_sort();
         steps
     }
 

@@ -4,6 +4,7 @@ use super::value_events::ValueReader;
 use super::{PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
 use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::diagram::partition::Sides;
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::{
     BarChange, BarTone, EventKind, EventLabel, EventMessage, EventView, Gesture, LabelTone,
     StatusChange,
@@ -532,7 +533,7 @@ impl<'a> EventGraph<'a> {
         let is_delivered =
             |it: &&PlanArrow| it.end == ArrowEnd::Arrives && sender(it) != it.receiver;
         let heard: BTreeSet<usize> =
-            self.arrows.iter().filter(is_delivered).map(|arrow| arrow.from).collect();
+            self.arrows.iter().filter(is_delivered).map(|arrow| arrow.from).compact_collect();
         // The receivers that were missed, each with the sender, or with `None` if it had crashed.
         let mut missed = BTreeSet::new();
         for (nth, arrow) in self.arrows.iter().enumerate().filter(|(nth, _)| !self.hidden[*nth]) {

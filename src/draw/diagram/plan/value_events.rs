@@ -4,6 +4,7 @@ use super::values::NodeValues;
 use super::{PlanArrow, PlanOptions};
 use crate::diagram::layout::{ArrowEnd, DiagramInput};
 use crate::scene::labels::value_look;
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::{
     BandSegment, BandToken, EventLabel, EventMessage, EventView, StatusChange, TimerMark,
     TokenChange, TokenForm, ValueBands,
@@ -56,7 +57,7 @@ impl<'a> ValueReader<'a> {
     pub fn advance(&mut self, event: &EventView, mut processes: BTreeSet<u32>) -> BTreeSet<u32> {
         let (begun, later) =
             self.later.split_at(self.later.partition_point(|it| it.step <= event.step));
-        self.current = begun.iter().map(|segment| (segment.process, segment)).collect();
+        self.current = begun.iter().map(|segment| (segment.process, segment)).compact_collect();
         self.later = later;
         if event.cut_off.is_some() {
             // The wall stands for the labels.

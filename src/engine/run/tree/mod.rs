@@ -15,6 +15,7 @@ use super::protocol::{InputError, Protocol};
 use super::scenario::{MAX_INTERVENTIONS, Scenario};
 use super::time_machine::{MAX_STEPS, TimeMachine};
 use crate::sim::{Action, InterventionRefusal};
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::intervention::Intervention;
 use bivalent_wire::link::figure::Figure;
 use std::collections::BTreeMap;
@@ -389,7 +390,8 @@ impl<P: Protocol> RunTree<P> {
     /// branches keep their title and description unless it changes those.
     pub fn set_figure(&mut self, mut figure: Figure) {
         let captions = std::mem::take(&mut figure.captions);
-        let notes: BTreeMap<_, _> = captions.into_iter().map(|it| (it.step, it.text)).collect();
+        let notes: BTreeMap<_, _> =
+            captions.into_iter().map(|it| (it.step, it.text)).compact_collect();
         let now = &self.current_branch().scenario;
         let has_new_heading = figure.title != now.figure.title || figure.about != now.figure.about;
         self.is_authoring |= has_new_heading || notes != now.notes;

@@ -5,6 +5,7 @@ use crate::sim::{
     CrashRetention, Envelope, KeyedRng, MessageId, Process, ProcessId, ProcessStatus, RngStream,
     Time, TimerId,
 };
+use bivalent_wire::compact::CompactCollect;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -120,7 +121,8 @@ impl<P: Process> Engine<P> {
         self.env.queue = queue;
         if !self.env.copies.is_empty() {
             let in_transit = self.configuration.buffer.iter();
-            let names: BTreeSet<_> = in_transit.map(|(_, e)| (e.id.from, e.id.nth)).collect();
+            let names: BTreeSet<_> =
+                in_transit.map(|(_, e)| (e.id.from, e.id.nth)).compact_collect();
             self.env.copies.retain(|name, _| names.contains(name));
         }
         self.env.compact_at = 2 * (self.env.queue.len() + self.env.copies.len()) + MIN_COMPACT_SIZE;

@@ -7,6 +7,7 @@ use bivalent_draw::{
     round_to_tenths, timer_dashes,
 };
 use bivalent_wire::TimerView;
+use bivalent_wire::compact::CompactCollect;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -72,7 +73,7 @@ impl TokenElements {
 fn message_elements(drawing: &Element, picture: &StageLayout) -> Vec<TokenElements> {
     let by_id = |selector: &str, attribute: &str| -> BTreeMap<String, Element> {
         let elements = query_selector_all(drawing, selector).into_iter();
-        elements.filter_map(|it| Some((it.get_attribute(attribute)?, it))).collect()
+        elements.filter_map(|it| Some((it.get_attribute(attribute)?, it))).compact_collect()
     };
     let mut groups = by_id(".messages > .token", "data-message");
     let mut tails = by_id(".tracks > .track-line", "data-tail");

@@ -6,6 +6,7 @@ use crate::{Session, recent_events};
 use bivalent_session::{
     Link, OpenRun, Run, fair_rounds, most_leaders, open_at_link_step, overwritten_entries,
 };
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::overlays::overlay::OverlayView;
 use bivalent_wire::property::is_named;
 use bivalent_wire::words::Language;
@@ -178,7 +179,7 @@ impl RunFacts {
             NamedQuantity::Values => {
                 let earlier = self.events.iter().filter_map(|e| e.decided);
                 let now = processes.iter().filter_map(|p| p.decided);
-                earlier.chain(now).collect::<BTreeSet<u32>>().len()
+                earlier.chain(now).compact_collect::<BTreeSet<u32>>().len()
             }
             NamedQuantity::Messages => self.view.in_flight as usize,
             NamedQuantity::Cuts => self.view.cuts.len(),
@@ -260,7 +261,7 @@ impl RunFacts {
             MessageCounter::Sent => {
                 // A message is listed again in the step that drops or forges it.
                 let matching = sends().filter(|message| matches_filter(message));
-                matching.map(|message| &message.id).collect::<BTreeSet<_>>().len()
+                matching.map(|message| &message.id).compact_collect::<BTreeSet<_>>().len()
             }
             MessageCounter::Delivered => arrivals()
                 .filter(|message| message.lost.is_none() && matches_filter(message))
