@@ -137,6 +137,7 @@ impl SeedRange {
             while let Some(seed) = take() {
                 CURRENT_RUN.set(Some(format!("seed {seed}")));
                 let result = run_seed(state.get_or_insert_with(&init), seed);
+                CURRENT_RUN.set(None);
                 bar.inc(1);
                 let result = result.inspect_err(|_| stop.store(true, Ordering::Relaxed))?;
                 (sum, last) = (merge(sum, result), seed);

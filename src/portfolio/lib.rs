@@ -230,7 +230,8 @@ impl SearchPortfolio {
     fn is_repeated(&self, faults: FaultBudget, most: u32) -> bool {
         let largest = self.verified.iter().fold(FaultBudget::default(), |all, it| all.union(*it));
         // A proof also lifts the limits that no run has met, although more faults may meet them.
-        let matters = |count, most| if most == UNLIMITED && !self.has_proof() { 0 } else { count };
+        let matters =
+            |count, verified| if verified == UNLIMITED && !self.has_proof() { 0 } else { count };
         let same = self.usable(faults.combine(largest, matters));
         same != faults && self.exhaustive.contains(&(same, most))
     }

@@ -118,7 +118,7 @@ pub fn is_same_name(a: &str, b: &str) -> bool {
         return true;
     }
     let is_chinese = |word: &&String| word.starts_with(is_han);
-    if fewer.iter().any(|word| is_chinese(&word)) {
+    if fewer.iter().any(|word| word.starts_with(is_han)) {
         // One character more makes another Chinese name.
         return fewer.iter().filter(is_chinese).eq(more.iter().filter(is_chinese));
     }

@@ -47,7 +47,6 @@ fn first_different_step<P: Protocol>(
     let open = |scenario| TimeMachine::new(protocol.clone(), scenario);
     let (Ok(mut ours), Ok(mut theirs)) = (open(original), open(changed)) else { return Some(0) };
     let last_caption = original.notes.keys().next_back().copied();
-
     let last_point = original.figure.points.last().map(|last| last.step);
     let last_word = last_caption.max(last_point).unwrap_or(0);
     let end = length.max(last_word).max(original.last_intervention_step());

@@ -53,8 +53,9 @@ impl BarDrag {
 /// The context for rendering operation bars.
 pub struct BarContext<'a> {
     pub page: &'a PageContext,
-    /// The end of the time axis, and a setter that freezes it during a drag.
+    /// The end of the time axis.
     pub axis_end: u32,
+    /// Freezes the end of the time axis during a drag.
     pub freeze: UseStateSetter<Option<u32>>,
     pub drag: &'a Rc<RefCell<Option<BarDrag>>>,
     pub set_selected: &'a Callback<Option<usize>>,

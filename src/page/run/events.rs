@@ -337,6 +337,7 @@ impl EventRows<'_> {
         let has_note = props.view.notes.iter().any(|note| note.step == step);
         let class = classes!(
             "event",
+            // The cone also marks causes that are not loaded yet.
             event.and(self.tint(step)),
             (step > props.view.step).then_some("later"),
             (props.hovered_step == Some(step)).then_some("pointed"),

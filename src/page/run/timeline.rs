@@ -38,30 +38,13 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     // A phone shows the less common controls on request.
     let is_open = use_state(|| false);
     let toggle = on_set(&is_open, !*is_open);
-
-    let command = |class: &'static str,
-                   icon: Html,
-                   word: Phrase,
-                   key: &'static str,
-                   command,
-                   disabled: bool| {
-        let onclick = page.session.on_command(command);
-        html! { <IconButton {class} {icon} label={word.say(language)} key_hint={key} {disabled} {onclick} /> }
-    };
-    let dialog_button = |icon: Html, label: AttrValue, key: &'static str, dialog: Dialog| {
-        let onclick = page.session.callback(move |session| {
-            session.pause();
-            session.dispatch(LayoutAction::OpenDialog(dialog));
-        });
-        html! { <IconButton class="more" {icon} {label} worded=true key_hint={key} {onclick} /> }
-    };
     html! {
         <footer class={classes!("timeline", "of-run", is_open.then_some("open"))} aria-label={texts::TIMELINE_LABEL.say(language)} role="group">
             <div class="transport">
-                { command("ends", icons::skip_to_start(), texts::FIRST_STEP_LABEL, "Home", Command::Seek { step: 0 }, view.step == 0) }
-                { command("", icons::step_back(), texts::STEP_BACK_LABEL, "←", Command::Back { steps: 1 }, view.step == 0) }
+                { command(page, "ends", icons::skip_to_start(), texts::FIRST_STEP_LABEL, "Home", Command::Seek { step: 0 }, view.step == 0) }
+                { command(page, "", icons::step_back(), texts::STEP_BACK_LABEL, "←", Command::Back { steps: 1 }, view.step == 0) }
                 { play_button(&page.session, page.language, &props.view, props.playing) }
-                { command("", icons::step_forward(), texts::STEP_FORWARD_LABEL, "→", Command::Step { steps: 1 }, view.quiescent) }
+                { command(page, "", icons::step_forward(), texts::STEP_FORWARD_LABEL, "→", Command::Step { steps: 1 }, view.quiescent) }
             </div>
             { speed_select(&page.session, page.language, props.speed) }
             if let Some(from) = props.searching {
@@ -74,14 +57,43 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 { "⋯" }
             </button>
             <div class="history">
-                { command("", icons::undo(), texts::UNDO_LABEL, "Ctrl+Z", Command::Undo, !view.can_undo) }
-                { command("more", icons::redo(), texts::REDO_LABEL, "Ctrl+Y", Command::Redo, !view.can_redo) }
-                { dialog_button(icons::run_until(), texts::RUN_UNTIL_LABEL.say(language).into(), "U", Dialog::RunUntil) }
-                { dialog_button(icons::branches(), branch_count_label(language, view.branches.len()).into(), "B", Dialog::Branches) }
-                { dialog_button(icons::note(), texts::NOTE_LABEL.say(language).into(), "N", Dialog::Note) }
+                { command(page, "", icons::undo(), texts::UNDO_LABEL, "Ctrl+Z", Command::Undo, !view.can_undo) }
+                { command(page, "more", icons::redo(), texts::REDO_LABEL, "Ctrl+Y", Command::Redo, !view.can_redo) }
+                { dialog_button(page, icons::run_until(), texts::RUN_UNTIL_LABEL.say(language).into(), "U", Dialog::RunUntil) }
+                { dialog_button(page, icons::branches(), branch_count_label(language, view.branches.len()).into(), "B",
+                    Dialog::Branches) }
+                { dialog_button(page, icons::note(), texts::NOTE_LABEL.say(language).into(), "N", Dialog::Note) }
             </div>
         </footer>
     }
+}
+
+fn command(
+    page: &PageContext,
+    class: &'static str,
+    icon: Html,
+    word: Phrase,
+    key: &'static str,
+    command: Command,
+    disabled: bool,
+) -> Html {
+    let onclick = page.session.on_command(command);
+    html! { <IconButton {class} {icon} label={word.say(page.language)} key_hint={key} {disabled} {onclick} /> }
+}
+
+/// A button that opens a dialog.
+fn dialog_button(
+    page: &PageContext,
+    icon: Html,
+    label: AttrValue,
+    key: &'static str,
+    dialog: Dialog,
+) -> Html {
+    let onclick = page.session.callback(move |session| {
+        session.pause();
+        session.dispatch(LayoutAction::OpenDialog(dialog));
+    });
+    html! { <IconButton class="more" {icon} {label} worded=true key_hint={key} {onclick} /> }
 }
 
 /// The progress of "Run until", with a button that cancels it.

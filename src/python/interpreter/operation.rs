@@ -137,6 +137,7 @@ impl Interpreter<'_> {
             }
             (_, Less | LessOrEqual | Greater | GreaterOrEqual, _) if are_ordered(left, right) => {
                 check_order(left, right);
+                // An ordering is -1, 0 or 1, so it compares with 0 as `left` does with `right`.
                 calculate(operator, left.cmp(right) as i64, 0, at)?
             }
             _ => return Err(operand_type_error(left, right, at)),

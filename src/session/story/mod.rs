@@ -175,7 +175,6 @@ struct Narrator<'a> {
     /// The run at the story's last step.
     view: &'a RunView,
     script: ScriptView,
-
     actions: Vec<ToldAction>,
     turns: Turns,
     /// The outcome, if the story reaches it.
@@ -231,7 +230,6 @@ impl<'a> Narrator<'a> {
         let mut story = Story {
             title: join_chinese(&self.title()),
             about: self.about(),
-
             outcome: result.as_ref().map(|(outcome, _)| outcome.clone()),
             ..Story::new(views, self.view.step)
         };

@@ -35,7 +35,8 @@ pub fn message_matrix(run: &Run, language: Language) -> MessageMatrix {
                     if origin.is_none() {
                         count(cell, message);
                     }
-                    if matches!(log.event(at), Some(Event::Deliver { id: arrived, .. }) if arrived == id)
+                    if let Some(Event::Deliver { id: arrived, .. }) = log.event(at)
+                        && arrived == id
                     {
                         // The message was lost on arrival, so undo its count as delivered.
                         cell.delivered -= 1;

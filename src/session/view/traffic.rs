@@ -60,7 +60,8 @@ pub(super) fn losses(
     losses
 }
 
-/// Marks a positive reply as routine if its receiver has already sent the next request.
+/// Marks a positive reply as routine if its receiver has already sent the next request. A view
+/// lists few enough messages to compare all pairs.
 pub(super) fn mark_late_replies(messages: &mut [MessageView]) {
     for index in 0..messages.len() {
         let MessageView { from, to, sent_step, ref label, .. } = messages[index];

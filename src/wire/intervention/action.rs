@@ -148,8 +148,8 @@ impl<I> Action<I> {
         }
     }
 
-    /// Returns the process whose own event this action is, if any. Actions on messages, on links
-    /// and on groups have none.
+    /// Returns the process whose own event this action is, if any. Actions on messages, links and
+    /// groups have none, and neither do `Fire`, `Choose` and `SetFailures`.
     pub fn process(&self) -> Option<ProcessId> {
         match self {
             Action::Crash(p)

@@ -275,7 +275,17 @@ impl<'a> DiagramPainter<'a> {
 
     fn process_lines(&mut self) {
         let rows = self.camera().rows;
-        let changes: Vec<&EventView> = self.layout.run.events.status_events().collect();
+        let mut turns: BTreeMap<u32, Vec<&EventView>> = BTreeMap::new();
+        let mut onsets: BTreeMap<u32, &EventView> = BTreeMap::new();
+        for event in self.layout.run.events.status_events() {
+            if let Some(process) = event.process.filter(|_| event.turn.is_some()) {
+                turns.entry(process).or_default().push(event);
+            }
+            for process in &event.turned {
+                onsets.entry(*process).or_insert(event);
+            }
+        }
+
         let start =
             if self.layout.plan().is_some() { self.left() } else { self.camera().axis_to_x(0.0) };
         let end = self.end();
@@ -285,16 +295,14 @@ impl<'a> DiagramPainter<'a> {
             let y = self.camera().row_to_y(row);
             let (mut from, destroyed) = self.lifetime(process, start, end, y);
             let mut last_turn = None;
-            for event in
-                changes.iter().filter(|it| it.process == Some(process) && it.turn.is_some())
-            {
+            for event in turns.get(&process).into_iter().flatten() {
                 let x = self.layout.event_x(event);
                 self.line_segment(last_turn, from, x, y);
                 (from, last_turn) = (x, event.turn);
             }
             self.line_segment(last_turn, from, destroyed, y);
             let crashed_at = (last_turn == Some(StatusChange::Crash)).then_some(from);
-            if let Some(onset) = changes.iter().find(|event| event.turned.contains(&process)) {
+            if let Some(onset) = onsets.get(&process) {
                 let from = self.layout.event_x(onset).max(self.left());
                 let to = end.min(self.right()).min(crashed_at.unwrap_or(end));
                 if to > from {

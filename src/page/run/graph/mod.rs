@@ -67,18 +67,16 @@ pub fn GraphSearch(GameProps { view, game }: &GameProps) -> Html {
 
 /// Requests the graph, again and again until its searches have finished.
 fn search(session: &SessionHandle, is_wanted: Rc<Cell<bool>>) {
-    session.send_request_then(
-        Command::Graph { more: STATES_PER_REQUEST },
-        move |handle, answer| {
-            let Answer::Graph(graph) = answer else { return };
-            if is_wanted.get() {
-                handle.dispatch(GameAction::Show((**graph).clone()));
-                if graph.is_searching {
-                    search(handle, is_wanted);
-                }
+    let command = Command::Graph { more: STATES_PER_REQUEST };
+    session.send_request_then(command, move |handle, answer| {
+        let Answer::Graph(graph) = answer else { return };
+        if is_wanted.get() {
+            handle.dispatch(GameAction::Show((**graph).clone()));
+            if graph.is_searching {
+                search(handle, is_wanted);
             }
-        },
-    );
+        }
+    });
 }
 
 fn make_move(session: &SessionHandle, act: String) {

@@ -211,7 +211,9 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                     <svg ref={drawing_ref} {class} role="group"
                         aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)} viewBox={view_box}
                         onpointerdown={controller.on(PointerController::handle_pointer_down)} onpointermove={controller.on_pointer_move()}
-                        onpointerup={up} onpointercancel={controller.on(|it, _| _ = it.cancel_drag())}
+                        onpointerup={up}
+                        // The browser cancels a pointer when it takes it over, as it does to scroll.
+                        onpointercancel={controller.on(|it, _| _ = it.cancel_drag())}
                         onpointerleave={controller.on(|it, _| it.let_go())} oncontextmenu={frame.is_on_card.then(|| controller.on(PointerController::handle_context_menu))}
                         onclick={controller.on(PointerController::handle_click)} onkeydown={controller.on(PointerController::handle_keydown)} {onfocusin}
                         onfocusout={controller.on(PointerController::handle_focus_out)}>

@@ -51,7 +51,7 @@ const MAX_STEPS: u32 = 1000;
 /// The widths for which the picture is laid out: an article's column, and a phone.
 const WIDTHS: [u32; 2] = [700, 360];
 
-/// A recorded figure.
+/// A recorded figure. [`Film::record`] creates one; the default has no frames, and cannot be drawn.
 #[derive(Default)]
 pub struct Film {
     /// The name of the figure's files, without extension.
