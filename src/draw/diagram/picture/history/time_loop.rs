@@ -114,6 +114,13 @@ impl LabelPlacer<'_> {
         }
 
         let Some((_, words, area)) = best else { return };
+
+        // The reason stands on the arrows, so a note without a free place must not cover words.
+        let mut written = self.picture.word_areas.iter().chain(&self.marks.word_areas);
+        if own.is_none() && written.any(|it| it.intersects(&area)) {
+            return;
+        }
+
         self.picture.interrupt_lines(area.grown_by(1.0));
         self.taken.push(area);
         self.marks.write(role, &words, area.centre());
