@@ -33,8 +33,14 @@ pub fn check_linearizability<O: DataModel>(
     if !is_known {
         return ConsistencyVerdict::Unknown { visited: budget.visited };
     }
-    order.sort_by_key(|(moment, _)| *moment);
-    ConsistencyVerdict::from_order(order.into_iter().map(|(_, index)| index))
+    merge_by_moment(order)
+}
+
+/// Returns the verdict whose order follows the operations' linearization points. It is the same for
+/// all data models, which therefore share its sort.
+fn merge_by_moment(mut points: Vec<(u64, u32)>) -> ConsistencyVerdict {
+    points.sort_by_key(|(moment, _)| *moment);
+    ConsistencyVerdict::from_order(points.into_iter().map(|(_, index)| index))
 }
 
 /// Returns a linearization of the operations on one object. The error holds operations that have no

@@ -5,7 +5,7 @@
 //! with all other operations relaxed, that linearization ignores some real operation, and the
 //! latest such operation is added. Finally, operations that are not needed are removed.
 
-use crate::history::{History, Operation};
+use crate::history::{History, Operation, sort_indexes};
 use crate::object::DataModel;
 use crate::relaxed::{self, LinearizationStep, RelaxedSearchResult};
 use std::collections::BTreeMap;
@@ -31,8 +31,8 @@ pub(crate) fn minimal_conflict<O: DataModel>(
     // Try updates before reads, and later operations first.
     let mut candidates: Vec<u32> =
         all.iter().copied().filter(|it| operation(*it).start <= last).collect();
-    let order = |it: &u32| (O::is_read(&operation(*it).action), u64::MAX - operation(*it).start);
-    candidates.sort_by_key(order);
+    let order = |it: u32| (O::is_read(&operation(it).action), u64::MAX - operation(it).start);
+    sort_indexes(&mut candidates, &order);
     let mut object = history.object.clone();
     let actions: Vec<&O::Action> = candidates.iter().map(|it| &operation(*it).action).collect();
     object.prepare(&actions, &[]);
@@ -57,7 +57,7 @@ pub(crate) fn minimal_conflict<O: DataModel>(
 
     // Try to remove reads first, because updates make a better explanation.
     let mut leaving = core.clone();
-    leaving.sort_by_key(|it| (!O::is_read(&operation(*it).action), operation(*it).start));
+    sort_indexes(&mut leaving, &|it| (!O::is_read(&operation(it).action), operation(it).start));
     for index in leaving {
         let fewer: Vec<u32> = core.iter().copied().filter(|it| *it != index).collect();
         match relaxed::find_linearization(history, all, &fewer, budget) {

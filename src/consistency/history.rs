@@ -37,13 +37,19 @@ pub struct History<O: DataModel> {
     pub operations: Vec<Operation<O::Action>>,
 }
 
+/// Sorts indexes stably. A closure that depends on the data model would add a copy of the sort to the
+/// page's download for each model, so the key is a trait object.
+pub(crate) fn sort_indexes<K: Ord>(indexes: &mut [u32], key: &dyn Fn(u32) -> K) {
+    indexes.sort_by_key(|index| key(*index));
+}
+
 impl<O: DataModel> History<O> {
     /// Returns the operation indexes, grouped by object.
     pub(crate) fn group_by_object(&self) -> Vec<Vec<u32>> {
-        let object = |index: &u32| self.operations[*index as usize].object;
+        let object = |index: u32| self.operations[index as usize].object;
         let mut indexes: Vec<u32> = (0..self.operations.len() as u32).collect();
-        indexes.sort_by_key(object);
-        indexes.chunk_by(|a, b| object(a) == object(b)).map(<[u32]>::to_vec).collect()
+        sort_indexes(&mut indexes, &object);
+        indexes.chunk_by(|a, b| object(*a) == object(*b)).map(<[u32]>::to_vec).collect()
     }
 
     /// Returns the end time and the index of each completed operation in `all`, earliest first.
