@@ -15,6 +15,7 @@ const INSETS: [f64; 5] = [18.0, 7.0, 34.0, 56.0, 90.0];
 const LABEL_WIDTHS: [f64; 4] = [260.0, 150.0, 100.0, 70.0];
 
 /// The costs of a label's place, as distances in pixels from what it names.
+const OVERWRITING_COST: f64 = 10_000.0;
 const COVERING_COST: f64 = 2000.0;
 const CROSSING_COST: f64 = 600.0;
 const LINE_COST: f64 = 45.0;
@@ -116,8 +117,7 @@ impl LabelPlacer<'_> {
         let Some((_, words, area)) = best else { return };
 
         // The reason stands on the arrows, so a note without a free place must not cover words.
-        let mut written = self.picture.word_areas.iter().chain(&self.marks.word_areas);
-        if own.is_none() && written.any(|it| it.intersects(&area)) {
+        if own.is_none() && self.covers_words(area) {
             return;
         }
 
@@ -145,12 +145,20 @@ impl LabelPlacer<'_> {
         places
     }
 
+    fn covers_words(&self, area: Rect) -> bool {
+        let mut written = self.picture.word_areas.iter().chain(&self.marks.word_areas);
+        written.any(|it| it.intersects(&area))
+    }
+
     fn cost(&self, area: Rect, lines: &[(Point, Point)], own: Option<usize>) -> f64 {
         let covered = self.taken.iter().filter(|it| it.grown_by(1.5).intersects(&area)).count();
         let is_on_line = |(from, to): &&(Point, Point)| {
             Rect { min: *from, max: *to }.grown_by(1.5).intersects(&area)
         };
         let mut cost = COVERING_COST * covered as f64;
+        if self.covers_words(area) {
+            cost += OVERWRITING_COST;
+        }
 
         // Between lines that run down, few labels have room.
         let line_cost = if self.picture.time.is_down() { LINE_COST / 4.0 } else { LINE_COST };
