@@ -215,7 +215,9 @@ test("the tutorial's steps have the results that it promises", NOT_IN_DRAFT, asy
   const shared = await dropCommit(faulty);
   const [promised] = matches(tutorial, /^ {4}(#v1\S+)/gm);
   await press(shared, "Share");
-  const link = await dialog(shared).getByRole("textbox", { name: "Link" }).inputValue();
+  const field = dialog(shared).getByRole("textbox", { name: "Link" });
+  await until(() => field.inputValue(), "the link");
+  const link = await field.inputValue();
   assert.ok(unsealed(link).includes(`${promised}&`), link);
 
   await press(shared, "Add captions or a question");
