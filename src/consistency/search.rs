@@ -412,6 +412,11 @@ fn compare<O: DataModel>(
     indexes.then_with(|| a.action.cmp(&b.action))
 }
 
+/// Sorts stably. All callers share one copy of the sort, which keeps the page's download small.
+fn sort_steps<T>(steps: &mut [T], compare: &dyn Fn(&T, &T) -> Ordering) {
+    steps.sort_by(compare);
+}
+
 /// Assigns the same `kind` to equal operations.
 fn with_kinds<O: DataModel>(
     mut steps: Vec<SearchOperation<O::Action>>,
@@ -426,14 +431,14 @@ fn with_kinds<O: DataModel>(
 
 /// Groups interchangeable operations into chains, the earliest possible first.
 fn equal_chains<O: DataModel>(mut steps: Vec<SearchOperation<O::Action>>) -> Chains<O::Action> {
-    steps.sort_by(|a, b| {
+    sort_steps(&mut steps, &|a, b| {
         compare::<O>(a, b).then_with(|| (a.after.1, a.start).cmp(&(b.after.1, b.start)))
     });
     grouped(steps, |a, b| compare::<O>(a, b).is_eq())
 }
 
 fn by_client<A>(mut steps: Vec<SearchOperation<A>>) -> Chains<A> {
-    steps.sort_by_key(|step| (step.client, step.start, step.end));
+    sort_steps(&mut steps, &|a, b| (a.client, a.start, a.end).cmp(&(b.client, b.start, b.end)));
     grouped(steps, |a, b| a.client == b.client)
 }
 
@@ -451,7 +456,7 @@ fn before<A>(chains: &Chains<A>, step: &SearchOperation<A>) -> (u32, u32) {
 
 /// Divides operations into the fewest chains in which each returned before the next was invoked.
 fn in_real_time<A>(mut steps: Vec<SearchOperation<A>>) -> Chains<A> {
-    steps.sort_by_key(|step| step.start);
+    sort_steps(&mut steps, &|a, b| a.start.cmp(&b.start));
     let (mut chains, mut ends): (Chains<A>, _) = (Vec::new(), BinaryHeap::new());
     for step in steps {
         let free = ends.peek().filter(|Reverse((end, _))| *end < step.start);
