@@ -47,6 +47,18 @@ fn names_replace_values_but_not_rounds_or_counts() {
 }
 
 #[test]
+fn messages_and_reports_of_a_register_have_the_names() {
+    let run = "#v1/register?n=3&operations=0&do=ask.0.write;14:ask.1.read&fig-values=0:tea,1:jam";
+    for step in 2..28 {
+        let all = texts(&format!("{run}&at={step}"), Language::English);
+        assert!(all.contains("jam"), "step {step}: {all}");
+        for number in [r#""text":"0""#, r#""text":"1""#, r#""short":"1""#, "value 1"] {
+            assert!(!all.contains(number), "step {step} has {number}: {all}");
+        }
+    }
+}
+
+#[test]
 fn no_note_or_title_renames_a_value() {
     let names = |link: &str| {
         let run = open_at_link_step(Link::read(link).expect(link)).expect(link);

@@ -197,8 +197,7 @@ fn format_message(target: OptionalKey, version: Option<Version>) -> String {
     match (target.0, version) {
         (None, None) => String::new(),
         (Some(key), None) => format!("{key}?"),
-        (None, Some(version)) => version.value.to_string(),
-        (Some(key), Some(version)) => format!("{key}={}", version.value),
+        (_, Some(version)) => target.format_briefly(version.value()),
     }
 }
 

@@ -78,7 +78,7 @@ pub fn message_label(message: &Message) -> MessageLabel {
 
 pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {
     let label = match message.body {
-        Body::QueryReply(version) => ArrowLabel::new(version.value.to_string()),
+        Body::QueryReply(version) => ArrowLabel::new(version.value().to_string()),
         Body::Update(_) => ArrowLabel::default(),
         Body::Query | Body::UpdateAck => ArrowLabel::default().minor(),
     };
@@ -161,7 +161,7 @@ fn last_read(
     let mut read =
         GridGroup { title: say!(language, "Read", "读取"), subtitle, ..GridGroup::default() };
     let report = |p: ProcessId, version: Version, step: u32| {
-        let (value, (tag, _)) = (version.value, version.tag);
+        let (value, (tag, _)) = (version.value(), version.tag);
         let text = say!(language, "value {value}", "值 {value}");
         let note = say!(language, "tag {tag}", "时间戳 {tag}");
         let short = Some(value.to_string());
