@@ -46,7 +46,7 @@ impl EngineTable {
             entry("", AnyProtocol::Attempts.small_engine()),
             // The first lesson of the course is not named after its protocol.
             entry("clocks", AnyProtocol::LamportClocks.small_engine()),
-            entry(bivalent_history::lab::NAME, Some(SmallEngine::Stores)),
+            Some((bivalent_history::lab::NAME, "histories".to_owned())),
         ];
         Self {
             engines: protocols.chain(others).flatten().collect(),

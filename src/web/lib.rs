@@ -4,9 +4,9 @@
 //! # Small engines
 //!
 //! The engine is the largest download, so a release build also has the small engines of `engines/`.
-//! Each contains a few protocols, or the large overlays. None has the model checker, exports,
-//! imports, tasks or users' programs. The registry of protocols assigns each protocol to an engine,
-//! and `www/engines.js` chooses the engine for a link.
+//! Each contains a few protocols, the large overlays, or histories. None has the model checker,
+//! exports, imports, tasks or users' programs. The registry of protocols assigns each protocol to an
+//! engine, and `www/engines.js` chooses the engine for a link.
 //!
 //! The libraries are compiled only once. Each entry point sets flags for the parts that it needs,
 //! and link-time optimization removes the rest. A command that only the full engine needs belongs

@@ -23,7 +23,7 @@ test("an address selects its engine", async () => {
     "?algorithm=dls": "consensus",
     "#v1/pastry": "overlays",
     "#v1/pastry?n=8": "pastry",
-    "#v1/history": "stores",
+    "#v1/history": "histories",
     "#v1/constructor": undefined,
     "#v1/own": undefined,
     "#v1/paxos?ask=IVRhc2s": undefined,
@@ -167,7 +167,7 @@ test("an embed opens a history without a reload", async (t) => {
   await page.locator('[data-process="0"]').waitFor();
   assert.ok((await page.evaluate(() => bivalent.command({ open: { link: "#v1/history" } }))).lab);
   await page.locator(".lab-room").waitFor();
-  assert.deepEqual(await engines(page), ["paxos", "stores"]);
+  assert.deepEqual(await engines(page), ["paxos", "histories"]);
 });
 
 for (const prefetch of [true, false]) {

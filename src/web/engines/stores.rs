@@ -1,9 +1,8 @@
-//! The small engine for replicated stores, and for histories of operations.
+//! The small engine for replicated stores.
 
 use bivalent_playground::parts::{self, SmallEngine};
 
 fn main() {
     parts::link_runs(SmallEngine::Stores);
-    parts::HISTORIES.link();
     bivalent_web::serve_small();
 }
