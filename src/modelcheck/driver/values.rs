@@ -4,6 +4,7 @@ use super::Driver;
 use crate::explore::{CounterexampleTrace, TracedRun};
 use bivalent_engine::run::{Intervention, Protocol, ProtocolText};
 use bivalent_engine::sim::Action;
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::words::VALUE_LETTERS;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +32,7 @@ impl Driver<'_> {
         made_up.first()?;
         let used = self.values_in(&found.trace, found.property.0)?;
         let free = (1..).filter(|value| made_up.contains(value) || !used.contains(value));
-        let names: BTreeMap<u32, u32> = made_up.iter().copied().zip(free).collect();
+        let names: BTreeMap<u32, u32> = made_up.iter().copied().zip(free).compact_collect();
         let rename = |one: &Intervention| {
             let (verb, value) = request(&one.action)?;
             let small = *names.get(&value)?;

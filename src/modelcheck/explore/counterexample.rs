@@ -9,6 +9,7 @@ use super::moves::{Move, MoveKind};
 use super::{CounterexampleKind, CounterexampleTrace, TargetKind, system_model};
 use bivalent_engine::run::{Intervention, Protocol, RunState};
 use bivalent_engine::sim::{Action, LinkQuality, MessageId, Process, ProcessId, Schedule, TimerId};
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeSet;
 
@@ -209,7 +210,8 @@ impl<P: Protocol> TracedRun<P> {
         let all = engine.configuration().buffer.iter().map(|(_, one)| one);
         let on_link =
             all.filter(|it| engine.network().fifo && (it.id.from, it.to) == (id.from, to));
-        let ahead: BTreeSet<_> = on_link.map(|it| it.id).filter(|other| *other < id).collect();
+        let ahead: BTreeSet<_> =
+            on_link.map(|it| it.id).filter(|other| *other < id).compact_collect();
         ahead.into_iter().try_for_each(|other| self.apply(Action::Drop(other)))
     }
 

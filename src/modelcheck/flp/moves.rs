@@ -7,6 +7,7 @@ use bivalent_engine::sim::{
     Action, Event, MessageId, ObservedEffect, Observer, Process, ProcessId, Time, TimerId,
 };
 use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
@@ -108,7 +109,7 @@ fn deliverable(state: &State) -> Vec<(MessageId, ProcessId, &Message)> {
     let engine = state.engine();
     let mut all: Vec<_> = engine.configuration().buffer.iter().collect();
     all.retain(|(_, it)| engine.check_action(&Action::Deliver(it.id)).is_ok());
-    all.sort_by_key(|(key, it)| {
+    all.compact_sort_by_key(|(key, it)| {
         let delivery = engine.delivery_state(*key);
         (delivery.sent, delivery.origin, it.id)
     });

@@ -9,6 +9,7 @@ use crate::{Document, OpenError, Session};
 use bivalent_draw::{Look, PictureOptions, Surface, draw_large_ring, outline_history};
 use bivalent_overlay::open::OverlaySession;
 use bivalent_session::story;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::link::figure::{Figure, FigureViews, STRETCH_MS};
 use bivalent_wire::link::fragment::LinkFragment;
 use bivalent_wire::link::what_if::Alternative;
@@ -467,7 +468,7 @@ fn record_history(
         false => say!(language, "No operation has started yet.", "还没有操作开始。"),
     };
     let mut operations: Vec<_> = (0..).zip(&whole.operations).collect();
-    operations.sort_by_key(|(_, operation)| operation.start);
+    operations.compact_sort_by_key(|(_, operation)| operation.start);
     let mut moments = Vec::new();
     for step in first..=last {
         let mut moment =

@@ -20,6 +20,7 @@ use bivalent_engine::sim::{KeyedRng, ProcessId};
 use bivalent_portfolio::tuning::MAX_REQUESTS_PER_PROCESS;
 use bivalent_protocols::python::{self, Wait};
 use bivalent_protocols::{AnyMessage, AnyProtocol};
+use bivalent_wire::compact::CompactCollect;
 use bivalent_wire::property::NO_ERRORS;
 use std::collections::BTreeSet;
 
@@ -188,7 +189,7 @@ impl WaitGraph<'_> {
     /// Returns for each node the waits that no path in the graph ends.
     fn waiters_without_release(&self, predecessors: &Predecessors) -> Vec<Vec<Waiter>> {
         let mut all = vec![Vec::new(); self.waiters.len()];
-        for waiter in self.waiters.iter().flatten().collect::<BTreeSet<_>>() {
+        for waiter in self.waiters.iter().flatten().compact_collect::<BTreeSet<_>>() {
             let may_end = predecessors.reaching(|node| !self.waiters[node].contains(waiter));
             for (waiters, _) in all.iter_mut().zip(may_end).filter(|(_, may_end)| !may_end) {
                 waiters.push(*waiter);
@@ -233,7 +234,7 @@ impl WaitGraph<'_> {
         // Endless presses would only queue ever more tasks behind a deadlock.
         self.system.max_presses += MAX_REQUESTS_PER_PROCESS;
 
-        for waiter in undecided.iter().flatten().collect::<BTreeSet<_>>() {
+        for waiter in undecided.iter().flatten().compact_collect::<BTreeSet<_>>() {
             let mut may_end: Vec<_> = undecided.iter().map(|it| !it.contains(waiter)).collect();
             for node in (0..undecided.len()).rev() {
                 if may_end[node] {

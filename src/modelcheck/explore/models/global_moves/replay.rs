@@ -8,6 +8,7 @@ use crate::explore::{CounterexampleKind, CounterexampleTrace};
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{Action, MessageId, Process, ProcessId, TimerId, TimerRole};
 use bivalent_statespace::Id;
+use bivalent_wire::compact::CompactCollect;
 use std::collections::BTreeSet;
 
 /// The maximum number of steps of a request that shows the effect of a violation.
@@ -133,7 +134,7 @@ fn deliver_to_stopped<P: Protocol>(
 ) -> Option<()> {
     let configuration = replay.run.engine().configuration();
     let all = configuration.buffer.iter().filter(|(_, it)| system.local(state, it.to).is_stopped);
-    let ids: BTreeSet<_> = all.map(|(_, it)| it.id).collect();
+    let ids: BTreeSet<_> = all.map(|(_, it)| it.id).compact_collect();
     ids.into_iter().try_for_each(|id| replay.apply(Action::Deliver(id)))
 }
 
@@ -205,7 +206,7 @@ fn pending_events<P: Protocol>(run: &RunState<P>) -> Vec<Action<String>> {
     let (network, configuration) = (run.engine().network(), run.engine().configuration());
     let is_down = |p: ProcessId| configuration.get(p).is_none_or(|it| it.status.is_down());
     let messages = configuration.buffer.iter().filter(|(_, it)| !is_down(it.to));
-    let ids: BTreeSet<_> = messages.map(|(_, it)| it.id).collect();
+    let ids: BTreeSet<_> = messages.map(|(_, it)| it.id).compact_collect();
     let mut events: Vec<_> = ids.into_iter().map(Action::Deliver).collect();
     for process in configuration.process_ids().filter(|p| !is_down(*p)) {
         let state = configuration.state_of(process);
