@@ -96,7 +96,7 @@ impl FlowGraph {
     /// Finds a part among the operands of its node, within the largest value that both have in common.
     fn among_operands(&self, Part { node, path }: &Part) -> Option<Part> {
         let node = &self.nodes[*node];
-        (0..=path.len()).find_map(|depth| {
+        let (found, wanted, rest) = (0..=path.len()).find_map(|depth| {
             let wanted = descend(&node.value, &path[..depth])?;
             let found = self.occurrences(&node.operands, wanted);
             let identical =
@@ -116,8 +116,11 @@ impl FlowGraph {
                 }
                 _ => None,
             };
-            Some(identical.or(likely).or(found.first())?.join(&path[depth..]))
-        })
+            Some((identical.or(likely).or(found.first())?.clone(), wanted, &path[depth..]))
+        })?;
+
+        // A process still equals its earlier self after a read has added a key to a `defaultdict`.
+        Some(found.join(&same_keys(self.value(&found)?, wanted, rest)?))
     }
 
     /// Returns the part from which `part` was copied, or `None` if its node created it.

@@ -140,6 +140,14 @@ fn recorded_properties_mean_what_cpython_means() {
 }
 
 #[test]
+fn reading_a_missing_count_of_a_chosen_process_is_explained() {
+    let [first, second] =
+        ["max(processes, key=lambda x: x.leader)", "min(processes, key=lambda x: x.term)"];
+    let condition = format!("{first}.counts[7] < {second}.counts[7]");
+    assert!(Case { condition: &condition, results: b"000001010" }.agrees_in_runs());
+}
+
+#[test]
 #[cfg(feature = "cli")]
 fn reductions_keep_what_cpython_means() {
     let cases = cases(RECORDED);
