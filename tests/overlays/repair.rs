@@ -179,6 +179,13 @@ fn end_of_a_lag_or_a_partition_heals_in_place() {
 }
 
 #[test]
+fn suspected_leaf_is_asked_to_show_that_it_is_up() {
+    let mut session = at_rest("pastry");
+    checked(&mut session, &gesture("split.11-0-1-2-3-4"));
+    assert_eq!(healed(&mut session, &gesture("join")).repair, Some(RepairResult::Repaired));
+}
+
+#[test]
 fn healing_after_a_violation_and_the_next_moves_get_their_own_results() {
     let mut session = at_rest("pastry");
     assert_eq!(play(&mut session, &gesture("lag.4.600")).kind, OutcomeKind::Violated);

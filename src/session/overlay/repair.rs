@@ -20,7 +20,7 @@ use bivalent_protocols::peers::JOIN;
 use bivalent_wire::RepairResult;
 use std::sync::Arc;
 
-/// The maximum number of waves in one repair. An opening needs at most three after any one fault.
+/// The maximum number of waves in one repair. An opening needs at most four after any one fault.
 const MAX_WAVES: u32 = 6;
 
 /// The number of steps after its last intervention within which a run must come to rest.
@@ -127,17 +127,31 @@ fn after_wave(now: &Cursor) -> Option<Cursor> {
     at_rest(now.after(&wave)?)
 }
 
-/// Returns the requests for maintenance that would each change some node's neighbours.
+/// Returns the requests for maintenance that would each change some node's neighbours, or else one
+/// that makes such a change possible.
 fn wave(now: &Cursor) -> Vec<Action> {
-    let Some(upkeep) = now.goal.upkeep else { return Vec::new() };
-    let tables = neighbours(now);
-    let has_effect = |request: &Action| {
-        let end = now.after(std::slice::from_ref(request)).and_then(at_rest);
-        end.is_some_and(|end| neighbours(&end) != tables)
-    };
+    let effective = effective_requests(now);
+    if !effective.is_empty() {
+        return effective;
+    }
 
-    let request = |p| Action::Input(p, upkeep.request.to_owned());
-    now.running().iter().map(request).filter(has_effect).collect()
+    // A node takes back a neighbour that it has suspected only after it has heard from that node.
+    let enabling = trials(now).find(|(_, end)| !effective_requests(end).is_empty());
+    enabling.map_or_default(|(request, _)| vec![request])
+}
+
+fn effective_requests(now: &Cursor) -> Vec<Action> {
+    let tables = neighbours(now);
+    trials(now).filter(|(_, end)| neighbours(end) != tables).map(|(request, _)| request).collect()
+}
+
+/// Returns each running node's request for maintenance, with the run at rest after it alone.
+fn trials(now: &Cursor) -> impl Iterator<Item = (Action, Cursor)> {
+    now.running().iter().filter_map(move |p| {
+        let request = Action::Input(p, now.goal.upkeep?.request.to_owned());
+        let end = at_rest(now.after(std::slice::from_ref(&request))?)?;
+        Some((request, end))
+    })
 }
 
 fn neighbours(now: &Cursor) -> Vec<Vec<ProcessId>> {
