@@ -41,7 +41,8 @@ fn every_note_of_a_scenario_is_drawn_in_an_article_and_on_a_phone() {
                 _ => None,
             });
             let drawn: String = texts.collect();
-            for note in view.script.points {
+            // If the first state violates a property, no event is to blame.
+            for note in view.script.points.iter().filter(|note| note.step > 0) {
                 if !drawn.contains(&note.text.replace(' ', "")) {
                     missing.push(format!("{name} at {width}: {}", note.text));
                 }

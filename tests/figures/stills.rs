@@ -21,8 +21,10 @@ const WIDTH: f64 = 700.0;
 const THREE_MOVES: &str = "#v1/raft?name=opening&do=32:split.3;ask.3.command.901;\
     56:ask.0.command.902;104:join;ask.0.command.903;170:crash.0&at=190";
 
+/// Returns the messages in transit, except minor ones such as acknowledgements, which a figure may omit.
 fn in_flight(plan: &DiagramPlan) -> BTreeSet<&str> {
-    let arrows = plan.arrows.iter().filter(|arrow| matches!(arrow.end, ArrowEnd::InTransit(_)));
+    let major = plan.arrows.iter().filter(|arrow| !arrow.is_minor);
+    let arrows = major.filter(|arrow| matches!(arrow.end, ArrowEnd::InTransit(_)));
     arrows.map(|arrow| arrow.id.as_str()).collect()
 }
 

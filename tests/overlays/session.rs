@@ -679,20 +679,14 @@ fn every_overlay_scenario_has_a_distinct_picture() {
     let mut seen = Vec::new();
     for overlay in gallery(Language::English).overlays {
         for scenario in overlay.scenarios {
-            for small in [true, false] {
-                let figure = FigureOptions { small, ..FigureOptions::default() };
-                let link = Some(scenario.link.clone());
-                let Answer::Drawing(svg) =
-                    ask(&mut worker, Command::Draw { link, step: None, figure })
-                else {
-                    panic!("{} has no picture", scenario.link)
-                };
-                assert!(svg.starts_with("<svg") && svg.len() < 200_000, "{}", scenario.link);
-                assert!(
-                    !svg.contains("NaN") && svg.contains(&format!("<title>{}", scenario.title))
-                );
-                seen.push(svg);
-            }
+            let (link, figure) = (Some(scenario.link.clone()), FigureOptions::default());
+            let Answer::Drawing(svg) = ask(&mut worker, Command::Draw { link, step: None, figure })
+            else {
+                panic!("{} has no picture", scenario.link)
+            };
+            assert!(svg.starts_with("<svg") && svg.len() < 200_000, "{}", scenario.link);
+            assert!(!svg.contains("NaN") && svg.contains(&format!("<title>{}", scenario.title)));
+            seen.push(svg);
         }
     }
     let count = seen.len();

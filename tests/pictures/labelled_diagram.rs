@@ -120,7 +120,10 @@ fn arrows_run_forwards_and_show_only_real_causality() {
         }
         for (nth, node) in plan.nodes.iter().enumerate() {
             let mut earlier = plan.nodes[..nth].iter().filter(|it| it.process == node.process);
-            assert!(earlier.all(|it| it.step < node.step && it.position < node.position), "{link}");
+            // A crash that interrupts a step is drawn after what the process did in that step.
+            let is_fault = node.label.as_ref().is_some_and(|it| it.tone == LabelTone::Fault);
+            let is_earlier = |step: u32| step < node.step || step == node.step && is_fault;
+            assert!(earlier.all(|it| is_earlier(it.step) && it.position < node.position), "{link}");
         }
     }
 }

@@ -14,8 +14,8 @@ use bivalent::protocols::python::process::ScriptProcess;
 use bivalent::run::{RunState, TimeMachine};
 use bivalent::session::Link;
 use bivalent::sim::{
-    Action, GlobalState, KeyedRng, LocalState, Process, ProcessId, SystemModel, TimerId, Timing,
-    digest_of,
+    Action, GlobalState, KeyedRng, LocalState, Process, ProcessId, Recovery, SystemModel, TimerId,
+    Timing, digest_of,
 };
 use bivalent::wire::ActionKind;
 use bivalent::wire::link::fragment::pack;
@@ -60,6 +60,9 @@ enum Kind {
 #[derive(Clone)]
 struct Probe {
     kind: Kind,
+    /// False under amnesia. A restart that crashes before it does anything empties the disk alone,
+    /// which the next restart would do anyway. The variables on disk are seen in any case.
+    sees_disks: bool,
     views: BTreeMap<ProcessId, u128>,
     target: Option<u128>,
     /// The states that this monitor and its clones have seen.
@@ -68,7 +71,10 @@ struct Probe {
 
 impl Probe {
     fn new(run: &Run, kind: Kind, target: Option<u128>) -> Self {
-        let mut probe = Self { kind, views: BTreeMap::new(), target, seen: Arc::default() };
+        let sees_disks =
+            run.engine().crash_semantics_of(ProcessId(0)).recovery != Recovery::Amnesia;
+        let mut probe =
+            Self { kind, sees_disks, views: BTreeMap::new(), target, seen: Arc::default() };
         let all = run.engine().configuration();
         for p in all.process_ids() {
             probe.views.insert(p, probe.view(all.state_of(p).local_state()));
@@ -83,7 +89,8 @@ impl Probe {
         // The compiler's own variables hold the tasks, which no property can read.
         let named = variables.filter(|(it, _)| !it.is_generated);
         let values: Vec<_> = named.map(|(_, value)| value).collect();
-        digest_of(&(values, state.stable, self.kind != Kind::Safety && state.status.is_down()))
+        let disk = self.sees_disks.then_some(state.stable);
+        digest_of(&(values, disk, self.kind != Kind::Safety && state.status.is_down()))
     }
 
     fn is_at_target(&self) -> bool {
