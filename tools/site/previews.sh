@@ -5,6 +5,6 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 . tools/setup/setup.sh
 need_command
-# A draft is built by an unoptimized command, which is slow to draw all cards.
+# Drawing all cards would take too long for a draft.
 "$BIVALENT" previews www/lessons --out "$TRUNK_STAGING_DIR/previews" --host "${BIVALENT_HOST:-}" --post "$TRUNK_STAGING_DIR/post" \
     ${BIVALENT_DRAFT:+--only commit,paxos,paxos-duel,lesson-clocks} >/dev/null

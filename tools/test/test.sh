@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs a set of checks, and stops at the first failure. docs/testing.md says which set catches what.
 #
-#   tools/test/test.sh main     the crates' tests and the app's main paths, with the builds of `make play`
+#   tools/test/test.sh main     the crates' tests, and the app's main paths in the build of `make play`
 #   tools/test/test.sh lints    formatting, lints, API docs and packaging
 #   tools/test/test.sh more     the lints, the longer tables of regressions, a draft of the release build, and most browser tests
 #   tools/test/test.sh all      everything, with all seeds, screens, engines and browsers
@@ -108,14 +108,22 @@ await_browsers() {
 # Bundles what `make play` serves when it prints its address.
 bundle_app() { BIVALENT_PLAY=1 quiet_trunk build --dist target/play-test/dist; }
 
-play_build() {
-    compile_app
-    bundle_app
-}
+# cargo_test ARGUMENTS...: runs `cargo test` on the build that all sets share. Optimizing doubles the time of that
+# build, but the tests and the command then run six times as fast.
+cargo_test() { nice cargo test --locked --profile optimized --features cluster "$@"; }
 
 # Compiles the tests and the command. Selecting fewer targets, as in `cargo build` or `--test all`, would make Cargo
 # compile every crate again.
-compile_tests() { cargo test --locked --no-run; }
+compile_tests() { cargo_test --no-run; }
+
+# Compiles what `main`, `more` and `all` start from.
+compile_app_and_tests() {
+    check "Compiling the app" compile_app
+    check "Compiling the tests" compile_tests
+    # `need_command` would build it again, without the cluster search.
+    BIVALENT=$(cargo_output optimized)/bivalent
+    export BIVALENT
+}
 
 # Builds the release page without the parts that only `all` tests; see tools/build/staged.sh.
 draft_build() {
@@ -126,7 +134,7 @@ draft_build() {
 
 # Native tests
 
-native_tests() { cargo test --locked --no-fail-fast --quiet; }
+native_tests() { cargo_test --no-fail-fast --quiet; }
 
 # Runs the tests marked `#[ignore = "more"]`, and checks all recorded sentences.
 longer_native_tests() {
@@ -134,13 +142,9 @@ longer_native_tests() {
     local names
     names=$(grep -rh -A 2 --include='*.rs' '^ *#\[ignore = "more"\]' src tests | sed -n 's/^ *fn \([a-z0-9_]*\)(.*/\1/p')
     # Each name is one argument.
-    nice cargo test --locked --no-fail-fast --tests -- --ignored $names
-    BIVALENT_SAMPLE=all nice cargo test --locked --tests protocols::sentences
+    cargo_test --no-fail-fast --tests -- --ignored $names
+    BIVALENT_SAMPLE=all cargo_test --tests protocols::sentences
 }
-
-# LLVM inlines only within a codegen unit, and incremental compilation only costs time in a single build.
-all_tests=(env CARGO_INCREMENTAL=0 CARGO_PROFILE_OPTIMIZED_CODEGEN_UNITS=1
-    cargo test --locked --profile optimized --features cluster)
 
 # Runs the slow tests too. Those that read an external data set run only if it is present.
 run_all_tests() {
@@ -149,7 +153,7 @@ run_all_tests() {
         say "Skipping the tests that need $data."
         skipped=(--skip external_)
     fi
-    BIVALENT_SAMPLE=all nice "${all_tests[@]}" --no-fail-fast -- --include-ignored ${skipped[@]+"${skipped[@]}"}
+    BIVALENT_SAMPLE=all cargo_test --no-fail-fast -- --include-ignored ${skipped[@]+"${skipped[@]}"}
 }
 
 # Lints
@@ -227,8 +231,7 @@ case ${1:-} in
 main)
     plan_stages 6
     step "Checking Rust and Node, and downloading the packages" prepare main
-    check "Compiling the app" compile_app
-    check "Compiling the tests" compile_tests
+    compile_app_and_tests
     if ! (check_browsers main) 2>/dev/null; then
         check "Testing every crate" native_tests
         check "Looking for a browser" check_browsers main
@@ -247,33 +250,28 @@ lints)
     lints
     ;;
 more)
-    plan_stages 12
+    plan_stages 13
     step "Checking Rust and Node, and downloading the packages" prepare more
     quick_lints
-    check "Building the app" play_build
-    check "Compiling the tests" compile_tests
+    compile_app_and_tests
     await_browsers
-    BIVALENT=$(cargo_output dev)/bivalent
-    export BIVALENT
     in_background most_browser_tests
     testing=$!
+    check "Bundling the app" bundle_app
     lints
     check "Testing the longer tables of regressions" longer_native_tests
     check "Opening every challenge and lesson" all_openings
     step "Building the release page, and testing it in a browser" await "$testing" most_browser_tests
     ;;
 all)
-    plan_stages 14
+    plan_stages 15
     step "Checking Rust and Node, and downloading the packages" prepare all
     quick_lints
-    check "Building the app" play_build
-    check "Compiling the tests" "${all_tests[@]}" --no-run
+    compile_app_and_tests
     await_browsers
-    # `need_command` would build it again, without the cluster search.
-    BIVALENT=$(cargo_output optimized)/bivalent
-    export BIVALENT
     in_background all_browser_tests
     testing=$!
+    check "Bundling the app" bundle_app
     check "Testing every crate" run_all_tests
     lints
     step "Building the release page, and testing it in browsers" await "$testing" all_browser_tests
