@@ -12,5 +12,6 @@ mod pictures;
 mod repair;
 mod session;
 mod sizes;
+mod small;
 mod stories;
 mod verdicts;

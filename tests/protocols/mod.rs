@@ -19,6 +19,7 @@ mod refute;
 mod scenarios;
 mod sentences;
 mod shared_names;
+mod side_by_side;
 mod snapshots;
 mod survivors;
 pub mod verdicts;

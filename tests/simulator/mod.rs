@@ -6,6 +6,7 @@ mod failure_models;
 mod memory_budget;
 mod new_runs;
 mod random_user;
+mod rounds;
 mod survivors;
 mod time_machine;
 mod view_size;

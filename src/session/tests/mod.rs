@@ -1,6 +1,4 @@
-//! Tests of the layout, and of the modules that need an open run to be tested.
+//! Tests of the layout. Those that open a run are in the repository's `tests/`, because here they
+//! would make Cargo optimize the whole crate a second time.
 
 mod layers;
-mod overlays;
-mod rounds;
-mod side_by_side;

@@ -1,9 +1,10 @@
 //! Tests of the views and the edits of small overlays.
 
-use crate::overlay::settings_warnings;
-use crate::{Link, LinkError, built_in_link_at, export_run_json, open_at_link_step, open_url};
 use bivalent_engine::run::Protocol;
 use bivalent_protocols::AnyProtocol;
+use bivalent_session::{
+    Link, LinkError, built_in_link_at, export_run_json, open_at_link_step, open_url,
+};
 use bivalent_wire::overlays::identifiers::{ADD_NODE, IDENTIFIERS};
 use bivalent_wire::words::Language::{Chinese, English};
 
@@ -83,8 +84,8 @@ fn bug_asks_for_a_join_only_if_no_node_joins_again() {
         for (actions, count) in
             [("crash.6", 1), ("crash.6;recover.6", 0), ("ask.6.leave;30:ask.6.join", 0)]
         {
-            let run = open_url(&format!("#v1/{bug}&do={actions}")).unwrap();
-            assert_eq!(settings_warnings(&run, English).len(), count, "{bug} {actions}");
+            let mut run = open_url(&format!("#v1/{bug}&do={actions}")).unwrap();
+            assert_eq!(run.view(English).warnings.len(), count, "{bug} {actions}");
         }
     }
 }

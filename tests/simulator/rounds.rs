@@ -1,6 +1,6 @@
 //! Tests of the count of fair rounds.
 
-use crate::{Link, fair_rounds, open_at_start, recent_events};
+use bivalent_session::{Link, fair_rounds, open_at_start, recent_events};
 use bivalent_wire::words::Language;
 
 fn rounds(link: &str, steps: u32) -> u32 {

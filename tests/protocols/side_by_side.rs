@@ -1,6 +1,6 @@
 //! Tests of one scenario under two protocols.
 
-use crate::{open_url, run_side_by_side};
+use bivalent_session::{open_url, run_side_by_side};
 use bivalent_wire::words::Language;
 use bivalent_wire::{SceneView, SideBySideRun};
 
