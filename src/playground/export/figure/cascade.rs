@@ -1,7 +1,7 @@
 //! Turns style rules into the attributes of SVG 1.1, which office programs can read too.
 //!
-//! It understands the subset of CSS in `SCENE_STYLES`: tag, class and descendant selectors, `:is()`,
-//! `var()` and `color-mix()`. Rules with other selectors, such as `:hover`, never match.
+//! It understands the subset of CSS in `SCENE_STYLES`: tag, class, child and descendant selectors,
+//! `:is()`, `var()` and `color-mix()`. Rules with other selectors, such as `:hover`, never match.
 
 use super::super::film::SvgNode;
 use bivalent_draw::escape_markup as escape;
@@ -47,12 +47,15 @@ struct Compound {
     /// The tag, which is empty if any will do.
     tag: String,
     classes: Vec<String>,
+    /// True after `>`, where the compound before must match the element's parent.
+    is_child: bool,
 }
 
 impl Compound {
     fn parse(text: &str) -> Self {
-        let mut names = text.split('.').map(str::to_owned);
-        Self { tag: names.next().unwrap_or_default(), classes: names.collect() }
+        let mut names = text.trim_start_matches('>').split('.').map(str::to_owned);
+        let tag = names.next().unwrap_or_default();
+        Self { tag, classes: names.collect(), is_child: text.starts_with('>') }
     }
 
     fn specificity(&self) -> usize {
@@ -91,7 +94,7 @@ impl Cascade {
         declarations.compact_sort_by_key(|declaration| declaration.precedence);
 
         let is_root_variable = |it: &mut Declaration| match &it.selector[..] {
-            [Compound { tag, classes }] => {
+            [Compound { tag, classes, .. }] => {
                 tag == "svg" && classes.is_empty() && it.name.starts_with("--")
             }
             _ => false,
@@ -101,7 +104,7 @@ impl Cascade {
 
         let mut candidates: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (index, declaration) in declarations.iter().enumerate() {
-            let Some(Compound { tag, classes }) = declaration.selector.last() else { continue };
+            let Some(Compound { tag, classes, .. }) = declaration.selector.last() else { continue };
             candidates.entry(classes.last().unwrap_or(tag).clone()).or_default().push(index);
         }
         Self { declarations, candidates, variables }
@@ -178,7 +181,7 @@ impl Cascade {
 
 /// Returns those declarations in the body of a rule that affect a still picture.
 fn declarations_of(selector: &str, body: &str) -> Vec<Declaration> {
-    let selector = selector.replace(":root", "svg").replace('>', " ");
+    let selector = selector.replace(":root", "svg").replace("> ", ">");
     let selector: Vec<Compound> = selector.split_whitespace().map(Compound::parse).collect();
     let specificity: usize = selector.iter().map(Compound::specificity).sum();
 
@@ -210,13 +213,13 @@ impl Scope<'_> {
     }
 
     fn matches(&self, selector: &[Compound]) -> bool {
-        let mut parts = selector.iter().rev();
-        let mut ancestors = self.lineage().skip(1);
-        parts.next().is_some_and(|part| self.is(part))
-            && parts.all(|part| ancestors.any(|ancestor| ancestor.is(part)))
+        let Some((own, outer)) = selector.split_last() else { return false };
+        let reach = if own.is_child { 1 } else { usize::MAX };
+        let mut ancestors = self.lineage().skip(1).take(reach);
+        self.is(own) && (outer.is_empty() || ancestors.any(|ancestor| ancestor.matches(outer)))
     }
 
-    fn is(&self, Compound { tag, classes }: &Compound) -> bool {
+    fn is(&self, Compound { tag, classes, .. }: &Compound) -> bool {
         (tag.is_empty() || tag == self.tag)
             && classes.iter().all(|class| self.classes.contains(&class.as_str()))
     }
@@ -284,6 +287,23 @@ fn expand(selector: &str) -> Vec<String> {
 mod tests {
     use super::*;
 
+    fn node(tag: &'static str, class: &str, text: &str, children: Vec<usize>) -> SvgNode {
+        (tag, vec!["class".to_owned(), class.to_owned()], text.to_owned(), children)
+    }
+
+    #[test]
+    fn child_selector_skips_deeper_elements() {
+        let cascade = Cascade::parse(".cell > text { fill: red }");
+        let nodes = [
+            node("text", "", "a", vec![]),
+            node("g", "badge", "", vec![0]),
+            node("g", "cell", "", vec![0, 1]),
+        ];
+        let mut svg = String::new();
+        cascade.write(&nodes, 2, "", &mut svg);
+        assert_eq!(svg, "<g><text fill=\"red\">a</text><g><text>a</text></g></g>");
+    }
+
     #[test]
     fn specific_rules_win_and_custom_properties_are_inherited() {
         let cascade = Cascade::parse(
@@ -295,9 +315,6 @@ mod tests {
             @media print { text { opacity: 0 } .b text { opacity: 0 } }
             .hidden { visibility: hidden }",
         );
-        let node = |tag, class: &str, text: &str, children| {
-            (tag, vec!["class".to_owned(), class.to_owned()], text.to_owned(), children)
-        };
         let nodes = [
             node("text", "", "<b>", vec![]),
             node("text", "hidden", "secret", vec![]),
