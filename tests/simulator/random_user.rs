@@ -495,6 +495,15 @@ impl RandomUser {
                 own.reason.clone_from(&again.reason);
             }
         }
+
+        // PBFT's requests get their letters as they are sent, and the author may have played further.
+        let is_unnamed = |number: usize, name: &str| name == number.to_string();
+        let mut names = again.values.iter().enumerate();
+        let agree =
+            names.all(|(at, name)| is_unnamed(at, name) || own.values.get(at) == Some(name));
+        if view.protocol == "pbft" && agree {
+            own.values.clone_from(&again.values);
+        }
         assert_same(&again, &own, "opened by somebody else");
     }
 
