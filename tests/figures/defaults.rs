@@ -81,6 +81,19 @@ fn a_title_of_several_actions_names_them_and_does_not_judge_by_the_last() {
     assert_eq!(story(LIE, Some(6)).title, "PBFT: p0 sends a forged “pre-prepare” to p1 and p3");
 }
 
+#[test]
+fn a_retry_counts_the_votes_of_the_failed_ballot_unless_a_bug_is_injected() {
+    // p0 is cut off as it proposes, so it gets only its own vote.
+    let retry = |bug: &str| {
+        let told = story(&format!("paxos?n=3&proposers=1&bug={bug}&do=6:split.0"), None);
+        told.stops[1].caption.clone()
+    };
+    let title = "p0 tries again, with ballot 4.";
+    let reason = "Ballot 1 needed two votes, and only one came in time.";
+    assert_eq!(retry("none"), format!("{title} {reason}"));
+    assert_eq!(retry("count-by-value"), title);
+}
+
 /// Three messages of p0 are delayed, two of them on their way to p2.
 const THREE_DELAYS: &str = "lamport?n=3&pattern=quiet&name=opening&do=ask.0.event;ask.0.send.1;\
     4:ask.2.send.1;6:ask.0.send.2;delay.0-2.70;ask.0.send.2;11:ask.0.send.2;delay.0-4.70;\
