@@ -197,9 +197,13 @@ node_test() {
 }
 
 shards() {
+    local claims=$PWD/target/shard-claims
+    rm -rf "$claims"
+    mkdir "$claims"
+
     # There is one shard more than a small machine has cores, because tests also wait for playback.
     # A failed test can leave its server or browser open, which would keep Node running without a report.
-    node_test --test-force-exit --test-concurrency=3 tests/browser/shards/*.test.mjs
+    BIVALENT_CLAIMS=$claims node_test --test-force-exit --test-concurrency=3 tests/browser/shards/*.test.mjs
 }
 
 # play_tests FILE...: tests the build of `make play`, which has debug assertions.

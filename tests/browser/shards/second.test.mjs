@@ -1,3 +1,3 @@
-import { importShard } from "./shard.mjs";
+import { runShard } from "./shard.mjs";
 
-await importShard(1);
+await runShard();

@@ -1,3 +1,3 @@
-import { importShard } from "./shard.mjs";
+import { runShard } from "./shard.mjs";
 
-await importShard(2);
+await runShard();
