@@ -29,28 +29,47 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
   });
 }
 
+/** Opens a link, and returns the page with the list of the engines that it requests. */
+async function openWatched(open, link) {
+  const programs = [];
+  const before = (page) => page.on("request", (it) => programs.push(...(it.url().match(/engine-.*\.wasm/) ?? [])));
+  const page = await open(link, { before });
+  await until(() => page.evaluate(() => globalThis.bivalent?.command("look").catch(() => null)), "the first run");
+  await skipPainting(page);
+  return { page, engines: () => programs.map((name) => name.split("-")[1]) };
+}
+
 const table = engineTable();
 const namesOf = { overlays: table.overlays };
 for (const [name, engine] of Object.entries(table.engines)) if (name) (namesOf[engine] ??= []).push(name);
 
 for (const [engine, names] of Object.entries(namesOf)) {
-  if (isDraft && engine !== "paxos") continue;
+  if (engine === "histories" || (isDraft && engine !== "paxos")) continue;
   test(`the small engine "${engine}" gives the same runs`, async (t) => {
     const { open } = await chromium(t);
-    const programs = [];
-    const before = (page) => page.on("request", (it) => programs.push(...(it.url().match(/engine-.*\.wasm/) ?? [])));
     const isSmallOverlay = engine !== "overlays" && table.overlays.includes(names.at(-1));
-    const page = await open(`#v1/${names.at(-1)}${isSmallOverlay ? "?n=4" : ""}`, { before });
-    await until(() => page.evaluate(() => globalThis.bivalent?.command("look").catch(() => null)), "the first run");
-    await skipPainting(page);
+    const { page, engines } = await openWatched(open, `#v1/${names.at(-1)}${isSmallOverlay ? "?n=4" : ""}`);
     const [file, compute] = engine === "overlays" ? ["overlays", overlays] : ["determinism", runs];
     const expected = golden(file).filter((line) => names.includes(/^#v1\/([\w-]+)/.exec(line)?.[1]));
     assert.notEqual(expected.length, 0);
     const found = await page.evaluate(`(${compute})(${JSON.stringify(linksOf(expected))}, ${sum})`);
     assert.deepEqual(found, expected, `tests/${file}.golden`);
-    assert.deepEqual(programs.map((name) => name.split("-")[1]), [engine], "no other engine was loaded");
+    assert.deepEqual(engines(), [engine], "no other engine was loaded");
   });
 }
+
+test("the small engine of histories gives the same views as the full one", NOT_IN_DRAFT, async (t) => {
+  const { open } = await chromium(t);
+  const full = await openWatched(open, "#v1/history");
+  // Only the full engine lists the gallery.
+  const links = await full.page.evaluate(async () => (await bivalent.command("list")).gallery.histories.scenarios.map(({ link }) => link));
+  const expected = await full.page.evaluate(histories, links);
+  assert.ok(expected.length > 0 && expected.every(Boolean));
+
+  const small = await openWatched(open, "#v1/history");
+  assert.deepEqual(await small.page.evaluate(histories, links), expected);
+  assert.deepEqual(small.engines(), ["histories"], "no other engine was loaded");
+});
 
 // What follows runs in the page, and uses nothing from outside itself but its arguments.
 
@@ -82,6 +101,12 @@ async function overlays(links, sum) {
     lines.push(`${link} ${[...seen].length} ${await sum(seen)}`);
   }
   return lines;
+}
+
+async function histories(links) {
+  const views = [];
+  for (const link of links) views.push((await bivalent.command({ open: { link } })).lab);
+  return views;
 }
 
 async function pictures(_, sum) {
