@@ -20,6 +20,7 @@ use bivalent::sim::{
 use bivalent::wire::ActionKind;
 use bivalent::wire::link::fragment::pack;
 use bivalent::words::{Language, Phrase};
+use bivalent_portfolio::tuning::MAX_REDUCTION_BYTES;
 use bivalent_testing::sample_size;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -283,13 +284,20 @@ fn compare(link: &str, mut search: Search, seed: u64, counts: &mut Counts) -> Re
     let mut targets: Vec<_> = states.iter().collect();
     targets.retain(|(_, it)| kind != Kind::Liveness || it.has_ended);
     targets.sort_by_key(|(_, it)| !it.actions.iter().any(|it| it.starts_with("crashduring")));
+
+    // A reduction that exceeds its limits would do so for every target, and takes long to find that out.
+    let mut is_reducible = true;
     for (target, state) in targets.into_iter().take(sample_size(2, 8)) {
         let all = Reductions { merging: true, symmetry: true, order: true };
         for reductions in [Reductions::NONE, Reductions::MERGING, all] {
             let mut search = new_search(&Probe::new(&start, kind, Some(*target)));
             if reductions != Reductions::NONE {
-                search.apply_reductions(reductions, max_states);
-                if search.reductions() == Reductions::NONE {
+                if is_reducible {
+                    search = search.with_memory_limit(MAX_REDUCTION_BYTES);
+                    search.apply_reductions(reductions, max_states);
+                }
+                is_reducible = search.reductions() != Reductions::NONE;
+                if !is_reducible {
                     break;
                 }
             }
