@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { inflateRawSync } from "node:zlib";
 import { isWhole } from "../../www/editor/pasting.js";
 import { accessible } from "./support/axe.mjs";
 import { FIRST_EXAMPLE, append, editorText, paste, says, type } from "./support/editor.mjs";
@@ -202,6 +203,9 @@ test("a line is pasted at the cursor, and a text that is removed as a whole stay
   await content.press("ControlOrMeta+a");
   await page.keyboard.type("# Third");
   await has(page, "# Third");
+  // A reload that overlaps the change of the address can open the earlier draft.
+  const addressed = () => inflateRawSync(Buffer.from(/text=([\w-]+)/.exec(page.url())[1], "base64url")).toString();
+  await until(() => addressed() === "# Third", "the address to follow");
   await page.reload();
   await has(page, "# Third");
   assert.deepEqual((await drafts(page)).sort(), ["# Second\nx = 1\n", first, "# Third"]);
