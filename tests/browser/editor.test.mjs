@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inflateRawSync } from "node:zlib";
 import { isWhole } from "../../www/editor/pasting.js";
 import { accessible } from "./support/axe.mjs";
 import { FIRST_EXAMPLE, append, editorText, paste, says, type } from "./support/editor.mjs";
@@ -203,12 +202,26 @@ test("a line is pasted at the cursor, and a text that is removed as a whole stay
   await content.press("ControlOrMeta+a");
   await page.keyboard.type("# Third");
   await has(page, "# Third");
-  // A reload that overlaps the change of the address can open the earlier draft.
-  const addressed = () => inflateRawSync(Buffer.from(/text=([\w-]+)/.exec(page.url())[1], "base64url")).toString();
-  await until(() => addressed() === "# Third", "the address to follow");
   await page.reload();
   await has(page, "# Third");
   assert.deepEqual((await drafts(page)).sort(), ["# Second\nx = 1\n", first, "# Third"]);
+});
+
+test("a slow reload keeps what was typed just before it", async (t) => {
+  const { page, url } = await editor(t);
+  await page.locator(".cm-content").press("ControlOrMeta+a");
+
+  // The server answers only after the page has written the new text into its address.
+  const written = page.waitForEvent("framenavigated");
+  await page.route(url, (route) => written.then(() => route.continue()));
+  const loaded = page.waitForEvent("load");
+  await page.evaluate(() => {
+    document.execCommand("insertText", false, "# Mine");
+    setTimeout(() => location.reload());
+  });
+  await loaded;
+  await page.locator(".cm-content").waitFor();
+  assert.equal(await editorText(page), "# Mine");
 });
 
 test("deleting a draft can be undone", async (t) => {

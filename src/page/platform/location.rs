@@ -76,6 +76,13 @@ pub fn reload() {
     }
 }
 
+/// True if this document was loaded by reloading the one before it.
+pub fn is_reloaded() -> bool {
+    let Some(clock) = window().and_then(|window| window.performance()) else { return false };
+    let navigation = clock.get_entries_by_type("navigation").get(0);
+    js_sys::Reflect::get(&navigation, &"type".into()).is_ok_and(|kind| kind == "reload")
+}
+
 /// What the page keeps in an entry of the browser's history, because an address cannot hold it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct HistoryEntry {

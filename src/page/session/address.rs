@@ -3,7 +3,7 @@
 
 use super::{SessionHandle, layout};
 use crate::platform::location::HistoryEntry;
-use crate::platform::{location, timers};
+use crate::platform::{location, storage, timers};
 use crate::state::address::{self, Address, CutLink, EXERCISE, LessonAddress, STORY, TAB};
 use crate::state::{Screen, TabAction};
 use bivalent_wire::link::fragment::{is_cut, seal};
@@ -18,6 +18,9 @@ const URL_DEBOUNCE_MS: i32 = 300;
 
 /// The query parameter that starts a search when the page loads.
 const SEARCH: &str = "search";
+
+/// The `sessionStorage` key of the number of the history entry whose address was replaced last.
+const REPLACED_ENTRY_KEY: &str = "bivalent.replaced";
 
 /// The state of the address bar and the browser history.
 ///
@@ -43,6 +46,13 @@ fn url_of(address: &Address) -> String {
 /// Returns the path, query and fragment in the address bar, with some parameters changed.
 fn current_url(changes: &[(&str, Option<&str>)]) -> String {
     location::url_with_changes(changes, &location::literal_url_fragment())
+}
+
+/// Returns the history entry that a reload has lost. Chromium loses it if the page replaces its
+/// address while the reload waits for the server.
+fn entry_lost_in_reload() -> Option<HistoryEntry> {
+    let number = storage::load_session(REPLACED_ENTRY_KEY)?.parse().ok()?;
+    location::is_reloaded().then_some(HistoryEntry { number, is_arrival: false })
 }
 
 impl SessionHandle {
@@ -153,6 +163,7 @@ impl SessionHandle {
         let entry = HistoryEntry { is_arrival: false, ..self.address.entry.get() };
         self.address.entry.set(entry);
         location::replace_url(&url_of(address), entry);
+        storage::save_session(REPLACED_ENTRY_KEY, &entry.number.to_string());
         self.remember_address();
     }
 
@@ -292,7 +303,7 @@ impl SessionHandle {
     /// Opens the address with which the page was loaded.
     pub(super) fn begin_history(&self) {
         let arrival = HistoryEntry { number: 0, is_arrival: true };
-        let entry = location::history_entry().unwrap_or(arrival);
+        let entry = location::history_entry().or_else(entry_lost_in_reload).unwrap_or(arrival);
         self.address.entry.set(entry);
         location::replace_url(&current_url(&[]), entry);
         self.follow_address();
