@@ -108,9 +108,15 @@ await_browsers() {
 # Bundles what `make play` serves when it prints its address.
 bundle_app() { BIVALENT_PLAY=1 quiet_trunk build --dist target/play-test/dist; }
 
-# cargo_test ARGUMENTS...: runs `cargo test` on the build that all sets share. Optimizing doubles the time of that
-# build, but the tests and the command then run six times as fast.
-cargo_test() { nice cargo test --locked --profile optimized --features cluster "$@"; }
+# Only the slow unit tests, which `all` runs, gain from optimization.
+test_compiler=$PWD/tools/test/rustc.sh
+[ "${1:-}" != all ] || test_compiler=
+
+# cargo_test ARGUMENTS...: runs `cargo test` with optimized libraries. They take longer to compile, but the tests and the
+# command then run six times as fast.
+cargo_test() {
+    RUSTC_WORKSPACE_WRAPPER=$test_compiler nice cargo test --locked --profile optimized --features cluster "$@"
+}
 
 # Compiles the tests and the command. Selecting fewer targets, as in `cargo build` or `--test all`, would make Cargo
 # compile every crate again.
