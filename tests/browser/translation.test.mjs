@@ -8,6 +8,7 @@ import { pathToFileURL } from "node:url";
 import { command } from "./support/command.mjs";
 import { says, type } from "./support/editor.mjs";
 import { idle, nextPart, playPart } from "./support/lesson.mjs";
+import { settle } from "./support/moves.mjs";
 import { scratchFolder } from "./support/scratch.mjs";
 import { chromium, until } from "./support/support.mjs";
 
@@ -117,6 +118,8 @@ async function openAll(t, address, sign, browsers = BROWSERS) {
 for (const [name, [address, sign, actions]] of Object.entries(PATHS)) {
   test(`${name} stays current while it is translated`, async (t) => {
     const pages = await openAll(t, address, `#app ${sign}:not(#skeleton *)`);
+    // A story seeks its first picture just after it is drawn, which would undo the first action.
+    if (name === "a shared run") await Promise.all(pages.map(settle));
     // The texts must not be compared before the action has had its effect.
     const answered = (action) => (page) => action(page).then(() => name === "the editor" || idle(page));
     await compare(pages, actions.map(answered));
