@@ -109,14 +109,12 @@ await_browsers() {
 bundle_app() { BIVALENT_PLAY=1 quiet_trunk build --dist target/play-test/dist; }
 
 # Only the slow unit tests, which `all` runs, gain from optimization.
-test_compiler=$PWD/tools/test/rustc.sh
-[ "${1:-}" != all ] || test_compiler=
+test_cargo=(env RUSTC_WORKSPACE_WRAPPER="$PWD/tools/test/rustc.sh" cargo)
+[ "${1:-}" != all ] || test_cargo=(cargo)
 
 # cargo_test ARGUMENTS...: runs `cargo test` with optimized libraries. They take longer to compile, but the tests and the
 # command then run six times as fast.
-cargo_test() {
-    RUSTC_WORKSPACE_WRAPPER=$test_compiler nice cargo test --locked --profile optimized --features cluster "$@"
-}
+cargo_test() { nice "${test_cargo[@]}" test --locked --profile optimized --features cluster "$@"; }
 
 # Compiles the tests and the command. Selecting fewer targets, as in `cargo build` or `--test all`, would make Cargo
 # compile every crate again.
