@@ -109,12 +109,12 @@ await_browsers() {
 bundle_app() { BIVALENT_PLAY=1 quiet_trunk build --dist target/play-test/dist; }
 
 # Only the slow unit tests, which `all` runs, gain from optimization.
-test_cargo=(env RUSTC_WORKSPACE_WRAPPER="$PWD/tools/test/rustc.sh" cargo)
-[ "${1:-}" != all ] || test_cargo=(cargo)
+cargo_command=(env RUSTC_WORKSPACE_WRAPPER="$PWD/tools/test/rustc.sh" cargo)
+[ "${1:-}" != all ] || cargo_command=(cargo)
 
 # cargo_test ARGUMENTS...: runs `cargo test` with optimized libraries. They take longer to compile, but the tests and the
 # command then run six times as fast.
-cargo_test() { nice "${test_cargo[@]}" test --locked --profile optimized --features cluster "$@"; }
+cargo_test() { nice "${cargo_command[@]}" test --locked --profile optimized --features cluster "$@"; }
 
 # Compiles the tests and the command. Selecting fewer targets, as in `cargo build` or `--test all`, would make Cargo
 # compile every crate again.
