@@ -59,11 +59,16 @@ mod state;
 mod tests;
 mod texts;
 
-use platform::{boot, browser};
+use platform::{boot, browser, location};
 use std::panic::PanicHookInfo;
 use yew::BaseComponent;
 
+/// Starts the app.
 pub fn start() {
+    // In a development build this program also serves the embeds, which saves linking a second one.
+    if cfg!(debug_assertions) && location::is_embedded() {
+        return start_embed();
+    }
     mount::<app::App>();
 }
 

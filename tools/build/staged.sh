@@ -5,6 +5,12 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 . tools/setup/setup.sh
 
+# The page of a development build also serves as the embed's program; see src/page/lib.rs.
+if [ "$TRUNK_PROFILE" != release ]; then
+    cp "$TRUNK_STAGING_DIR"/page-*.js "$TRUNK_STAGING_DIR/frame.js"
+    cp "$TRUNK_STAGING_DIR"/page-*_bg.wasm "$TRUNK_STAGING_DIR/frame_bg.wasm"
+fi
+
 # `make play` does not wait for the command: tools/play/play.mjs builds the parts that need it.
 if [ -n "${BIVALENT_PLAY:-}" ]; then
     node tools/site/catalog.mjs "$TRUNK_STAGING_DIR"
@@ -55,7 +61,7 @@ elif [ -n "${BIVALENT_DRAFT:-}" ]; then
     write_post
     write_cases --home --previews
     write_release_parts
-    bash tools/build/programs.sh page json engine_paxos
+    bash tools/build/programs.sh page frame json engine_paxos
 else
     need_command optimized
     write_lessons --check

@@ -189,7 +189,7 @@ cargo_output() {
     say "$root/${2:+$2/}$folder"
 }
 
-# compile_page PROFILE [--examples]: compiles the page's three programs in parallel, and with --examples also
+# compile_page PROFILE [--examples]: compiles the page and the engine in parallel, and with --examples also
 # those of tools/build/programs.sh. Trunk would compile them in turn.
 compile_page() {
     cargo build --locked --package bivalent-web --target wasm32-unknown-unknown --bins --profile "$@"

@@ -4,12 +4,18 @@
 //
 //   node tools/site/catalog.mjs FOLDER    the folder with the engine; the files go to FOLDER/lessons/
 
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { hash } from "node:crypto";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { LANGUAGES } from "./case-tiles.mjs";
 
 const LESSONS = "www/lessons";
+
+/** The files of the last run, and the hashes of its inputs. Most edits change neither the engine nor a lesson. */
+const SAVED = "target/catalog";
+const SAVED_FILES = `${SAVED}/lessons`;
+const SAVED_INPUTS = `${SAVED}/inputs`;
 
 /**
  * Reads a text file without its byte order mark.
@@ -27,10 +33,22 @@ function readLessons() {
 const [folder] = process.argv.slice(2);
 if (!folder) throw new Error("node tools/site/catalog.mjs FOLDER");
 
-const engine = await import(pathToFileURL(resolve(folder, "engine.js")).href);
-engine.initSync({ module: readFileSync(join(folder, "engine_bg.wasm")) });
-/** @type {Map<string, Uint8Array>} */
-const files = engine.dataFiles(JSON.stringify(readLessons()), readText("docs/glossary.md"));
+const module = readFileSync(join(folder, "engine_bg.wasm"));
+const lessons = JSON.stringify(readLessons());
+const glossary = readText("docs/glossary.md");
+const inputs = [module, lessons, glossary].map((input) => hash("sha256", input)).join("\n");
 
-mkdirSync(join(folder, "lessons"), { recursive: true });
-for (const [name, bytes] of files) writeFileSync(join(folder, "lessons", name), bytes);
+const isCurrent = existsSync(SAVED_INPUTS) && readText(SAVED_INPUTS) === inputs;
+if (!isCurrent) {
+  const engine = await import(pathToFileURL(resolve(folder, "engine.js")).href);
+  engine.initSync({ module });
+  /** @type {Map<string, Uint8Array>} */
+  const files = engine.dataFiles(lessons, glossary);
+
+  rmSync(SAVED, { recursive: true, force: true });
+  mkdirSync(SAVED_FILES, { recursive: true });
+  for (const [name, bytes] of files) writeFileSync(join(SAVED_FILES, name), bytes);
+  // It comes last, so that an interrupted run is repeated.
+  writeFileSync(SAVED_INPUTS, inputs);
+}
+cpSync(SAVED_FILES, join(folder, "lessons"), { recursive: true });

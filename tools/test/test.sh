@@ -132,7 +132,7 @@ compile_app_and_tests() {
 # Builds the release page without the parts that only `all` tests; see tools/build/staged.sh.
 draft_build() {
     need_mdbook
-    measure "Compiling the draft" compile_page page --example json --example engine_paxos
+    measure "Compiling the draft" compile_page page --example frame --example json --example engine_paxos
     BIVALENT_DRAFT=1 measure "Writing the draft's content" quiet_trunk build --release --dist target/draft/dist
 }
 
