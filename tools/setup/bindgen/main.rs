@@ -5,7 +5,8 @@
 
 use std::env;
 use std::error::Error;
-use std::fs::{self, File};
+use std::fs;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -34,13 +35,19 @@ fn main() -> Result<(), Box<dyn Error>> {
         return Err("usage: wasm-bindgen --target=web --out-dir=DIR --out-name=NAME FILE".into());
     };
 
-    // Trunk calls this for every program after every edit. The output carries the modification
-    // time of its input, so that unchanged programs can be skipped.
+    // Trunk calls this for every program after every edit, and Cargo links the engine again after
+    // an edit of the page. A note beside the input lets an unchanged program be skipped.
     let output = out_dir.join(format!("{out_name}_bg.wasm"));
-    let modified = fs::metadata(&input)?.modified()?;
-    if fs::metadata(&output).and_then(|file| file.modified()).ok() != Some(modified) {
+    let mut hasher = DefaultHasher::new();
+    (fs::read(&input)?, &output).hash(&mut hasher);
+    let (note, hash) = (input.with_extension("bound"), hasher.finish().to_string());
+
+    let is_current = output.exists() && fs::read_to_string(&note).is_ok_and(|it| it == hash);
+    if !is_current {
+        // An interrupted run must not leave a note for an output that it has half replaced.
+        fs::write(&note, "")?;
         bindgen.input_path(&input).out_name(&out_name).generate(&out_dir)?;
-        File::options().write(true).open(&output)?.set_modified(modified)?;
+        fs::write(&note, hash)?;
     }
     Ok(())
 }
