@@ -111,6 +111,9 @@ pub struct Process {
     /// A digest of the numbers whose remainders the last step has taken. It is no part of the state.
     /// If it changes with the clock, the process may be waiting for a phase of some period.
     pub dividends: u64,
+    /// The variables just before each message and disk write of the last step, except the first.
+    /// Those that equal the final ones are left off the end. They are no part of the state.
+    moments: Vec<Arc<[Value]>>,
 }
 
 /// The program of a process, and its state after the top level has run for the first time.
@@ -200,6 +203,7 @@ impl Process {
             clock: 0,
             clock_jumps: 0,
             dividends: 0,
+            moments: Vec::new(),
         }
     }
 
@@ -224,22 +228,41 @@ impl Process {
         self.keep_call_numbers(other);
     }
 
-    /// Takes over the variables of `other`, but those on disk from `disk`. A crash inside a step
-    /// leaves these: the handler has run, and some of its writes are missing.
-    pub fn keep_variables(&mut self, other: &Self, disk: &[Value]) {
-        let mut variables = other.variables.to_vec();
-        for (&index, stored) in self.program().disk.iter().zip(disk) {
-            if variables[index] != *stored {
-                variables[index] = stored.unshared();
-            }
-        }
-        self.variables = variables.into();
+    /// Takes over the variables that `other` had in its last step, after `done` messages and disk
+    /// writes and just before the next. A crash leaves these.
+    pub fn keep_variables(&mut self, other: &Self, done: usize) {
+        self.variables = other.variables_after(done).clone();
         self.sharing = Sharing::of(&self.variables);
+        self.moments.clear();
+        self.keep_call_numbers(other);
 
         // A handler that has stopped at a limit leaves variables that no run of the program has.
         if other.failure().is_some_and(|error| error.limit.is_some()) {
             self.failure.clone_from(&other.failure);
         }
+    }
+
+    /// True if a crash after `done` messages and disk writes of the last step leaves other variables
+    /// than a crash after one more.
+    pub fn changes_variables_after(&self, done: usize) -> bool {
+        !self.look_alike(self.variables_after(done), self.variables_after(done + 1))
+    }
+
+    /// Returns the index of the latest moment of the last step at which the variables were those of
+    /// `crashed`, unless they are the final ones.
+    pub fn moment_of(&self, crashed: &Self) -> Option<usize> {
+        self.moments.iter().rposition(|moment| self.look_alike(moment, &crashed.variables))
+    }
+
+    fn variables_after(&self, done: usize) -> &Arc<[Value]> {
+        assert!(done > 0, "a crash before the first message or write leaves no trace of its step");
+        self.moments.get(done - 1).unwrap_or(&self.variables)
+    }
+
+    /// True if two lists of variables differ only in the compiler's own, which no property can read.
+    fn look_alike(&self, one: &Arc<[Value]>, other: &Arc<[Value]>) -> bool {
+        let mut all = self.program().variables.iter().zip(one.iter().zip(other.iter()));
+        Arc::ptr_eq(one, other) || all.all(|(variable, (a, b))| variable.is_generated || a == b)
     }
 
     /// Takes over the numbers of the calls that `other` has made, so that their replies never answer
@@ -345,6 +368,7 @@ impl Process {
     /// Handles an event and returns its effects. After a runtime error, the process keeps its
     /// variables and ignores all events.
     pub fn react(&mut self, stimulus: Stimulus) -> Reaction {
+        self.moments.clear();
         let (stimulus, choices) = match stimulus {
             Stimulus::Chosen(option) if !self.pending.is_empty() => {
                 let (stimulus, mut choices) = self.pending.remove(0);
@@ -404,7 +428,14 @@ impl Process {
         // A loop can lead from an `await` to an earlier line.
         let lines = Some((call.line.min(last_line), call.line.max(last_line)));
         let Interpreter {
-            variables, effects, effect_lines, line, has_read_clock, dividends, ..
+            variables,
+            effects,
+            effect_lines,
+            mut moments,
+            line,
+            has_read_clock,
+            dividends,
+            ..
         } = interpreter;
         self.dividends = dividends;
         if has_read_clock {
@@ -430,6 +461,11 @@ impl Process {
             self.sharing = Sharing::of(&variables);
             self.variables = variables;
         }
+
+        // Most handlers change their variables first, and so need to keep nothing.
+        while moments.pop_if(|moment| self.look_alike(moment, &self.variables)).is_some() {}
+        moments.shrink_to_fit();
+        self.moments = moments;
         Reaction { effects, effect_lines, lines }
     }
 

@@ -151,7 +151,9 @@ impl<M: Send> Search<M> {
                     continue;
                 }
                 found_new = true;
-                let (new, mut is_violation) = (self.parents.len() as u32, false);
+                let new = u32::try_from(self.parents.len())
+                    .expect("a search on one thread runs out of memory before 2³² states");
+                let mut is_violation = false;
                 self.parents.push((number, nth as u32));
                 let length = self
                     .frontier

@@ -248,9 +248,15 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     /// `after`. The process must not reuse identifiers that it assigned in that step.
     fn interrupted(&mut self, _after: &Self) {}
 
-    /// Called after [`Process::interrupted`] if a [lasting](Effect::is_lasting) effect of that step
-    /// has happened. The process may take over what monitors should still see of the step.
-    fn keep_progress(&mut self, _after: &Self, _stable: &Self::Stable) {}
+    /// Called after [`Process::interrupted`] if some [lasting](Effect::is_lasting) effects of that step
+    /// have happened, with their number. The process may take over what monitors should still see.
+    fn keep_progress(&mut self, _after: &Self, _lasting: usize) {}
+
+    /// True if [`Process::keep_progress`] keeps something else of the latest step after this number
+    /// of lasting effects than after one more. A search then tries a crash at both points.
+    fn has_progress_after(&self, _lasting: usize) -> bool {
+        false
+    }
 
     /// Called with the positions of all processes after the user has moved one. A process that
     /// measures proximity keeps them, also across a reboot.

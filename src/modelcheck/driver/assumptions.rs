@@ -31,8 +31,8 @@ const FORGERIES: Phrase = phrase!(
 const HEALING: Phrase = phrase!("healing of cut links", "恢复被切断的链路");
 const DISK_LOSS: Phrase = phrase!("lost disks", "磁盘数据丢失");
 const PARTIAL_STEPS: Phrase = phrase!(
-    "crashes inside a step, other than between its sends or before a disk write",
-    "一步之内的崩溃（发送消息之间和写盘之前的除外）"
+    "crashes inside a step, other than just before a message or a disk write",
+    "一步之内的崩溃（即将发送消息或写盘时的除外）"
 );
 const FORBIDDEN_CRASHES: Phrase =
     phrase!("crashes that break the protocol's assumptions", "违反协议假设的崩溃");

@@ -47,7 +47,8 @@ struct ReachedHandlers {
 impl Environment {
     pub(super) fn from_engine<P: Process>(engine: &Engine<P>, target: TargetKind) -> Self {
         let configuration = engine.configuration();
-        let behaviour_count = configuration.byzantine_behaviours().len() as u8;
+        let behaviour_count = u8::try_from(configuration.byzantine_behaviours().len())
+            .expect("a protocol has a few behaviours");
         let may_be_byzantine =
             |p: &ProcessId| behaviour_count > 0 && engine.failure_model_of(*p) == FailureModel::Any;
         let is_correct = |p: &ProcessId| {
@@ -177,20 +178,22 @@ impl Environment {
     }
 
     /// Returns the numbers of effects after which a crash may interrupt a step that begins with
-    /// `stable` on disk: just before each write, if something has happened by then. Any other crash
-    /// is equivalent to one before or after the step, with some messages delayed.
+    /// `stable` on disk and ends in `after`: just before each write, if something has happened by
+    /// then, and just before each message that a change of a variable follows. Any other crash is
+    /// equivalent to a later one with some messages delayed, or to one before the step.
     ///
     /// A crash just before an output withholds nothing that a program owes: its decision is a disk
     /// write, and a process that has crashed need not deliver.
     pub fn crash_points<P: Process>(
         &self,
         p: ProcessId,
-        stable: &P::Stable,
+        (stable, after): (&P::Stable, &P),
         effects: &[Effect<P>],
     ) -> Vec<u32> {
         let semantics = self.crashes[p.0 as usize];
         let recovers = semantics.recovery != Recovery::Never;
         let (mut stable, mut has_begun, mut points) = (stable, false, Vec::new());
+        let mut lasting = 0;
         for (done, effect) in (0..).zip(effects) {
             let is_write = match effect {
                 Effect::Persist(new) => std::mem::replace(&mut stable, new) != new,
@@ -200,9 +203,13 @@ impl Environment {
                 }
                 _ => false,
             };
-            if has_begun && is_write {
+            let precedes_progress =
+                lasting > 0 && effect.is_lasting() && after.has_progress_after(lasting);
+            if has_begun && is_write || precedes_progress {
                 points.push(done);
             }
+
+            lasting += usize::from(effect.is_lasting());
             // An output without its write matters only if the process can repeat it.
             let is_output = recovers && matches!(effect, Effect::Output(_));
             has_begun |= is_write || is_output || matches!(effect, Effect::Send { .. });
@@ -224,8 +231,9 @@ impl Environment {
         done.iter().for_each(|effect| state.apply_effect(effect));
 
         state.process.interrupted(&after.process);
-        if done.iter().any(Effect::is_lasting) {
-            state.process.keep_progress(&after.process, &state.stable);
+        let lasting = done.iter().filter(|effect| effect.is_lasting()).count();
+        if lasting > 0 {
+            state.process.keep_progress(&after.process, lasting);
         }
         self.crash(p, &mut state);
         state

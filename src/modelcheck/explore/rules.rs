@@ -54,7 +54,8 @@ pub fn max_faults<P: Protocol>(run: &RunState<P>) -> FaultCounts {
     let (model, configuration) = (system_model(run), run.engine().configuration());
     let states = || configuration.process_ids().map(|p| configuration.state_of(p));
     let crashed = u8::try_from(run.engine().past_crashes().len()).unwrap_or(u8::MAX);
-    let byzantine = states().filter(|it| it.byzantine.is_some()).count() as u8;
+    let byzantine = states().filter(|it| it.byzantine.is_some()).count();
+    let byzantine = u8::try_from(byzantine).unwrap_or(u8::MAX);
     let has_timeouts = match model.timing {
         Timing::Undeclared => true,
         Timing::AccurateTimeouts => false,

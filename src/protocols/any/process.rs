@@ -268,13 +268,15 @@ macro_rules! define_any_process {
                 }
             }
 
-            fn keep_progress(&mut self, after: &Self, stable: &AnyStable) {
-                match (self, after, stable) {
-                    $((Self::$Protocol(it), Self::$Protocol(after), AnyStable::$Protocol(stable)) => {
-                        linked!($module, it).process.keep_progress(&after.process, stable);
-                    })*
+            fn keep_progress(&mut self, after: &Self, lasting: usize) {
+                match (self, after) {
+                    $((Self::$Protocol(it), Self::$Protocol(after)) => linked!($module, it).process.keep_progress(&after.process, lasting),)*
                     _ => unreachable!("{PROTOCOL_MISMATCH}"),
                 }
+            }
+
+            fn has_progress_after(&self, lasting: usize) -> bool {
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.has_progress_after(lasting),)* }
             }
 
             fn positions_changed(&mut self, positions: &[bivalent_engine::sim::CanvasPosition]) {

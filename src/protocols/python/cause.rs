@@ -175,19 +175,22 @@ fn replay(run: &Run<'_>, program: &Arc<Program>) -> Option<FlowGraph> {
         let restarted = surviving
             .filter(|_| stimulus == Stimulus::Start)
             .map(|disk| if number == 0 { previous.initial() } else { previous.after_crash(disk) });
-        let (before, effects) = restarted.chain([previous.clone()]).find_map(|mut before| {
+        let mut candidates = restarted.chain([previous.clone()]);
+        let (before, effects, moment) = candidates.find_map(|mut before| {
             before.clock = after.clock;
             let mut state = before.clone();
             let effects = state.react(stimulus.clone()).effects;
-            let is_match = state.variables() == after.variables() && has_all_sends(step, &effects);
-            (is_match || is_cut_short(run, step, &effects)).then_some((before, effects))
+            let is_whole = state.variables() == after.variables();
+            let moment = state.moment_of(after).filter(|_| !is_whole && !has_call(&effects));
+            let is_match = (is_whole || moment.is_some()) && has_all_sends(step, &effects);
+            (is_match || is_cut_short(run, step, &effects)).then_some((before, effects, moment))
         })?;
         for effect in effects {
             if let Effect::Persist(disk) = effect {
                 disks.push(disk);
             }
         }
-        graph.add_step(number, p.0, &before, &stimulus, sent);
+        graph.add_step(number, p.0, &before, &stimulus, sent, moment);
         if graph.is_abandoned() {
             return None;
         }
@@ -201,15 +204,17 @@ fn has_all_sends(step: &Step<'_, ScriptProcess>, effects: &[Effect]) -> bool {
     !matches!(step.trigger, Trigger::Restart) || sends.count() >= step.sent.len()
 }
 
+/// True if a step makes a call that an explanation may quote, although a crash has prevented it.
+fn has_call(effects: &[Effect]) -> bool {
+    use Effect::{Decide, Deliver, Respond, Stamp};
+    effects.iter().any(|it| matches!(it, Decide(_) | Deliver(_) | Respond(_) | Stamp(_)))
+}
+
 /// True if the process crashes inside `step`, and its restart undoes the rest of the replayed
 /// `effects`. The run has no state after such a step to compare with.
 fn is_cut_short(run: &Run<'_>, step: &Step<'_, ScriptProcess>, effects: &[Effect]) -> bool {
-    use Effect::{Decide, Deliver, Respond, Stamp};
-
-    // The explanation might quote a call that the crash prevented, or guess a restart's disk.
-    let has_call =
-        effects.iter().any(|it| matches!(it, Decide(_) | Deliver(_) | Respond(_) | Stamp(_)));
-    if has_call || matches!(step.trigger, Trigger::Restart) {
+    // The explanation might guess a restart's disk.
+    if has_call(effects) || matches!(step.trigger, Trigger::Restart) {
         return false;
     }
 

@@ -386,8 +386,12 @@ impl Process for ScriptProcess {
         self.inner.keep_counters(&after.inner);
     }
 
-    fn keep_progress(&mut self, after: &Self, disk: &Disk) {
-        self.inner.keep_variables(&after.inner, disk);
+    fn keep_progress(&mut self, after: &Self, lasting: usize) {
+        self.inner.keep_variables(&after.inner, lasting);
+    }
+
+    fn has_progress_after(&self, lasting: usize) -> bool {
+        self.inner.changes_variables_after(lasting)
     }
 
     fn rebooted(&self) -> Self {

@@ -47,7 +47,8 @@ impl FlowGraph {
     }
 
     /// Records the reaction of process `p`, in the state `before`. If the stimulus is a message, `sent`
-    /// is the step that sent it.
+    /// is the step that sent it. If a crash has interrupted the reaction, `moment` is the
+    /// [moment](Process::moment_of) of that crash.
     pub fn add_step(
         &mut self,
         step: u32,
@@ -55,6 +56,7 @@ impl FlowGraph {
         before: &Process,
         stimulus: &Stimulus,
         sent: u32,
+        moment: Option<usize>,
     ) {
         self.now = (step, p);
         let variables = self.variables_in(before);
@@ -95,7 +97,8 @@ impl FlowGraph {
         let (result, _) = call.run(program, &mut interpreter, values.into_iter());
         let Some(recorder) = interpreter.recorder else { return };
         let failed = matches!(result, Err(EvalStop::Error(_))).then(|| recorder.last_operands());
-        let variables = recorder.variables;
+        let at_crash = moment.and_then(|moment| recorder.moments.get(moment).cloned());
+        let variables = at_crash.unwrap_or(recorder.variables);
         self.failed_operands.extend(failed.map(|operands| (p, operands)));
         if let Err(EvalStop::Choice(_)) = result {
             // The handler runs again once the choice has been made.

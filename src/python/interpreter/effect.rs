@@ -143,6 +143,27 @@ impl Interpreter<'_> {
         self.emit(Effect::Log(text(&line)), at)
     }
 
+    /// Notes that a `disk` variable is about to change. All changes up to the next
+    /// [`Self::persist`] are one write.
+    pub(super) fn begin_disk_write(&mut self) {
+        if !std::mem::replace(&mut self.is_dirty, true) {
+            self.note_moment();
+        }
+    }
+
+    /// Saves the variables that a crash would leave before the next message or disk write.
+    fn note_moment(&mut self) {
+        // A crash before the first of them leaves no trace of the step.
+        if !std::mem::replace(&mut self.has_begun, true) {
+            return;
+        }
+
+        self.moments.push(self.variables.clone());
+        if let Some(recorder) = &mut self.recorder {
+            recorder.moments.push(recorder.variables.clone());
+        }
+    }
+
     /// Persists changed `disk` variables. Called before any output that may depend on them.
     pub fn persist(&mut self) {
         if std::mem::take(&mut self.is_dirty) {
@@ -197,8 +218,8 @@ impl Interpreter<'_> {
             return Ok(Value::None);
         }
         if self.allows_effects {
+            self.begin_disk_write();
             self.set_variable(index, value_there);
-            self.is_dirty = true;
             self.persist();
         }
         self.emit(if is_decision { Effect::Decide(value) } else { Effect::Propose(value) }, at)
@@ -312,6 +333,7 @@ impl Interpreter<'_> {
                 return Err(invalid_process(receiver, n, at));
             };
             self.spend(size.values, at)?;
+            self.note_moment();
             self.emit(Effect::Send { to, message: message.clone() }, at)?;
         }
         Ok(Value::None)

@@ -133,6 +133,10 @@ pub struct Interpreter<'a> {
     pub effects: Vec<Effect>,
     /// The line that caused each effect.
     pub effect_lines: Vec<u32>,
+    /// The variables just before each message and disk write of the step, except the first.
+    pub moments: Vec<Arc<[Value]>>,
+    /// True once the step has sent a message or begun a disk write.
+    has_begun: bool,
     /// The last line reached in the current function.
     pub line: u32,
     /// The location of the author's function that a generated handler calls, and the last line that
@@ -172,6 +176,8 @@ impl<'a> Interpreter<'a> {
             proposals: &[],
             effects: Vec::new(),
             effect_lines: Vec::new(),
+            moments: Vec::new(),
+            has_begun: false,
             line: 0,
             watched: None,
             is_dirty: false,

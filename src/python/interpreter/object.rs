@@ -229,13 +229,15 @@ impl Interpreter<'_> {
                 self.check_size(after, at)
             }
             Slot::Global(index) => {
+                if self.program.variables[index].storage == Storage::Disk {
+                    self.begin_disk_write();
+                }
                 let value = self.without_unused_order(index, value);
                 // Assigning an equal simple value needs no copy of the variables.
                 let is_simple = after.depth == 0;
                 if !is_simple || self.variables[index] != value {
                     Arc::make_mut(&mut self.variables)[index] = value;
                 }
-                self.is_dirty |= self.program.variables[index].storage == Storage::Disk;
                 self.track_memory(before, after, at)
             }
         }

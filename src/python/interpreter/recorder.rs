@@ -23,6 +23,8 @@ pub struct Recorder<'a> {
     graph: &'a mut FlowGraph,
     /// The current node of each process variable.
     pub variables: Vec<NodeId>,
+    /// Those nodes at each of the interpreter's [moments](Interpreter::moments).
+    pub moments: Vec<Vec<NodeId>>,
     locals: BTreeMap<usize, NodeId>,
     /// The values that no finished expression has consumed, each with the address of its expression.
     stack: Vec<(NodeId, *const Expression)>,
@@ -34,7 +36,8 @@ pub struct Recorder<'a> {
 impl<'a> Recorder<'a> {
     pub fn new(graph: &'a mut FlowGraph, variables: Vec<NodeId>, arguments: &[NodeId]) -> Self {
         let stack = arguments.iter().map(|id| (*id, std::ptr::null())).collect();
-        Self { graph, variables, locals: BTreeMap::new(), stack, base: 0, guard: None }
+        let (moments, locals) = (Vec::new(), BTreeMap::new());
+        Self { graph, variables, moments, locals, stack, base: 0, guard: None }
     }
 
     fn operands(&self) -> Vec<NodeId> {

@@ -81,7 +81,7 @@ fn assert_survives(source: &str) {
         let mut process = Process::new(&program, 0, 3, &[]);
         let mut graph = FlowGraph::new(&program);
         for (step, stimulus) in (0..).zip(stimuli(&program, &value)) {
-            graph.add_step(step, 0, &process, &stimulus, step);
+            graph.add_step(step, 0, &process, &stimulus, step, None);
             let reaction = process.react(stimulus);
             assert!(reaction.effects.len() <= 20_001, "{source}");
             process = process.after_crash(&process.disk());

@@ -119,8 +119,8 @@ impl<P: Process> Engine<P> {
         let cx = self.configuration.context(p);
         change(self.configuration.state_mut(p), cx, &mut effects);
         self.add_to_footprint(&effects);
-        let has_progress = crash_after
-            .is_some_and(|done| effects.list.iter().take(done as usize).any(Effect::is_lasting));
+        let done = effects.list.iter().take(crash_after.unwrap_or(0) as usize);
+        let lasting = done.filter(|effect| effect.is_lasting()).count();
         self.perform(p, &mut effects, observer);
         self.effects = effects;
         // A process that crashed mid-step has not reached the state after that step.
@@ -129,8 +129,8 @@ impl<P: Process> Engine<P> {
             if done > 0 {
                 before.interrupted(&state.process);
             }
-            if has_progress {
-                before.keep_progress(&state.process, &state.stable);
+            if lasting > 0 {
+                before.keep_progress(&state.process, lasting);
             }
             state.process = before;
         }

@@ -64,6 +64,7 @@ impl Miss {
 
     pub(super) fn key(self) -> u64 {
         let [row, column] = self.to_numbers();
+        assert!(column >> 32 == 0, "memory runs out before an id needs more than 28 bits");
         row << 32 | column
     }
 }

@@ -97,7 +97,7 @@ pub struct Step {
     pub timers_set: Vec<(Id, u64, u64)>,
     pub has_output: bool,
     pub event: Event,
-    /// The steps that end in a crash before a disk write, each with its number of effects.
+    /// The variants of this step that end in a crash, each with its number of effects.
     pub crashes: Vec<(u32, Id)>,
     /// Equal for steps that look the same to the monitors.
     pub observation: Id,

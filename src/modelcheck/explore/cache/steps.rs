@@ -31,8 +31,9 @@ impl<P: Protocol> Cache<P> {
             return None;
         }
         let crashes = self.crashes((local, event), &state, &effects);
-        self.has_torn_steps = self.has_torn_steps
-            || event != Event::Reboot && !self.crash_points((local, event), &effects).is_empty();
+        if !self.has_torn_steps && event != Event::Reboot {
+            self.has_torn_steps = !self.crash_points((local, event), &state, &effects).is_empty();
+        }
         let step =
             self.intern_step((local, event), self.step_result((local, event), state, effects));
         let intern =
@@ -101,6 +102,7 @@ impl<P: Protocol> Cache<P> {
     fn crash_points(
         &self,
         (local, event): (Id, Event),
+        after: &ProcessState<P::Process>,
         effects: &[Effect<P::Process>],
     ) -> Vec<u32> {
         let info = self.local(local);
@@ -108,7 +110,7 @@ impl<P: Protocol> Cache<P> {
             return Vec::new();
         }
         let stable = &self.state_before((local, event)).stable;
-        self.environment.crash_points(info.process, stable, effects)
+        self.environment.crash_points(info.process, (stable, &after.process), effects)
     }
 
     /// Returns the state to which the effects of a step apply.
@@ -140,8 +142,7 @@ impl<P: Protocol> Cache<P> {
             self.stop_unless_recovering(&mut state);
             (count, self.step_result((local, event), state, done.to_vec()))
         };
-        let points = self.crash_points((local, event), effects);
-        points.into_iter().take(u8::MAX.into()).map(crash).collect()
+        self.crash_points((local, event), after, effects).into_iter().map(crash).collect()
     }
 
     fn step_result(

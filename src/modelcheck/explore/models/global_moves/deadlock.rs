@@ -168,7 +168,7 @@ impl WaitGraph<'_> {
 
         let (system, mut moves, mut variants) = (&mut self.system, Vec::new(), Vec::new());
         let has_timeout = !has_error && system.list_moves(state, &mut moves);
-        moves.into_iter().for_each(|one| system.variants(state, one, |it| variants.push(it)));
+        moves.into_iter().for_each(|one| variants.extend(system.all_variants(state, one)));
 
         let (mut edges, mut successors) = (Vec::new(), Vec::new());
         for one in variants {

@@ -108,7 +108,7 @@ fn follow<P: Protocol>(
 ) -> Option<State> {
     let next = system.apply(state, one)?;
     next.lost.iter().try_for_each(|id| drop_message(replay, system, *id))?;
-    if let Some(Interruption::BeforeWrite(nth)) = one.crash {
+    if let Some(Interruption::AtPoint(nth)) = one.crash {
         let (effects, _) = system.cache.step(next.step).crashes[usize::from(nth)];
         replay.plan_crash(one.process, effects)?;
     }
@@ -170,7 +170,7 @@ fn apply_move<P: Protocol>(replay: &mut TracedRun<P>, system: &System<P>, one: M
     }?;
     match one.crash {
         Some(Interruption::WhileSending) => replay.apply(Action::Crash(process)),
-        None | Some(Interruption::BeforeWrite(_)) => Some(()),
+        None | Some(Interruption::AtPoint(_)) => Some(()),
     }
 }
 

@@ -60,11 +60,11 @@ impl<P: Protocol> GlobalRun<'_, P> {
             let is_forged = value.is_some() || draw.percent(2 * draw.swarm.forgery);
             *forgery = (is_forged && !indices.is_empty()).then(|| *draw.rng.pick(&indices));
         }
-        let writes = system.write_count(state, one);
+        let points = system.crash_point_count(state, one);
         if system.may_interrupt(state, one) && draw.percent(self.interruption_percent(one, draw)) {
             one.crash = Some(Interruption::WhileSending);
-        } else if writes > 0 && draw.percent(draw.swarm.interruption) {
-            one.crash = Some(Interruption::BeforeWrite(draw.rng.below(writes.into()) as u8));
+        } else if points > 0 && draw.percent(draw.swarm.interruption) {
+            one.crash = Some(Interruption::AtPoint(draw.rng.below(points.into()) as u16));
         }
         one
     }

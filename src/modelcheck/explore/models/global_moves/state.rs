@@ -65,6 +65,10 @@ impl State {
         to.extend([faults, counts].map(u32::from_le_bytes));
         to.extend([*monitors, locals.len() as u32, messages.len() as u32, presses.len() as u32]);
         to.extend(locals);
+        assert!(
+            messages.iter().all(|it| it.id >> 31 == 0),
+            "the id of a message leaves a bit free"
+        );
         to.extend(messages.iter().map(|it| it.id << 1 | u32::from(it.is_interrupted)));
         to.extend(presses.iter().map(|count| u32::from(*count)));
         deadlines.write(to);
@@ -157,7 +161,7 @@ impl Move {
 pub enum Interruption {
     /// Any of the step's messages may not have left.
     WhileSending,
-    /// The process crashes before a write to its disk, and any of the earlier messages may not have
+    /// The process crashes before the end of its step, and any of the earlier messages may not have
     /// left. Holds an index into the step's `crashes`.
-    BeforeWrite(u8),
+    AtPoint(u16),
 }

@@ -351,32 +351,47 @@ impl<P: Protocol> System<P> {
             && !matches!(one.kind, MoveKind::Crash | MoveKind::Resume | MoveKind::BecomeByzantine)
     }
 
-    /// Returns the number of disk writes before which a crash may interrupt a move; 0 until its
-    /// step is cached.
-    pub fn write_count(&self, state: &State, one: Move) -> u8 {
+    /// Returns the number of points at which a crash may interrupt a move; 0 until its step is
+    /// cached.
+    pub fn crash_point_count(&self, state: &State, one: Move) -> u16 {
         if state.usage.crashes >= self.rules().budget.crashes {
             return 0;
         }
         let step = self.cache.step_id(state.locals[one.process.0 as usize], self.event(one.kind));
-        step.map_or(0, |id| self.cache.step(id).crashes.len() as u8)
+        let count = step.map_or(0, |id| self.cache.step(id).crashes.len());
+        u16::try_from(count).expect("the limit on a step's operations allows fewer effects")
     }
 
-    /// Passes a listed move to `emit`, and its variants with a forgery, a duplicate or a crash.
+    /// Returns all [variants](Self::variants) of a listed move, and fills the cache as needed.
+    pub fn all_variants(&mut self, state: &State, one: Move) -> Vec<Move> {
+        let mut all = Vec::new();
+        self.variants(state, one, |variant| all.push(variant));
+        for variant in all.drain(..) {
+            self.cache.step_process(state.locals[one.process.0 as usize], self.event(variant.kind));
+        }
+
+        self.variants(state, one, |variant| all.push(variant));
+        all
+    }
+
+    /// Passes a listed move to `emit`, and its variants with a forgery, a duplicate or a crash. Those
+    /// with a crash before the end of a step are missing until that step is cached.
     pub fn variants(&self, state: &State, one: Move, mut emit: impl FnMut(Move)) {
         let mut emit = |kind| {
             emit(Move { kind, ..one });
             if self.may_interrupt(state, one) {
                 emit(Move { kind, crash: Some(Interruption::WhileSending), ..one });
             }
-            for nth in 0..self.write_count(state, Move { kind, ..one }) {
-                emit(Move { kind, crash: Some(Interruption::BeforeWrite(nth)), ..one });
+            for nth in 0..self.crash_point_count(state, Move { kind, ..one }) {
+                emit(Move { kind, crash: Some(Interruption::AtPoint(nth)), ..one });
             }
         };
         let MoveKind::Deliver { message, .. } = one.kind else { return emit(one.kind) };
         let count = match self.is_forgeable(state, message) {
-            true => self.cache.forgeries(message.id).len() as u8,
+            true => self.cache.forgeries(message.id).len(),
             false => 0,
         };
+        let count = u8::try_from(count).expect("a message has a small sample of forgeries");
         for forgery in [None].into_iter().chain((0..count).map(Some)) {
             emit(MoveKind::Deliver { message, forgery, is_duplicate: false });
             if self.may_duplicate(state) {
@@ -431,7 +446,7 @@ impl<P: Protocol> System<P> {
                 }
                 (step_id, Some(cache.step_id(step.next, Event::Crash)?))
             }
-            Some(Interruption::BeforeWrite(nth)) => match step.crashes.get(usize::from(nth)) {
+            Some(Interruption::AtPoint(nth)) => match step.crashes.get(usize::from(nth)) {
                 Some(&(_, torn)) => (torn, None),
                 None => return Ok(None),
             },

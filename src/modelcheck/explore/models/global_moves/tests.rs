@@ -581,7 +581,7 @@ fn episodes_take_only_enabled_moves_and_match_the_simulator() {
                 listed.iter().for_each(|it| system.variants(state, *it, |it| enabled.push(it)));
                 assert!(enabled.contains(one), "{link}: {one:?}");
                 faults[0] |= one.crash == Some(Interruption::WhileSending);
-                faults[1] |= matches!(one.crash, Some(Interruption::BeforeWrite(_)));
+                faults[1] |= matches!(one.crash, Some(Interruption::AtPoint(_)));
                 faults[2] |= matches!(one.kind, MoveKind::Deliver { is_duplicate: true, .. });
                 faults[3] |= matches!(one.kind, MoveKind::Deliver { forgery: Some(_), .. });
                 faults[4] |= matches!(one.kind, MoveKind::Invent(_));

@@ -183,7 +183,8 @@ impl<'a, P: Process> Rollout<'a, P> {
             if matches!(move_kind, MoveKind::Reboot | MoveKind::Recover) {
                 before = Rc::new(self.environment.before_restart(p, &before));
             }
-            let points = self.environment.crash_points(p, &before.stable, &effects);
+            let after = &self.process_state(p).process;
+            let points = self.environment.crash_points(p, (&before.stable, after), &effects);
             let count = points.into_iter().min_by_key(|count| count.abs_diff(wanted))?;
             effects.truncate(count as usize);
 
