@@ -3328,8 +3328,17 @@ export interface SearchScope {
   max_faults: FaultBudget | null;
   /** The runs of the declared system model that every search leaves out, as sentences for display. */
   model_bounds: string;
-  /** True if the protocol has periodic rounds, of which randomized searches take more. */
-  has_rounds: boolean;
+  /** The periodic rounds in a run of an exhaustive search, over all nodes. Randomized searches take more. */
+  rounds: number;
+  /**
+   * The messages that Byzantine processes make up in a run of an exhaustive search. Randomized
+   * searches let them make up more.
+   */
+  made_up_messages: number;
+  /** The step at which the search begins. */
+  first_step: number;
+  /** The settings of the program that differ from those in its text, as in `unique_key = True`. */
+  changed_settings: Array<string>;
   /** True if a search can look for a run that breaks the protocol's liveness assumptions. */
   has_liveness_assumptions: boolean;
   /** The names of proposed values, by number. A value past the end has none. */

@@ -8,11 +8,11 @@ use super::start::SearchStart;
 use bivalent_playground::Session;
 use bivalent_portfolio::SearchPortfolio;
 use bivalent_wire::words::{Language, Phrase, group_digits};
-use bivalent_wire::{SearchRound, SearchTarget, say};
+use bivalent_wire::{RoundResult, SearchRound, SearchTarget, say};
 use std::error::Error;
 use std::io::IsTerminal;
 use std::sync::atomic::Ordering;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -49,7 +49,7 @@ pub fn run_portfolio_search(
     Resources { seconds, threads, proof_bytes }: Resources,
     language: Language,
 ) -> Result<SearchPortfolio, Box<dyn Error>> {
-    let shared = Arc::new(Mutex::new(portfolio));
+    let shared = Arc::new(Shared { portfolio: Mutex::new(portfolio), has_result: Condvar::new() });
     // This reports an invalid link before any thread starts.
     let prover = Arc::new(Prover { run: Mutex::new(from.open()?), bytes: proof_bytes });
     let (done, rounds) = mpsc::channel();
@@ -70,7 +70,7 @@ pub fn run_portfolio_search(
             return Err(why.say(language).into());
         }
         let is_over = matches!(received, Err(mpsc::RecvTimeoutError::Disconnected));
-        let search = lock(&shared);
+        let search = lock(&shared.portfolio);
         let now = Instant::now();
         if is_over || search.is_over() || now >= end || interrupted.load(Ordering::Relaxed) {
             return Ok(search.clone());
@@ -83,24 +83,49 @@ pub fn run_portfolio_search(
     }
 }
 
+/// The portfolio that the threads share.
+struct Shared {
+    portfolio: Mutex<SearchPortfolio>,
+    has_result: Condvar,
+}
+
+impl Shared {
+    /// Returns the next round, and waits while the portfolio holds it back.
+    fn next_round(&self) -> Option<(u32, SearchRound)> {
+        let mut portfolio = lock(&self.portfolio);
+        loop {
+            let next = portfolio.assign_next_search();
+            if next.is_some() || !portfolio.holds_back_rounds() {
+                return next;
+            }
+            portfolio = self.has_result.wait(portfolio).unwrap_or_else(PoisonError::into_inner);
+        }
+    }
+
+    fn record(&self, nth: u32, result: RoundResult) {
+        lock(&self.portfolio).record_result(nth, result);
+        self.has_result.notify_all();
+    }
+}
+
 /// Takes search jobs from the shared portfolio and runs them until none are left.
 fn run_rounds(
     run: &Session,
     prover: &Prover,
     target: SearchTarget,
-    shared: &Mutex<SearchPortfolio>,
+    shared: &Shared,
     done: &mpsc::Sender<Result<(), Phrase>>,
     language: Language,
 ) {
     loop {
-        let Some((nth, round)) = lock(shared).assign_next_search() else { return };
+        let Some((nth, round)) = shared.next_round() else { return };
         let searched = match round {
             SearchRound::Proof { .. } => {
                 lock(&prover.run).search_with_memory(target, round, prover.bytes, language)
             }
             _ => run.search(target, round, language),
         };
-        let result = searched.map(|searched| lock(shared).record_result(nth, searched));
+        let result = searched.map(|searched| shared.record(nth, searched));
         let is_refused = result.is_err();
 
         // The receiver is dropped when time is up.

@@ -12,6 +12,7 @@
 mod delays;
 mod proof;
 mod report;
+mod samples;
 pub mod series;
 mod simulated;
 mod table;
@@ -34,9 +35,8 @@ use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use tuning::{
     EARLY_PROOF_ROUND, EARLY_PROOF_STATES, EXHAUSTIVE_SEARCH_LIMITS,
-    EXHAUSTIVE_STATES_PER_RANDOM_BATCH, HEAD_START_ROUNDS, MAX_SEARCHES, MAX_SHORT_TRACE_STEPS,
-    PREFERRED_ROUNDS, RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION,
-    SEARCHES_FOR_SHORTER_TRACE,
+    EXHAUSTIVE_STATES_PER_RANDOM_BATCH, MAX_SEARCHES, MAX_SHORT_TRACE_STEPS, PREFERRED_ROUNDS,
+    RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION, SEARCHES_FOR_SHORTER_TRACE,
 };
 
 /// Schedules a sequence of bounded searches for a counterexample, called rounds, and merges their
@@ -160,16 +160,19 @@ impl SearchPortfolio {
         (done, self.last_round + 1)
     }
 
-    /// Returns the number of rounds up to the first that includes the faults which the protocol
-    /// exists to tolerate, or 0 if the bounds exclude them. An earlier result cannot be a tick.
+    /// Returns the number of first rounds before whose end the result cannot be a tick, or 0 if none
+    /// of them includes the faults which the protocol exists to tolerate.
     pub fn essential_rounds(&self) -> u32 {
         if self.has_proof() {
-            let may_earn_tick = self.awaits_proof() && !self.is_verified(self.first_budget());
-            return if may_earn_tick { HEAD_START_ROUNDS } else { 0 };
+            let may_earn_tick = match self.is_verified(self.first_budget()) {
+                true => self.awaits_samples(),
+                false => self.awaits_proof(),
+            };
+            return if may_earn_tick { self.rounds_before_tick() } else { 0 };
         }
 
-        let is_essential = |nth: &u32| {
-            let SearchRound::Exhaustive { faults, most } = self.scheduled_round(*nth) else {
+        let is_essential = |nth: u32| {
+            let SearchRound::Exhaustive { faults, most } = self.scheduled_round(nth) else {
                 return false;
             };
             match self.early_proof {
@@ -178,8 +181,8 @@ impl SearchPortfolio {
                 None => self.scope.tolerated.is_within(self.usable(faults)),
             }
         };
-        let mut early_rounds = 0..HEAD_START_ROUNDS.min(self.last_round + 1);
-        early_rounds.find(is_essential).map_or(0, |nth| nth + 1)
+        let rounds = self.rounds_before_tick();
+        if (0..rounds).any(is_essential) { rounds } else { 0 }
     }
 
     /// Returns the parameters of the `nth` bounded search.
@@ -216,7 +219,7 @@ impl SearchPortfolio {
 
     /// True if randomized searches take moves that exhaustive ones leave out.
     fn has_deeper_runs(&self) -> bool {
-        self.scope.has_buttons || self.scope.has_rounds || self.scope.needs_requests
+        self.scope.has_buttons || self.scope.rounds > 0 || self.scope.needs_requests
     }
 
     /// True if it is proven that there is no violation within this budget.
@@ -236,8 +239,8 @@ impl SearchPortfolio {
         same != faults && self.exhaustive.contains(&(same, most))
     }
 
-    /// True if a bounded search cannot find anything new.
-    fn is_redundant(&self, round: SearchRound) -> bool {
+    /// True if the `nth` bounded search cannot find anything new.
+    fn is_redundant(&self, nth: u32, round: SearchRound) -> bool {
         match round {
             SearchRound::Simulated { .. } => !self.counterexamples.is_empty(),
             _ if self.is_exhausted() => true,
@@ -248,7 +251,8 @@ impl SearchPortfolio {
             // These lie outside the sequence of rounds.
             SearchRound::Proof { .. } | SearchRound::Delays | SearchRound::MoreDelays => false,
             SearchRound::Random { limits, .. } => {
-                self.is_verified(limits) && !self.has_deeper_runs()
+                let precedes_tick = self.samples_more_lies() && nth < self.rounds_before_tick();
+                self.is_verified(limits) && !self.has_deeper_runs() && !precedes_tick
             }
         }
     }
@@ -291,7 +295,7 @@ impl SearchPortfolio {
     }
 
     /// Returns the next bounded search for an idle worker, with its number, or `None` if none is
-    /// left.
+    /// left or they are [held back](Self::holds_back_rounds).
     pub fn assign_next_search(&mut self) -> Option<(u32, SearchRound)> {
         loop {
             if let Some(round) = self.assign_delays() {
@@ -304,10 +308,15 @@ impl SearchPortfolio {
                 return Some((MORE_DELAYS_ROUND, self.assign_more_delays()?));
             }
 
+            if self.holds_back_rounds() {
+                return None;
+            }
+
             let nth = self.next_round;
-            self.next_round += 1;
             let round = self.scheduled_round(nth);
-            if !self.is_redundant(round) {
+            let is_redundant = self.is_redundant(nth, round);
+            self.next_round += 1;
+            if !is_redundant {
                 self.running.insert(nth);
                 return Some((nth, round));
             }
@@ -407,9 +416,14 @@ impl SearchPortfolio {
         all.min_by_key(rank).map(|(_, finding)| finding).or(of_proof).or(missed_goal)
     }
 
+    /// True if no further exhaustive or random round is needed.
+    pub fn is_exhausted(&self) -> bool {
+        self.is_fully_proved() && !self.awaits_samples()
+    }
+
     /// True if every scheduled fault budget is proved free of violations. The smallest exhaustive
     /// searches are only first attempts and are not required.
-    pub fn is_exhausted(&self) -> bool {
+    fn is_fully_proved(&self) -> bool {
         if self.has_proof() {
             return !self.has_deeper_runs() && self.open_budget().is_none();
         }

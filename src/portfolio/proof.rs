@@ -19,7 +19,7 @@ pub(super) const PROOF_ROUND: u32 = u32::MAX;
 pub(super) struct Proof {
     /// The number of the other round after which the proof has its next turn.
     pub after_round: u32,
-    is_running: bool,
+    pub is_running: bool,
     has_ended: bool,
     /// True if the latest turn has reached its limits.
     is_full: bool,

@@ -78,6 +78,8 @@ impl SearchPortfolio {
             scope: &self.scope,
             simulated: self.simulated(),
             samples: self.samples,
+            presses: 0,
+            awaits_samples: self.awaits_samples(),
         }
     }
 

@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn essential_rounds_end_with_the_tolerated_fault() {
+    fn essential_rounds_include_the_tolerated_fault() {
         let crash = FaultBudget { crashes: 1, ..FaultBudget::default() };
         let scope = SearchScope { tolerated: crash, ..SearchScope::default() };
         let portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_simulated_rounds();
@@ -232,13 +232,14 @@ mod tests {
             let systems = vec![SearchSystem { proof, ..SearchSystem::default() }];
             let plan = SearchPlan { systems, ..SearchPlan::default() };
             let mut series = SearchSeries::new(plan, &portfolio);
-            let mut last = None;
+            let mut rounds = Vec::new();
             while series.essential_percent() < 100 {
                 let job = series.assign().expect("a round is left");
                 series.record(job, RoundResult { scope: scope.clone(), ..RoundResult::default() });
-                last = Some(job.round);
+                rounds.push(job.round);
             }
-            assert_eq!(last, Some(SearchRound::Exhaustive { faults: crash, most }));
+            assert!(rounds.contains(&SearchRound::Exhaustive { faults: crash, most }));
+            assert_eq!(rounds.len(), crate::tuning::ROUNDS_BEFORE_TICK as usize);
         }
     }
 

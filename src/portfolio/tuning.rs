@@ -34,6 +34,10 @@ pub const MAX_SHORT_TRACE_STEPS: u32 = 12;
 /// found.
 pub const SEARCHES_FOR_SHORTER_TRACE: u32 = 3;
 
+/// The number of first rounds that end before a tick, if their random runs have faults that no
+/// proof covers.
+pub const ROUNDS_BEFORE_TICK: u32 = 16;
+
 /// The maximum number of bounded searches when the caller sets no limit.
 pub const MAX_SEARCHES: u32 = 1_000_000;
 

@@ -55,7 +55,9 @@ pub use search::result_table::{
     Coverage, FaultRow, LossBound, PropertyResult, PropertyRow, ResultTable,
 };
 pub use search::simulation::{FindingKind, SimulatedRuns, TimingCause, describe_latency};
-pub use search::summary::{Conclusion, SearchSummary, describe_unreached_handlers};
+pub use search::summary::{
+    Conclusion, SearchSummary, describe_made_up_messages, describe_unreached_handlers,
+};
 pub use search::valence::AdversaryResult;
 pub use view::annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone};
 pub use view::branches::{BranchView, CounterpartRun, StepNote};

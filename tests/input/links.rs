@@ -100,6 +100,7 @@ fn action() -> impl Strategy<Value = Action<String>> {
             .prop_map(|(link, quality)| Action::SetLink(link, quality)),
         (proptest::option::of(link_of_two()), 0..=3_600_000u64)
             .prop_map(|(link, by)| Action::Slow(link, Time::millis(by))),
+        (0..=3_600_000_000u64).prop_map(|micros| Action::Wait(Time(micros))),
         schedule().prop_map(Action::SetSchedule),
         crashes().prop_map(Action::SetCrashSemantics),
     ];

@@ -54,6 +54,7 @@ const RUN_VERBS: &[Verb] = &[
     ("link.(LINK|all).LOSS.DUP.REORDER", "link.all.50.0.0", "Sets the rates of loss, duplication and reordering, in thousandths. `all` sets the default for links."),
     ("slow.(LINK|all).MS", "slow.0-1.50", "Sets the extra latency of a link. `all` sets the default for links."),
     ("lag.P.MS", "lag.0.600", "Makes P slow: all messages to and from it, including those in flight, take MS longer. With 0 it is no longer slow."),
+    ("wait.MS", "wait.60", "Lets MS pass, which may have three decimals. It ends early when a timer or a correct process's message is due."),
     ("schedule.SCHEDULE", "schedule.gst.300", "Sets the timing model, written like the [parameter `schedule`](parameters.md#common-parameters)."),
     ("turn.GROUP.BEHAVIOUR", "turn.0-1.silent", "Makes the processes Byzantine, as accomplices with this [behaviour](parameters.md#pbft). With `honest` they follow the protocol again."),
     ("forge.MESSAGE.FIELD.N", "forge.2-4.view.3", "Sets a [field](#forgeable-fields) of a message in flight from a Byzantine process."),

@@ -2,7 +2,8 @@
 //!
 //! Random runs of the simulator take the interventions that a tick claims. The search without
 //! reductions must visit each of their states. Every reduction must find such a state too, by a
-//! run that the simulator repeats.
+//! run that the simulator repeats. The two share the states that a crash inside a step leaves, so
+//! `interrupted.rs` has CPython judge those.
 
 use bivalent::check::{Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
 use bivalent::explore::{FaultCounts, ModelChecker, Reductions, SearchStatus, max_faults};
@@ -14,8 +15,8 @@ use bivalent::protocols::python::process::ScriptProcess;
 use bivalent::run::{RunState, TimeMachine};
 use bivalent::session::Link;
 use bivalent::sim::{
-    Action, GlobalState, KeyedRng, LocalState, Process, ProcessId, Recovery, SystemModel, TimerId,
-    Timing, digest_of,
+    Action, CrashRetention, GlobalState, KeyedRng, LocalState, Process, ProcessId, Recovery,
+    SystemModel, Time, TimerId, Timing, digest_of,
 };
 use bivalent::wire::ActionKind;
 use bivalent::wire::link::fragment::pack;
@@ -46,6 +47,17 @@ const MODELS: [(&str, &str); 16] = [
     ("links: assume = 'reliable'\ntimers: assume = 'on time'\ncrashes: assume = 1", ""),
     ("links: assume = 'reliable'\ntimers: assume = 'on time'\ncrashes: assume = 1, 'recover'", ""),
 ];
+
+/// The models in which the time of a restart matters.
+const TIMED_MODELS: [(&str, &str); 4] = [
+    ("crashes: assume = 1, 'recover'", ""),
+    ("crashes: assume = 2, 'recover'", ""),
+    ("crashes: assume = 1, 'recover'", "&crashes=stable.kept.kept.lost"),
+    ("crashes: assume = 1, 'recover'", "&crashes=stable.lost.kept.kept"),
+];
+
+/// The milliseconds that a run may let pass between two events.
+const WAITS: [u64; 3] = [5, 15, 35];
 
 /// The kind of property that the probe stands for, which selects the model of the search.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -165,7 +177,15 @@ fn claimed_actions(run: &Run, budget: FaultCounts) -> Vec<Action> {
 
     // A random choice belongs to the step that makes it. Only the simulator keeps timers on time.
     let is_choosing = all.process_ids().any(|p| !all.state_of(p).choices.is_empty());
-    if is_choosing || model.timing == Timing::OnTime {
+    if is_choosing {
+        return actions;
+    }
+    if model.timing == Timing::OnTime {
+        let may_wait = all.buffer.iter().all(|(_, it)| {
+            let keeps_messages = run.engine().crash_semantics().inbound == CrashRetention::Kept;
+            keeps_messages && all.state_of(it.to).status.is_down()
+        });
+        actions.extend(WAITS.iter().filter(|_| may_wait).map(|it| Action::Wait(Time::millis(*it))));
         return actions;
     }
     for process in all.process_ids().filter(|_| budget.timeouts > 0) {
@@ -238,6 +258,9 @@ struct Search {
 /// The numbers of comparisons that have had a result.
 #[derive(Debug, Default)]
 struct Counts {
+    searches: usize,
+    /// The searches that have visited all their states. Only those can miss one of the simulator.
+    finished: usize,
     visited: usize,
     found: usize,
     found_with_reduction: usize,
@@ -271,6 +294,8 @@ fn compare(link: &str, mut search: Search, seed: u64, counts: &mut Counts) -> Re
 
     let probe = Probe::new(&start, kind, None);
     let is_exhausted = new_search(&probe).advance(max_states) == SearchStatus::Exhausted;
+    counts.searches += 1;
+    counts.finished += usize::from(is_exhausted);
     let seen = probe.seen.lock().expect("no test has panicked").clone();
     let missed = states.iter().filter(|(state, _)| is_exhausted && !seen.contains(state));
     if let Some((_, state)) = missed.min_by_key(|(_, state)| state.actions.len()) {
@@ -351,6 +376,21 @@ fn random_program(rng: &mut KeyedRng) -> String {
     source
 }
 
+/// Returns a program whose processes pass through phases of different lengths, and report some.
+fn random_timed_program(rng: &mut KeyedRng) -> String {
+    let mut lengths = || [(); 3].map(|()| 10 * (1 + rng.below(8)));
+    let lengths = [lengths(), lengths()];
+    let reported = rng.below(6);
+    format!(
+        "links: assume = 'reliable'\ntimers: assume = 'on time'\n\
+         phase = 0\nheard = 0\nstarts: disk = 0\n\
+         def on_start():\n    starts += 1\n    set_timer('t', {lengths:?}[me][0])\n\
+         def on_t():\n    phase += 1\n    if phase == {reported}:\n        send(1 - me, 'a')\n    \
+         if phase < 3:\n        set_timer('t', {lengths:?}[me][phase])\n\
+         def on_a(sender):\n    heard = phase + 1\n"
+    )
+}
+
 const KINDS: [Kind; 3] = [Kind::Safety, Kind::SafetyWithCrashes, Kind::Liveness];
 
 fn assert_covers_generated_programs(kind: Kind) {
@@ -371,6 +411,31 @@ fn assert_covers_generated_programs(kind: Kind) {
         }
     }
     assert!(counts.visited > 500 && counts.found_with_reduction > 10, "{counts:?}");
+    assert!(10 * counts.finished >= 8 * counts.searches, "{counts:?}");
+}
+
+#[test]
+#[ignore = "more"]
+fn search_covers_restarts_at_any_time() {
+    let mut counts = Counts::default();
+    for seed in 0..sample_size(4, 40) {
+        for (nth, (declarations, parameters)) in (0..).zip(TIMED_MODELS) {
+            let source =
+                format!("{declarations}\n{}", random_timed_program(&mut KeyedRng::new(seed, nth)));
+            let link = format!("#v1/own?n=2&seed={seed}&code={}{parameters}", pack(&source));
+            let budget = FaultCounts { crashes: 2, ..FaultCounts::NONE };
+            let search = Search {
+                kind: Kind::SafetyWithCrashes,
+                budget,
+                max_steps: 30,
+                max_states: 100_000,
+            };
+            if let Err(failure) = compare(&link, search, seed, &mut counts) {
+                panic!("seed {seed}{parameters}: {failure}\n{source}");
+            }
+        }
+    }
+    assert!(counts.visited > 500 && counts.finished == counts.searches, "{counts:?}");
 }
 
 #[test]
@@ -411,4 +476,5 @@ fn search_covers_shipped_programs() {
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(counts.visited > 50 && counts.found > 2, "{counts:?}");
+    assert!(2 * counts.finished >= counts.searches, "{counts:?}");
 }

@@ -8,6 +8,7 @@ mod crashes;
 mod cross_check;
 mod delays;
 mod explore;
+mod interrupted;
 mod liveness;
 mod one_judge;
 mod parallel;

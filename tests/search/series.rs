@@ -178,7 +178,7 @@ fn values_that_a_search_makes_up_are_letters_or_small() {
 #[ignore = "slow"]
 fn tick_needs_an_exhaustive_search_with_the_tolerated_fault() {
     for (protocol, max_states, conclusion) in
-        [("paxos", 600_000, Conclusion::Verified), ("pbft", 0, Conclusion::Unproved)]
+        [("paxos", 1_500_000, Conclusion::Verified), ("pbft", 0, Conclusion::Unproved)]
     {
         let summary = search(&first_screen(protocol, "none"), max_states).summary(English);
         assert_eq!(summary.conclusion, conclusion, "{summary:?}");

@@ -62,8 +62,9 @@ fn budget(crashes: u8, timeouts: u8) -> FaultBudget {
 fn summarize(run: &Session, faults: FaultBudget) -> SearchSummary {
     let round = SearchRound::Exhaustive { faults, most: 1_000_000 };
     let result = run.search(SearchTarget::Violation, round, English).expect("it is searched");
-    let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None);
-    portfolio.record_result(0, result);
+    let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None).with_max_searches(1);
+    let (nth, _) = portfolio.assign_next_search().expect("it has a round");
+    portfolio.record_result(nth, result);
     portfolio.summary(English)
 }
 
@@ -206,4 +207,34 @@ fn stuck_consensus_program_says_once_that_nothing_more_happens() {
         \x20   if len(values) == n:\n        decide(min(values))\n";
     let text = search_automatically(&program(source)).text.to_lowercase();
     assert_eq!(text.matches("nothing more happens").count(), 1, "{text}");
+}
+
+#[cfg(feature = "cli")]
+#[test]
+fn result_says_where_and_with_which_settings_its_search_began() {
+    use bivalent::wire::link::fragment::pack;
+
+    let source = "links: assume = 'reliable'\ncrashes: assume = 0\nonce: setting = False\ncount = 0\n\
+        def on_start():\n    send(0, 'add')\n\
+        def on_add(sender):\n    count = 1 if once else count + 1\n\
+        def never_three(processes):\n    return processes[0].count == 3\n";
+    for (fields, expected) in [
+        ("", None),
+        ("&once=on", Some("The search used `once = True`.")),
+        ("&at=1", Some("The search began at step 1.")),
+        ("&once=on&at=2", Some("The search began at step 2, with `once = True`.")),
+    ] {
+        for options in [&["--seconds", "600"], &["--timeouts", "1"]] {
+            let link = format!("#v1/own?code={}{fields}", pack(source));
+            let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_bivalent"));
+            let output =
+                command.args(["explore", &link]).args(options).output().expect("it starts");
+            let text = String::from_utf8_lossy(&output.stdout);
+            let result = text.lines().nth(1).unwrap_or_default();
+            match expected {
+                Some(sentence) => assert!(result.ends_with(sentence), "{text}"),
+                None => assert!(!result.contains("The search"), "{text}"),
+            }
+        }
+    }
 }

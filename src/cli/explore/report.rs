@@ -5,12 +5,13 @@ use crate::program::ProgramText;
 use crate::text::{format_json, replace_controls};
 use crate::{CommandResult, Report, VIOLATED, cause};
 use bivalent_playground::Session;
+use bivalent_portfolio::tuning::MAX_EXHAUSTIVE_BUTTON_PRESSES;
 use bivalent_wire::link::fragment::seal;
 use bivalent_wire::property::{as_noun, describe_difference};
 use bivalent_wire::words::{Language, first_sentence};
 use bivalent_wire::{
-    Conclusion, DiagnosticView, ExplorationStatus, SearchEvidence, SearchSummary, SearchTarget,
-    VerdictStatus, ViolationView, say,
+    Conclusion, DiagnosticView, ExplorationStatus, SearchEvidence, SearchScope, SearchSummary,
+    SearchTarget, VerdictStatus, ViolationView, say,
 };
 use serde_json::{Value, json};
 use std::error::Error;
@@ -68,6 +69,8 @@ impl SearchReport {
         // A violation after a fault that the program rules out is no counterexample.
         let counts_prior = seeks_violation && run.driver().describe_breach(language).is_none();
         let prior = run.driver().describe_existing_violations(language).filter(|_| counts_prior);
+        // The run is about to move to the end of the counterexample.
+        let scope = run.driver().scope(language);
         let link = match way {
             Some(trace) => Some(counterexample_link(run, trace)?),
             None => prior.as_ref().map(|_| run.link().text()),
@@ -75,7 +78,7 @@ impl SearchReport {
         let script = if link.is_some() { run.view(language).script } else { Default::default() };
         let violation = script.violation.filter(|_| !is_stuck);
 
-        let summary = self.summarize(run, language);
+        let summary = self.summarize(run, &scope, language).with_start(&scope, language);
         let fails = seeks_violation && summary.conclusion == Conclusion::Refuted || prior.is_some();
         let cause = self.status.stuck_cause.as_ref();
         let has_deadlock = cause.is_some_and(|it| it.deadlock_line.is_some());
@@ -173,7 +176,12 @@ impl SearchReport {
         text
     }
 
-    fn summarize(&self, run: &mut Session, language: Language) -> SearchSummary {
+    fn summarize(
+        &self,
+        run: &mut Session,
+        scope: &SearchScope,
+        language: Language,
+    ) -> SearchSummary {
         if let Some(summary) = &self.summary {
             return summary.clone();
         }
@@ -189,9 +197,11 @@ impl SearchReport {
             is_stuck: *is_stuck,
             stuck_cause: stuck_cause.as_ref(),
             table: table.as_deref(),
-            scope: &run.driver().scope(language),
+            scope,
             simulated: simulated.as_deref(),
             samples: 0,
+            presses: MAX_EXHAUSTIVE_BUTTON_PRESSES,
+            awaits_samples: false,
         };
         evidence.summarize(language)
     }

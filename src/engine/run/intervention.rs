@@ -151,6 +151,10 @@ pub fn describe_action<P: ProtocolText>(
                 "{p} 变慢：收发的消息多用 {by}",
             )
         }
+        Action::Wait(time) => {
+            let time = duration(time.0, language);
+            say!(language, "a time of {time} passes", "经过 {time}")
+        }
         Action::SetSchedule(Schedule::Timed) => {
             say!(language, "from now on, messages are timely", "从现在起，消息都能及时送达")
         }

@@ -37,8 +37,8 @@ const PARTIAL_STEPS: Phrase = phrase!(
 const FORBIDDEN_CRASHES: Phrase =
     phrase!("crashes that break the protocol's assumptions", "违反协议假设的崩溃");
 const OTHER_MESSAGES: Phrase = phrase!(
-    "made-up messages beyond a sample of the program's own, each with at most one value changed",
-    "样本之外的伪造消息（样本取自程序发出的消息，每条最多改一个值）"
+    "made-up messages beyond a sample of the program's own, each with at most two values changed",
+    "样本之外的伪造消息（样本取自程序发出的消息，每条最多改两个值）"
 );
 const OTHER_LIES: Phrase = phrase!(
     "replays, collusion, two forgeries in one step, and forged values other than 0, 1, 1000 and adjacent ones",

@@ -273,8 +273,8 @@ impl Driver<'_> {
     /// True if a fault may have preceded the start of the search.
     pub(super) fn has_past_faults(&self) -> bool {
         let is_ordinary = |action: &Action<String>| {
-            use Action::{Choose, Delay, Deliver, Fire, Hurry, Input, SetSchedule};
-            let is_timing = matches!(action, Delay(..) | Hurry(..) | SetSchedule(_));
+            use Action::{Choose, Delay, Deliver, Fire, Hurry, Input, SetSchedule, Wait};
+            let is_timing = matches!(action, Delay(..) | Hurry(..) | SetSchedule(_) | Wait(_));
             is_timing || matches!(action, Deliver(_) | Fire(_) | Choose(..) | Input(..))
         };
         let has_begun = self.run.current_step() > 0;

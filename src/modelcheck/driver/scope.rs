@@ -5,6 +5,7 @@ use super::properties::Evidence;
 use crate::explore::ModelChecker;
 use bivalent_engine::run::{InputSpec, Protocol};
 use bivalent_engine::sim::{Action, Timing};
+use bivalent_portfolio::tuning::MAX_INVENTED_MESSAGES;
 use bivalent_protocols::{AnyProtocol, python};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
@@ -121,7 +122,10 @@ impl Driver<'_> {
             assumptions: self.describe_assumptions(language),
             max_faults: self.max_faults(),
             model_bounds: self.describe_model_bounds(language),
-            has_rounds: self.system_model().rounds > 0,
+            rounds: model.rounds,
+            made_up_messages: if model.byzantine > 0 { MAX_INVENTED_MESSAGES } else { 0 },
+            first_step: self.run.current_step(),
+            changed_settings: self.changed_settings(),
             has_liveness_assumptions: self.has_liveness_assumptions(),
             processes: self.run.scenario().processes,
             clients: self.client_count(),
@@ -134,6 +138,22 @@ impl Driver<'_> {
             reads_clocks: model.reads_clocks,
             breach: self.describe_breach(language),
         }
+    }
+
+    /// Returns the assignments of the program's settings that the run has changed.
+    fn changed_settings(&self) -> Vec<String> {
+        let scripts = python::scripts(self.start().engine());
+        let Some(script) = scripts.first() else { return Vec::new() };
+        let values = script.program().variables.iter().zip(script.inner.variables());
+
+        let mut all = Vec::new();
+        for (setting, written) in script.program().settings() {
+            let current = values.clone().find(|(variable, _)| variable.name == setting.name);
+            if let Some((_, value)) = current.filter(|(_, value)| **value != written) {
+                all.push(format!("{} = {}", setting.name, value.to_literal()));
+            }
+        }
+        all
     }
 
     /// The names of the program's handlers that never ran. `reached` holds the first line of each

@@ -23,6 +23,8 @@ pub enum Obstacle {
     CutOff,
     /// From some state, no continuation counts as fair, so liveness would hold only vacuously.
     NoFairRun,
+    /// In a loop, a Byzantine process may decide which timer fires first.
+    SteeredTimers,
     /// A task still waits, long after the budget has cut its run off.
     StillWaiting,
     /// The simulator does not reproduce the run that was found.
@@ -41,6 +43,10 @@ impl Obstacle {
             Self::NoFairRun => phrase!(
                 "The search cannot judge runs in which a timer repeats while a message is always in transit.",
                 "有些运行中定时器反复触发，同时始终有消息在途，搜索无法判定这样的运行。"
+            ),
+            Self::SteeredTimers => phrase!(
+                "The search cannot judge loops in which the time of a Byzantine message decides which timer fires first.",
+                "有些循环中，拜占庭消息的到达时刻决定了哪个定时器先触发，搜索无法判定这样的循环。"
             ),
             Self::StillWaiting => phrase!(
                 "A task still waits for a lock when a run is continued beyond the bounds.",

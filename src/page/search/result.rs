@@ -12,7 +12,9 @@ use crate::texts;
 use bivalent_portfolio::series::SearchSeries;
 use bivalent_wire::property::{as_noun, describe_difference};
 use bivalent_wire::words::{Language, Phrase, group_digits, join_sentences};
-use bivalent_wire::{Conclusion, SearchRound, SearchSummary, VerdictStatus, phrase, say};
+use bivalent_wire::{
+    Conclusion, SearchRound, SearchSummary, SystemKind, VerdictStatus, phrase, say,
+};
 use yew::prelude::*;
 
 const STOP: Phrase = phrase!("Stop", "停止");
@@ -98,7 +100,7 @@ fn describe(search: &SearchState, language: Language) -> SentenceProps {
     let open = |headline: Phrase, text: &str| {
         SentenceProps::new(Tone::Open, headline.say(language).to_owned(), text.to_owned())
     };
-    let SearchSummary { conclusion, headline, text } = match &search.status {
+    let mut summary = match &search.status {
         SearchStatus::Running { .. } => return describe_progress(search, language),
         SearchStatus::Failed(why) => return open(FAILED, why),
         SearchStatus::Refused(why) => return open(NOT_SOLVED, why),
@@ -114,6 +116,15 @@ fn describe(search: &SearchState, language: Language) -> SentenceProps {
             summary => summary,
         },
     };
+    // The notes of the other systems say how those differ from the open run.
+    if let Some((system, portfolio)) = search.series.as_deref().map(SearchSeries::reported)
+        && system.kind == SystemKind::Own
+        && search.request.task.is_none()
+    {
+        summary = summary.with_start(portfolio.scope(), language);
+    }
+
+    let SearchSummary { conclusion, headline, text } = summary;
     let tone = match conclusion {
         Conclusion::Refuted => Tone::Broken,
         Conclusion::Suspected => Tone::Stuck,

@@ -1,20 +1,35 @@
 //! The messages that a search lets a Byzantine process make up.
 //!
-//! They are those that the program sends in two short runs, each also with one value changed. That
-//! keeps their arguments well typed, so that they test the algorithm and not its input validation.
+//! They are those that the program sends in two short runs, each also with one or two values
+//! changed. That keeps their arguments well typed, so that they test the algorithm and not its input
+//! validation. They are only a sample of what a Byzantine process could send, and a tick says so.
 
 use super::forgery::map_leaves;
 use super::message_syntax;
+use bivalent_engine::sim::Action;
 use bivalent_python::{Effect, Message, Process, Stimulus, Storage, Value, operation_count};
+use bivalent_wire::compact::CompactSort;
 use std::collections::{BTreeSet, VecDeque};
 
 /// The limits of a sample run.
 const MAX_STEPS: usize = 300;
 const MAX_OPERATIONS: u64 = 2_000_000;
 
-/// The maximum numbers of sampled messages, and of all messages, of one kind.
+/// The maximum number of messages of one kind that are taken from the sample runs.
 const MAX_SAMPLES: usize = 4;
-const MAX_MESSAGES: usize = 16;
+
+/// The maximum number of those and their plain variants, which have one value changed.
+const MAX_PLAIN_MESSAGES: usize = 16;
+
+/// The maximum number of bolder variants of one kind, which have a −1 or two values changed. They
+/// have limits of their own, so that they displace no plain ones.
+const MAX_BOLD_MESSAGES: usize = 32;
+
+/// The approximate maximum number of plain messages, and of bold ones, over all links.
+const MAX_OVER_ALL_LINKS: usize = 10_000;
+
+/// The maximum number of strings that are tried, and of values that are changed in a message.
+const MAX_VALUES: usize = 16;
 
 /// The maximum estimated size of a sampled message, in bytes.
 const MAX_BYTES: u64 = 4096;
@@ -26,10 +41,11 @@ pub fn messages(process: &Process) -> Vec<String> {
     let sent_values = sent.iter().flat_map(|it| leaves(&it.fields));
     let mut strings = distinct(
         sent_values.filter(|it| matches!(it, Value::Text(_))).chain(program.compared_strings()),
-        MAX_MESSAGES,
+        MAX_VALUES,
     );
     strings.push(Value::text("forged"));
-    let mut all = Vec::new();
+
+    let (mut all_plain, mut all_bold) = (Vec::new(), Vec::new());
     for (kind, handler) in program.messages.iter().enumerate() {
         let count = handler.fields.len();
         let fitting = sent.iter().filter(|it| it.kind == handler.name && it.fields.len() == count);
@@ -37,15 +53,33 @@ pub fn messages(process: &Process) -> Vec<String> {
         if samples.is_empty() {
             samples.push((vec![Value::Int(0); count], None));
         }
-        let changed = samples.iter().flat_map(|(fields, call)| {
-            variants(fields, &strings).into_iter().map(|fields| (fields, *call))
-        });
-        let chosen = distinct(samples.iter().cloned().chain(changed), MAX_MESSAGES);
-        for (fields, call) in chosen {
-            all.push(message_syntax::format(program, kind, &fields, call));
+
+        let (mut plain, mut bold) = (samples.clone(), Vec::new());
+        for (fields, call) in &samples {
+            let changes = plain_changes(fields, &strings);
+            plain.extend(changes.iter().map(|change| (changed(fields, &[change]), *call)));
+            bold.extend(bold_variants(fields, &changes).into_iter().map(|it| (it, *call)));
         }
+
+        // The best variants of every sample come before the others of the first.
+        bold.compact_sort_by_key(|((rank, _), _)| *rank);
+        let plain = distinct(plain.into_iter(), MAX_PLAIN_MESSAGES);
+        let bold = bold.into_iter().map(|((_, fields), call)| (fields, call));
+        let bold = distinct(bold.filter(|it| !plain.contains(it)), MAX_BOLD_MESSAGES);
+
+        let format =
+            |(fields, call): &(Vec<Value>, _)| message_syntax::format(program, kind, fields, *call);
+        all_plain.extend(plain.iter().map(format));
+        all_bold.extend(bold.iter().map(format));
     }
-    all
+
+    let links = (process.process_count() as usize).pow(2);
+    let fits_in_link = |text: &String| format!("send.0-0.{text}").parse::<Action>().is_ok();
+    let thin_out = |texts: Vec<String>| {
+        let stride = 1 + texts.len() * links / MAX_OVER_ALL_LINKS;
+        texts.into_iter().filter(fits_in_link).step_by(stride)
+    };
+    thin_out(all_plain).chain(thin_out(all_bold)).collect()
 }
 
 /// Returns the first `max` different items.
@@ -65,26 +99,64 @@ fn leaves(fields: &[Value]) -> Vec<Value> {
     all
 }
 
-/// Returns the arguments that differ from `fields` in one number, boolean, string or member of an enum.
-fn variants(fields: &[Value], strings: &[Value]) -> Vec<Vec<Value>> {
+/// A new value for the number, boolean, string or member of an enum at one position of a message.
+struct Change {
+    position: usize,
+    value: Value,
+    /// Lower for a value that a handler is likelier to act on, such as the next number.
+    rank: usize,
+}
+
+fn plain_changes(fields: &[Value], strings: &[Value]) -> Vec<Change> {
     let mut all = Vec::new();
-    for (position, leaf) in leaves(fields).into_iter().enumerate().take(MAX_MESSAGES) {
-        let others = match leaf {
+    for (position, leaf) in leaves(fields).into_iter().enumerate().take(MAX_VALUES) {
+        let mut values = match &leaf {
             Value::Int(number) => [0, 1, number.saturating_add(1)].map(Value::Int).into(),
             Value::Bool(is_true) => vec![Value::Bool(!is_true)],
             Value::Text(_) => strings.to_vec(),
             Value::Member(_, class) => class.members(),
             _ => Vec::new(),
         };
-        for other in others {
-            let mut positions = 0..;
-            let mut change = |leaf: &Value| {
-                if positions.next() == Some(position) { &other } else { leaf }.clone()
-            };
-            all.push(fields.iter().map(|field| map_leaves(field, &mut change)).collect());
-        }
+        values.retain(|value| *value != leaf);
+        let ranks = (0..values.len()).rev();
+        all.extend(values.into_iter().zip(ranks).map(|(value, rank)| Change {
+            position,
+            value,
+            rank,
+        }));
     }
     all
+}
+
+/// Returns the arguments with −1 for a number, and those with two of the `plain` changes. Each has a
+/// rank, which is 0 for the former.
+fn bold_variants(fields: &[Value], plain: &[Change]) -> Vec<(usize, Vec<Value>)> {
+    let mut all = Vec::new();
+    for (position, leaf) in leaves(fields).into_iter().enumerate().take(MAX_VALUES) {
+        if let Value::Int(_) = leaf {
+            all.push((0, changed(fields, &[&Change { position, value: Value::Int(-1), rank: 0 }])));
+        }
+    }
+
+    let mut pairs = Vec::new();
+    for first in plain {
+        let later = plain.iter().filter(|second| second.position > first.position);
+        pairs.extend(later.map(|second| (1 + first.rank + second.rank, [first, second])));
+    }
+    pairs.compact_sort_by_key(|(rank, _)| *rank);
+    pairs.truncate(MAX_BOLD_MESSAGES);
+    all.extend(pairs.iter().map(|(rank, pair)| (*rank, changed(fields, pair))));
+    all
+}
+
+fn changed(fields: &[Value], changes: &[&Change]) -> Vec<Value> {
+    let mut positions = 0..;
+    let mut change = |leaf: &Value| {
+        let position = positions.next();
+        let change = changes.iter().find(|change| Some(change.position) == position);
+        change.map_or(leaf, |change| &change.value).clone()
+    };
+    fields.iter().map(|field| map_leaves(field, &mut change)).collect()
 }
 
 /// Runs the program from its start, with each button pressed once, and returns its messages. With

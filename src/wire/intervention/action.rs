@@ -86,6 +86,8 @@ pub enum Action<I = String> {
     Lag(ProcessId, Time),
     /// Crashes a crashed process again during its restart, after the given number of effects.
     CrashDuringRestart(ProcessId, u32),
+    /// Lets this much time pass, but no more than until the next message or timer is due.
+    Wait(Time),
     // New variants come last: their indexes are part of digests.
 }
 
@@ -127,6 +129,7 @@ impl<I> Action<I> {
             Action::Replay(id, to) => Action::Replay(id, to),
             Action::Send(from, to, message) => Action::Send(from, to, message),
             Action::Lag(p, by) => Action::Lag(p, by),
+            Action::Wait(duration) => Action::Wait(duration),
             Action::Mute(p) => Action::Mute(p),
             Action::Deafen(p) => Action::Deafen(p),
             Action::SetFailures(p, model) => Action::SetFailures(p, model),

@@ -5,10 +5,10 @@ use crate::{ActionKind, FaultKind};
 
 impl<I> Action<I> {
     /// Classifies the action. Returns `None` if it only picks the next of the events that could
-    /// happen anyway.
+    /// happen anyway, or its time.
     pub fn kind(&self) -> Option<ActionKind> {
         Some(match self {
-            Self::Deliver(_) | Self::Fire(_) | Self::Choose(..) => return None,
+            Self::Deliver(_) | Self::Fire(_) | Self::Choose(..) | Self::Wait(_) => return None,
 
             Self::Recover(..)
             | Self::Resume(_)

@@ -64,7 +64,7 @@ impl LocalizedError for InterventionError {
 
 /// All kinds of user action: (letter in compressed URLs, verb, syntax of the arguments). Entries
 /// can be added but not changed.
-const VERBS: [(char, &str, &str); 33] = [
+const VERBS: [(char, &str, &str); 34] = [
     ('c', "crash", "a process, as in crash.0"),
     ('d', "crashduring", "a process and a number of effects, as in crashduring.0.1"),
     ('r', "recover", "a process, and optionally stable or nothing, as in recover.0.nothing"),
@@ -114,6 +114,7 @@ const VERBS: [(char, &str, &str); 33] = [
         "a process and any, amnesia, recovery, omission, stop or correct, as in fails.0.stop",
     ),
     ('L', "lag", "a process and milliseconds (at most an hour), as in lag.0.600"),
+    ('W', "wait", "milliseconds (at most an hour) with up to three decimals, as in wait.60"),
 ];
 
 /// Returns the verbs of all user actions, separated by commas, for error messages.
@@ -218,6 +219,10 @@ impl fmt::Display for Action {
             Action::Send(from, to, message) => write!(f, "send.{}-{}.{message}", from.0, to.0),
             Action::Replay(id, to) => write!(f, "replay.{id}.{}", to.0),
             Action::Lag(p, by) => write!(f, "lag.{}.{}", p.0, by.0 / 1000),
+            Action::Wait(Time(micros)) => match (micros / 1000, micros % 1000) {
+                (millis, 0) => write!(f, "wait.{millis}"),
+                (millis, rest) => write!(f, "wait.{millis}.{rest:03}"),
+            },
             Action::Mute(p) => write!(f, "mute.{}", p.0),
             Action::Deafen(p) => write!(f, "deafen.{}", p.0),
             Action::SetFailures(p, model) => write!(f, "fails.{}.{}", p.0, model.name()),
@@ -307,6 +312,8 @@ fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
         }
         ("slow", [link, by]) => Action::Slow(links(link)?, duration(by)?),
         ("lag", [p, by]) => Action::Lag(process(p)?, duration(by)?),
+        ("wait", [millis]) => Action::Wait(duration(millis)?),
+        ("wait", [millis, decimals]) => Action::Wait(duration(millis)? + fraction(decimals)?),
         ("schedule", _) => Action::SetSchedule(parse_schedule(rest)?),
         ("crashes", _) => Action::SetCrashSemantics(parse_crash_semantics(rest)?),
         ("turn", [group, behaviour]) => Action::SetBehaviour(processes(group)?, word(behaviour)?),
@@ -369,6 +376,13 @@ fn links(text: &str) -> Option<Option<(ProcessId, ProcessId)>> {
 /// Parses a duration in milliseconds.
 fn duration(text: &str) -> Option<Time> {
     text.parse().ok().filter(|&by: &u64| by <= MAX_DELAY).map(Time::millis)
+}
+
+/// Parses the decimals of a number of milliseconds.
+fn fraction(decimals: &str) -> Option<Time> {
+    let is_valid =
+        (1..=3).contains(&decimals.len()) && decimals.bytes().all(|it| it.is_ascii_digit());
+    format!("{decimals:0<3}").parse().ok().filter(|_| is_valid).map(Time)
 }
 
 impl MessageId {

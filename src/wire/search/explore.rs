@@ -65,9 +65,19 @@ pub struct SearchScope {
     /// The runs of the declared system model that every search leaves out, as sentences for display.
     #[serde(default)]
     pub model_bounds: String,
-    /// True if the protocol has periodic rounds, of which randomized searches take more.
+    /// The periodic rounds in a run of an exhaustive search, over all nodes. Randomized searches take more.
     #[serde(default)]
-    pub has_rounds: bool,
+    pub rounds: u8,
+    /// The messages that Byzantine processes make up in a run of an exhaustive search. Randomized
+    /// searches let them make up more.
+    #[serde(default)]
+    pub made_up_messages: u8,
+    /// The step at which the search begins.
+    #[serde(default)]
+    pub first_step: u32,
+    /// The settings of the program that differ from those in its text, as in `unique_key = True`.
+    #[serde(default)]
+    pub changed_settings: Vec<String>,
     /// True if a search can look for a run that breaks the protocol's liveness assumptions.
     #[serde(default)]
     pub has_liveness_assumptions: bool,

@@ -23,6 +23,10 @@ pub struct SearchEvidence<'a> {
     pub simulated: Option<&'a SimulatedRuns>,
     /// The number of random searches.
     pub samples: u64,
+    /// The number of button presses at each process that the exhaustive searches have tried.
+    pub presses: u8,
+    /// True if random searches that must precede a tick have not ended.
+    pub awaits_samples: bool,
 }
 
 /// The mark of a search, with its reason. A `row` is an index into [`ResultTable::properties`].
@@ -68,6 +72,8 @@ pub enum Doubt {
     /// The protocol tolerates crashes, but its own assumptions rule out every one.
     NoCrash,
     InjectedBug,
+    /// The first random searches, which try more faults than the exhaustive one, have not ended.
+    FewSamples,
     /// The start breaks the program's assumptions; see [`SearchScope::breach`].
     Breach,
 }
@@ -112,7 +118,9 @@ impl<'a> SearchEvidence<'a> {
         let Some((search, budget)) = exhaustive else {
             return Verdict::Unproved(Doubt::NoExhaustiveSearch);
         };
-        self.scope.doubt_about(budget).map_or(Verdict::Proved { search }, Verdict::Unproved)
+        let doubt = self.scope.doubt_about(budget);
+        let doubt = doubt.or(self.awaits_samples.then_some(Doubt::FewSamples));
+        doubt.map_or(Verdict::Proved { search }, Verdict::Unproved)
     }
 
     /// Returns the run that made no progress, if that is all that was found.

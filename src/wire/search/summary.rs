@@ -14,6 +14,12 @@ const NO_PROOF: Phrase =
 const CUTS_STAY: Phrase = phrase!("The cut links stayed cut.", "被切断的链路始终没有恢复。");
 const NO_COMMANDS: Phrase =
     phrase!("This covers no new commands or requests.", "其中不包括新的命令或请求。");
+const SAMPLED_LIES: Phrase =
+    phrase!("The values of the lies are only a sample.", "篡改所用的值只是一部分样本。");
+const FEW_SAMPLES: Phrase = phrase!(
+    "The search stopped before its first random searches with more faults had ended.",
+    "包含更多故障的首批随机搜索还没有结束，搜索就停止了。"
+);
 const HAS_BUG: Phrase = phrase!(
     "The injected bug may need larger bounds.",
     "注入的缺陷可能需要更大的搜索范围才会显现。"
@@ -62,6 +68,14 @@ impl SearchSummary {
         Self { conclusion: Conclusion::Unproved, headline: NO_PROOF.say(language).to_owned(), text }
     }
 
+    /// Adds where the search began, and with which settings, unless that is the program as written.
+    pub fn with_start(self, scope: &SearchScope, language: Language) -> Self {
+        Self {
+            text: join_sentences(&[&self.text, &scope.describe_start(language)], language),
+            ..self
+        }
+    }
+
     /// Summarizes a search that found a stuck run, but no counterexample.
     pub fn of_stuck_run(cause: Option<&StuckCause>, language: Language) -> Self {
         let headline = match cause.and_then(|cause| cause.deadlock_line) {
@@ -72,6 +86,72 @@ impl SearchSummary {
         let text = join_sentences(&[cause.map_or("", |cause| &cause.text), &safety], language);
         Self { conclusion: Conclusion::Suspected, headline, text }
     }
+}
+
+impl SearchScope {
+    /// Says that the search began at a later step, or with changed settings; empty if it did neither.
+    pub fn describe_start(&self, language: Language) -> String {
+        let step = self.first_step;
+        let settings = list(language, self.changed_settings.iter().map(|it| format!("`{it}`")));
+        match (step, settings.is_empty()) {
+            (0, true) => String::new(),
+            (0, false) => {
+                say!(language, "The search used {settings}.", "搜索时设置了 {settings}。")
+            }
+            (_, true) => {
+                say!(language, "The search began at step {step}.", "搜索从第 {step} 步开始。")
+            }
+            (_, false) => say!(
+                language,
+                "The search began at step {step}, with {settings}.",
+                "搜索从第 {step} 步开始，并设置了 {settings}。"
+            ),
+        }
+    }
+
+    /// States the bounds of an exhaustive search within `budget` that are no counts of faults.
+    fn describe_further_bounds(
+        &self,
+        budget: FaultBudget,
+        presses: u8,
+        language: Language,
+    ) -> String {
+        let has_lies = (1..UNLIMITED).contains(&budget.lies);
+        let lies = match self.made_up_messages {
+            0 if has_lies => SAMPLED_LIES.say(language).to_owned(),
+            0 => String::new(),
+            count => describe_made_up_messages(count, language),
+        };
+
+        let rounds = match self.rounds {
+            0 => String::new(),
+            count => say!(
+                language,
+                "A run had at most {count} rounds of periodic maintenance, over all nodes.",
+                "每次运行中，所有节点的周期性维护合计最多 {count} 次。"
+            ),
+        };
+
+        let presses = match presses {
+            _ if !self.has_buttons => String::new(),
+            0 => say!(language, "No further button was pressed.", "其中不包括再次按下按钮。"),
+            _ => say!(
+                language,
+                "Button presses per process: at most {presses}, each with a process's number.",
+                "每个进程最多按 {presses} 次按钮，所带的数为进程编号。"
+            ),
+        };
+        join_sentences(&[&lies, &rounds, &presses], language)
+    }
+}
+
+/// States how many messages a proof lets Byzantine processes make up.
+pub fn describe_made_up_messages(count: u8, language: Language) -> String {
+    say!(
+        language,
+        "At most {count} messages per run were made up, and the values of all lies are only a sample.",
+        "每次运行最多凭空伪造 {count} 条消息，伪造和篡改所用的值只是一部分样本。"
+    )
 }
 
 impl SearchEvidence<'_> {
@@ -94,7 +174,7 @@ impl SearchEvidence<'_> {
             return SearchSummary::unproved(text, language);
         };
 
-        let reach = Reach { table, scope: self.scope, language };
+        let reach = Reach { table, scope: self.scope, presses: self.presses, language };
         let summary = match (verdict, self.simulated) {
             (Verdict::Refuted { row }, _) => {
                 let PropertyRow { name, title, note, .. } = &table.properties[row];
@@ -243,6 +323,7 @@ impl PropertyRow {
 struct Reach<'a> {
     table: &'a ResultTable,
     scope: &'a SearchScope,
+    presses: u8,
     language: Language,
 }
 
@@ -268,6 +349,7 @@ impl Reach<'_> {
             Doubt::NoTimer => NO_TIMER.say(language).to_owned(),
             Doubt::NoCrash => NO_CRASH.say(language).to_owned(),
             Doubt::InjectedBug => HAS_BUG.say(language).to_owned(),
+            Doubt::FewSamples => FEW_SAMPLES.say(language).to_owned(),
             Doubt::Breach => {
                 let breach = self.scope.breach.clone().unwrap_or_default();
                 return SearchSummary::unproved(breach, language);
@@ -292,7 +374,9 @@ impl Reach<'_> {
             titles if titles.is_empty() => titles,
             titles => say!(language, "The search does not check {titles}.", "搜索不检查{titles}。"),
         };
-        let mut sentences = vec![&*tried, commands, &self.scope.assumptions, cuts, &unchecked];
+        let further = self.scope.describe_further_bounds(budget, self.presses, language);
+        let mut sentences =
+            vec![&*tried, &further, commands, &self.scope.assumptions, cuts, &unchecked];
 
         let assertions = rows.iter().filter(|row| row.is_unreached_assertion());
         let call = self.table.observed.unanswered_call_line;

@@ -108,7 +108,10 @@ impl<P: Process> Engine<P> {
                     || self.configuration.state_of(*p).byzantine.is_some();
                 require(!has_failed, InterventionRefusal::HasFailed(*p))
             }
-            Action::HealAll | Action::SetSchedule(_) | Action::SetCrashSemantics(_) => Ok(()),
+            Action::HealAll
+            | Action::SetSchedule(_)
+            | Action::SetCrashSemantics(_)
+            | Action::Wait(_) => Ok(()),
             Action::SetBehaviour(group, behaviour) => self.check_behaviour(group, behaviour),
             Action::Forge(id, field, value) => self.forge_message(*id, field, *value).map(|_| ()),
             Action::Send(from, to, text) => {
@@ -191,6 +194,7 @@ impl<P: Process> Engine<P> {
             }
             Action::Slow(None, by) => self.env.network.extra_latency = by,
             Action::Lag(p, lag) => self.set_lag(p, lag),
+            Action::Wait(duration) => self.env.now += duration,
             Action::SetSchedule(schedule) => {
                 self.env.schedule = schedule;
                 self.requeue(|_| true);

@@ -345,8 +345,12 @@ impl<P: Process> Engine<P> {
 
     /// Applies an injected fault or other user action as the next step. An impossible action takes
     /// a step without effects, so that scenarios can be replayed on other variants of a protocol.
-    pub fn intervene(&mut self, action: Action<P::Input>, observer: &mut dyn Observer<P>) {
+    pub fn intervene(&mut self, mut action: Action<P::Input>, observer: &mut dyn Observer<P>) {
         self.env.interventions += 1;
+        // The log tells the time that has really passed.
+        if let Action::Wait(duration) = &mut action {
+            *duration = self.possible_wait(*duration);
+        }
         if let Err(refusal) = self.check_action(&action) {
             self.begin_step(&Event::Refused(Box::new((action, refusal))), observer);
             refusal.hash(&mut self.env.digest);

@@ -59,6 +59,29 @@ impl<P: Process> Engine<P> {
         }
     }
 
+    /// Returns the part of `duration` that can pass without making any event late. Only a Byzantine
+    /// process is free to be late with its messages.
+    pub fn possible_wait(&self, duration: Time) -> Time {
+        let all = &self.configuration;
+        let mut until = self.env.now + duration;
+        for state in all.process_ids().map(|p| all.state_of(p)) {
+            if state.status == ProcessStatus::Up {
+                until = state.timers.iter().map(|timer| timer.due).fold(until, Time::min);
+            }
+        }
+
+        for (key, Envelope { id, to, .. }) in all.buffer.iter() {
+            let flight = self.env.deliveries[key as usize];
+            let may_be_late = flight.held
+                || self.must_wait(*to, PendingEvent::Message(key))
+                || all.state_of(id.from).behaviour().is_some();
+            if !may_be_late {
+                until = until.min(flight.due);
+            }
+        }
+        until.since(self.env.now)
+    }
+
     /// Advances time to the deadline of a pending timer, without taking a step.
     pub fn advance_to_deadline(&mut self, id: TimerId) {
         let Some(state) = self.configuration.get(id.process) else { return };

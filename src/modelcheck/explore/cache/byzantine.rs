@@ -10,9 +10,6 @@ use bivalent_statespace::Id;
 /// The maximum number of forged variants of one message.
 const MAX_FORGERIES: usize = 64;
 
-/// The approximate maximum number of made-up messages over all links.
-const MAX_INVENTIONS: usize = 10_000;
-
 impl<P: Protocol> Cache<P> {
     /// Interns the messages that each process can make up once it is Byzantine.
     pub fn intern_inventions(&mut self, run: &RunState<P>) -> Vec<Vec<Id>> {
@@ -21,15 +18,11 @@ impl<P: Protocol> Cache<P> {
         else {
             return Vec::new();
         };
-        let fits_in_link = |text: &String| format!("send.0-0.{text}").parse::<Action>().is_ok();
-        let (texts, n) =
-            (first.process.invented_messages(), configuration.process_count() as usize);
-        let stride = 1 + texts.len() * n * n / MAX_INVENTIONS;
-        let texts = texts.into_iter().filter(fits_in_link).step_by(stride);
+        let texts = first.process.invented_messages().into_iter();
         let invented: Vec<_> = texts
             .filter_map(|text| first.process.parse_message(&text).map(|it| (text, it)))
             .collect();
-        let mut all = vec![Vec::new(); n];
+        let mut all = vec![Vec::new(); configuration.process_count() as usize];
         for from in self.rules.may_be_byzantine.iter() {
             for to in configuration.process_ids().filter(|to| *to != from) {
                 for (_, message) in &invented {

@@ -205,7 +205,9 @@ impl<P: Protocol> Cache<P> {
                     sent.extend(self.intern_sent(envelope, &state, state.behaviour().is_some()));
                 }
                 Effect::SetTimer { timer, from, to } => {
-                    timers_set.push((self.intern_timer(timer), from.0, to.0));
+                    // Even the shortest timer waits for the messages in transit.
+                    let earliest = from.0.max(1);
+                    timers_set.push((self.intern_timer(timer), earliest, to.0.max(earliest)));
                 }
                 _ => {}
             }

@@ -15,11 +15,14 @@ use bivalent_portfolio::{DELAY_ROUND, SearchPortfolio};
 use bivalent_protocols::python;
 use bivalent_wire::DEFAULT_FAULT_BUDGET;
 use bivalent_wire::link::what_if::{FixCheck, FixResult, JudgedFix};
-use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::words::{Language, LocalizedError, join_sentences};
 use bivalent_wire::{
     Conclusion, Coverage, Doubt, FaultBudget, Observations, ResultTable, SearchRound, SearchScope,
     SearchTarget, StuckCause, Verdict,
 };
+
+/// The verdict of a search that lacks only a few short rounds for its tick.
+const AWAITS_SAMPLES: Verdict = Verdict::Unproved(Doubt::FewSamples);
 
 /// What a proof must cover to say anything about the original's failure.
 #[derive(Clone, Copy)]
@@ -266,6 +269,8 @@ fn describe_search(searched: &Searched, is_from_start: bool, language: Language)
     if let Some(breach) = &portfolio.scope().breach {
         result.text.clone_from(breach);
     }
+    let start = portfolio.scope().describe_start(language);
+    result.text = join_sentences(&[&result.text, &start], language);
     SearchEnd::NoFailure(Box::new(result))
 }
 
@@ -311,7 +316,7 @@ fn run_rounds(
         let work = 100 * operations / OPERATIONS_PER_FIX_CHECK;
         let percent = rounds.max(states).max(work).min(100);
         on_progress(percent as u32);
-        if percent == 100 && !portfolio.awaits_delays() {
+        if percent == 100 && !portfolio.awaits_delays() && portfolio.verdict() != AWAITS_SAMPLES {
             break;
         }
     }

@@ -5,7 +5,7 @@ use super::{at_start, failure, handlers};
 use crate::{Link, Session, link_of, open_at_start};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::Recovery;
-use bivalent_portfolio::tuning::MAX_REQUESTS_PER_PROCESS;
+use bivalent_portfolio::tuning::{MAX_INVENTED_MESSAGES, MAX_REQUESTS_PER_PROCESS};
 use bivalent_protocols::{parts, python};
 use bivalent_wire::link::what_if::{FixCheck, FixResult, JudgedFix};
 use bivalent_wire::property::{
@@ -13,7 +13,7 @@ use bivalent_wire::property::{
     describe_unreached_assertion,
 };
 use bivalent_wire::words::{Language, Phrase, group_digits, join_sentences, list, one_of};
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{describe_made_up_messages, phrase, say};
 
 /// Describes a result. `run` is the run of the fix, and `has_failure` is true if the original fails.
 pub fn describe(
@@ -61,8 +61,10 @@ pub fn describe(
     // The judge has left the call alone, because it may be a long poll.
     let call = (result.is_proved() && check.call_line > 0)
         .then(|| describe_unanswered_call(check.call_line, language));
-    let with_call =
-        |text: String| join_sentences(&[&text, call.as_deref().unwrap_or("")], language);
+    let lies = (result.is_proved() && system_model(run).byzantine > 0)
+        .then(|| describe_made_up_messages(MAX_INVENTED_MESSAGES, language));
+    let remarks = [lies, call].map(Option::unwrap_or_default);
+    let with_remarks = |text: String| join_sentences(&[&text, &remarks[0], &remarks[1]], language);
 
     let shows_failure = result.shows_failure();
     let timing = shows_failure.then(|| run.driver().timing_cause()).flatten();
@@ -81,10 +83,10 @@ pub fn describe(
         status: result.status(),
         headline: headline.say(language).to_owned(),
         text: join_sentences(&[&unread, &text, &timing], language),
-        bounds: bounds.map_or_default(with_call),
+        bounds: bounds.map_or_default(with_remarks),
         tick: result.is_proved().then(|| {
             let (claim, condition) = describe_tick(check, run, language);
-            (claim, with_call(condition))
+            (claim, with_remarks(condition))
         }),
         unreached,
         difference: difference.unwrap_or_default(),

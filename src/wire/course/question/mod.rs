@@ -91,9 +91,9 @@ pub struct TaskRestrictions {
 
 impl TaskRestrictions {
     /// The verbs of the actions that change only the timing of events.
-    pub const TIMING_VERBS: [&str; 13] = [
+    pub const TIMING_VERBS: [&str; 14] = [
         "delay", "hurry", "hold", "release", "next", "fire", "slow", "pause", "resume", "schedule",
-        "clock", "move", "lag",
+        "clock", "move", "lag", "wait",
     ];
     /// The verbs of the actions that count as crashes.
     pub const CRASH_VERBS: [&str; 2] = ["crash", "crashduring"];

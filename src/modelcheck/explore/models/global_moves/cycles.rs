@@ -5,11 +5,11 @@
 
 use super::fairness::Repetition;
 use super::graph::{Edge, Graph};
-use super::state::{Cost, State};
+use super::state::{MoveKind, State};
 use super::system::System;
 use crate::explore::cache::Goal;
 use bivalent_engine::run::Protocol;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The component of a state that is not in the subgraph.
 const NONE: u32 = u32::MAX;
@@ -102,11 +102,38 @@ pub fn can_always_continue_fairly<P: Protocol>(graph: &Graph, system: &System<P>
     }
 
     let is_fair = |node: usize| {
-        let is_optional = |edge: &Edge| edge.one.has_fault() || edge.one.cost == Cost::Press;
+        let is_optional =
+            |edge: &Edge| edge.one.has_fault() || matches!(edge.one.kind, MoveKind::Press(_));
         graph.nodes[node].edges.iter().all(is_optional)
             || postponed.get(&components[node]).is_some_and(Vec::is_empty)
     };
     !graph.predecessors().reaching(is_fair).contains(&false)
+}
+
+/// True if a Byzantine process can keep choosing the times of its messages, and so the order of
+/// timers, while a goal is missed. [`Cycles`] would take that order for chance.
+pub fn has_steered_cycle<P: Protocol>(graph: &Graph, system: &System<P>, goal: Goal) -> bool {
+    let is_timed_lie =
+        |edge: &Edge| edge.one.waits && matches!(edge.one.kind, MoveKind::Deliver { .. });
+    if !graph.nodes.iter().flat_map(|node| &node.edges).any(is_timed_lie) {
+        return false;
+    }
+
+    let is_kept: Vec<_> =
+        graph.nodes.iter().map(|node| goal.is_stable || node.misses(system, goal)).collect();
+    let components = components(graph, &is_kept);
+    let (mut with_lie, mut with_race, mut with_miss) =
+        <(BTreeSet<_>, BTreeSet<_>, BTreeSet<_>)>::default();
+    for (node, &component) in graph.nodes.iter().zip(&components).filter(|(_, it)| **it != NONE) {
+        for edge in &node.edges {
+            let stays = graph.target(edge).is_some_and(|to| components[to] == component);
+            let is_race = edge.repetition == Repetition::ByChance && edge.one.waits;
+            with_lie.extend((stays && is_timed_lie(edge)).then_some(component));
+            with_race.extend(is_race.then_some(component));
+        }
+        with_miss.extend(node.misses(system, goal).then_some(component));
+    }
+    with_lie.iter().any(|it| with_race.contains(it) && with_miss.contains(it))
 }
 
 /// Tarjan's algorithm, without recursion. A component is named by one of its states.

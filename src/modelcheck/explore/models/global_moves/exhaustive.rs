@@ -1,6 +1,6 @@
 //! Presents a [`System`] to the exhaustive [`Search`], and looks for fair loops among its states.
 
-use super::cycles::can_always_continue_fairly;
+use super::cycles::{can_always_continue_fairly, has_steered_cycle};
 use super::fairness::{Ending, Trace};
 use super::graph::{Edge, Graph};
 use super::reduction::DeadMessages;
@@ -268,6 +268,9 @@ impl<P: Protocol> GlobalSearch<P> {
         let (graph, system) = (self.space.graph(), &self.space.system);
         if !graph.is_conclusive(system) {
             return Some(Obstacle::CutOff);
+        }
+        if graph.goals(system).into_iter().any(|goal| has_steered_cycle(&graph, system, goal)) {
+            return Some(Obstacle::SteeredTimers);
         }
         (!can_always_continue_fairly(&graph, system)).then_some(Obstacle::NoFairRun)
     }

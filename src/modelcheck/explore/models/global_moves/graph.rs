@@ -93,7 +93,7 @@ impl Graph {
         Predecessors(all)
     }
 
-    fn goals<P: Protocol>(&self, system: &System<P>) -> BTreeSet<Goal> {
+    pub fn goals<P: Protocol>(&self, system: &System<P>) -> BTreeSet<Goal> {
         let mut all = BTreeSet::new();
         all.extend(self.nodes.iter().flat_map(|it| &system.cache.monitor_set(it.monitors).unmet));
         all

@@ -7,16 +7,18 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `state`, `zone`, `system` | global states, the deadlines of their timers, and their successors |
+//! | `state`, `zone` | global states, and the deadlines of their timers |
+//! | `enabled`, `system` | the moves of a state, and their successors |
 //! | `exhaustive`, `reduction` | the system as a state space for the exhaustive search |
 //! | `fairness`, `graph`, `cycles` | runs that end or loop without reaching a goal |
 //! | `trap` | states beyond the exhaustive search that no random choice leaves |
 //! | `deadlock` | waits of a program that no continuation ends |
 //! | `path`, `run` | single runs, and their moves for the random search |
-//! | `replayer`, `replay` | from a trace to a shorter one, and to the actions of an ordinary run |
+//! | `replayer`, `timeline`, `replay` | from a trace to a shorter one, to its times, and to the actions of an ordinary run |
 
 mod cycles;
 mod deadlock;
+mod enabled;
 mod exhaustive;
 mod fairness;
 mod graph;
@@ -29,6 +31,7 @@ mod state;
 mod system;
 #[cfg(test)]
 mod tests;
+mod timeline;
 mod trap;
 mod zone;
 

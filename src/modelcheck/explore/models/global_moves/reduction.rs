@@ -4,7 +4,7 @@
 //! properties. A reduced trace is therefore a trace of the real processes, and its loops repeat there.
 //! A *dead* message, to which its receiver will never react, arrives as soon as it can.
 
-use super::state::{Cost, InTransit, Move, MoveKind, State};
+use super::state::{InTransit, Move, MoveKind, State};
 use super::system::System;
 use crate::explore::cache::{Event, Step};
 use crate::explore::id_map::{IdMap, KeyedList};
@@ -93,7 +93,7 @@ impl DeadMessages {
             if self.is_dead(system, state, message) && !is_held() {
                 state.messages.remove(index);
                 let kind = MoveKind::Deliver { message, forgery: None, is_duplicate: false };
-                record(Move { process: link.1, kind, cost: Cost::Free, crash: None });
+                record(Move::new(link.1, kind));
             } else {
                 index += 1;
             }

@@ -3,10 +3,11 @@
 use super::fairness::{Ending, Trace};
 use super::state::{Interruption, Move, MoveKind, State};
 use super::system::System;
+use super::timeline::waits_before;
 use crate::explore::counterexample::{TracedRun, to_counterexample};
 use crate::explore::{CounterexampleKind, CounterexampleTrace};
 use bivalent_engine::run::{Protocol, RunState};
-use bivalent_engine::sim::{Action, MessageId, Process, ProcessId, TimerId, TimerRole};
+use bivalent_engine::sim::{Action, MessageId, Process, ProcessId, Time, TimerId, TimerRole};
 use bivalent_statespace::Id;
 use bivalent_wire::compact::CompactCollect;
 use std::collections::BTreeSet;
@@ -35,15 +36,16 @@ fn follow_trace<P: Protocol>(
         _ => usize::MAX,
     };
     let mut prefix_steps = 0;
-    for (index, &one) in trace.moves.iter().enumerate() {
-        let is_on_time = system.rules().is_on_time() && matches!(one.kind, MoveKind::Fire { .. });
+    let waits = waits_before(system, &trace.moves)?;
+    for (index, (&one, wait)) in trace.moves.iter().zip(waits).enumerate() {
+        let is_on_time = system.rules().is_on_time() && matches!(one.kind, MoveKind::Fire(_));
         if is_on_time || index == loop_start {
             deliver_to_stopped(&mut replay, system, &state)?;
         }
         if index == loop_start {
             prefix_steps = replay.trace.len();
         }
-        state = follow(&mut replay, system, &state, one)?;
+        state = follow(&mut replay, system, &state, (one, wait))?;
     }
     let (monitor, kind) = match trace.ending {
         Ending::Target => {
@@ -80,8 +82,7 @@ pub fn actions_of<P: Protocol>(
     moves: &[Move],
 ) -> Option<Vec<Action<String>>> {
     TracedRun::attempts(start).find_map(|mut replay| {
-        let first = system.start.clone();
-        moves.iter().try_fold(first, |state, one| follow(&mut replay, system, &state, *one))?;
+        follow_all(&mut replay, system, moves)?;
         Some(replay.trace.into_iter().map(|it| it.action).collect())
     })
 }
@@ -94,20 +95,36 @@ pub fn run_after<P: Protocol>(
     moves: &[Move],
 ) -> Option<RunState<P>> {
     let mut replay = TracedRun::new(start);
-    let first = system.start.clone();
-    moves.iter().try_fold(first, |state, one| follow(&mut replay, system, &state, *one))?;
+    follow_all(&mut replay, system, moves)?;
     Some(replay.run)
 }
 
-/// Applies a move to both the model and the run. Returns the model's next state.
+fn follow_all<P: Protocol>(
+    replay: &mut TracedRun<P>,
+    system: &mut System<P>,
+    moves: &[Move],
+) -> Option<()> {
+    let mut state = system.start.clone();
+    for timed in moves.iter().copied().zip(waits_before(system, moves)?) {
+        state = follow(replay, system, &state, timed)?;
+    }
+    Some(())
+}
+
+/// Applies a move to both the model and the run, after a wait. Returns the model's next state.
 fn follow<P: Protocol>(
     replay: &mut TracedRun<P>,
     system: &mut System<P>,
     state: &State,
-    one: Move,
+    (one, wait): (Move, Time),
 ) -> Option<State> {
     let next = system.apply(state, one)?;
     next.lost.iter().try_for_each(|id| drop_message(replay, system, *id))?;
+    if wait > Time(0) {
+        deliver_to_stopped(replay, system, state)?;
+        // A timer with a range has drawn a duration of its own, which may be shorter.
+        replay.apply(Action::Wait(replay.run.engine().possible_wait(wait)))?;
+    }
     if let Some(Interruption::AtPoint(nth)) = one.crash {
         let (effects, _) = system.cache.step(next.step).crashes[usize::from(nth)];
         replay.plan_crash(one.process, effects)?;
@@ -158,11 +175,13 @@ fn apply_move<P: Protocol>(replay: &mut TracedRun<P>, system: &System<P>, one: M
             let id = replay.in_transit(link, cache.content(message)).max()?;
             replay.apply(Action::Deliver(id))
         }
-        MoveKind::Fire { timer, .. } => {
+        MoveKind::Fire(timer) => {
             replay.apply(Action::Fire(replay.find_timer(process, cache.timer(timer))?))
         }
         MoveKind::Choose(option) => replay.apply(Action::Choose(process, option)),
-        MoveKind::Request(id) => replay.apply(Action::Input(process, cache.request(id).0.clone())),
+        MoveKind::Request(id) | MoveKind::Press(id) => {
+            replay.apply(Action::Input(process, cache.request(id).0.clone()))
+        }
         MoveKind::Crash => replay.apply(Action::Crash(process)),
         MoveKind::Recover => replay.apply(Action::Recover(process, None)),
         MoveKind::Resume => replay.apply(Action::Resume(process)),

@@ -62,10 +62,9 @@ impl<P: Protocol> Replayer for PathReplayer<'_, P> {
             self.system.list_moves(&path.state, &mut self.enabled);
             let is_due = |one: &&Move| match one.kind {
                 MoveKind::Deliver { message, .. } => !message.is_interrupted,
-                MoveKind::Fire { .. }
-                | MoveKind::Choose(_)
-                | MoveKind::Recover
-                | MoveKind::Resume => true,
+                MoveKind::Fire(_) | MoveKind::Choose(_) | MoveKind::Recover | MoveKind::Resume => {
+                    true
+                }
                 _ => false,
             };
             path = path.extend(self.system, *self.enabled.iter().find(is_due)?)?;
@@ -106,14 +105,8 @@ impl<P: Protocol> PathReplayer<'_, P> {
         let (system, cache) = (&*self.system, &self.system.cache);
         let own = || self.enabled.iter().copied().filter(|it| it.process == wanted.process);
         let MoveKind::Deliver { message: old, forgery, is_duplicate } = wanted.kind else {
-            let one = own().find(|it| it.kind == wanted.kind).or_else(|| {
-                own().find(|it| match (it.kind, wanted.kind) {
-                    (MoveKind::Fire { timer, .. }, MoveKind::Fire { timer: wanted, .. }) => {
-                        timer == wanted
-                    }
-                    _ => false,
-                })
-            })?;
+            let same = || own().filter(|it| it.kind == wanted.kind);
+            let one = same().find(|it| it.waits == wanted.waits).or_else(|| same().next())?;
             return Some(Move { crash: wanted.crash, ..one });
         };
         let deliveries = || {
@@ -126,7 +119,8 @@ impl<P: Protocol> PathReplayer<'_, P> {
         };
         let shape = |id| ValueShape::from_value(cache.content(id)).shape;
         let (one, message) = deliveries()
-            .find(|(_, it)| it.id == old.id)
+            .find(|(one, it)| it.id == old.id && one.waits == wanted.waits)
+            .or_else(|| deliveries().find(|(_, it)| it.id == old.id))
             .or_else(|| deliveries().find(|(_, it)| shape(it.id) == shape(old.id)))?;
         let forgery = forgery.filter(|_| system.is_forgeable(state, message)).and_then(|index| {
             let changes = &cache.forgeries(old.id)[usize::from(index)].changes;

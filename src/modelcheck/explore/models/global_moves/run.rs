@@ -147,7 +147,7 @@ impl<P: Protocol> Run for GlobalRun<'_, P> {
     fn urgent_move(&self, p: ProcessId, draw: &mut Draw) -> Option<Move> {
         let (system, state) = (self.system.borrow(), &self.path.state);
         let mut moves = self.moves_of(system.urgent_processes(state));
-        moves.retain(|it| matches!(it.kind, MoveKind::Choose(_) | MoveKind::Fire { .. }));
+        moves.retain(|it| matches!(it.kind, MoveKind::Choose(_) | MoveKind::Fire(_)));
         if !moves.is_empty() {
             return Some(*draw.rng.pick(&moves));
         }
@@ -184,8 +184,10 @@ impl<P: Protocol> Run for GlobalRun<'_, P> {
     fn actions(&self, p: ProcessId, _: &mut Draw) -> Vec<Action<Move>> {
         let action = |one: Move| {
             let kind = match one.kind {
-                MoveKind::Fire { timer, .. } => ActionKind::Timer(timer.into()),
-                MoveKind::Request(request) => ActionKind::Request(request.into()),
+                MoveKind::Fire(timer) => ActionKind::Timer(timer.into()),
+                MoveKind::Request(request) | MoveKind::Press(request) => {
+                    ActionKind::Request(request.into())
+                }
                 MoveKind::Recover | MoveKind::Resume => ActionKind::Continue,
                 MoveKind::Crash => ActionKind::Crash,
                 MoveKind::BecomeByzantine => ActionKind::Byzantine,
@@ -225,8 +227,7 @@ impl<P: Protocol> Run for GlobalRun<'_, P> {
         let (fifo, mut links) = (self.system.borrow().rules().fifo, ProcessSet::default());
         let moves = (0..self.path.len).rev().zip(self.path.recent_moves());
         // No message stays in transit while time passes.
-        let moves =
-            moves.take_while(|(_, it)| !matches!(it.kind, MoveKind::Fire { waits: true, .. }));
+        let moves = moves.take_while(|(_, it)| !it.waits);
         let received = moves.filter_map(|(nth, one)| match one.kind {
             MoveKind::Deliver { message, is_duplicate, .. } if one.process == p => {
                 let is_overtaken = !links.insert(self.link(&message).0) && fifo;
@@ -274,7 +275,7 @@ impl<P: Protocol> Run for GlobalRun<'_, P> {
         }
         let (received, timer) = match plain.kind {
             MoveKind::Deliver { message, .. } => (Some(message), None),
-            MoveKind::Fire { timer, .. } => (None, Some(timer.into())),
+            MoveKind::Fire(timer) => (None, Some(timer.into())),
             _ => (None, None),
         };
         Some(Step {

@@ -106,26 +106,24 @@ pub enum MoveKind {
     },
     /// The arrival of a message that its Byzantine sender has made up.
     Invent(Id),
-    Fire {
-        timer: Id,
-        /// True if time passes first, which loses the messages in transit.
-        waits: bool,
-    },
+    Fire(Id),
     Choose(u32),
+    /// A request that the process offers.
     Request(Id),
+    /// A request through a button of a program. Each process has a limited number of them.
+    Press(Id),
     Crash,
     Recover,
     Resume,
     BecomeByzantine,
 }
 
-/// The limit that a move counts toward, besides those of crashes, duplicates and Byzantine processes.
+/// The limit that a move counts toward, besides those that its kind and its faults imply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cost {
     Free,
     Timeout,
     Round,
-    Press,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,10 +131,19 @@ pub struct Move {
     pub process: ProcessId,
     pub kind: MoveKind,
     pub cost: Cost,
+    /// True if time passes first: for a timer until its deadline, and otherwise for any duration up
+    /// to the next deadline. The messages that [cannot wait](super::system::System::outlasts_wait)
+    /// are lost.
+    pub waits: bool,
     pub crash: Option<Interruption>,
 }
 
 impl Move {
+    /// Creates a move that is free and happens at once.
+    pub fn new(process: ProcessId, kind: MoveKind) -> Self {
+        Self { process, kind, cost: Cost::Free, waits: false, crash: None }
+    }
+
     /// True if the move is a fault or includes one, so that no run has to take it.
     pub fn has_fault(self) -> bool {
         let is_fault =

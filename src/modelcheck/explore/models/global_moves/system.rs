@@ -1,22 +1,22 @@
-//! The enabled moves of a global state, and its successors.
+//! The global states of a search, and the successor that each move leads to.
 
 use super::fairness::Repetition;
 use super::state::{Cost, InTransit, Interruption, Move, MoveKind, State};
-use super::zone::{Chance, Deadline, Key};
-use crate::explore::cache::{Cache, Event, LocalInfo, Miss, TimerInfo};
+use super::zone::{Chance, Key};
+use crate::explore::cache::{Cache, Event, LocalInfo, Miss};
 use crate::explore::environment::Environment;
 use crate::explore::moves::LinkMessage;
 use crate::explore::requests::ClientRequests;
 use crate::explore::rules::Rules;
 use bivalent_engine::run::{Protocol, RunState};
-use bivalent_engine::sim::{
-    CrashRetention, ProcessId, ProcessSet, ProcessStatus, TimerRole, Timing,
-};
+use bivalent_engine::sim::{CrashRetention, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_statespace::Id;
 
 pub struct Successor {
     pub state: State,
     pub step: Id,
+    /// The part of `step` that has happened, which is all of it unless a crash has cut it short.
+    pub performed: Id,
     /// The messages that were lost before the step.
     pub lost: Vec<Id>,
     pub repetition: Repetition,
@@ -31,7 +31,7 @@ pub struct System<P: Protocol> {
     pub buttons: Vec<Vec<Id>>,
     pub max_presses: u8,
     /// The messages that each process can make up once it is Byzantine.
-    inventions: Vec<Vec<Id>>,
+    pub inventions: Vec<Vec<Id>>,
 }
 
 impl<P: Protocol> System<P> {
@@ -123,20 +123,38 @@ impl<P: Protocol> System<P> {
         self.rules().requires_goals_despite_loss() && info.from != info.to
     }
 
-    /// True if no message is in transit that a reliable link would have to deliver.
+    /// True if no message is in transit that a reliable link would have to deliver before time passes.
     pub fn is_quiet(&self, state: &State) -> bool {
-        state.messages.iter().all(|it| self.is_optional(state, *it))
+        state
+            .messages
+            .iter()
+            .all(|it| self.is_optional(state, *it) || self.awaits_restart(state, *it))
+    }
+
+    /// True if timers are on time, and the network keeps a message until its receiver is up again.
+    fn awaits_restart(&self, state: &State, message: InTransit) -> bool {
+        let to = self.link(message).1;
+        self.rules().is_on_time()
+            && self.local(state, to).status == ProcessStatus::Crashed
+            && self.rules().crash_semantics[to.0 as usize].inbound == CrashRetention::Kept
+    }
+
+    /// True if a message stays in transit while time passes before a move of this kind. A Byzantine
+    /// process can send its own up to the next deadline. Beyond that, it has to make them up.
+    pub fn outlasts_wait(&self, state: &State, message: InTransit, kind: MoveKind) -> bool {
+        let is_timer = matches!(kind, MoveKind::Fire(_));
+        self.awaits_restart(state, message) || !is_timer && self.is_forgeable(state, message)
     }
 
     /// Returns the processes whose timers hold time back.
-    fn timed_processes(&self, state: &State) -> ProcessSet {
+    pub fn timed_processes(&self, state: &State) -> ProcessSet {
         let all = self.locals(state).take_while(|_| self.rules().is_on_time());
         all.filter(|(_, it)| it.status == ProcessStatus::Up).map(|(p, _)| p).collect()
     }
 
     /// Returns the processes that wait for a random choice, each with its number of options. The
     /// simulator resolves these choices before any other event.
-    fn choosers<'a>(&'a self, state: &'a State) -> impl Iterator<Item = (ProcessId, u32)> {
+    pub fn choosers<'a>(&'a self, state: &'a State) -> impl Iterator<Item = (ProcessId, u32)> {
         let up = self.locals(state).filter(|(_, it)| it.status == ProcessStatus::Up);
         up.filter_map(|(p, it)| Some((p, it.choice?)))
     }
@@ -146,196 +164,6 @@ impl<P: Protocol> System<P> {
         match self.choosers(state).next() {
             Some((p, _)) => ProcessSet::from_iter([p]),
             None => state.deadlines.due_processes(self.timed_processes(state)),
-        }
-    }
-
-    /// Fills `moves` with the enabled moves, without their faulty [variants](Self::variants).
-    /// Returns true if a move would count as a timeout, whether or not the budget allows it.
-    pub fn list_moves(&self, state: &State, moves: &mut Vec<Move>) -> bool {
-        let everyone = self.cache.environment.processes();
-        let has_timeouts = self.list_moves_of(state, everyone, moves);
-        self.list_inventions(state, everyone, moves);
-        has_timeouts
-    }
-
-    /// Lists the [moves](Self::list_moves) of some processes, except for made-up messages.
-    pub fn list_moves_of(
-        &self,
-        state: &State,
-        processes: ProcessSet,
-        moves: &mut Vec<Move>,
-    ) -> bool {
-        let (rules, usage) = (self.rules(), state.usage);
-        let mut has_timeouts = false;
-        moves.clear();
-        let mut add = |process: ProcessId, kind, cost| {
-            has_timeouts |= cost == Cost::Timeout;
-            let is_affordable = match cost {
-                Cost::Free => true,
-                Cost::Timeout => usage.timeouts < rules.budget.timeouts,
-                Cost::Round => usage.rounds < rules.model.rounds,
-                Cost::Press => state.presses[process.0 as usize] < self.max_presses,
-            };
-            if is_affordable && processes.contains(process) {
-                moves.push(Move { process, kind, cost, crash: None });
-            }
-        };
-        let locals = || processes.iter().map(|p| (p, self.local(state, p)));
-        let mut is_choosing = false;
-        for (p, options) in self.choosers(state) {
-            is_choosing = true;
-            (0..options).for_each(|it| add(p, MoveKind::Choose(it), Cost::Free));
-        }
-        if !is_choosing {
-            if !state.deadlines.has_due_timer(self.timed_processes(state)) {
-                self.list_deliveries(state, processes, &mut add);
-            }
-            for (p, local) in locals().filter(|(_, it)| !it.is_stopped) {
-                self.list_local_moves(state, (p, local), &mut add);
-            }
-        }
-
-        // A crash could as well precede the step that asks for a choice, unless the start has asked.
-        let may_crash_now = usage.crashes < rules.budget.crashes
-            && (!is_choosing || self.choosers(&self.start).next().is_some());
-        let is_start = !state.has_begun;
-        for (p, local) in locals().filter(|(_, it)| it.status == ProcessStatus::Up) {
-            if local.may_crash && may_crash_now {
-                add(p, MoveKind::Crash, Cost::Free);
-            }
-            // Becoming Byzantine later is the same as following the protocol until then.
-            if is_start
-                && !local.is_byzantine
-                && usage.byzantine < rules.budget.byzantine
-                && rules.may_be_byzantine.contains(p)
-            {
-                add(p, MoveKind::BecomeByzantine, Cost::Free);
-            }
-        }
-        has_timeouts
-    }
-
-    fn list_deliveries(
-        &self,
-        state: &State,
-        receivers: ProcessSet,
-        add: &mut impl FnMut(ProcessId, MoveKind, Cost),
-    ) {
-        let rules = self.rules();
-        let mut first_on_link = 0;
-        for (index, &message) in state.messages.iter().enumerate() {
-            let link = self.link(message);
-            if link != self.link(state.messages[first_on_link]) {
-                first_on_link = index;
-            }
-            let ahead = &state.messages[first_on_link..index];
-            if !receivers.contains(link.1)
-                || ahead.contains(&message)
-                || self.local(state, link.1).status == ProcessStatus::Paused
-            {
-                continue;
-            }
-            // An interrupted step has sent a prefix of its messages on each FIFO link.
-            let needs_loss = rules.fifo
-                && !self.is_forgeable(state, message)
-                && ahead.iter().any(|it| message.is_interrupted || !it.is_interrupted);
-            let kind = MoveKind::Deliver { message, forgery: None, is_duplicate: false };
-            if !needs_loss {
-                add(link.1, kind, Cost::Free);
-            } else if rules.is_lossy {
-                add(link.1, kind, if rules.is_on_time() { Cost::Timeout } else { Cost::Free });
-            }
-        }
-    }
-
-    /// Appends the arrivals of made-up messages.
-    pub fn list_inventions(&self, state: &State, receivers: ProcessSet, moves: &mut Vec<Move>) {
-        if state.usage.inventions >= self.rules().inventions
-            || !self.urgent_processes(state).is_empty()
-        {
-            return;
-        }
-        let senders = self.locals(state).zip(&self.inventions);
-        let senders =
-            senders.filter(|((_, it), _)| it.is_byzantine && it.status == ProcessStatus::Up);
-        for &id in senders.flat_map(|(_, messages)| messages) {
-            let to = self.cache.message(id).to;
-            let receiver = self.local(state, to);
-            if receivers.contains(to)
-                && receiver.status == ProcessStatus::Up
-                && !receiver.is_byzantine
-            {
-                let kind = MoveKind::Invent(id);
-                moves.push(Move { process: to, kind, cost: Cost::Free, crash: None });
-            }
-        }
-    }
-
-    fn list_local_moves(
-        &self,
-        state: &State,
-        (p, local): (ProcessId, &LocalInfo),
-        add: &mut impl FnMut(ProcessId, MoveKind, Cost),
-    ) {
-        match local.status {
-            ProcessStatus::Up => {}
-            ProcessStatus::Paused => return add(p, MoveKind::Resume, Cost::Free),
-            _ => return add(p, MoveKind::Recover, Cost::Free),
-        }
-        for info in &local.timers {
-            let costs = match state.deadlines.get((p, info.id)) {
-                None => {
-                    // A message that merely stayed in transit would make every later loop unfair.
-                    let may_lose =
-                        self.rules().requires_goals_despite_loss() && !self.is_quiet(state);
-                    let cost = self.timeout_cost(state, p, info);
-                    [cost, cost.filter(|_| may_lose)]
-                }
-                Some(deadline) => self.deadline_costs(state, deadline),
-            };
-            for (cost, waits) in costs.into_iter().zip([false, true]) {
-                cost.into_iter()
-                    .for_each(|cost| add(p, MoveKind::Fire { timer: info.id, waits }, cost));
-            }
-        }
-        for &(request, is_round) in &local.requests {
-            add(p, MoveKind::Request(request), if is_round { Cost::Round } else { Cost::Free });
-        }
-        for &button in &self.buttons[p.0 as usize] {
-            add(p, MoveKind::Request(button), Cost::Press);
-        }
-    }
-
-    /// Returns the costs of firing a timer on time, at once and after waiting; `None` if it cannot.
-    fn deadline_costs(&self, state: &State, deadline: Deadline) -> [Option<Cost>; 2] {
-        let up = self.timed_processes(state);
-        let can_wait = !state.deadlines.has_due_timer(up)
-            && state.deadlines.chance_to_be_next(deadline, up) != Chance::Impossible;
-        let waiting = match self.is_quiet(state) {
-            true => Some(Cost::Free),
-            false => self.rules().is_lossy.then_some(Cost::Timeout),
-        };
-        // Waiting includes waiting for no time, but it loses the messages in transit.
-        let is_included = can_wait && state.messages.is_empty();
-        [
-            (deadline.may_be_due() && !is_included).then_some(Cost::Free),
-            waiting.filter(|_| can_wait),
-        ]
-    }
-
-    /// Returns the cost of firing a timer in an asynchronous model; `None` if it cannot fire.
-    fn timeout_cost(&self, state: &State, p: ProcessId, timer: &TimerInfo) -> Option<Cost> {
-        let environment = &self.cache.environment;
-        let is_unreachable = |q: ProcessId| {
-            !environment.is_connected(p, q)
-                || !environment.is_connected(q, p)
-                || self.local(state, q).status.is_down()
-        };
-        match timer.role {
-            TimerRole::Round => Some(Cost::Round),
-            TimerRole::Awaits(q) if is_unreachable(q) => Some(Cost::Free),
-            TimerRole::Timeout if timer.is_routine => Some(Cost::Free),
-            _ => (self.rules().model.timing != Timing::AccurateTimeouts).then_some(Cost::Timeout),
         }
     }
 
@@ -407,9 +235,9 @@ impl<P: Protocol> System<P> {
                 Event::Receive(self.cache.forgeries(message.id)[usize::from(index)].message)
             }
             MoveKind::Invent(message) => Event::Receive(message),
-            MoveKind::Fire { timer, .. } => Event::Fire(timer),
+            MoveKind::Fire(timer) => Event::Fire(timer),
             MoveKind::Choose(option) => Event::Choose(option),
-            MoveKind::Request(request) => Event::Request(request),
+            MoveKind::Request(request) | MoveKind::Press(request) => Event::Request(request),
             MoveKind::Crash => Event::Crash,
             MoveKind::Recover => Event::Recover,
             MoveKind::Resume => Event::Resume,
@@ -474,7 +302,8 @@ impl<P: Protocol> System<P> {
             self.finish_crash(&mut next, p);
         }
         let repetition = if is_crash || is_loss { Repetition::Never } else { repetition };
-        let successor = Successor { state: next, step: step_id, lost, repetition };
+        let successor =
+            Successor { state: next, step: step_id, performed: first, lost, repetition };
         Ok(self.keeps_assumptions(&successor.state, is_crash).then_some(successor))
     }
 
@@ -482,6 +311,7 @@ impl<P: Protocol> System<P> {
     fn is_redundant_if_idle(&self, kind: MoveKind) -> bool {
         match kind {
             MoveKind::Request(_)
+            | MoveKind::Press(_)
             | MoveKind::Invent(_)
             | MoveKind::Deliver { is_duplicate: true, .. } => true,
             MoveKind::Deliver { .. } => {
@@ -498,10 +328,23 @@ impl<P: Protocol> System<P> {
             Cost::Free => {}
             Cost::Timeout => state.usage.timeouts = state.usage.timeouts.saturating_add(1),
             Cost::Round => state.usage.rounds += 1,
-            Cost::Press => state.presses[one.process.0 as usize] += 1,
         }
+
+        let mut lost = Vec::new();
+        if one.waits {
+            let all = std::mem::take(&mut state.messages).into_iter();
+            let (kept, gone) =
+                all.partition::<Vec<_>, _>(|it| self.outlasts_wait(state, *it, one.kind));
+            state.messages = kept;
+            lost.extend(gone.iter().map(|it| it.id));
+        }
+
         let up = self.timed_processes(state);
-        match one.kind {
+        if one.waits && !matches!(one.kind, MoveKind::Fire(_)) {
+            state.deadlines.wait_any_time(up);
+        }
+
+        let repetition = match one.kind {
             MoveKind::Deliver { message, is_duplicate, .. } => {
                 state.deadlines.assume_none_due(up);
                 let index = state.messages.iter().position(|it| *it == message);
@@ -513,8 +356,8 @@ impl<P: Protocol> System<P> {
                 let is_ahead =
                     |it: &&InTransit| self.rules().fifo && self.link(**it) == self.link(message);
                 let ahead = state.messages[..index].iter().rev().take_while(is_ahead).count();
-                let lost = state.messages.drain(index - ahead..index);
-                (lost.map(|it| it.id).collect(), Repetition::Forever)
+                lost.extend(state.messages.drain(index - ahead..index).map(|it| it.id));
+                Repetition::Forever
             }
             MoveKind::Invent(id) => {
                 state.deadlines.assume_none_due(up);
@@ -522,37 +365,47 @@ impl<P: Protocol> System<P> {
                 let link = self.link(InTransit { id, is_interrupted: false });
                 let ahead =
                     state.messages.extract_if(.., |it| self.rules().fifo && self.link(*it) == link);
-                (ahead.map(|it| it.id).collect(), Repetition::Never)
+                lost.extend(ahead.map(|it| it.id));
+                Repetition::Never
             }
-            MoveKind::Fire { timer, waits } => match state.deadlines.get((one.process, timer)) {
-                None if waits => {
-                    (state.messages.drain(..).map(|it| it.id).collect(), Repetition::Never)
-                }
-                None if one.cost == Cost::Timeout && !self.is_quiet(state) => {
-                    (Vec::new(), Repetition::Never)
-                }
-                None => (Vec::new(), Repetition::Forever),
-                Some(deadline) if waits => {
-                    let repetition = match state.deadlines.chance_to_be_next(deadline, up) {
-                        Chance::Certain => Repetition::Forever,
-                        Chance::Possible => Repetition::ByChance,
-                        Chance::Negligible | Chance::Impossible => Repetition::Never,
-                    };
-                    state.deadlines.wait_for(deadline, up);
-                    (state.messages.drain(..).map(|it| it.id).collect(), repetition)
-                }
-                Some(deadline) if deadline.is_due() => (Vec::new(), Repetition::Forever),
-                Some(deadline) => {
-                    state.deadlines.assume_due(deadline, up);
-                    (Vec::new(), Repetition::Never)
-                }
-            },
-            MoveKind::Choose(_) => (Vec::new(), Repetition::ByChance),
+            MoveKind::Fire(timer) => self.begin_firing(state, one, timer),
+            MoveKind::Choose(_) => Repetition::ByChance,
+            MoveKind::Press(_) => {
+                state.presses[one.process.0 as usize] += 1;
+                Repetition::Forever
+            }
             MoveKind::BecomeByzantine => {
                 state.usage.byzantine += 1;
-                (Vec::new(), Repetition::Never)
+                Repetition::Never
             }
-            _ => (Vec::new(), Repetition::Forever),
+            MoveKind::Request(_) | MoveKind::Crash | MoveKind::Recover | MoveKind::Resume => {
+                Repetition::Forever
+            }
+        };
+        (lost, repetition)
+    }
+
+    /// Brings the deadlines to the moment at which a timer fires. Returns how that move can repeat.
+    fn begin_firing(&self, state: &mut State, one: Move, timer: Id) -> Repetition {
+        let up = self.timed_processes(state);
+        match state.deadlines.get((one.process, timer)) {
+            None if one.waits => Repetition::Never,
+            None if one.cost == Cost::Timeout && !self.is_quiet(state) => Repetition::Never,
+            None => Repetition::Forever,
+            Some(deadline) if one.waits => {
+                let chance = state.deadlines.chance_to_be_next(deadline, up);
+                state.deadlines.wait_for(deadline, up);
+                match chance {
+                    Chance::Certain => Repetition::Forever,
+                    Chance::Possible => Repetition::ByChance,
+                    Chance::Negligible | Chance::Impossible => Repetition::Never,
+                }
+            }
+            Some(deadline) if deadline.is_due() => Repetition::Forever,
+            Some(deadline) => {
+                state.deadlines.assume_due(deadline);
+                Repetition::Never
+            }
         }
     }
 
@@ -563,9 +416,8 @@ impl<P: Protocol> System<P> {
         step.sent.iter().for_each(|&id| self.send(state, InTransit { id, is_interrupted }));
         let pending = &self.cache.local(step.next).timers;
         state.deadlines.retain(|(q, timer)| q != p || pending.iter().any(|it| it.id == timer));
-        for &(timer, from, to) in &step.timers_set {
-            // Even the shortest timer waits for the messages in transit.
-            self.set_deadline(state, (p, timer), from.max(1), to.max(from).max(1));
+        for &(timer, earliest, latest) in &step.timers_set {
+            self.set_deadline(state, (p, timer), earliest, latest);
         }
     }
 

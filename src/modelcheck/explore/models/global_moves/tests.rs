@@ -237,6 +237,95 @@ def always_p0_first(processes):
     refute(&with("199"));
 }
 
+/// p0 is busy from 100 to 110 ms. p1 is busy for 10 ms, from 30 ms after each event that begins it.
+const PAUSES: &str = "
+is_busy = False
+def on_start():
+    if me == 0:
+        set_timer('begin', 100)
+    elif me == 1 and BEGINS_AT_START:
+        set_timer('begin', 30)
+def on_begin():
+    is_busy = True
+    set_timer('end', 10)
+def on_end():
+    is_busy = False
+def never_both_busy(processes):
+    return all(p.is_busy and not p.crashed for p in processes[:2])
+";
+
+#[test]
+fn event_that_no_timer_controls_comes_at_any_time() {
+    let restart =
+        "crashes: assume = 1, 'recover'\ncorrect: assume = 0, 2\nBEGINS_AT_START = True\n";
+    let lie = "crashes: assume = 0\nbyzantine: assume = 1\ncorrect: assume = 0, 1\n\
+        BEGINS_AT_START = False\ndef on_go(sender):\n    if me == 1:\n        set_timer('begin', 30)\n";
+    for (assumptions, event) in [(restart, "recover.1"), (lie, "send.2-1.go")] {
+        let link = program(&[RELIABLE, ON_TIME, assumptions, PAUSES]);
+        let trace = refute(&link).trace;
+        let (before, _) = trace.split_once(&format!(";{event}")).expect(&trace);
+        let (_, millis) = before.split_once("wait.").expect(&trace);
+        assert!((60..=80).contains(&millis.parse::<u32>().expect(&trace)), "{trace}");
+
+        let run = replayed(&link, &trace);
+        assert!(
+            Driver::new(&run, SearchAssumptions::default()).keeps_assumptions(false),
+            "{trace}"
+        );
+    }
+}
+
+#[test]
+fn restart_fits_between_deadlines_that_are_a_millisecond_apart() {
+    let narrow = "
+crashes: assume = 1, 'recover'
+correct: assume = 0, 2
+starts: disk = 0
+phase = 0
+is_hit = False
+def on_start():
+    starts += 1
+    if me == 0:
+        set_timer('tick', 100)
+    elif starts == 2:
+        set_timer('probe', 30)
+def on_tick():
+    phase += 1
+    if phase == 1:
+        send(1, 'open')
+        set_timer('tick', 1)
+def on_open(sender):
+    phase = 1
+def on_probe():
+    send(0, 'hit', phase)
+def on_hit(sender, seen):
+    is_hit = phase == seen == 1
+def never_hit(processes):
+    return processes[0].is_hit
+";
+    let link = program(&[RELIABLE, ON_TIME, narrow]);
+    let trace = refute(&link).trace;
+    let run = replayed(&link, &trace);
+    assert!(trace.contains("wait.70."), "{trace}");
+    assert!(Driver::new(&run, SearchAssumptions::default()).keeps_assumptions(false), "{trace}");
+}
+
+#[test]
+fn crashes_inside_a_step_are_listed_before_it_is_cached() {
+    let torn = "d: disk = 0\ndef on_start():\n    send(me, 'go')\n\
+        def on_go(sender):\n    send(me, 'go')\n    d = 1\n";
+    let run = open(&program(&[RELIABLE, ONE_STOP, torn]));
+    let budget = FaultCounts { crashes: 1, ..FaultCounts::NONE };
+    let search =
+        ModelChecker::new(run.machine().state(), budget, false).expect("it has a property");
+    let mut system = search.system(search.rules.clone().expect("it declares a model"));
+
+    let (start, mut moves) = (system.start.clone(), Vec::new());
+    system.list_moves(&start, &mut moves);
+    let variants = system.all_variants(&start, moves[0]);
+    assert!(variants.iter().any(|it| it.crash == Some(Interruption::AtPoint(0))), "{variants:?}");
+}
+
 #[test]
 fn crash_model_decides_whether_a_process_restarts() {
     let once = "

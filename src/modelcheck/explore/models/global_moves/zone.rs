@@ -12,6 +12,7 @@ type Bound = i64;
 
 const NEGATIVE: Bound = 0;
 const ZERO: Bound = 1;
+const POSITIVE: Bound = 2;
 
 fn sum(a: Bound, b: Bound) -> Bound {
     a + b - ((a | b) & 1)
@@ -38,6 +39,11 @@ impl Deadline {
     pub fn is_due(self) -> bool {
         self.ahead <= ZERO
     }
+
+    /// Returns the timer, and the least and the most microseconds until it fires.
+    pub fn range(self) -> (Key, u64, u64) {
+        (self.key, (-(self.behind >> 1)) as u64, (self.ahead >> 1) as u64)
+    }
 }
 
 /// The chance that a timer is the next to fire.
@@ -62,6 +68,14 @@ pub struct Zone {
 impl Zone {
     pub fn get(&self, key: Key) -> Option<Deadline> {
         self.deadlines.iter().find(|it| it.key == key).copied()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.deadlines.is_empty()
+    }
+
+    pub fn deadlines(&self) -> &[Deadline] {
+        &self.deadlines
     }
 
     /// Sets a timer to any duration in a range, but to none only if `latest` is 0.
@@ -91,9 +105,9 @@ impl Zone {
         }
     }
 
-    /// Returns the bound on the earliest deadline minus `other`.
+    /// Returns the bound on the earliest deadline minus `other`. If no timer runs, time can pass `other`.
     fn earliest_minus(&self, other: Deadline, up: ProcessSet) -> Bound {
-        self.running(up).map(|it| self.difference(it, other)).min().unwrap_or(ZERO)
+        self.running(up).map(|it| self.difference(it, other)).min().unwrap_or(POSITIVE)
     }
 
     /// True if a timer must fire before the next message arrives.
@@ -123,37 +137,48 @@ impl Zone {
     /// Keeps the cases in which no timer is due, so that a message can arrive.
     pub fn assume_none_due(&mut self, up: ProcessSet) {
         if self.running(up).any(Deadline::may_be_due) {
-            self.update(up, |zone, it| {
+            self.update(|zone, it| {
                 (it.ahead, it.behind.min(sum(NEGATIVE, zone.earliest_minus(it, up))))
             });
         }
     }
 
     /// Keeps the cases in which `timer` is due.
-    pub fn assume_due(&mut self, timer: Deadline, up: ProcessSet) {
-        self.update(up, |zone, it| (it.ahead.min(zone.difference(it, timer)), it.behind));
+    pub fn assume_due(&mut self, timer: Deadline) {
+        self.update(|zone, it| (it.ahead.min(zone.difference(it, timer)), it.behind));
     }
 
     /// Keeps the cases in which `timer` is the next, and advances time to its deadline.
     pub fn wait_for(&mut self, timer: Deadline, up: ProcessSet) {
-        self.update(up, |zone, it| (zone.difference(it, timer), zone.earliest_minus(it, up)));
+        self.update(|zone, it| (zone.difference(it, timer), zone.earliest_minus(it, up)));
+    }
+
+    /// Advances time by any duration up to the next deadline.
+    pub fn wait_any_time(&mut self, up: ProcessSet) {
+        self.update(|zone, it| (it.ahead, zone.earliest_minus(it, up)));
     }
 
     /// Gives each deadline new bounds, and keeps what is known about their differences.
-    fn update(&mut self, up: ProcessSet, bounds: impl Fn(&Self, Deadline) -> (Bound, Bound)) {
+    fn update(&mut self, bounds: impl Fn(&Self, Deadline) -> (Bound, Bound)) {
         let (mut next, mut uncertain) = (Self::default(), Vec::new());
         for &old in &self.deadlines {
             let (ahead, behind) = bounds(self, old);
             // A timer that expires while its process is not up stays due.
+            let may_have_expired = behind > ZERO;
             let new = Deadline { key: old.key, ahead: ahead.max(ZERO), behind: behind.min(ZERO) };
             next.deadlines.push(new);
-            if sum(ahead, behind) > ZERO && up.contains(old.key.0) {
-                uncertain.push((old, new));
+            if sum(new.ahead, new.behind) > ZERO {
+                uncertain.push((old, new, may_have_expired));
             }
         }
-        for &(a, new_a) in &uncertain {
-            for &(b, new_b) in uncertain.iter().filter(|(b, _)| b.key != a.key) {
-                let bound = self.difference(a, b);
+
+        for &(a, new_a, may_have_expired) in &uncertain {
+            for &(b, new_b, _) in uncertain.iter().filter(|(b, ..)| b.key != a.key) {
+                let mut bound = self.difference(a, b);
+                if may_have_expired {
+                    // Its deadline is then the present.
+                    bound = bound.max(new_b.behind);
+                }
                 if bound < sum(new_a.ahead, new_b.behind) {
                     next.differences.push(((a.key, b.key), bound));
                 }
