@@ -259,30 +259,6 @@ test("a file that is none is told in words, in both languages, and the run stays
   }
 });
 
-test("opening a file can be cancelled, and the run stays as it was", async (t) => {
-  const { open } = await chromium(t);
-  const page = await open(`?tab=play${RUN}`);
-  await page.locator('[data-process="0"]').waitFor();
-  await useTool(page, "Open a file");
-  const before = await digest(page);
-
-  // The worker that would get the file seems busy for ever.
-  await page.evaluate(() => {
-    const post = Worker.prototype.postMessage;
-    Worker.prototype.postMessage = function (request, ...rest) {
-      if (request instanceof Uint8Array && new TextDecoder().decode(request).includes("W(x)7")) globalThis.busy = this;
-      if (this !== globalThis.busy) post.call(this, request, ...rest);
-    };
-  });
-  await page.locator('input[type="file"]').setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("P1: W(x)7\nP2: R(x)7\n") });
-  await page.locator("dialog progress").waitFor();
-  await until(() => page.evaluate(() => globalThis.busy !== undefined), "the request");
-
-  await page.getByRole("button", { name: "Cancel", exact: true }).click();
-  await page.locator("dialog progress").waitFor({ state: "detached" });
-  await until(async () => (await digest(page)) === before, "the run");
-});
-
 test("a link is handed over to other programs where the browser can", async (t) => {
   const { open } = await chromium(t);
   const page = await open(`?tab=play${RUN}`, {

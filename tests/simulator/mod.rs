@@ -3,6 +3,7 @@
 pub mod actions;
 mod determinism;
 mod failure_models;
+mod kept_work;
 mod memory_budget;
 mod new_runs;
 mod random_user;

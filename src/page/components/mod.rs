@@ -15,6 +15,7 @@ mod fold;
 mod handlers;
 mod home;
 pub mod icons;
+mod kept;
 mod link_field;
 mod mark;
 mod markup;
@@ -53,6 +54,7 @@ pub use handlers::{
     state_setter, use_following_state,
 };
 pub use home::home_link;
+pub use kept::use_kept_state;
 pub use link_field::{LinkField, system_share_button};
 pub use mark::{ValueBadge, optional_badge};
 pub use markup::{

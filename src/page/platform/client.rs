@@ -31,6 +31,8 @@ pub struct PendingRequest {
     pub opens: bool,
     /// True if the request replaces the program.
     pub edits: bool,
+    /// True if the user changes the run or its notes with this request.
+    pub is_move: bool,
     /// True if another document was opened after this request was sent, so that the request
     /// concerns the previous document.
     pub is_stale: bool,
@@ -89,6 +91,11 @@ impl EngineClient {
     /// Marks a request as sent by the host page's script.
     pub fn mark_from_script(&mut self, id: u32) {
         self.pending.entry(id).and_modify(|request| request.is_from_script = true);
+    }
+
+    /// Marks a request as a move of the user.
+    pub fn mark_move(&mut self, id: u32) {
+        self.pending.entry(id).and_modify(|request| request.is_move = true);
     }
 
     /// Removes and returns the request that a response answers. If it opened a document, pending

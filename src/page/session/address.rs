@@ -5,7 +5,7 @@ use super::{SessionHandle, layout};
 use crate::platform::location::HistoryEntry;
 use crate::platform::{location, storage, timers};
 use crate::state::address::{self, Address, CutLink, EXERCISE, LessonAddress, STORY, TAB};
-use crate::state::{Screen, TabAction};
+use crate::state::{Screen, Storage, TabAction};
 use bivalent_wire::link::fragment::{is_cut, seal};
 use bivalent_wire::overlays::overlay::OverlayAnswer;
 use bivalent_wire::{Answer, Command};
@@ -85,7 +85,12 @@ impl SessionHandle {
 
     pub(super) fn write_editor_address(&self) {
         self.replace_address(&Address::of_link(Screen::Editor, &self.editor_link()));
-        self.state().editor.draft.remember(&location::url_fragment(), "");
+
+        // After a reload, a draft that could not be stored would replace the address's newer text.
+        let editor = &self.state().editor;
+        if editor.storage != Storage::Failed {
+            editor.draft.remember(&location::url_fragment(), "");
+        }
     }
 
     fn write_later(&self, write: impl FnOnce(&Self) + 'static) {
@@ -223,6 +228,7 @@ impl SessionHandle {
         }
         self.send_request_then(Command::Save, move |session, answer| {
             if let Answer::Saved(tree) = answer {
+                session.saved_document.set(Some(session.opened_count()));
                 session.saved_runs.borrow_mut().save(&link, tree.clone());
             }
         });

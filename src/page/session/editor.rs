@@ -121,7 +121,24 @@ impl SessionHandle {
             draft.remember(&location::url_fragment(), "");
         }
         self.dispatch(EditorAction::Edit { text, edit, draft, storage });
-        self.schedule_editor_address();
+        match storage {
+            // Only the address can bring this text through a reload.
+            Storage::Failed => self.write_editor_address(),
+            _ => self.schedule_editor_address(),
+        }
+    }
+
+    /// Stops calling the text saved once another tab has changed or deleted its draft.
+    pub(super) fn check_draft(&self) {
+        let editor = &self.state().editor;
+        if editor.storage != Storage::Saved {
+            return;
+        }
+        match editor.draft.text() {
+            Some(stored) if *editor.text == *stored => {}
+            Some(_) => self.dispatch(EditorAction::SetStorage(Storage::None)),
+            None => self.dispatch(EditorAction::SetStorage(Storage::Deleted)),
+        }
     }
 
     pub fn select_fix(&self, fix: Option<String>) {

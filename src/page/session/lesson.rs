@@ -203,18 +203,6 @@ pub fn fetch_exercise_list(language: Language, then: impl FnOnce(Option<Exercise
     fetch_data("exercises", language.tag(), then);
 }
 
-/// Brings the stored work on built-in exercises to the URLs `tasks`, which may be in either
-/// language, and then calls `then`.
-pub fn gather_progress(tasks: Vec<String>, then: impl FnOnce() + 'static) {
-    fetch_exercise_list(Language::English, move |english| {
-        fetch_exercise_list(Language::Chinese, move |chinese| {
-            let all = english.iter().chain(&chinese).flat_map(|list| list.all());
-            all.filter(|it| tasks.contains(&it.link)).for_each(progress::migrate_exercise_progress);
-            then();
-        });
-    });
-}
-
 /// Opens a built-in exercise in a new history entry.
 pub fn open_exercise(session: &SessionHandle, exercise: &ExerciseView) {
     progress::migrate_exercise_progress(exercise);

@@ -11,6 +11,7 @@ mod challenge;
 pub mod clicker;
 pub mod course;
 mod editor;
+mod file_worker;
 pub mod import;
 pub mod layout;
 pub mod lesson;
@@ -29,6 +30,7 @@ mod typed_program;
 mod what_if;
 
 use self::address::UrlState;
+use self::file_worker::FileWorker;
 use self::overlay::OverlayBatchSizer;
 use self::pending_effects::{PendingEffects, effect_of};
 use self::player::Player;
@@ -69,6 +71,8 @@ impl<F: FnOnce(&SessionHandle, &Answer) + 'static> OnAnswer for F {}
 pub struct PageSession {
     state: UseReducerHandle<PageState>,
     client: RefCell<EngineClient>,
+    /// The worker that is opening a file.
+    file: RefCell<Option<FileWorker>>,
     /// True while the watchdog timer is running.
     is_watchdog_set: Cell<bool>,
     /// The number of times the worker was replaced after a failure.
@@ -81,6 +85,10 @@ pub struct PageSession {
     saved_runs: RefCell<SavedRuns>,
     /// The number of documents that have been opened.
     opened_count: Cell<u32>,
+    /// The value of `opened_count` when branches were last saved.
+    saved_document: Cell<Option<u32>>,
+    /// The branch tree of the run whose what-if is open.
+    original_tree: RefCell<Option<String>>,
     /// True while a new worker opens the document of a failed one.
     is_taking_over: Cell<bool>,
     /// The text of a task's or a lesson's editor, once it has been changed.
@@ -113,6 +121,7 @@ impl SessionHandle {
         let session = Self(Rc::new(PageSession {
             state,
             client: RefCell::default(),
+            file: RefCell::default(),
             is_watchdog_set: Cell::default(),
             restarts: Cell::default(),
             player: RefCell::default(),
@@ -121,6 +130,8 @@ impl SessionHandle {
             address: UrlState::default(),
             saved_runs: RefCell::new(SavedRuns::load()),
             opened_count: Cell::default(),
+            saved_document: Cell::default(),
+            original_tree: RefCell::default(),
             is_taking_over: Cell::default(),
             typed_program: RefCell::default(),
             driver: OverlayBatchSizer::default(),
@@ -186,13 +197,25 @@ impl SessionHandle {
     fn connect(&self) {
         let (hearing, failing) = (self.clone(), self.clone());
         let on_response = Callback::from(move |response| hearing.receive(response));
-        let on_error = Callback::from(move |message: String| {
-            script::emit_error(&message);
-            failing.dispatch(PageAction::Fail(EngineFailure::Stopped(message)));
-        });
+        let on_error = Callback::from(move |message| failing.report_stopped_worker(message));
         let language = self.state().language;
         let worker = WorkerConnection::open(language, on_response, Callback::noop(), on_error);
+        self.replace_worker(worker);
+    }
+
+    /// Ends the present worker, whose pending requests get no answers.
+    fn replace_worker(&self, worker: Option<WorkerConnection>) {
+        self.player.borrow_mut().clear_pending_requests();
+        self.fetcher.borrow_mut().reset();
         self.client.replace(EngineClient::new(worker));
+        if self.state().failure.is_some() {
+            self.dispatch(PageAction::Recover);
+        }
+    }
+
+    fn report_stopped_worker(&self, message: String) {
+        script::emit_error(&message);
+        self.dispatch(PageAction::Fail(EngineFailure::Stopped(message)));
     }
 
     /// Sends a command to the simulation worker and returns the request's id.
@@ -223,7 +246,16 @@ impl SessionHandle {
     /// Sends a command of the page itself. A crash or a drop shows at once.
     fn send(&self, command: Command, listener: Option<Box<dyn OnAnswer>>) -> u32 {
         let effect = effect_of(&command);
+        let is_move = command.edits()
+            || matches!(
+                command,
+                Command::Note { .. } | Command::Undo | Command::Redo | Command::Fork { .. }
+            );
+
         let id = self.submit(command, listener);
+        if is_move {
+            self.client.borrow_mut().mark_move(id);
+        }
         if let Some(effect) = effect {
             self.show_effect(effect, id);
         }
@@ -238,6 +270,10 @@ impl SessionHandle {
         } else {
             command
         };
+        // The user has chosen something else, which the file must not replace later.
+        if command.opens() {
+            self.cancel_import();
+        }
         // A presentation shows a challenge's run without its rules.
         if command.edits() && state.layout.is_presenting() && state.open_challenge().is_none() {
             self.leave_challenge();
@@ -338,6 +374,10 @@ impl SessionHandle {
             }
             // The other answers concern only the request's listener.
             _ => {}
+        }
+        // A reload right after a move must not lose it.
+        if request.is_move && !is_error && !location::is_embedded() {
+            self.save_open_run();
         }
         self.end_wait(id, is_error);
         self.settle_effects(id, has_opened);

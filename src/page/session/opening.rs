@@ -1,9 +1,9 @@
-//! Opens runs from URLs, browser storage and files, falls back to the home page, and restarts a
+//! Opens runs from URLs and browser storage, falls back to the home page, and restarts a
 //! failed worker.
 
 use super::screen::has_written_story;
 use super::{SessionHandle, api, lesson};
-use crate::platform::{listeners, location, media, timers};
+use crate::platform::{listeners, location, media};
 use crate::state::address::{Address, EXERCISE, LESSON, Subject, bare_name};
 use crate::state::playback::AfterAnswer;
 use crate::state::worksheet::OpenWorksheet;
@@ -11,14 +11,10 @@ use crate::state::{
     CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, PlaybackAction,
     QuestionStart, Screen, TabAction,
 };
-use bivalent_wire::link::block::{is_bare_program, starts_function};
 use bivalent_wire::link::fragment::{self, LinkEncoding, LinkFragment};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{LocalizedError, Phrase};
-use bivalent_wire::{Answer, Command, EditorLink, Question, Worksheet};
-
-/// The time after which a file that has not opened yet shows its progress.
-const SLOW_IMPORT_MS: i32 = 500;
+use bivalent_wire::{Answer, Command, Question, Worksheet};
 
 const NO_EMBEDDED_LESSON: Phrase = phrase!(
     "A lesson cannot be embedded by this element. Open it in Bivalent, and copy its iframe from Share.",
@@ -41,6 +37,10 @@ impl SessionHandle {
         let session = self.clone();
         listeners::add_permanent_listener("popstate", move |_: web_sys::Event| {
             session.handle_navigation()
+        });
+        let session = self.clone();
+        listeners::add_permanent_listener("storage", move |_: web_sys::Event| {
+            session.check_draft()
         });
         self.begin_history();
     }
@@ -153,58 +153,8 @@ impl SessionHandle {
         }
     }
 
-    /// Opens an exported run in a new history entry. On failure the current run stays open and
-    /// `on_error` receives the reason.
-    pub fn import_run(&self, text: String, on_error: impl FnOnce(&str) + 'static) {
-        if EditorLink::read(&text).is_some()
-            || is_bare_program(&text) && text.lines().any(starts_function)
-        {
-            return self.open_text(&text);
-        }
-        self.pause();
-        self.save_open_run();
-        // A link or an exported run names its own step.
-        let is_link = !text.trim().contains(char::is_whitespace) && text.contains("v1")
-            || text.contains("\"bivalent-run\"");
-
-        let waiting = self.clone();
-        let progress = timers::set_cancellable_timeout(SLOW_IMPORT_MS, move || {
-            waiting.dispatch(PageAction::OpeningFile(true));
-        });
-        self.send_request_quietly(Command::Import { text }, move |session, answer| {
-            drop(progress);
-            session.dispatch(PageAction::OpeningFile(false));
-
-            let link = match answer {
-                Answer::View(view) => &view.link,
-                Answer::History(lab) => &lab.link,
-                Answer::Error { message } => return on_error(message),
-                _ => return,
-            };
-            session.leave_run();
-            session.leave_dialog();
-            let screen = session.state().screen.for_next_run();
-            session.push_opened(&Address::of_link(screen, link));
-            session.enter_when_opened(screen)(answer);
-            if matches!(answer, Answer::View(view) if view.trace.is_some()) && !is_link {
-                session.seek(0);
-            }
-        });
-    }
-
     /// Restarts a failed worker and restores the run at the step before the last one shown.
     pub fn restart_and_resume(&self) {
-        self.restart_and_go_back(1);
-    }
-
-    /// Stops opening a file, and keeps the run that is shown. A busy worker reads no requests, so
-    /// only a restart stops it.
-    pub fn cancel_import(&self) {
-        self.restart_and_go_back(0);
-    }
-
-    /// Restarts the worker, and restores the run some steps before the last one shown.
-    fn restart_and_go_back(&self, steps: u32) {
         let last = self.state().run_view().map(|view| (view.link.clone(), view.step));
         let asked = self.state().course.open_question.clone();
         if let Some(asked) = asked {
@@ -213,16 +163,19 @@ impl SessionHandle {
             let first = asked.start.as_ref().map_or(0, |start| start.step);
             self.restart_with_question(asked, link);
             if let Some((_, step)) = last.filter(|(_, step)| *step > first) {
-                self.send_request(Command::Seek { step: step - steps });
+                self.send_request(Command::Seek { step: step - 1 });
             }
             return;
         }
+
+        // A story or a challenge is not saved, so the latest tree may be that of another run.
+        let is_saved = self.saved_document.get() == Some(self.opened_count());
         let saved = self.saved_runs.borrow().latest_branch_tree().map(str::to_owned);
         self.restart_worker();
-        match (saved, last) {
+        match (saved.filter(|_| is_saved), last) {
             (Some(saved), Some((link, step))) => {
                 self.restore(saved, self.state().screen, link);
-                self.send_request(Command::Seek { step: step.saturating_sub(steps) });
+                self.send_request(Command::Seek { step: step.saturating_sub(1) });
             }
             (_, Some((link, _))) => self.open_scenario_url(&link),
             (_, None) if location::is_embedded() => {
@@ -285,11 +238,7 @@ impl SessionHandle {
         if self.state().screen == Screen::Home {
             self.enter(Screen::Play);
         }
-        self.player.borrow_mut().clear_pending_requests();
-        self.fetcher.borrow_mut().reset();
         self.connect();
-        self.dispatch(PageAction::Recover);
-        self.dispatch(PageAction::OpeningFile(false));
         let language = self.state().language;
         self.send_request(Command::SetLanguage { language });
     }

@@ -16,6 +16,10 @@ impl SessionHandle {
             return self.open_alternative(alternatives.clone(), index);
         }
         self.pause();
+        self.send_request_then(Command::Save, |session, answer| {
+            let tree = if let Answer::Saved(tree) = answer { Some(tree.clone()) } else { None };
+            session.original_tree.replace(tree);
+        });
         let list = WhatIfCommand::List { end: state.compared_step() };
         self.send_request_then(Command::WhatIf(list), move |session, answer| {
             if let Answer::Alternatives(alternatives) = answer {
@@ -32,7 +36,7 @@ impl SessionHandle {
         }
     }
 
-    /// Returns from a what-if to its original.
+    /// Returns from a what-if to its original, with the branches and notes that it had.
     pub fn close_what_if(&self) {
         let Some((alternatives, _)) = self.state().figure.what_if.clone() else { return };
         let embedded = location::is_embedded().then(location::url_fragment);
@@ -42,12 +46,18 @@ impl SessionHandle {
     /// Opens a link. In the workbench, Back returns to the previous run with its branches.
     fn open_in_place(&self, link: String, what_if: Option<(IdentityRc<Alternatives>, usize)>) {
         let screen = self.state().screen;
-        if !matches!(screen, Screen::Embed | Screen::Story) {
+        let is_own_run = !matches!(screen, Screen::Embed | Screen::Story);
+        if is_own_run {
             self.push_address(&Address::of_link(screen, &link));
             // On a phone, the buttons are in a sheet that covers the picture.
             self.dispatch(LayoutAction::Close);
         }
-        let open = Command::OpenLeniently { link };
+
+        let tree = self.original_tree.borrow().clone();
+        let open = match tree.filter(|_| is_own_run && what_if.is_none()) {
+            Some(saved) => Command::Restore { saved },
+            None => Command::OpenLeniently { link },
+        };
         self.prepare(&open);
         self.send_request_then(open, |session, _| session.dispatch(FigureAction::WhatIf(what_if)));
     }

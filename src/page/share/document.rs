@@ -9,7 +9,7 @@ use super::link::{OfferedLink, state_checkbox};
 use super::poster::{picture_choice, title_field};
 use super::presentation::{Presentation, use_is_settled};
 use super::preview::{address_at, preview_page, use_preview_page};
-use crate::components::{icons, session_button, subheading};
+use crate::components::{icons, session_button, subheading, use_kept_state};
 use crate::context::use_page_context;
 use crate::figure::shared::{SharedLink, use_shared_link};
 use crate::platform::location;
@@ -75,7 +75,7 @@ pub fn DocumentShare(
     let chosen_views = use_state_eq(|| None::<FigureViews>);
     // Most parts of a lesson require moves, so having made some is no sign of wanting to share them.
     let omits_moves = use_state_eq(|| lesson.is_some());
-    let typed_title = use_state_eq(|| None::<AttrValue>);
+    let typed_title = use_kept_state("title", || None::<AttrValue>);
 
     let fragment = match &target.finding {
         Some(finding) => finding.shared_link(&target.link),

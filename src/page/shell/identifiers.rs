@@ -1,6 +1,6 @@
 //! The form for one's own small overlay: its notation, width, nodes and keys.
 
-use crate::components::{alert_line, on_text, select_option};
+use crate::components::{alert_line, on_text, select_option, use_kept_state};
 use crate::context::use_page_context;
 use crate::state::{LayoutAction, PageAction};
 use bivalent_wire::overlays::id_list::{ListEntry, infer_bits, infer_radix, parse_list};
@@ -155,6 +155,9 @@ fn command(fields: &[ParameterView], format: IdFormat) -> Command {
     Command::Set { parameter: IDENTIFIERS.to_owned(), value: values.join("&") }
 }
 
+/// The text that was typed into each field, if any.
+type Edits = [Option<String>; FIELDS.len()];
+
 #[derive(PartialEq, Properties)]
 struct IdentifierFormProps {
     fields: Vec<ParameterView>,
@@ -167,11 +170,11 @@ struct IdentifierFormProps {
 fn IdentifierForm(props: &IdentifierFormProps) -> Html {
     let page = use_page_context();
     let language = page.language;
-    let edits = use_state_eq(<[Option<String>; FIELDS.len()]>::default);
+    // What was typed counts until the run has other fields.
+    let typed = use_kept_state("identifiers", <(Vec<ParameterView>, Edits)>::default);
+    let edits = if typed.0 == props.fields { typed.1.clone() } else { Edits::default() };
     let error = use_state_eq(|| None::<String>);
-    let set_edits = edits.setter();
-    use_effect_with(props.fields.clone(), move |_| set_edits.set(Default::default()));
-    let (fields, format) = edited(&props.fields, &*edits, props.format);
+    let (fields, format) = edited(&props.fields, &edits, props.format);
     let (command, set_error) = (command(&fields, format), error.setter());
     let submit = page.session.callback(move |session| {
         let set_error = set_error.clone();
@@ -194,11 +197,11 @@ fn IdentifierForm(props: &IdentifierFormProps) -> Html {
     });
     let row = |(index, field): (usize, &ParameterView)| {
         let (id, help) = (format!("parameter-{}", field.name), format!("help-{}", field.name));
-        let edits = edits.clone();
-        let oninput = on_text(move |typed| {
-            let mut all = (*edits).clone();
-            all[index] = Some(typed);
-            edits.set(all);
+        let (edits, original, set_typed) = (edits.clone(), props.fields.clone(), typed.setter());
+        let oninput = on_text(move |text| {
+            let mut all = edits.clone();
+            all[index] = Some(text);
+            set_typed.set((original.clone(), all));
         });
         let option =
             |(value, title): &(String, String)| select_option(value, title, *value == field.value);

@@ -41,6 +41,11 @@ impl Draft {
         progress::load_program_draft(&self.id)
     }
 
+    /// True if the browser has refused to store the text that was last typed.
+    pub fn is_unsaved(&self) -> bool {
+        progress::is_program_draft_unsaved(&self.id)
+    }
+
     /// Stores the text. Returns false if the browser's storage is full or blocked.
     pub fn save(&self, text: &str) -> bool {
         let is_saved = progress::save_program_draft(&self.id, text);

@@ -30,7 +30,7 @@ pub struct EditorState {
 
 #[derive(Clone, Copy, Default, PartialEq)]
 pub enum Storage {
-    /// The text has not been edited.
+    /// The text has not been edited, or another tab has continued its draft.
     #[default]
     None,
     Saved,
@@ -83,9 +83,14 @@ impl EditorState {
         match action {
             EditorAction::Open(OpenedText { text, draft, fix, is_from_link, damaged }) => {
                 let draft = draft.unwrap_or_else(Draft::unused);
+                let storage = match draft.text() {
+                    Some(_) if draft.is_unsaved() => Storage::Failed,
+                    Some(_) => Storage::Saved,
+                    None => Storage::None,
+                };
                 *self = Self {
                     text: text.into(),
-                    storage: if draft.text().is_some() { Storage::Saved } else { Storage::None },
+                    storage,
                     draft,
                     fix,
                     may_convert: !is_from_link,

@@ -46,7 +46,7 @@ impl HandedInWork {
     }
 
     /// Returns the URLs of the tasks, without their solutions.
-    pub fn tasks(&self) -> Vec<String> {
+    fn tasks(&self) -> Vec<String> {
         self.links.iter().filter_map(|link| Question::unsolved_link(link)).collect()
     }
 

@@ -1,9 +1,11 @@
 //! A student's work in `localStorage`: one solution and one program draft per task, the name that
 //! signs them, and the names of the solved challenges.
 //!
-//! Each task has its own keys, so tabs never overwrite each other's solutions. What cannot be stored is held in
+//! Each task has its own keys, so tabs never overwrite each other's solutions. They contain the name
+//! of a built-in exercise, and the hash of any other task's URL. What cannot be stored is held in
 //! memory until the page is closed.
 
+use super::drafts::Draft;
 use crate::platform::storage;
 use bivalent_wire::link::fragment::{LinkFragment, unpack};
 use bivalent_wire::{ExerciseView, Question, without_question};
@@ -12,6 +14,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const CHALLENGES_KEY: &str = "bivalent.challenges";
 const NAME_KEY: &str = "bivalent.signature";
+
+/// The built-in exercises, one per line: the name, and the hashes of the URLs that open it in any
+/// language and wording. A hash is never removed, because its URL may have been handed out.
+pub const EXERCISE_HASHES: &str = include_str!("exercise_hashes.txt");
+
+/// The kinds of a task's entries. Only earlier versions wrote `done`, for an exercise outside a
+/// worksheet.
+const KINDS: [&str; 3] = ["solution", "draft", "done"];
 
 thread_local! {
     /// Entries that the browser refused to store.
@@ -80,7 +90,7 @@ pub fn save_solution(task: &str, TaskSolution { run_link, answer }: &TaskSolutio
 
 fn solution_key(task: &str) -> String {
     let unsolved = Question::unsolved_link(task);
-    format!("bivalent.solution.{}", fnv1a_hex(unsolved.as_deref().unwrap_or(task)))
+    key("solution", &id_of(unsolved.as_deref().unwrap_or(task)))
 }
 
 /// Returns the program that the student last typed for the task with this URL.
@@ -94,32 +104,78 @@ pub fn save_program_draft(task: &str, source: &str) -> bool {
     save(&draft_key(task), source)
 }
 
-pub(super) fn remove_program_draft(task: &str) {
+/// True if the draft of the task with this URL is only in memory.
+pub(super) fn is_program_draft_unsaved(task: &str) -> bool {
     let key = draft_key(task);
-    UNSAVED.with_borrow_mut(|unsaved| unsaved.remove(&key));
-    storage::remove_local(&key);
+    UNSAVED.with_borrow(|unsaved| unsaved.contains_key(&key))
+}
+
+pub(super) fn remove_program_draft(task: &str) {
+    remove(&draft_key(task));
 }
 
 fn draft_key(task: &str) -> String {
-    format!("bivalent.draft.{}", fnv1a_hex(task))
+    key("draft", &id_of(task))
 }
 
-/// Brings the saved solution and draft of a built-in exercise to its current URL, which depends on
-/// the language and the edition.
-pub fn migrate_exercise_progress(exercise: &ExerciseView) {
-    let key = format!("bivalent.exercise.{}", exercise.name);
-    let link = fnv1a_hex(&exercise.link);
-    let is_superseded =
-        |hash: &str| exercise.superseded_links.iter().any(|it| fnv1a_hex(it) == hash);
-    if let Some(before) = load(&key).filter(|before| *before != link && !is_superseded(before)) {
-        for kind in ["solution", "draft", "done"] {
-            let [from, to] = [&before, &link].map(|link| format!("bivalent.{kind}.{link}"));
-            if load(&to).is_none() && load(&from).is_some_and(|value| save(&to, &value)) {
-                storage::remove_local(&from);
+fn key(kind: &str, id: &str) -> String {
+    format!("bivalent.{kind}.{id}")
+}
+
+/// Returns the part of its keys that identifies the task with this URL. The work that earlier
+/// versions stored under the hashes of a built-in exercise is first moved to its name.
+fn id_of(task: &str) -> String {
+    let hash = fnv1a_hex(task);
+    let line = EXERCISE_HASHES.lines().find(|line| line.contains(&hash));
+    let Some((name, hashes)) = line.and_then(|line| line.split_once(' ')) else { return hash };
+
+    for hash in hashes.split(' ') {
+        if KINDS.iter().any(|kind| load(&key(kind, hash)).is_some()) {
+            merge_work(hash, name);
+            KINDS.iter().for_each(|kind| remove_copied(&key(kind, hash)));
+        }
+    }
+    name.to_owned()
+}
+
+/// Adds the work under the id `from` to that under `to`. A solved program wins, and the programs
+/// that lose stay among the editor's drafts.
+fn merge_work(from: &str, to: &str) {
+    let has = |kind: &str, id: &str| load(&key(kind, id)).is_some();
+    let is_from_better = !has("solution", to) && (has("solution", from) || !has("draft", to));
+    let [winner, loser] = if is_from_better { [from, to] } else { [to, from] };
+
+    // Without a draft, the program of a solution is the one that the task came with.
+    if let Some(draft) = load(&key("draft", loser)) {
+        let solution = load(&key("solution", loser)).and_then(|it| TaskSolution::parse(&it));
+        let solved = solution.and_then(|it| program_in(&it.run_link));
+        let kept = load(&key("draft", winner));
+        for program in solved.into_iter().chain([draft]) {
+            if kept.as_ref() != Some(&program) {
+                Draft::adopt(&program);
             }
         }
     }
-    save(&key, &link);
+
+    for kind in KINDS {
+        let is_missing = kind == "done" || !has(kind, to);
+        if let Some(value) = load(&key(kind, from)).filter(|_| is_from_better || is_missing) {
+            save(&key(kind, to), &value);
+        }
+    }
+}
+
+/// Brings the work on other editions of a built-in exercise to the current one.
+pub fn migrate_exercise_progress(exercise: &ExerciseView) {
+    // Earlier versions recorded the URL that was opened last, whose wording may be unknown by now.
+    let last_opened = key("exercise", &exercise.name);
+    if let Some(hash) = load(&last_opened) {
+        let is_superseded = exercise.superseded_links.iter().any(|it| fnv1a_hex(it) == hash);
+        if !is_superseded {
+            merge_work(&hash, &id_of(&exercise.link));
+        }
+        remove_copied(&last_opened);
+    }
 
     for superseded in &exercise.superseded_links {
         copy_work(superseded, &exercise.link);
@@ -146,12 +202,9 @@ fn copy_work(superseded: &str, current: &str) {
 /// Returns true if a built-in exercise was done, alone or on a worksheet, in any language and
 /// edition.
 pub fn is_exercise_done(exercise: &ExerciseView) -> bool {
-    let last_opened = load(&format!("bivalent.exercise.{}", exercise.name));
-    let has = |kind: &str, link: &str| load(&format!("bivalent.{kind}.{link}")).is_some();
     let editions = exercise.superseded_links.iter().chain([&exercise.link]);
-    let mut links = editions.map(|link| fnv1a_hex(link)).chain(last_opened);
-    // Earlier versions stored only `done` for an exercise outside a worksheet.
-    links.any(|link| has("done", &link) || has("solution", &link))
+    let mut ids = editions.map(|link| id_of(link)).chain(load(&key("exercise", &exercise.name)));
+    ids.any(|id| load(&key("done", &id)).is_some() || load(&key("solution", &id)).is_some())
 }
 
 pub(super) fn solved_challenges() -> BTreeSet<String> {
@@ -177,17 +230,31 @@ pub fn is_all_work_saved() -> bool {
     })
 }
 
-pub(super) fn load(key: &str) -> Option<String> {
+pub fn load(key: &str) -> Option<String> {
     UNSAVED.with_borrow(|unsaved| unsaved.get(key).cloned()).or_else(|| storage::load_local(key))
 }
 
-pub(super) fn save(key: &str, value: &str) -> bool {
+pub fn save(key: &str, value: &str) -> bool {
     let is_saved = storage::try_save_local(key, value);
     UNSAVED.with_borrow_mut(|unsaved| match is_saved {
         true => unsaved.remove(key),
         false => unsaved.insert(key.to_owned(), value.to_owned()),
     });
     is_saved
+}
+
+fn remove(key: &str) {
+    UNSAVED.with_borrow_mut(|unsaved| unsaved.remove(key));
+    storage::remove_local(key);
+}
+
+/// Removes an entry whose content was saved elsewhere. It stays in a full storage, which may have
+/// refused the copy.
+fn remove_copied(key: &str) {
+    UNSAVED.with_borrow_mut(|unsaved| unsaved.remove(key));
+    if is_all_work_saved() {
+        storage::remove_local(key);
+    }
 }
 
 /// Returns the FNV-1a hash of `text`, in hexadecimal.

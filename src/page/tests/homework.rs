@@ -3,7 +3,7 @@
 //! Without a browser, the work is stored in memory, and each test's thread has its own.
 
 use crate::state::drafts::Draft;
-use crate::state::progress::{self, program_in};
+use crate::state::progress::{self, EXERCISE_HASHES, fnv1a_hex, program_in};
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{CourseAction, HandedInWork, OpenQuestion, PageState, ReplacedWork};
 use bivalent_playground::course::exercises::exercises;
@@ -189,6 +189,103 @@ fn every_exercise_that_is_done_alone_is_done_in_the_list_and_on_a_sheet() {
         assert!(progress::is_exercise_done(exercise), "{}", exercise.name);
         assert_eq!(Page::open(&exercise.link).link_to_hand_in("").is_some(), exercise.is_task);
         assert!(Page::open(&sheet(vec![exercise.link.clone()])).link_to_hand_in("").is_some());
+    }
+}
+
+#[test]
+fn every_link_of_an_exercise_has_its_hash_listed() {
+    let identity = |link: &str| Question::of_link(link).unwrap().unwrap().identity(link);
+    let lists = [Language::English, Language::Chinese].map(exercises);
+
+    let mut missing = String::new();
+    for name in lists[0].all().map(|exercise| &exercise.name) {
+        let line = EXERCISE_HASHES.lines().find(|line| line.starts_with(&format!("{name} ")));
+        let mut hashes = Vec::new();
+        for exercise in lists.iter().filter_map(|list| list.named(name)) {
+            let is_reworded = |link: &&String| identity(link) == identity(&exercise.link);
+            let links = [&exercise.link].into_iter().chain(&exercise.previous_link);
+            for hash in links.filter(is_reworded).map(|link| fnv1a_hex(link)) {
+                if !line.is_some_and(|line| line.contains(&hash)) && !hashes.contains(&hash) {
+                    hashes.push(hash);
+                }
+            }
+            // A superseded edition keeps its own work.
+            for hash in exercise.superseded_links.iter().map(|link| fnv1a_hex(link)) {
+                assert!(!EXERCISE_HASHES.contains(&hash), "remove {hash} from exercise_hashes.txt");
+            }
+        }
+        if !hashes.is_empty() {
+            missing += &format!("{name} {}\n", hashes.join(" "));
+        }
+    }
+    assert!(missing.is_empty(), "add these to their lines of exercise_hashes.txt:\n{missing}");
+}
+
+/// Returns the links of a programming exercise, in English and in Chinese.
+fn links_of_programming_exercise() -> [String; 2] {
+    let link = |language| exercises(language).named("all-have-to-agree").unwrap().link.clone();
+    [Language::English, Language::Chinese].map(link)
+}
+
+#[test]
+fn work_on_an_exercise_is_found_by_each_of_its_links() {
+    let tasks = links_of_programming_exercise();
+    let sheets = tasks.clone().map(|task| sheet(vec![task]));
+    let links = [tasks.clone(), sheets].concat();
+
+    for (turn, solved) in links.iter().enumerate() {
+        let source = format!("solution {turn}");
+        progress::save_program_draft(&tasks[turn % 2], &source);
+        Page::open(solved).accept(&program(&source));
+
+        for language in [Language::English, Language::Chinese] {
+            exercises(language).all().for_each(progress::migrate_exercise_progress);
+            for link in &links {
+                assert_eq!(Page::open(link).program_to_hand_in().as_ref(), Some(&source));
+            }
+            for task in &tasks {
+                assert_eq!(progress::load_program_draft(task).as_ref(), Some(&source));
+            }
+        }
+    }
+}
+
+#[test]
+fn work_under_the_hashes_of_both_languages_is_merged() {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+    enum Work {
+        None,
+        Begun,
+        Solved,
+    }
+    let tasks = links_of_programming_exercise();
+    let sources = ["English", "Chinese"];
+    let all = [Work::None, Work::Begun, Work::Solved];
+
+    for stored in all.iter().flat_map(|english| all.map(|chinese| [*english, chinese])) {
+        // The thread is a browser without other work.
+        let merge = || {
+            for ((task, source), work) in tasks.iter().zip(sources).zip(stored) {
+                let hash = fnv1a_hex(task);
+                if work >= Work::Begun {
+                    progress::save(&format!("bivalent.draft.{hash}"), source);
+                }
+                if work == Work::Solved {
+                    progress::save(&format!("bivalent.solution.{hash}"), &(program(source) + "\t"));
+                }
+            }
+
+            let best = usize::from(stored[1] > stored[0]);
+            let kept = |index: usize, least| (stored[index] >= least).then_some(sources[index]);
+            for task in &tasks {
+                let handed_in = Page::open(task).program_to_hand_in();
+                assert_eq!(handed_in.as_deref(), kept(best, Work::Solved), "{stored:?}");
+                assert_eq!(progress::load_program_draft(task).as_deref(), kept(best, Work::Begun));
+            }
+            let drafts: Vec<String> = Draft::all().into_iter().map(|(_, text)| text).collect();
+            assert_eq!(drafts, Vec::from_iter(kept(1 - best, Work::Begun)), "{stored:?}");
+        };
+        std::thread::scope(|scope| _ = scope.spawn(merge));
     }
 }
 

@@ -64,6 +64,15 @@ pub struct Branch {
 }
 
 impl Branch {
+    /// True if this branch has all notes of its `parent`, and the interventions that were planned
+    /// there for after the fork.
+    pub(super) fn has_work_of(&self, parent: &Self) -> bool {
+        let (own, theirs) = (&self.scenario, &parent.scenario);
+        let mut planned = theirs.interventions.iter().filter(|it| it.step > self.at);
+        planned.all(|it| own.interventions.contains(it))
+            && theirs.notes.iter().all(|(step, note)| own.notes.get(step) == Some(note))
+    }
+
     /// Replays the branch to its last known step.
     ///
     /// # Errors

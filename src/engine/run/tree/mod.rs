@@ -123,16 +123,16 @@ impl<P: Protocol> RunTree<P> {
         &self.branches
     }
 
-    /// Returns the branches that are distinct runs: those with steps that no child shares, and those
-    /// that [`Self::fork`] has left. The others only mark where the user acted at the last step.
+    /// Returns the branches that are distinct runs: those with steps, planned interventions or notes
+    /// that no child shares, and those that [`Self::fork`] has left. The others only mark where the
+    /// user acted at the last step.
     pub fn distinct_branches(&self) -> impl Iterator<Item = &Branch> {
         self.branches.iter().filter(|branch| {
-            let children = self.branches.iter().filter(|b| b.parent == Some(branch.id));
+            let mut children = self.branches.iter().filter(|b| b.parent == Some(branch.id));
             let is_forked = children.clone().any(|it| it.at == 0 && it.cause == BranchCause::None);
-            let last_left = children.map(|child| child.at).max();
-            branch.id == self.current
-                || is_forked
-                || last_left.is_none_or(|at| self.known_steps(branch) > at)
+            let is_continued = children
+                .any(|child| self.known_steps(branch) <= child.at && child.has_work_of(branch));
+            branch.id == self.current || is_forked || !is_continued
         })
     }
 

@@ -10,7 +10,7 @@ pub(super) use self::fields::update_draft_callback;
 
 use self::answers::{AnswersForm, QuestionDraft};
 use self::task::{TaskDraft, TaskForm};
-use crate::components::choice_chip;
+use crate::components::{choice_chip, use_kept_state};
 use crate::context::{PageContext, use_page_context};
 use crate::share::{ShareTarget, chip_group};
 use bivalent_wire::phrase;
@@ -32,13 +32,13 @@ pub struct QuestionFormProps {
 pub fn QuestionForm(props: &QuestionFormProps) -> Html {
     let PageContext { session, language, .. } = use_page_context();
     // Both drafts live here, so that looking at the other form erases nothing.
-    let question = use_state_eq(|| QuestionDraft::new(&props.given));
-    let task = use_state_eq(|| {
+    let question = use_kept_state("question", || QuestionDraft::new(&props.given));
+    let task = use_kept_state("task", || {
         let state = session.state();
         let asked = state.course.open_question.as_ref();
         asked.and_then(|asked| TaskDraft::of(&asked.link)).unwrap_or_default()
     });
-    let is_task = use_state_eq(|| task.original.is_some());
+    let is_task = use_kept_state("kind of question", || task.original.is_some());
 
     let given = props.given.clone();
     let chip = |label: Phrase, value| choice_chip(label.say(language), &is_task, value);

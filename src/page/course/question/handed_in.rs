@@ -4,7 +4,6 @@ use crate::components::{quiet_line, text_button};
 use crate::context::use_page_context;
 use crate::platform::focus;
 use crate::session::SessionHandle;
-use crate::session::lesson::gather_progress;
 use crate::state::{HandedInWork, ReplacedWork};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -37,16 +36,12 @@ pub fn RestoreWork(RestoreWorkProps { work }: &RestoreWorkProps) -> Html {
 
     let (offered, set_replaced) = (work.clone(), replaced.setter());
     let onrestore = page.session.callback(move |session| {
-        let (session, work, set_replaced) =
-            (session.clone(), offered.clone(), set_replaced.clone());
-        gather_progress(work.tasks(), move || {
-            let at_stake = work.replaces();
-            if at_stake.is_empty() {
-                return restore(&session, &work);
-            }
-            set_replaced.set(at_stake);
-            focus::focus_when_rendered(".keep-work");
-        });
+        let at_stake = offered.replaces();
+        if at_stake.is_empty() {
+            return restore(session, &offered);
+        }
+        set_replaced.set(at_stake);
+        focus::focus_when_rendered(".keep-work");
     });
     if replaced.is_empty() {
         return html! {
